@@ -22,12 +22,15 @@ Introduces the tabs of a page to each other. Without --keep, it never sees their
   --https          serves by https, with a certificate that it makes itself
   --keep DIR       keeps the rooms whose pages call store.keep(), in this folder. The server can
                    read those rooms. Needs Node.js 22.13
+  --keep-days N    with --keep, also keeps each room's earlier days for N days, so that its members
+                   can go back to one. Deleted data stays on the disk for that long
   --udp-port PORT  with --keep, only for tabs of earlier versions, which link by WebRTC and need the package
                    node-datachannel here: their UDP port, or a range such as 50000-50200. Default: any
 
-The environment variables PORT, HOST and TABRING_ORIGINS do the same as these options. TABRING_CERT and
-TABRING_KEY name the files of a certificate, TABRING_HOSTS the names of this server, TABRING_PROXIES the
-addresses of proxies in front of it, TABRING_TURN and TABRING_TURN_SECRET a TURN server for the tabs.
+The environment variables PORT, HOST, TABRING_ORIGINS and TABRING_KEEPER_DAYS do the same as these options.
+TABRING_CERT and TABRING_KEY name the files of a certificate, TABRING_HOSTS the names of this server,
+TABRING_PROXIES the addresses of proxies in front of it, TABRING_TURN and TABRING_TURN_SECRET a TURN server
+for the tabs.
 A TURN server with a fixed password takes TABRING_TURN_USER and TABRING_TURN_PASSWORD instead of the secret.
 TABRING_ALLOW_NO_ORIGIN=1 admits clients that are no web pages.
 
@@ -48,6 +51,7 @@ const options = {
   origin: { type: 'string', multiple: true },
   https: { type: 'boolean' },
   keep: { type: 'string' },
+  'keep-days': { type: 'string' },
   'udp-port': { type: 'string' },
 } as const;
 
@@ -82,6 +86,7 @@ export async function run(args: readonly string[], demo?: string): Promise<void>
     ? [`Tabring introduces tabs at ${sockets}`, ...(environment.TABRING_ORIGINS.trim() ? [] : [originNote])]
     : [`Tabring is at ${server.url}`];
   const kept = keeper === undefined ? [] : [`It keeps ${counted(keeper.size, 'room')} in ${values.keep}`];
+  if (keeper?.days) kept.push(`Members can go back by up to ${counted(keeper.days, 'day')}`);
   const unreachable = values['udp-port'] && publicAddressNote(environment);
   console.log([...lines, ...kept, ...(unreachable ? [unreachable] : []), ...notes].join('\n'));
   // The server stops admitting tabs at once, so none arrives in a room whose node has closed.
@@ -90,15 +95,17 @@ export async function run(args: readonly string[], demo?: string): Promise<void>
 
 /** Undefined without `--keep`. `page`: the folder that the server publishes. */
 async function openKeeper(values: ReturnType<typeof optionsIn>, page: string | undefined): Promise<Keeper | undefined> {
-  const { keep: folder, 'udp-port': ports } = values;
+  const { keep: folder, 'keep-days': days, 'udp-port': ports } = values;
   if (folder === undefined) {
     if (ports !== undefined) throw new UsageError('--udp-port is the port of the keeper: it needs --keep DIR');
+    if (days !== undefined) throw new UsageError('--keep-days is a setting of the keeper: it needs --keep DIR');
     return undefined;
   }
+  if (days?.trim() === '') throw new UsageError('--keep-days needs a number of days, such as 14');
   if (folder.trim() === '') throw new UsageError('--keep needs the name of a folder');
   if (page !== undefined && isWithin(folder, page))
     throw new UsageError('--keep names a folder within the page, which would publish the secrets: choose another');
-  const settings = keeperSettings(process.env);
+  const settings = keeperSettings({ ...process.env, ...(days && { TABRING_KEEPER_DAYS: days }) });
   const network = { ...(await readNetwork(ports, process.env)), ...iceServersOfEnvironment() };
   // A server without a keeper does not load the store.
   const { Keeper } = await import('./keeper/keeper.ts');

@@ -89,7 +89,16 @@ export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';
 export * as lastWriteWins from './reconcile/last-write-wins.ts';
 export * as union from './reconcile/union.ts';
-export type { RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './restore/api.ts';
+export type {
+  EarlierDay,
+  FetchDayOptions,
+  FetchedDay,
+  RestoreCounts,
+  RestoreOptions,
+  RestoreProblem,
+  RestoreReport,
+} from './restore/api.ts';
+export { fetchDay, listDays } from './restore/days.ts';
 export { restoreRoom } from './restore/restore-room.ts';
 export type { LineEffect } from './room-file/changes.ts';
 export { exportRoom, type RoomExport } from './room-file/export-room.ts';

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { withSqlite } from '../../src/node/sqlite.ts';
 import { sizeOf, stampOf } from '../../src/node/sqlite-check.ts';
+import { hasDays } from '../../src/node/sqlite-days.ts';
 import { snapshot } from '../../src/node/sqlite-snapshot.ts';
 import { type BackupNote, noteOf, sha256Of } from './backup-note.ts';
 import { flushFile, move, writeWhole } from './durable.ts';
@@ -77,7 +78,8 @@ function summaryOf(path: string): { readonly origin: string; readonly content: s
         for (const row of sqlite.prepare(`${sql} order by 1`).all()) hash.update(JSON.stringify(row));
         return hash.digest('hex');
       };
-      return { origin: digestOf(origin), content: digestOf(content) };
+      const days = hasDays(sqlite) ? digestOf('select id from days') : '';
+      return { origin: digestOf(origin), content: digestOf(content) + days };
     });
   } catch {
     return undefined;

@@ -47,6 +47,8 @@ const reportSchema = v.object({
   /** Wall time in ms. */
   at: v.number(),
   hasEnded: v.boolean(),
+  /** The value of `--keep-days`. */
+  days: v.optional(v.number()),
   /** By id, the rooms that are open or have a problem. */
   rooms: v.record(v.string(), v.object({ keys: v.optional(v.number()), problem: v.optional(v.string()) })),
 });

@@ -58,6 +58,10 @@ test.each([
   expect(() => keeperSettings({ [name]: text })).toThrow(name);
 });
 
+test.each(['-1', '1.5', '367', 'week'])('[DAY-1] %s is refused as a number of days', (days) => {
+  expect(() => keeperSettings({ TABRING_KEEPER_DAYS: days })).toThrow('--keep-days');
+});
+
 test('[KEEP-8] the keeper takes only candidates with a public address', () => {
   const candidate = (address: string, transport = 'udp') => `candidate:1 1 ${transport} 21 ${address} 5000 typ host`;
   const others = [

@@ -23,6 +23,7 @@ import { Healing } from './healing.ts';
 import { mergeRooms } from './merging.ts';
 import { keeperNatives } from './natives.ts';
 import { bequeath, install } from './replacements.ts';
+import { RoomDays } from './room-days.ts';
 import { keyOf, lineageIn, nameAtServer, withSecret } from './same-room.ts';
 
 /** A node needs an address of its signaling server. Its sockets ignore it. */
@@ -37,6 +38,7 @@ export interface RoomHost {
   readonly folder: KeeperFolder;
   readonly natives: Natives;
   readonly roomBytes: number;
+  readonly days?: number | undefined;
   server(): KeeperServer;
   /** The room has another secret or lineage. */
   renamed(room: KeeperRoom): void;
@@ -60,6 +62,7 @@ export class KeeperRoom {
   readonly id: string;
   readonly #host: RoomHost;
   readonly #healing: Healing;
+  readonly #days: RoomDays | undefined;
   record: RoomRecord;
   name: string;
   /** Wall time in ms at which a tab was last there. */
@@ -81,6 +84,8 @@ export class KeeperRoom {
     this.id = id;
     this.#host = host;
     this.#healing = new Healing(host.folder, id, host.log);
+    if (host.days !== undefined)
+      this.#days = new RoomDays(host.folder.databasePath(id), host.days, host.roomBytes, (line) => host.log(id, line));
     this.record = record;
     this.name = nameAtServer(record);
     this.usedAt = record.usedAt;
@@ -148,6 +153,7 @@ export class KeeperRoom {
     const { folder } = this.#host;
     install(folder, this.id, this.record, (record) => {
       const before = this.name;
+      if (this.#days) this.#days.loadedAt = Date.now();
       this.#failure = undefined;
       this.usedAt = record.usedAt;
       this.bytes = folder.bytesOf(this.id);
@@ -179,6 +185,14 @@ export class KeeperRoom {
     if (this.#unsaved !== undefined || this.usedAt - this.record.usedAt >= saveMs) this.#save();
   }
 
+  /** Returns whether it has looked at the file. It does not while the node opens or closes. */
+  sweepDays(): boolean {
+    const isOpen = this.#run?.store !== undefined;
+    if ((this.#unended > 0 && !isOpen) || !this.#days?.sweep(isOpen)) return false;
+    this.bytes = this.#host.folder.bytesOf(this.id);
+    return true;
+  }
+
   #save(): void {
     this.record = { ...this.record, usedAt: this.usedAt, keys: this.view()?.keys ?? this.record.keys };
     try {
@@ -197,7 +211,8 @@ export class KeeperRoom {
       // The node is in the middle of a step.
       setImmediate(() => run.stop.abort());
     };
-    const storage = new SqliteStorage(folder.databasePath(this.id), sqliteOfNode(), roomBytes, { damaged });
+    const days = this.#host.days ? this.#days : undefined;
+    const storage = new SqliteStorage(folder.databasePath(this.id), sqliteOfNode(), roomBytes, { damaged, days });
     const run: Run = { stop: new AbortController(), storage, joining: undefined, store: undefined };
     this.#run = run;
     this.#unended += 1;
@@ -221,6 +236,7 @@ export class KeeperRoom {
       signal.throwIfAborted();
       await using store = await this.#open(run, joined);
       run.store = store;
+      this.#days?.serve(store, run.storage, () => run.isRevoked === true);
       if (!store.closed.aborted) await once(store.closed, 'abort');
       throw store.closed.reason;
     } catch (error) {
@@ -247,6 +263,7 @@ export class KeeperRoom {
     const { doubtedSince } = this.record;
     if (twins.length === 0 && doubtedSince === undefined) return;
     for (const twin of twins) await twin.sleep().then(() => twin.#prepareFiles());
+    for (const room of [this, ...twins]) room.#days?.beforeMerge();
     const line = await mergeRooms(folder, this, twins);
     this.#install();
     if (line !== undefined) log(this.id, line);

@@ -35,6 +35,8 @@ const lockMs = 2000;
 const graceMs = 3_600_000;
 /** In ms, between two lines of the log about refusals for one reason. */
 const refusalLogMs = 60_000;
+/** So many rooms at most are searched for old days in one tick. */
+const sweepsPerTick = 10;
 
 export class Keeper implements KeeperPort {
   readonly #folder: KeeperFolder;
@@ -89,6 +91,7 @@ export class Keeper implements KeeperPort {
       folder,
       natives,
       roomBytes: settings.roomBytes,
+      days: settings.days,
       server: () => this.#requireServer(),
       renamed: (room) => this.#renamed(room),
       twinsOf: (room) => this.#index.twinsOf(room),
@@ -113,6 +116,10 @@ export class Keeper implements KeeperPort {
     return this.#rooms.size;
   }
 
+  get days(): number | undefined {
+    return this.#settings.days;
+  }
+
   attach(server: KeeperServer): void {
     this.#server = server;
   }
@@ -129,6 +136,10 @@ export class Keeper implements KeeperPort {
   }
 
   welcome(name: string, handle?: string): KeeperWelcome {
+    return { ...this.#welcome(name, handle), ...(Boolean(this.days) && { keepsDays: true }) };
+  }
+
+  #welcome(name: string, handle?: string): KeeperWelcome {
     if (this.#index.isReplaced(name, handle)) return { isKept: false, hasRoom: false, isReplaced: true };
     const [room] = this.#index.named(name);
     // A room without a secret may have the name of the client's room.
@@ -238,8 +249,10 @@ export class Keeper implements KeeperPort {
   #tick(): void {
     this.#tryDisk(() => {
       this.#open.tick();
+      let sweeps = 0;
       for (const room of this.#rooms.values()) {
         room.saveIfDue();
+        if (sweeps < sweepsPerTick && room.sweepDays()) sweeps += 1;
         if (this.#isExpired(room)) this.#folder.askToForget(room.id);
       }
       for (const id of this.#folder.toForget()) this.#forget(id);
@@ -313,7 +326,7 @@ export class Keeper implements KeeperPort {
       if (view !== undefined || problem !== undefined) rooms[room.id] = { keys: view?.keys, problem };
     }
     this.#healedRooms = damagedFiles(this.#folder).size;
-    this.#folder.writeReport({ pid: process.pid, at: Date.now(), hasEnded, rooms });
+    this.#folder.writeReport({ pid: process.pid, at: Date.now(), hasEnded, days: this.days, rooms });
   }
 
   problems(): string[] {

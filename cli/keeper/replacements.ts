@@ -11,6 +11,7 @@
 import { chmodSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { withSqlite } from '../../src/node/sqlite.ts';
+import { measureDays } from '../../src/node/sqlite-day-copies.ts';
 import { flushFile, flushFolder, makeFolder, move, namesIn, writeWhole } from './durable.ts';
 import { KeeperFolder, type RoomRecord } from './folder.ts';
 import { newerRecord } from './same-room.ts';
@@ -54,6 +55,7 @@ export const discard = ({ files }: Replacement): void => rmSync(files.path, { re
 export function renew({ id, files }: Replacement): number {
   const path = files.databasePath(id);
   const keys = withSqlite(path, {}, (sqlite) => {
+    measureDays(sqlite);
     sqlite.exec(`
       update meta set value = json_remove(value, '$.runs') where name = 'alive';
       insert or replace into meta values ('renewed', hex(randomblob(8)));

@@ -1,9 +1,10 @@
 /** Hands rooms of a backup to a keeper's folder, whose server may run ([KEEP-31]). The invariant: it submits only whole, sound rooms. */
-import { existsSync, lchownSync, lstatSync, statSync } from 'node:fs';
+import { existsSync, lchownSync, lstatSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { withSqlite } from '../../src/node/sqlite.ts';
 import { sizeOf } from '../../src/node/sqlite-check.ts';
+import { copyDays } from '../../src/node/sqlite-day-copies.ts';
 import { snapshot } from '../../src/node/sqlite-snapshot.ts';
 import { hasKnownTables, prepareTables } from '../../src/node/sqlite-tables.ts';
 import { noteOf, sha256Of } from './backup-note.ts';
@@ -53,6 +54,7 @@ export class Restoring implements Disposable {
     const draft = newReplacement(this.#folder, 'drafts', id, 'replaced');
     try {
       await copyDatabase(backup, idInBackup, record, draft.files.databasePath(id));
+      if (this.#folder.report?.days) await carryDays(this.#folder.databasePath(id), draft.files.databasePath(id));
       draft.files.save(id, { ...record, keys: renew(draft) });
       this.#handOver(draft.files.path);
       submit(this.#folder, draft);
@@ -92,6 +94,15 @@ export class Restoring implements Disposable {
     if (found?.uid === 0) lchownSync(path, owner.uid, owner.gid);
     if (found?.isDirectory()) for (const name of namesIn(path)) this.#handOver(join(path, name), owner);
   }
+}
+
+/** The room may have later days than its backup ([DAY-5]). If its file cannot be copied, they go aside with it. */
+async function carryDays(source: string, target: string): Promise<void> {
+  if (sizeOf(source) === 0) return;
+  const copy = `${target}.days`;
+  const stamp = await snapshot(source, copy).catch(() => undefined);
+  if (stamp !== undefined) withSqlite(target, {}, (sqlite) => copyDays(sqlite, copy));
+  rmSync(copy, { force: true });
 }
 
 async function copyDatabase(backup: KeeperFolder, id: string, { keys }: RoomRecord, target: string): Promise<void> {

@@ -6,6 +6,8 @@ export interface KeeperSettings {
   readonly openRooms: number;
   /** The most bytes of a room's database. */
   readonly roomBytes: number;
+  /** For how many days a room's earlier days stay; undefined without `--keep-days`. */
+  readonly days: number | undefined;
   /** New rooms from one address: in an hour, and at once. */
   readonly roomsPerHour: number;
   /** A room is closed after this long without tabs. A reload takes less. */
@@ -19,6 +21,7 @@ export interface KeeperSettings {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 const dayMs = 86_400_000;
+const daysMax = 366;
 const secretLength = 16;
 
 /** Throws a RangeError that names the variable. */
@@ -33,11 +36,20 @@ export function keeperSettings(environment: Environment): KeeperSettings {
     rooms: count('TABRING_KEEPER_ROOMS', 2000, 0),
     openRooms: count('TABRING_KEEPER_OPEN_ROOMS', 500, 1),
     roomBytes: count('TABRING_KEEPER_ROOM_BYTES', 50_000_000, 100_000),
+    days: daysOf(environment.TABRING_KEEPER_DAYS?.trim()),
     roomsPerHour: count('TABRING_KEEPER_ROOMS_PER_HOUR', 100, 1),
     idleMs: count('TABRING_KEEPER_IDLE_MS', 10_000, 0),
     unusedMs: unusedMsOf(environment.TABRING_KEEPER_UNUSED_DAYS?.trim()),
     secret: secretOf(environment.TABRING_KEEPER_SECRET),
   };
+}
+
+function daysOf(days: string | undefined): number | undefined {
+  if (!days) return undefined;
+  if (/^\d+$/.test(days) && Number(days) <= daysMax) return Number(days);
+  throw new RangeError(
+    `--keep-days or TABRING_KEEPER_DAYS must be a whole number from 0 to ${daysMax}, and is "${days}"`,
+  );
 }
 
 function unusedMsOf(days: string | undefined): number | undefined {

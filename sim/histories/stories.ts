@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { eraseRoom, listRooms, pageLink, revokeInvitation } from '../../src/index.ts';
 import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
+import { dayStories } from './day-stories.ts';
 import type { Edit } from './ledger.ts';
 import { type Page, roomName, storedAfterMs } from './page.ts';
 import { sleep, within } from './platform/clock.ts';
@@ -30,6 +31,7 @@ async function interruptedUpload(world: World): Promise<void> {
 
 export const stories: Readonly<Record<string, Story>> = {
   ...rescueStories,
+  ...dayStories,
 
   '[BLOB-11] the next visit ends an upload to the keeper': kept(interruptedUpload),
   '[BLOB-11] the next visit ends an upload to another device': unkept(interruptedUpload),

@@ -135,6 +135,8 @@ export interface KeeperLink {
   readonly state: KeeperState;
   /** Asks the keeper to keep the room. Resolves with undefined if the server has not answered. */
   ask(token: string | undefined): Promise<KeeperAnswer | undefined>;
+  /** Asks for a link to the keeper's node, and names that node while the link is open. Missing unless it keeps earlier days ([DAY-4]). */
+  nodeWithDays?(): NodeId | undefined;
 }
 
 /** The functions that a transport calls. */

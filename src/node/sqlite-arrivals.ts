@@ -9,6 +9,7 @@ import { includes } from '../core/version/seen.ts';
 import { type KeyState, merge, nothing, onlyVersions, versionAt } from '../core/version/state.ts';
 import { soundEntry } from '../wire/stored.ts';
 import { type Sqlite, sqliteOfNode, withSqlite } from './sqlite.ts';
+import { copyDays } from './sqlite-day-copies.ts';
 import { prepareTables } from './sqlite-tables.ts';
 
 /** Wall times in ms; they count as 0 where they are missing. */
@@ -79,6 +80,7 @@ export async function mergeFiles(sources: readonly Source[], target: string): Pr
       await mergeEntries(sqlite, source.until ?? Number.POSITIVE_INFINITY);
       sqlite.exec('commit; detach source');
     }
+    for (const { path } of sources) copyDays(sqlite, path);
   } finally {
     sqlite.close();
   }

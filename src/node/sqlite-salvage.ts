@@ -8,7 +8,8 @@ import { dotName } from '../core/ids.ts';
 import { salvagedEntry } from '../runtime/damaged-records.ts';
 import { isDamage, type Sqlite, sqliteOfNode, withSqlite } from './sqlite.ts';
 import { damageOf, sizeOf } from './sqlite-check.ts';
-import { prepareTables } from './sqlite-tables.ts';
+import { createDaysSql, dayColumns, dropDays, takeValuesSql } from './sqlite-days.ts';
+import { numberOf, prepareTables } from './sqlite-tables.ts';
 
 const columns = { meta: ['name', 'value'], entries: ['key', 'entry'], bytes: ['key', 'dot', 'bytes'] };
 
@@ -21,17 +22,25 @@ const header = { magic: 'SQLite format 3\0', pageCountAt: 28, pageBytes: 4096 };
 
 /** Writes a sound file to `target`. Rejects with the system's error, as on a full disk. */
 export async function salvage(damaged: string, target: string): Promise<void> {
-  withSqlite(target, {}, (sqlite) => prepareTables(sqlite, target));
-  const firstPage = (await readFile(target)).subarray(0, header.pageBytes);
+  const firstPageAfter = async (create: (sqlite: Sqlite) => void): Promise<Buffer> => {
+    withSqlite(target, {}, create);
+    return (await readFile(target)).subarray(0, header.pageBytes);
+  };
+  const firstPage = await firstPageAfter((sqlite) => prepareTables(sqlite, target));
+  const firstPageWithDays = await firstPageAfter((sqlite) => sqlite.exec(createDaysSql));
   const copy = `${target}.damaged`;
   const sqlite = sqliteOfNode()(target);
   try {
     sqlite.exec('pragma journal_mode = memory; begin');
     if (sizeOf(damaged) > 0) {
-      await copyReadable(damaged, copy, firstPage);
-      await copyRows(copy, sqlite);
+      const isGuessed = await copyReadable(damaged, copy, firstPage);
+      await copyRows(copy, sqlite, columns);
+      // The days come second, since their first page may not fit a file that had none.
+      if (isGuessed) await copyReadable(damaged, copy, firstPageWithDays);
+      await copyRows(copy, sqlite, dayColumns);
     }
     await dropUnsound(sqlite);
+    if (numberOf(sqlite, 'select count(*) from days') === 0) dropDays(sqlite);
     sqlite.exec('commit');
   } finally {
     sqlite.close();
@@ -39,23 +48,27 @@ export async function salvage(damaged: string, target: string): Promise<void> {
   }
 }
 
-async function copyReadable(damaged: string, copy: string, firstPage: Buffer): Promise<void> {
+/** Resolves with whether the copy has got `firstPage`. */
+async function copyReadable(damaged: string, copy: string, firstPage: Buffer): Promise<boolean> {
+  for (const end of ['-wal', '-shm']) await rm(copy + end, { force: true });
   await copyFile(damaged, copy);
   // If the file is sound by itself, the log is that of another file: a backup was copied over a crashed folder.
-  if (damageOf(copy) === undefined) return;
+  if (damageOf(copy) === undefined) return false;
   if (sizeOf(`${damaged}-wal`) > 0) await copyFile(`${damaged}-wal`, `${copy}-wal`);
   await using file = await open(copy, 'r+');
   const { buffer } = await file.read(Buffer.alloc(header.magic.length), { position: 0 });
   // The first page says where the tables begin, which is the same in each new file.
-  if (buffer.toString() !== header.magic) await file.write(firstPage, 0, firstPage.length, 0);
+  const isGuessed = buffer.toString() !== header.magic;
+  if (isGuessed) await file.write(firstPage, 0, firstPage.length, 0);
   // SQLite refuses a file that is shorter than its count of pages. Without a count, it takes the size.
   await file.write(Buffer.alloc(4), 0, 4, header.pageCountAt);
+  return isGuessed;
 }
 
-async function copyRows(path: string, target: Sqlite): Promise<void> {
+async function copyRows(path: string, target: Sqlite, tables: Readonly<Record<string, string[]>>): Promise<void> {
   const source = sqliteOfNode()(path, { readOnly: true });
   try {
-    for (const [table, names] of Object.entries(columns)) {
+    for (const [table, names] of Object.entries(tables)) {
       const insert = target.prepare(`insert or ignore into ${table} values (${names.map(() => '?')})`);
       await inTurns(readableRows(source, table), (row) => insert.run(...names.map((name) => bindable(row[name]))));
     }
@@ -138,5 +151,6 @@ async function dropUnsound(sqlite: Sqlite): Promise<void> {
     );
     return saved === undefined ? remove.run(key) : replace.run(JSON.stringify(saved), key);
   });
+  sqlite.exec(`${takeValuesSql} key in (select key from bytes except select key from entries)`);
   sqlite.exec('delete from bytes where not exists (select 1 from entries where entries.key = bytes.key)');
 }

@@ -11,6 +11,7 @@ import { storageContract } from '../testing/storage.contract.ts';
 import { expectOfflineList } from './offline-list.fixture.ts';
 import { type OpenSqlite, type Sqlite, sqliteOfNode } from './sqlite.ts';
 import { damageTests } from './sqlite-damage.contract.ts';
+import { dayTests } from './sqlite-days.contract.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 import { tableTests } from './sqlite-tables.contract.ts';
 import { batchOf } from './writes.fixture.ts';
@@ -74,6 +75,7 @@ if (openSqlite === undefined) {
 
   describe('the tables', tableTests);
   describe('damaged and shared files', damageTests);
+  describe('earlier days', dayTests);
 
   describe('SQLite', () => {
     const keysOf = async (path: string): Promise<string[]> => {

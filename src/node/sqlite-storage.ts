@@ -16,7 +16,17 @@ import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { isDamage, mayLackSpace, type OpenSqlite, type Sqlite, type Statement } from './sqlite.ts';
 import { withArrivals } from './sqlite-arrivals.ts';
-import { prepareTables, rollBack } from './sqlite-tables.ts';
+import {
+  beginDay,
+  type DayRules,
+  dayBytesSql,
+  dropDays,
+  hasDays,
+  isChange,
+  isDayDue,
+  keepForDays,
+} from './sqlite-days.ts';
+import { prepareTables, rollBack, usedBytesSql } from './sqlite-tables.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
 const keysAtOnce = 5000;
@@ -39,12 +49,16 @@ interface Connection {
   /** Identifies the file, in case another one is put in its place. */
   readonly file: number | undefined;
   isStrict: boolean;
+  /** Whether the file has earlier days that its host no longer wants. They go with the next change, which they would not survive. */
+  hasUnwantedDays: boolean;
 }
 
 /** A host that keeps other writers from the file by a lock of its own. Other processes can then read the file, as a backup does. */
 interface Guardian {
   /** A read or a write has met damage. */
   damaged(): void;
+  /** Set if the file is to keep earlier days. */
+  readonly days?: DayRules | undefined;
 }
 
 export class SqliteStorage implements StoragePort {
@@ -125,6 +139,11 @@ export class SqliteStorage implements StoragePort {
     });
   }
 
+  /** For the host's own reads. StorageFailure. */
+  query<T>(read: (sqlite: Sqlite) => T): T {
+    return this.#try(({ sqlite }) => read(sqlite));
+  }
+
   setNote(name: string, value: string): void {
     this.#try((connection) => {
       this.#transact(connection, true, () => put(connection, name, value));
@@ -203,12 +222,23 @@ export class SqliteStorage implements StoragePort {
   }
 
   #write(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[], isStrict: boolean): void {
+    const keepsDays = writes.some(isChange) && this.#prepareDays(connection);
     this.#transact(connection, isStrict, () => {
+      if (keepsDays) keepForDays(connection.sqlite, writes);
       const before = this.#maxBytes === Number.POSITIVE_INFINITY ? undefined : usedBytes(connection);
       for (const write of writes) apply(connection, this.#guardian ? dated(connection, write) : write);
       for (const shard of shards) put(connection, `reaped ${shard.shard}`, JSON.stringify(shard));
       if (before !== undefined) this.#checkLimit(writes, before, usedBytes(connection));
     });
+  }
+
+  /** Returns whether the file keeps days. A new day has its own transaction, so a full room does not make it at each refused write. */
+  #prepareDays(connection: Connection): boolean {
+    const [{ sqlite }, rules, now] = [connection, this.#guardian?.days, Date.now()];
+    if (connection.hasUnwantedDays) this.#transact(connection, false, () => dropDays(sqlite));
+    connection.hasUnwantedDays = false;
+    if (rules && isDayDue(sqlite, rules, now)) this.#transact(connection, false, () => beginDay(sqlite, rules, now));
+    return rules !== undefined;
   }
 
   /**
@@ -258,7 +288,7 @@ export class SqliteStorage implements StoragePort {
   #try<T>(use: (connection: Connection) => T): T {
     const connection = this.#connection;
     try {
-      this.#connection ??= connect(this.#path, this.#openSqlite, this.#guardian !== undefined);
+      this.#connection ??= connect(this.#path, this.#openSqlite, this.#guardian);
       return use(this.#connection);
     } catch (error) {
       if (isDamage(error) || error instanceof SyntaxError) this.#guardian?.damaged();
@@ -312,7 +342,12 @@ function checkpoint(sqlite: Sqlite): boolean {
   }
 }
 
-function connect(path: string, openSqlite: OpenSqlite, isShared: boolean): Connection {
+function connect(
+  path: string,
+  openSqlite: OpenSqlite,
+  guardian?: Guardian,
+  isShared = guardian !== undefined,
+): Connection {
   // The file has the secret of its room, and is not encrypted.
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   closeSync(openSync(path, 'a', 0o600));
@@ -322,11 +357,12 @@ function connect(path: string, openSqlite: OpenSqlite, isShared: boolean): Conne
     // On macOS, fsync leaves data in the cache of the drive. Other systems ignore this setting.
     sqlite.exec('pragma fullfsync = on');
     prepareTables(sqlite, path);
-    return { sqlite, statements: new Map(), file: fileAt(path), isStrict: true };
+    const hasUnwantedDays = guardian?.days === undefined && hasDays(sqlite);
+    return { sqlite, statements: new Map(), file: fileAt(path), isStrict: true, hasUnwantedDays };
   } catch (error) {
     sqlite.close();
     // Sharing needs a further file.
-    if (isShared && mayLackSpace(error)) return connect(path, openSqlite, false);
+    if (isShared && mayLackSpace(error)) return connect(path, openSqlite, guardian, false);
     throw error;
   }
 }
@@ -337,10 +373,9 @@ function prepared({ sqlite, statements }: Connection, sql: string): Statement {
   return statement;
 }
 
-/** Free pages do not count: the commit gives them back. */
+/** Earlier days do not count. */
 function usedBytes(connection: Connection): number {
-  const sql = `select (page_count - freelist_count) * page_size as bytes
-    from pragma_page_count(), pragma_freelist_count(), pragma_page_size()`;
+  const sql = `select max(0, (${usedBytesSql}) - ${dayBytesSql}) as bytes`;
   return Number(Object(prepared(connection, sql).get()).bytes);
 }
 

@@ -5,6 +5,8 @@
  *   entries  key       → Entry, in JSON
  *   bytes    key, dot  → values
  *
+ * A keeper's file may also have the tables of sqlite-days.ts, which earlier builds ignore.
+ *
  * Earlier builds made the same tables WITHOUT ROWID, where a row of 1,000 bytes takes more than a page, and never shrank the file.
  * The invariant: all statements work on both layouts. So a file whose migration fails stays in use, and earlier builds open a migrated one.
  */
@@ -25,7 +27,12 @@ const tables = Object.entries({
 /** Up to this size, a file is rebuilt in memory: a container may have no folder for temporary files. */
 const inMemoryBytes = 256_000_000;
 
-const numberOf = (sqlite: Sqlite, sql: string): number => Number(Object.values(Object(sqlite.prepare(sql).get()))[0]);
+/** Free pages do not count: the commit gives them back. */
+export const usedBytesSql = `select (page_count - freelist_count) * page_size
+  from pragma_page_count(), pragma_freelist_count(), pragma_page_size()`;
+
+export const numberOf = (sqlite: Sqlite, sql: string): number =>
+  Number(Object.values(Object(sqlite.prepare(sql).get()))[0]);
 
 /** False for a file of a later build, and for one whose first opening was cut short. */
 export function hasKnownTables(sqlite: Sqlite): boolean {

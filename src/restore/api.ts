@@ -1,4 +1,4 @@
-/** The public types of `restoreRoom`. */
+/** The public types of `restoreRoom`, and of a room's earlier days. */
 
 /** The options of `restoreRoom`. */
 export interface RestoreOptions {
@@ -42,4 +42,25 @@ export interface RestoreReport {
   keys: number;
   /** False if this tab was not up to date. Deletions that it did not know of may then remove files and text again. */
   wasCurrent: boolean;
+}
+
+/** A room as its keeper had it before the first change of a day. */
+export interface EarlierDay {
+  readonly id: string;
+  /** The time of that change by the keeper's clock, in ms since 1970. */
+  readonly at: number;
+  /** The size of all its values and files. */
+  readonly bytes: number;
+}
+
+/** The options of `fetchDay`. */
+export interface FetchDayOptions {
+  /** Gets the share that has arrived, from 0 to 1. */
+  onProgress?: ((done: number) => void) | undefined;
+  signal?: AbortSignal | undefined;
+}
+
+/** The result of `fetchDay`: a backup that `restoreRoom` can read any number of times. */
+export interface FetchedDay {
+  readonly day: EarlierDay;
 }

@@ -6,6 +6,7 @@ import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../core/file-k
 import { utf8Of } from '../core/utf8.ts';
 import { type FileRecord, hashOf, standingRecord } from '../room-file/imported-files.ts';
 import type { KeyLine } from '../room-file/record.ts';
+import type { DistantChunks } from './day-content.ts';
 import { attempt, type Run, read } from './run.ts';
 
 interface SavedFile {
@@ -29,7 +30,7 @@ export class RestoredFiles {
     this.#run = run;
   }
 
-  async take({ key, values }: KeyLine): Promise<void> {
+  async take({ key, values }: Pick<KeyLine, 'key' | 'values'>): Promise<void> {
     const id = fileOf(key);
     // The mark of an unused file stays behind, so that the file gets its whole time again.
     if (id === undefined || id.includes('/') || this.#done.has(id)) return;
@@ -44,6 +45,27 @@ export class RestoredFiles {
       if (!this.#run.dryRun) await this.#write(id, file);
       this.#run.report.files.missing += 1;
     });
+  }
+
+  /** Ends a backup whose lines had no chunks. Yields 1 for each chunk of a file that the room lacks. A dry run fetches none. */
+  async *fetchLacking(distant: DistantChunks): AsyncGenerator<number> {
+    const { dryRun, signal, report } = this.#run;
+    for (const [id, file] of [...this.#waiting]) {
+      const keys = chunksIn(file.record)?.map((_, index) => chunkKey(id, index));
+      if (!keys?.every((key) => distant.has(key))) continue;
+      let isLacking = false;
+      await this.#unlessPresent(id, file, () => {
+        isLacking = true;
+      });
+      if (!isLacking || dryRun) this.#waiting.delete(id);
+      if (!isLacking) continue;
+      if (dryRun) report.files.missing += 1;
+      for (const key of keys) {
+        if (!dryRun) await this.take({ key, values: [...(await distant.fetch(key, signal))] });
+        yield 1;
+      }
+    }
+    await this.end();
   }
 
   /** Reports the files that neither the backup nor the room has whole. */

@@ -11,7 +11,8 @@ import type { KeyLine } from '../room-file/record.ts';
 import { attachmentsOf } from '../store/attachments.ts';
 import { Documents, documentNameOf, documentOf } from '../store/document-tools.ts';
 import { isUpToDate } from '../store/up-to-date.ts';
-import type { RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
+import type { FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
+import { contentOf } from './day-content.ts';
 import { restoreDocument } from './documents.ts';
 import { RestoredFiles } from './files.ts';
 import { restoreItem } from './items.ts';
@@ -20,15 +21,16 @@ import { attempt, messageOf, type Run } from './run.ts';
 const itemsAtOnce = 32;
 
 /**
- * Brings back the items, files and Yjs documents of a file of `exportRoom`, into its own room or another one. Later additions stay. It
- * resolves when all writes are stored, at least on this device, and may be repeated. Show the `problems` of its report to the user.
+ * Brings back the items, files and Yjs documents of a file of `exportRoom` or a day of `fetchDay`, into its own room or another one.
+ * Later additions stay. It resolves when all writes are stored, at least on this device, and may be repeated.
+ * Show the `problems` of its report to the user.
  *
  * Rejects with an OtherFileError if the file is no export, with a ClosedError or the signal's reason, and with a TypeError for wrong
- * arguments.
+ * arguments. With a day, it also rejects as `fetchDay` does.
  */
 export async function restoreRoom(
   store: Store<unknown>,
-  backup: FileSource,
+  backup: FileSource | FetchedDay,
   options: RestoreOptions = {},
 ): Promise<RestoreReport> {
   const attachments = attachmentsOf(Object(store));
@@ -57,7 +59,7 @@ export async function restoreRoom(
 }
 
 /** Yields the number of keys that each step has dealt with. */
-async function* restoreLines(run: Run, backup: FileSource): AsyncGenerator<number> {
+async function* restoreLines(run: Run, backup: FileSource | FetchedDay): AsyncGenerator<number> {
   const [files, documents, items] = [new RestoredFiles(run), new Documents(), new Map<string, KeyLine>()];
   const restoreItems = async (): Promise<number> => {
     const lines = [...items.values()];
@@ -67,7 +69,8 @@ async function* restoreLines(run: Run, backup: FileSource): AsyncGenerator<numbe
     );
     return lines.length;
   };
-  for await (const parsed of parseFile(backup)) {
+  const day = contentOf(backup);
+  for await (const parsed of day?.lines ?? parseFile(backup as FileSource)) {
     run.signal.throwIfAborted();
     if ('problem' in parsed) {
       if (parsed.problem instanceof OtherFileError) throw parsed.problem;
@@ -87,11 +90,13 @@ async function* restoreLines(run: Run, backup: FileSource): AsyncGenerator<numbe
     }
   }
   yield restoreItems();
-  await files.end();
+  if (!day) await files.end();
   for (const [prefix, saved] of documents) {
     await restoreDocument(run, prefix, saved);
     yield saved.size;
   }
+  // They take longest, and the visit may be short.
+  if (day) yield* files.fetchLacking(day.chunks);
 }
 
 function thingOf({ key, line }: ParsedLine): Pick<RestoreProblem, 'kind' | 'name'> {

@@ -74,6 +74,8 @@ const keeperWelcome = v.object({
   hasRoom: v.optional(v.boolean()),
   /** The keeper has followed the room to another secret ([KEEP-20]). */
   isReplaced: v.optional(v.boolean()),
+  /** The keeper's nodes answer questions about earlier days ([DAY-4]). */
+  keepsDays: v.optional(v.boolean()),
   ...toldLineage.entries,
 });
 

@@ -3,6 +3,7 @@
 import { abortable } from '../async/abortable.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
+import type { DayPort } from './day-port.ts';
 import type { FilePort } from './file-port.ts';
 import { borrowing } from './lent-values.ts';
 
@@ -22,6 +23,7 @@ export interface Attachments {
   isDiskFailing(): boolean;
   unsynced(): UnsyncedKeys;
   files(): FilePort;
+  days(): DayPort;
   borrowing: typeof borrowing;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush, of?: 'collection' | 'edit'): () => void;
@@ -37,6 +39,7 @@ export function createAttachments(
   storeId: () => string,
   { closed, alarms }: Pick<Driver, 'closed' | 'alarms'>,
   files: () => FilePort,
+  days: DayPort,
 ): Attachments {
   const flushes = new Map<Flush, 'collection' | 'edit'>();
   const unsynced = new UnsyncedKeys();
@@ -45,6 +48,7 @@ export function createAttachments(
     isDiskFailing: () => alarms().some(({ code }) => code === 'storage-lost' || code === 'storage-failed'),
     unsynced: () => unsynced,
     files,
+    days: () => days,
     borrowing,
     beforeClose(flush, of = 'collection') {
       flushes.set(flush, of);

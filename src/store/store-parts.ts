@@ -17,6 +17,7 @@ import { AlarmTimes } from './alarm-times.ts';
 import { expectReply } from './answers.ts';
 import { type Attachments, createAttachments } from './attachments.ts';
 import { ChangeEvents } from './change-events.ts';
+import { createDayPort } from './day-port.ts';
 import { createFilePort } from './file-port.ts';
 import type { HoldPort } from './hold-prefix.ts';
 import type { KeeperCare } from './keeper-care.ts';
@@ -63,11 +64,12 @@ export class StoreParts {
     this.#events = events;
     this.cipher = sealing.values;
     this.host = host;
+    const days = createDayPort(host.ports.transport, this.cipher);
     this.driver = new Driver(host, {
       notice: (notice) => this.#notice(notice),
       linksChanged: () => this.changeEvents.membership(),
       alarm: () => this.changeEvents.alarms(),
-      payload: (peer, bytes) => this.digests.hear(peer, bytes),
+      payload: (peer, bytes) => days.hear(peer, bytes) || this.digests.hear(peer, bytes),
       cleared: () => host.remember?.(),
       halted: (reason) => void this.shutdown.close(reason).catch(() => undefined),
     });
@@ -80,6 +82,7 @@ export class StoreParts {
       () => this.storeId,
       this.driver,
       () => createFilePort(this.driver, this.requests, () => this.node, host.ports.transport),
+      days,
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({

@@ -1,5 +1,5 @@
 /** The way back from a wiped board, by the room's menu and beside the packed keeper. */
-import { appendFile, mkdtemp, readFile } from 'node:fs/promises';
+import { appendFile, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
@@ -22,6 +22,19 @@ globalThis.showNote = () => {
   text.observe(() => (quote.textContent = text));
 };`;
 
+async function showNote(page: Page): Promise<void> {
+  await page.waitForFunction('globalThis.tabring');
+  await page.evaluate('showNote()');
+}
+
+let built: Promise<string> | undefined;
+
+async function buildBoard(): Promise<string> {
+  const template = await copyTemplate('board');
+  await appendFile(join(template, 'src/main.tsx'), note);
+  return build(template);
+}
+
 async function cameraPhoto(page: Page) {
   const base64 = await page.evaluate(() => {
     const canvas = Object.assign(document.createElement('canvas'), { width: 4096, height: 1024 });
@@ -37,9 +50,11 @@ async function openBackup(page: Page, buffer: Buffer): Promise<void> {
   await chooser.setFiles({ name: 'board.jsonl', mimeType: 'text/plain', buffer });
 }
 
-async function expectBoard(page: Page, cards: number): Promise<void> {
+async function expectBoard(page: Page, cards: number, photos = 1): Promise<void> {
   await expect(page.getByLabel('Title')).toHaveCount(cards, slow);
-  await expect(cardsOf(page).locator('img')).toHaveJSProperty('naturalWidth', 2048, slow);
+  const images = cardsOf(page).locator('img');
+  await expect(images).toHaveCount(photos, slow);
+  for (const image of await images.all()) await expect(image).toHaveJSProperty('naturalWidth', 2048, slow);
   await expect(page.locator('blockquote')).toHaveText('Buy tea.', slow);
   await expect(badgeOf(page).locator('output')).toHaveText('Saved on the server', slow);
 }
@@ -50,17 +65,13 @@ test('[BACK-6] [BLOB-16] one phone wipes a board and frees its photo, and anothe
   test.setTimeout(300_000);
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
-  const [template, rooms] = [await copyTemplate('board'), await mkdtemp(join(project(), 'rooms-'))];
-  await appendFile(join(template, 'src/main.tsx'), note);
-  await using served = await packedCommand(node).serve(['--static', await build(template), '--keep', rooms]);
+  built ??= buildBoard();
+  const rooms = await mkdtemp(join(project(), 'rooms-'));
+  await using served = await packedCommand(node).serve(['--static', await built, '--keep', rooms]);
   const visit = async (url: string) => {
     const tab = await ring.openIn(await ring.newContext(), { url });
     await asPhone(tab.page);
     return { ...tab, dialog: tab.page.getByRole('dialog') };
-  };
-  const showNote = async (page: Page): Promise<void> => {
-    await page.waitForFunction('globalThis.tabring');
-    await page.evaluate('showNote()');
   };
 
   const ada = await visit(served.url);
@@ -109,5 +120,88 @@ test('[BACK-6] [BLOB-16] one phone wipes a board and frees its photo, and anothe
     await showNote(ada.page);
     expect(ada.page.url()).not.toBe(link);
     await expectBoard(ada.page, 1);
+  });
+});
+
+/** The server's clock is a day behind until the file `today` exists. */
+const clockUntil = (today: string): string => `
+const [now, { existsSync }] = [Date.now, require('node:fs')];
+Date.now = () => now() - (existsSync(${JSON.stringify(today)}) ? 0 : 86_400_000);`;
+
+test('[DAY-6] one phone wipes a sealed board, another one gets yesterday back, and it stays', async ({ ring }) => {
+  test.setTimeout(300_000);
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  built ??= buildBoard();
+  const folder = await mkdtemp(join(project(), 'days-'));
+  const [clock, today] = [join(folder, 'clock.cjs'), join(folder, 'today')];
+  await writeFile(clock, clockUntil(today));
+  const options = ['--static', await built, '--keep', join(folder, 'rooms'), '--keep-days', '14'];
+  await using served = await packedCommand(node).serve(options, { NODE_OPTIONS: `--require ${JSON.stringify(clock)}` });
+  const visit = async (url: string): Promise<Page> => {
+    const { page } = await ring.openIn(await ring.newContext(), { url });
+    await asPhone(page);
+    await showNote(page);
+    return page;
+  };
+
+  const ada = await visit(served.url);
+  const link = ada.url();
+  await test.step('yesterday', async () => {
+    for (let card = 0; card < 50; card++) {
+      await ada.getByLabel('New card').fill(`card ${card}`);
+      await ada.keyboard.press('Enter');
+      await expect(ada.getByLabel('New card')).toHaveValue('');
+    }
+    for (const at of [0, 1])
+      await cardsOf(ada)
+        .getByRole('listitem')
+        .nth(at)
+        .getByLabel('Attach photo')
+        .setInputFiles(await cameraPhoto(ada));
+    await ada.evaluate("note.insert(0, 'Buy tea.')");
+    await expectBoard(ada, 50, 2);
+    await ada.goto('about:blank');
+  });
+
+  await writeFile(today, '');
+  const ben = await visit(link);
+  await test.step('the wipe', async () => {
+    await expectBoard(ben, 50, 2);
+    await ben.evaluate('note.delete(0, note.length)');
+    await cardsOf(ben)
+      .getByRole('button', { name: 'Delete' })
+      .evaluateAll((buttons: HTMLElement[]) => buttons.map((button) => button.click()));
+    await expect(ben.getByLabel('Title')).toHaveCount(0, slow);
+    await expect(badgeOf(ben).locator('output')).toHaveText('Saved on the server', slow);
+    await choose(ben, 'Storage');
+    await press(ben, /^Delete them/);
+    await expect(ben.getByRole('dialog')).toContainText(/Freed: [1-9]/, slow);
+    await expect(badgeOf(ben).locator('output')).toHaveText('Saved on the server', slow);
+    await ben.goto('about:blank');
+  });
+
+  const cleo = await visit(link);
+  await test.step('four taps', async () => {
+    const dialog = cleo.getByRole('dialog');
+    await choose(cleo, 'Go back to an earlier day');
+    await expect(dialog).toContainText('Choose one', slow);
+    expect(await misfitsOf(cleo)).toEqual([]);
+    await press(cleo, /^Before /);
+    await expect(dialog.getByRole('row')).toHaveText(['Missing', 'Items50', 'Files2', 'Texts1'], slow);
+    await press(cleo, 'Bring back what is missing');
+    await expect(dialog).toContainText('The backup is restored.', slow);
+    await press(cleo, 'Close');
+    await expectBoard(cleo, 50, 2);
+  });
+
+  await test.step('all phones return', async () => {
+    for (const page of [ben, ada]) {
+      await page.goto(link);
+      await showNote(page);
+    }
+    await ben.getByLabel('New card').fill('sorry');
+    await ben.keyboard.press('Enter');
+    for (const page of [ben, ada, cleo]) await expectBoard(page, 51, 2);
   });
 });

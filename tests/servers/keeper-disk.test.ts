@@ -7,7 +7,16 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
-import { createSecret, json, openSync, revokeInvitation, type Store } from '../../src/index.ts';
+import {
+  createSecret,
+  fetchDay,
+  json,
+  listDays,
+  openSync,
+  restoreRoom,
+  revokeInvitation,
+  type Store,
+} from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 import { killAt } from './kill-at.fixture.ts';
@@ -102,6 +111,27 @@ describe('backups', { timeout: 180_000 }, () => {
     expect(keysIn(data)).toEqual([...many, 'later', 'tea']);
     await using fresh = await openTab(other);
     expect((await fresh.get('tea')).values).toHaveLength(1);
+  });
+
+  test('[DAY-3] [DAY-5] earlier days outlast a restore and a move, and go with a forgotten room', async () => {
+    const serveDays = () => tabring.serve(['--keep', data, '--keep-days', '7']);
+    {
+      await using first = await serveDays();
+      await visit(first, 'kitchen', 'tea');
+      await run('backup', backup);
+      await visit(first, 'kitchen', 'rum');
+    }
+    await using second = await serveDays();
+    await visit(second, 'kitchen', 'gin');
+    for (const command of ['restore', 'backup']) expect(await run(command, backup)).toMatch(/exit 0$/);
+    expect(await run('forget', 'kitchen')).toMatch(/exit 0$/);
+    expect([filesIn(data, ''), asideIn(data)]).toEqual([[], []]);
+
+    await run('restore', backup);
+    await using tab = await openTab(second);
+    for (const day of await listDays(tab)) await restoreRoom(tab, await fetchDay(tab, day));
+    await tab.keep();
+    expect(keysIn(data)).toEqual(['rum', 'tea']);
   });
 
   test('[KEEP-31] [KEEP-32] [SYNC-12] a restore keeps a newer secret and the replaced file, and an open tab refills the room', async () => {

@@ -100,6 +100,13 @@ export const english = {
   groupRooms: 'Rooms',
   groupData: 'Data',
   groupDevices: 'Devices',
+  // Earlier days.
+  earlierDays: 'Go back to an earlier day',
+  chooseDay: 'The server makes a backup before the first change of each day. Choose one to see what would come back.',
+  noEarlierDay: 'The server has no earlier day of this room. It makes a backup before the first change of each day.',
+  dayName: 'Before {time}',
+  fetchingDay: 'Fetching “{name}” …',
+
   // Opening a backup.
   openBackup: 'Open a backup',
   noBackup: '“{name}” is no backup. Choose a file that “Save a backup” has made.',

@@ -105,6 +105,14 @@ export const german: Record<TextName, string> = {
   groupRooms: 'Räume',
   groupData: 'Daten',
   groupDevices: 'Geräte',
+  // Earlier days.
+  earlierDays: 'Zu einem früheren Tag zurück',
+  chooseDay:
+    'Der Server sichert den Raum vor der ersten Änderung jedes Tages. Wähle eine Sicherung, um zu sehen, was zurückkäme.',
+  noEarlierDay: 'Der Server hat keinen früheren Tag dieses Raums. Er sichert ihn vor der ersten Änderung jedes Tages.',
+  dayName: 'Vor dem {time}',
+  fetchingDay: '„{name}“ wird geladen …',
+
   // Opening a backup.
   openBackup: 'Sicherung öffnen',
   noBackup: '„{name}“ ist keine Sicherung. Wähle eine Datei, die mit „Sicherung speichern“ entstanden ist.',

@@ -10,8 +10,10 @@ import {
   readInvitation,
   type Store,
 } from '../../src/index.ts';
+import { offersDays } from '../../src/store/day-offer.ts';
 import { saveRoom } from '../room-parts/save-room.ts';
 import { branches, invitation, remove, setAside, showNewInvitation, shutOut } from './access-views.ts';
+import { showDays } from './day-views.ts';
 import { promptToInstall, wayToInstall } from './installation.ts';
 import { openBackup } from './restore-views.ts';
 import { hasSpaceView, showSpace } from './space-views.ts';
@@ -39,6 +41,7 @@ export const firstView: View = {
         writable && state?.setAside && opens(setAside(writable)),
         store && button(say('backup'), (signal) => saveBackup(menu, store, signal)),
         store && button(say('openBackup'), (signal) => openBackup(menu, store, signal)),
+        store && offersDays(store) && button(say('earlierDays'), (signal) => showDays(menu, store, signal)),
         store && hasSpaceView(store) && button(say('space'), (signal) => showSpace(menu, store, signal)),
       ]),
       group(say('groupDevices'), [

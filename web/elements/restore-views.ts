@@ -3,6 +3,7 @@ import { html, nothing } from 'lit';
 import {
   createInvitation,
   eraseRoom,
+  type FetchedDay,
   type FileSource,
   formatInvitation,
   openStore,
@@ -21,8 +22,8 @@ import type { Words } from './words.ts';
 interface Backup {
   readonly title: TextName;
   readonly name: string;
-  /** Gives the lines of an export, anew at each call. `progress` gets the share that is read, from 0 to 1. */
-  open(progress?: (done: number) => void): FileSource;
+  /** Gives a day, or the lines of an export anew at each call. `progress` gets the share that is read, from 0 to 1. */
+  open(progress?: (done: number) => void): FileSource | FetchedDay;
 }
 
 const kinds = { items: 'restoreItems', files: 'restoreFiles', documents: 'restoreTexts' } as const;
@@ -52,7 +53,12 @@ const note = ({ title, name }: Backup, text: TextName): View => ({
   content: ({ words }) => html`<p>${words.say(text, { name })}</p>`,
 });
 
-async function showPreview(menu: Menu, store: Store<unknown>, backup: Backup, signal: AbortSignal): Promise<void> {
+export async function showPreview(
+  menu: Menu,
+  store: Store<unknown>,
+  backup: Backup,
+  signal: AbortSignal,
+): Promise<void> {
   menu.show(note(backup, 'restoreReading'));
   try {
     const report = await restoreRoom(store, backup.open(menu.progress), { dryRun: true, signal });

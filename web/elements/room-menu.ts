@@ -1,7 +1,8 @@
 /** `<tabring-room-menu>`: a button, and a dialog with one view at a time ([APP-4]). Invariant: one action runs at a time, and its failure shows. */
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { eraseRoom, pageLink } from '../../src/index.ts';
+import { eraseRoom, openSync, pageLink } from '../../src/index.ts';
+import { offersDays } from '../../src/store/day-offer.ts';
 import { qrStyles } from '../room-parts/qr-code.ts';
 import type { RoomMenuElement } from './api.ts';
 import type { TextName } from './english.ts';
@@ -14,7 +15,7 @@ import type { Menu, View } from './view.ts';
 interface Action {
   readonly stop: AbortController;
   /** From 0 to 1, if it is known. */
-  done?: number;
+  done?: number | undefined;
 }
 
 export class RoomMenu extends RoomElement implements RoomMenuElement {
@@ -49,6 +50,9 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
       this.refresh();
     };
     store.closed.addEventListener('abort', closed, { signal });
+    // The server may answer only when the menu is open already.
+    const stop = openSync(store).subscribe(() => this.#view === firstView && offersDays(store) && this.refresh());
+    signal.addEventListener('abort', stop);
     // This is when browsers agree.
     const persist = (): void => void store.persist().catch(() => undefined);
     addEventListener('appinstalled', persist, { signal });

@@ -23,7 +23,8 @@ export interface Menu {
   field(): HTMLTextAreaElement | null;
   show(view: View): void;
   tell(...texts: TextName[]): void;
-  progress(done: number): void;
+  /** From 0 to 1; undefined if that is not known. */
+  progress(done: number | undefined): void;
   reload(prepare: () => void): Promise<void>;
   erase(force: boolean): Promise<void>;
 }

@@ -17,6 +17,7 @@ export class KeeperRequests {
   hasRoom: boolean | undefined;
   /** Whether the keeper has said that the room's secret was replaced ([KEEP-20]). */
   isReplaced = false;
+  keepsDays = false;
   /** The room's lineage at the keeper. It is another object after each welcome, and when the keeper has taken the room. */
   lineage: Lineage = {};
   readonly #send: (message: ClientMessage) => void;
@@ -33,6 +34,7 @@ export class KeeperRequests {
   welcomed(keeper: KeeperWelcome | undefined): void {
     this.isReplaced = keeper?.isReplaced === true;
     this.hasRoom = keeper?.hasRoom;
+    this.keepsDays = keeper?.keepsDays === true;
     this.lineage = fromTold(keeper ?? {});
     this.#mayAsk = keeper !== undefined;
     if (keeper === undefined) this.state = 'none';
@@ -53,7 +55,7 @@ export class KeeperRequests {
       this.hasRoom ? { type: 'ask-keeper', id } : { type: 'keep', id, ...request },
     );
     if (answer?.refusal === 'unkept') {
-      this.welcomed({ isKept: false, hasRoom: false });
+      this.welcomed({ isKept: false, hasRoom: false, keepsDays: this.keepsDays });
       return undefined;
     }
     if (answer !== undefined && answer.refusal === undefined) this.kept();

@@ -90,7 +90,7 @@ export class SignalRouter {
     if (type === 'revoked') this.#host.revoked?.(parseVoucher(text));
     if (type === 'secret') return this.#receiveSecret(text);
     if (type === 'lineage') return this.#receiveLineage(text);
-    if (type === 'ask' || type === 'digest') return this.#host.other(from.peer, bytes);
+    if (['ask', 'digest', 'ask-days', 'days'].includes(type ?? '')) return this.#host.other(from.peer, bytes);
     if (type !== 'signal') return type !== undefined;
     const toRelay = parseAddressedSignal(text);
     if (toRelay) return this.#relay(from, toRelay.to, toRelay.payload);

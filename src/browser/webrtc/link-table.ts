@@ -10,12 +10,15 @@ import type { Roster } from './roster.ts';
 
 /** From this number of links on, closed ones that are not wanted are forgotten. */
 const linksMax = 256;
+/** In ms. */
+const keeperNeededMs = 30_000;
 
 export class LinkTable {
   readonly #roster: Roster;
   readonly #links = new Map<NodeId, PeerLink>();
   #dialled: ReadonlySet<NodeId> = new Set();
   #isMember = false;
+  #keeperNeededUntil = Number.NEGATIVE_INFINITY;
   /** Undefined before `start`. */
   #host: LinkHost | undefined;
 
@@ -88,9 +91,20 @@ export class LinkTable {
     this.#isMember = isMember;
   }
 
-  /** Closes the link, unless the core dials the peer ([NET-12]). */
+  /** Wants the link to the keeper for a while, which a visitor in a crowd may not have. */
+  needKeeper(): void {
+    this.#keeperNeededUntil = performance.now() + keeperNeededMs;
+  }
+
+  #isNeeded(peer: NodeId): boolean {
+    return (
+      this.#dialled.has(peer) || (this.get(peer)?.isKeeper === true && performance.now() < this.#keeperNeededUntil)
+    );
+  }
+
+  /** Closes the link, unless this node needs it ([NET-12]). */
   hangUp(peer: NodeId): void {
-    if (this.#dialled.has(peer)) return;
+    if (this.#isNeeded(peer)) return;
     const link = this.linkTo(peer);
     // If the link was hung up before, an attempt under way is the peer's own wish, and goes on.
     if (link === undefined || (link.isHungUp && !link.isOpen)) return;
@@ -107,7 +121,7 @@ export class LinkTable {
       knowsMembers: this.knowsMembers,
       link: (peer) => this.#links.get(peer),
     });
-    for (const link of this.#links.values()) link.want(this.#dialled.has(link.peer) || present.has(link.peer));
+    for (const link of this.#links.values()) link.want(this.#isNeeded(link.peer) || present.has(link.peer));
   }
 
   /** Says goodbye, so that no peer has to wait for a timeout ([NET-2]). `isDeath`: an injected crash, which says nothing. */

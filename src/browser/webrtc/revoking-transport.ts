@@ -77,7 +77,7 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
   override keeper(): KeeperLink | undefined {
     const keeper = super.keeper();
     if (keeper?.state === 'offered' && this.#isRepetitionDue) return { state: 'unknown', ask: async () => undefined };
-    return keeper && { state: keeper.state, ask: (token) => keeper.ask(token).finally(() => this.#look()) };
+    return keeper && { ...keeper, ask: (token) => keeper.ask(token).finally(() => this.#look()) };
   }
 
   revocation(): Revocation | undefined {

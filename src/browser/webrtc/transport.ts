@@ -344,7 +344,15 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   keeper(): KeeperLink | undefined {
-    return this.#rendezvous.keeper();
+    const keeper = this.#rendezvous.keeper();
+    return keeper && this.keeperRequests?.keepsDays ? { ...keeper, nodeWithDays: () => this.#linkedKeeper() } : keeper;
+  }
+
+  #linkedKeeper(): NodeId | undefined {
+    if (this.#stopped.signal.aborted || this.#rendezvous.isRetired) return undefined;
+    this.#links.needKeeper();
+    this.#chooseLinks();
+    return this.#links.neighbours().find(({ isKeeper }) => isKeeper)?.peer;
   }
 
   get keeperRequests(): KeeperRequests | undefined {

@@ -1,0 +1,49 @@
+/** Reads a room's earlier days for a tab ([DAY-4]). The invariant: it writes nothing, and each answer fits into a payload. */
+import { allChunks, isChunk } from '../core/file-keys.ts';
+import { answerBytes, type DayAnswer, type DayPiece, type DayQuestion, listedDaysMax } from '../wire/day-messages.ts';
+import type { Sqlite } from './sqlite.ts';
+import { hasDays, isInDaySql, ofRoomSql } from './sqlite-days.ts';
+
+const sizeSql = `ifnull(length(v.bytes), (select length(b.bytes) ${ofRoomSql()}))`;
+const ofDaySql = `from day_values v where ${isInDaySql(':number')}`;
+
+export function answerOf(sqlite: Sqlite, question: DayQuestion): DayAnswer {
+  if (question.day === undefined) return { days: hasDays(sqlite) ? listOf(sqlite) : [] };
+  const day = hasDays(sqlite) && sqlite.prepare('select number, count from days where id = ?').get(question.day);
+  if (!day) return { refusal: 'gone' };
+  const { number, count } = Object(day);
+  const page = pageOf(sqlite, number, question);
+  if (question.key !== undefined || question.from !== undefined) return page;
+  const sql = `select total(${sizeSql}) as bytes ${ofDaySql} and substr(key, 1, length(:chunks)) != :chunks`;
+  const { bytes } = Object(sqlite.prepare(sql).get({ number, chunks: Buffer.from(allChunks) }));
+  return { ...page, total: { values: count, bytes } };
+}
+
+function listOf(sqlite: Sqlite): DayAnswer['days'] {
+  const sql = 'select id, at, size as bytes from days where count > 0 order by at desc, number desc limit ?';
+  return sqlite.prepare(sql).all(listedDaysMax).map(Object);
+}
+
+function pageOf(sqlite: Sqlite, number: number, { key: only, from, bytes }: DayQuestion): DayAnswer {
+  const following = sqlite.prepare(`select rowid, key, dot, ${sizeSql} as size ${ofDaySql}
+    and (key, dot) >= (cast(:key as blob), :dot) order by key, dot limit 1 offset :skipped`);
+  const slice = sqlite.prepare(`select substr(ifnull(v.bytes, (select b.bytes ${ofRoomSql()})), ? + 1, ?) as data
+    from day_values v where rowid = ?`);
+  const pieces: DayPiece[] = [];
+  let { key, dot, offset } = from ?? { key: only ?? '', dot: '', offset: 0 };
+  let left = Math.max(answerBytes.least, Math.min(bytes, answerBytes.most));
+  for (; ; offset = 0) {
+    const row = Object(following.get({ number, key, dot, skipped: Math.min(pieces.length, 1) }));
+    if (row.key === undefined) return { pieces };
+    [key, dot] = [Buffer.from(row.key).toString(), row.dot];
+    if (only !== undefined && key !== only) return { pieces };
+    if (left <= 0) return { pieces, next: { key, dot, offset } };
+    const rest = only === undefined && isChunk(key) ? 0 : Math.max(0, row.size - offset);
+    const length = Math.min(rest, Math.ceil((left * 3) / 4));
+    const data = Buffer.from(length > 0 ? Object(slice.get(offset, length, row.rowid)).data : []);
+    const piece = { key, dot, ...(row.size !== null && { data: data.toString('base64url') }) };
+    pieces.push(piece);
+    if (length < rest) return { pieces, next: { key, dot, offset: offset + length } };
+    left -= Buffer.byteLength(JSON.stringify(piece)) + 1;
+  }
+}

@@ -1,0 +1,178 @@
+/** The tests of earlier days, which sqlite-storage.test.ts runs with a Node.js that has SQLite. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Write } from '../core/storage.ts';
+import type { DayQuestion } from '../wire/day-messages.ts';
+import { type Sqlite, sqliteOfNode, withSqlite } from './sqlite.ts';
+import { mergeFiles } from './sqlite-arrivals.ts';
+import { sizeOf } from './sqlite-check.ts';
+import { answerOf } from './sqlite-day-answers.ts';
+import { measureDays } from './sqlite-day-copies.ts';
+import { salvage } from './sqlite-salvage.ts';
+import { SqliteStorage } from './sqlite-storage.ts';
+
+const actor = 'abcdefghij';
+const roomBytes = 300_000;
+
+/** The n-th write of a key, which replaces the one before. Without a text, it deletes. */
+function writeOf(key: string, n: number, text?: string): Write {
+  const values = text === undefined ? [] : [[[actor, n], Buffer.from(`.${text}`).subarray(1)] as const];
+  const live = values.map(([dot, { length }]) => ({ dot, size: length, time: 0 }));
+  return { kind: 'key', key, entry: { seen: [[actor, 0, [1, n]]], live, hintFor: [] }, values, drop: [[actor, n - 1]] };
+}
+
+const setDay = (day: number): void => void vi.setSystemTime((20_000 + day) * 86_400_000);
+
+/** Resolves with the bytes that count for the room's limit. */
+async function write(path: string, writes: Write[], days = 5, loadedAt = 0): Promise<number> {
+  const guardian = { damaged: vi.fn(), days: days > 0 ? { days, roomBytes, loadedAt } : undefined };
+  const storage = new SqliteStorage(path, sqliteOfNode(), roomBytes, guardian);
+  try {
+    await storage.open(vi.fn());
+    await storage.write({ id: 1, strict: false, writes });
+    return storage.usedBytes ?? Number.NaN;
+  } finally {
+    await storage.close();
+  }
+}
+
+const question = { type: 'ask-days', id: 1, bytes: 1e9 } as const;
+
+function textsOf(sqlite: Sqlite, day: string): Record<string, string> {
+  const texts: Record<string, string> = {};
+  let from: DayQuestion['from'];
+  do {
+    const answer = answerOf(sqlite, { ...question, day, from });
+    expect(Buffer.byteLength(JSON.stringify(answer))).toBeLessThan(65_000);
+    for (const { key, data } of answer.pieces ?? [])
+      texts[key] = (texts[key] ?? '') + (data === undefined ? 'lost' : Buffer.from(data, 'base64url'));
+    from = answer.next;
+  } while (from);
+  return texts;
+}
+
+/** The newest first. */
+const daysIn = (path: string) =>
+  withSqlite(path, {}, (sqlite) => answerOf(sqlite, question).days?.map(({ id }) => textsOf(sqlite, id)));
+
+export function dayTests(): void {
+  let folder: string;
+  let path: string;
+  const newPath = (): string => join(mkdtempSync(join(folder, 'file-')), 'node.sqlite');
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'tabring-'));
+    path = newPath();
+    setDay(0);
+  });
+  afterEach(() => {
+    vi.useRealTimers();
+    rmSync(folder, { recursive: true });
+  });
+
+  test('[DAY-1] each day is the room before its first change', async () => {
+    const step = fc.record({
+      later: fc.constantFrom(0, 0, 1, 1, 3),
+      key: fc.constantFrom('a', 'a\0b', 'ä', '\x01'.repeat(1024)),
+      length: fc.constantFrom(undefined, 0, 1, 36_000, 40_000),
+    });
+    const property = fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 12 }), async (steps) => {
+      const [file, room, counts] = [newPath(), new Map<string, string>(), new Map<string, number>()];
+      const days = new Map<number, Record<string, string>>();
+      let today = 0;
+      for (const { later, key, length } of steps) {
+        today += later;
+        setDay(today);
+        if (!days.has(today)) days.set(today, Object.fromEntries(room));
+        const n = (counts.get(key) ?? 0) + 1;
+        const text = length === undefined ? undefined : ''.padEnd(length, `${n}abcdef`);
+        counts.set(key, n);
+        await write(file, [writeOf(key, n, text)]);
+        if (text === undefined) room.delete(key);
+        else room.set(key, text);
+      }
+      const kept = [...days].filter(([day, texts]) => day > today - 5 && Object.keys(texts).length > 0);
+      expect(daysIn(file)).toEqual(kept.map(([, texts]) => texts).reverse());
+    });
+    await fc.assert(property, { seed: 1, numRuns: 8 });
+  });
+
+  test('[DAY-1] a wipe is recorded after the clock has gone back', async () => {
+    setDay(900);
+    await write(path, [writeOf('a', 1, 'tea')]);
+    setDay(1);
+    await write(path, [writeOf('a', 2)]);
+    expect(daysIn(path)).toEqual([{ a: 'tea' }]);
+  });
+
+  test('[DAY-2] [DAY-3] filling and emptying a room ends no day, and stays within the bound', async () => {
+    await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum')]);
+    setDay(1);
+    const removal: Write = { kind: 'key', key: 'b', entry: undefined, values: [], drop: [] };
+    await write(path, [writeOf('a', 1, 'under the same dot'), removal]);
+    for (let n = 1; n < 20; n++) {
+      setDay(1 + n / 4);
+      // The server starts anew each time.
+      await write(path, [writeOf('junk', n, 'x'.repeat(250_000))], 5, Date.now());
+    }
+    expect(daysIn(path)?.at(-1)).toEqual({ a: 'tea', b: 'rum' });
+    expect(sizeOf(path)).toBeLessThan((5 + 4) * roomBytes);
+    await expect(write(path, [writeOf('more', 1, 'x'.repeat(50_000))])).rejects.toMatchObject({ kind: 'full' });
+  });
+
+  test('[DAY-3] a value is stored once, frees the room when it is deleted, and goes with its last day', async () => {
+    await write(path, [writeOf('photo', 1, 'pixel'.repeat(40_000))]);
+    const size = sizeOf(path);
+    for (const day of [1, 2, 3]) {
+      setDay(day);
+      await write(path, [writeOf('a', day, 'tea')]);
+    }
+    expect(await write(path, [writeOf('photo', 2)])).toBeLessThan(40_000);
+    expect(sizeOf(path)).toBeLessThan(size + 10_000);
+    setDay(8);
+    expect(await write(path, [writeOf('a', 4)])).toBeGreaterThan(20_000);
+    expect(readFileSync(path).includes('pixel')).toBe(false);
+  });
+
+  test('[DAY-3] without the option, the days go with the next change', async () => {
+    await write(path, [writeOf('a', 1, 'green tea')]);
+    setDay(1);
+    await write(path, [writeOf('a', 2)]);
+    await write(path, [], 0);
+    expect(daysIn(path)).toHaveLength(1);
+    await write(path, [writeOf('a', 3, 'rum')], 0);
+    expect([daysIn(path), readFileSync(path).includes('green tea')]).toEqual([[], false]);
+  });
+
+  test('[DAY-5] a merge keeps the days of each file apart, also if it is repeated', async () => {
+    const [twin, once, twice, long] = [newPath(), newPath(), newPath(), 'x'.repeat(100_000)];
+    await write(path, [writeOf('a', 1, long), writeOf('b', 1, 'rum')]);
+    await write(twin, [writeOf('c', 1, 'gin')]);
+    setDay(1);
+    await write(path, [writeOf('d', 1, 'ale')]);
+    await write(twin, [writeOf('a', 2)]);
+    await mergeFiles([{ path }, { path: twin }], once);
+    await mergeFiles([{ path: once }, { path: twin }], twice);
+    withSqlite(twice, {}, measureDays);
+    setDay(2);
+    expect(await write(twice, [writeOf('b', 2), writeOf('c', 2)])).toBeLessThan(40_000);
+    expect(daysIn(twice)).toEqual([{ b: 'rum', c: 'gin', d: 'ale' }, { a: long, b: 'rum' }, { c: 'gin' }]);
+  });
+
+  test('[DAY-5] a zeroed page costs a day only what stood on it', async () => {
+    await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum')]);
+    setDay(1);
+    await write(path, [writeOf('a', 2)]);
+    const [whole, saved] = [readFileSync(path), [] as unknown[]];
+    for (let at = 0; at < whole.length; at += 4096) {
+      const target = newPath();
+      writeFileSync(path, Buffer.from(whole).fill(0, at, at + 4096));
+      await salvage(path, target);
+      saved.push(daysIn(target));
+    }
+    const harmed = saved.filter((days) => JSON.stringify(days) !== '[{"a":"tea","b":"rum"}]');
+    expect(harmed).toEqual([[{ a: 'tea', b: 'lost' }], [], [{}]]);
+  });
+}

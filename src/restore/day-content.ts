@@ -1,0 +1,18 @@
+/** What `fetchDay` hands to `restoreRoom`. */
+import type { ParsedLine } from '../room-file/parse.ts';
+
+/** The chunks of a backup that are fetched only for files which the room lacks. */
+export interface DistantChunks {
+  has(key: string): boolean;
+  fetch(key: string, signal: AbortSignal): Promise<readonly Uint8Array[]>;
+}
+
+export interface DayContent {
+  readonly lines: readonly ParsedLine[];
+  readonly chunks: DistantChunks;
+}
+
+/** The key of a function that returns the content. So no Proxy such as Vue's wraps that. */
+export const dayContent: unique symbol = Symbol.for('tabring.day');
+
+export const contentOf = (backup: unknown): DayContent | undefined => Object(backup)[dayContent]?.();

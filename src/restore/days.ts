@@ -1,0 +1,130 @@
+/** The earlier days of a room at its keeper, as backups ([DAY-4]). The invariant: each value that a day has lost becomes a problem. */
+import { concatBytes } from '@noble/hashes/utils.js';
+import type { Store } from '../api/api.ts';
+import type { RequestOptions } from '../api/request-options.ts';
+import { isChunk } from '../core/file-keys.ts';
+import { nothing } from '../core/version/state.ts';
+import type { ParsedLine } from '../room-file/parse.ts';
+import { attachmentsOf } from '../store/attachments.ts';
+import type { DayPort } from '../store/day-port.ts';
+import { fromBase64Url } from '../wire/base64-url.ts';
+import type { DayPiece } from '../wire/day-messages.ts';
+import type { EarlierDay, FetchDayOptions, FetchedDay } from './api.ts';
+import { type DayContent, dayContent } from './day-content.ts';
+import { DayReader } from './day-reader.ts';
+
+/** For the progress: about so many bytes travel with each value. */
+const nameBytes = 50;
+
+function partsOf(caller: string, store: Pick<Store<unknown>, 'closed'>) {
+  const attachments = attachmentsOf(Object(store));
+  if (attachments === undefined)
+    throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
+  store.closed.throwIfAborted();
+  return { reader: new DayReader(attachments, store.closed), port: attachments.days() };
+}
+
+/**
+ * Lists the earlier days that the keeper has of this room, the newest first. There are none unless its server runs with `--keep-days`.
+ * Rejects with a KeepError if the keeper does not answer, and with a ClosedError or the signal's reason.
+ */
+export async function listDays(
+  store: Pick<Store<unknown>, 'closed'>,
+  { signal }: RequestOptions = {},
+): Promise<EarlierDay[]> {
+  const { reader } = partsOf('listDays', store);
+  if (!(await reader.hasDays(signal))) return [];
+  return (await reader.ask({}, signal)).days ?? [];
+}
+
+/**
+ * Fetches the items and documents of a day of `listDays`, as a backup for `restoreRoom`. That function then fetches the files which its room
+ * lacks, so this store must stay open. Rejects as `listDays` does, and with a KeepError if the keeper no longer has the day.
+ */
+export async function fetchDay(
+  store: Pick<Store<unknown>, 'closed'>,
+  day: EarlierDay,
+  { onProgress, signal }: FetchDayOptions = {},
+): Promise<FetchedDay> {
+  const { reader, port } = partsOf('fetchDay', store);
+  const { id } = Object(day);
+  if (typeof id !== 'string')
+    throw new TypeError('fetchDay: the second argument is no day: pass an element of `await listDays(store)`');
+  const values = new Values(port);
+  let total = { values: 0, bytes: 0 };
+  for await (const page of reader.pages({ day: id }, signal)) {
+    total = page.total ?? total;
+    values.take(page.pieces);
+    onProgress?.(page.next ? (values.bytes + values.count * nameBytes) / (total.bytes + total.values * nameBytes) : 1);
+  }
+  const content: DayContent = {
+    lines: [...values.lines(total.values)],
+    chunks: {
+      has: (key) => values.has(key),
+      async fetch(key, signal) {
+        const chunk = new Values(port);
+        for await (const { pieces } of reader.pages({ day: id, key }, signal)) chunk.take(pieces);
+        return chunk.opened(key);
+      },
+    },
+  };
+  const fetched = { day, [dayContent]: () => content };
+  return fetched;
+}
+
+/** Joins the pieces of values, and decrypts them. */
+class Values {
+  count = 0;
+  bytes = 0;
+  readonly #port: DayPort;
+  /** By key and dot. A value that the keeper has lost has no part. */
+  readonly #parts = new Map<string, Map<string, Uint8Array[]>>();
+
+  constructor(port: DayPort) {
+    this.#port = port;
+  }
+
+  take(pieces: readonly DayPiece[] = []): void {
+    for (const { key, dot, data } of pieces) {
+      const siblings = this.#parts.get(key) ?? new Map<string, Uint8Array[]>();
+      const part = data === undefined ? undefined : fromBase64Url(data);
+      if (!siblings.has(dot)) this.count += 1;
+      this.bytes += part?.length ?? 0;
+      this.#parts.set(key, siblings.set(dot, part ? [...(siblings.get(dot) ?? []), part] : []));
+    }
+  }
+
+  #found(key: string): Uint8Array[][] {
+    return [...(this.#parts.get(key)?.values() ?? [])].filter((parts) => parts.length > 0);
+  }
+
+  has(key: string): boolean {
+    return this.#found(key).length > 0;
+  }
+
+  /** Without those that do not decrypt. */
+  opened(key: string): Uint8Array[] {
+    return this.#found(key).flatMap((parts) => {
+      try {
+        return [this.#port.open(key, concatBytes(...parts))];
+      } catch {
+        return [];
+      }
+    });
+  }
+
+  /** `expected`: the number of values that the day had. */
+  *lines(expected: number): Generator<ParsedLine> {
+    const damage = (what: string) => new Error(`${what} of this day cannot be read: try another day`);
+    let line = 0;
+    for (const [key, { size }] of this.#parts) {
+      if (isChunk(key)) continue;
+      const values = this.opened(key);
+      line += 1;
+      if (values.length < size) yield { line, key, problem: damage('a value') };
+      yield { line, key, content: { key, values, history: nothing, isUntouched: false } };
+    }
+    if (this.count < expected)
+      yield { line: line + 1, key: undefined, problem: damage(`${expected - this.count} of the ${expected} values`) };
+  }
+}

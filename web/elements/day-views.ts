@@ -1,0 +1,31 @@
+/** The menu's list of the room's earlier days. A day then takes the way of a backup ([DAY-6]). */
+import { html } from 'lit';
+import { type EarlierDay, fetchDay, listDays, type Store } from '../../src/index.ts';
+import { showPreview } from './restore-views.ts';
+import type { Menu, View } from './view.ts';
+
+const title = 'earlierDays';
+
+const view = (content: View['content']): View => ({ title, content });
+
+export async function showDays(menu: Menu, store: Store<unknown>, signal: AbortSignal): Promise<void> {
+  menu.show(view(({ words }) => html`<p>${words.say('checking')}</p>`));
+  const days = await listDays(store, { signal });
+  menu.show(
+    view((menu) => [
+      html`<p>${menu.words.say(days.length > 0 ? 'chooseDay' : 'noEarlierDay')}</p>`,
+      days.map((day) => dayButton(menu, store, day)),
+    ]),
+  );
+}
+
+function dayButton(menu: Menu, store: Store<unknown>, day: EarlierDay) {
+  const { words } = menu;
+  const name = words.say('dayName', { time: words.dayAndTime(day.at) });
+  return menu.button(`${name} (${words.bytes(day.bytes)})`, async (signal) => {
+    menu.show(view(() => html`<p>${words.say('fetchingDay', { name })}</p>`));
+    const fetched = await fetchDay(store, day, { signal, onProgress: menu.progress });
+    menu.progress(undefined);
+    await showPreview(menu, store, { title, name, open: () => fetched }, signal);
+  });
+}
