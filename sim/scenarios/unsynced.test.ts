@@ -7,7 +7,7 @@ import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
-import { day, keysOf, short } from './forgetting.fixture.ts';
+import { day, keysOf, remembers, short } from './forgetting.fixture.ts';
 import { holder } from './prefix.fixture.ts';
 
 function room(nodes: number, setup: Setup = {}) {
@@ -308,6 +308,27 @@ test('[SYNC-6] a write that the old keeper had is unsynced when the ring gets an
   cluster.until(() => unsynced(tab).length === 1, 'the key to be unsynced');
   untilSynced(tab);
   expect(cluster.onDisk(second, 'cart')).toEqual(cluster.dots(tab, 'cart'));
+});
+
+test('[SYNC-3] a forgotten write is unsynced again if a new keeper has the version that it has replaced', () => {
+  const { cluster, world, unsynced, untilSynced, start } = room(2, short({ syncedBy: 'keeper' }));
+  const [phone, laptop] = [cluster.host(0), cluster.host(1)];
+  const first = start(world.addKeptNode(keeperZone));
+  const tea = cluster.put(phone, 'cart', 'tea');
+  cluster.settle();
+  world.closeStore(laptop);
+  cluster.put(phone, 'cart', undefined, cluster.put(phone, 'cart', 'rum', tea));
+  cluster.until(() => !remembers(phone, 'cart'), 'the phone to forget the cart', 4 * day);
+  world.closeStore(phone);
+  world.destroy(first, 'removed');
+  start(laptop);
+  const second = start(world.addKeptNode(keeperZone));
+  cluster.until(() => cluster.onDisk(second, 'cart').length === 1, 'the keeper to have the old version');
+  world.closeStore(laptop);
+  world.start(phone);
+  cluster.until(() => unsynced(phone).includes('cart'), 'the key to be unsynced');
+  untilSynced(phone);
+  cluster.until(() => cluster.onDisk(second, 'cart').length === 0, 'the keeper to drop the old version');
 });
 
 test('[SYNC-6] a tab passes no confirmation of another device on as that of a keeper that has just come', () => {

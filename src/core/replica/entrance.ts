@@ -16,8 +16,8 @@ import type { Replica, Terms } from './replica.ts';
 /** The part that numbers the entries with writes of this device ([SYNC-2]). */
 export interface Serials {
   loaded(key: string, entry: Entry): void;
-  /** A state with these writes is about to be merged. Returns the serial for the entry, if the key is unsynced. */
-  arriving(key: string, seen: Seen, origin: Origin): number | undefined;
+  /** A state is about to be merged. Returns the serial for the entry, if the key is unsynced. */
+  arriving(key: string, state: KeyState, origin: Origin): number | undefined;
 }
 
 interface Parts {
@@ -76,7 +76,7 @@ export class Entrance {
       strict: 'strict' in origin ? origin.strict : isStrict,
       confirm: origin.way === 'hint' || origin.way === 'sync',
       hasEarlyDates: 'from' in origin && isBehind(origin.from),
-      serial: serials.arriving(key, state.seen, origin),
+      serial: serials.arriving(key, state, origin),
     });
     if (replica.entryOf(key) !== before) changed(key, origin, isOnlyNews);
     return write;

@@ -18,7 +18,7 @@ import type { Replica } from '../replica/replica.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Alive, Entry } from '../storage.ts';
 import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../sync-note.ts';
-import { includes, joinSeen, type Seen, type Sighting } from '../version/seen.ts';
+import { covers, includes, joinSeen, type Seen, type Sighting } from '../version/seen.ts';
 import { type KeyState, merge } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 import { UnsyncedFiles } from './unsynced-files.ts';
@@ -158,8 +158,9 @@ export class Unsynced implements Serials {
 
   // Writes of this device
 
-  arriving(key: string, seen: Seen, origin: Origin): number | undefined {
+  arriving(key: string, state: KeyState, origin: Origin): number | undefined {
     if (!this.isOn) return undefined;
+    const { seen } = state;
     const { env, replica } = this.#parts;
     if (origin.way === 'heir') this.#inherited(key, seen, origin.syncedBy);
     const tab = this.#tabOf(key, origin);
@@ -168,20 +169,23 @@ export class Unsynced implements Serials {
       unsynced.isStored ||= tab !== env.self;
       this.#number(unsynced);
     }
-    const forgotten = this.#forgottenIn(key, seen, origin);
+    const forgotten = this.#forgottenIn(key, state, origin);
     if (forgotten.length > 0) this.#grow(key, forgotten, undefined);
     if (origin.way === 'client' && key.startsWith(allRecords)) this.#doubtChunksOf(key);
     return this.#keys.get(key)?.serial || undefined;
   }
 
   /** The forgotten writes that come back into the entry. They may be this device's own, and a new keeper may lack them. */
-  #forgottenIn(key: string, seen: Seen, origin: Origin): Seen {
+  #forgottenIn(key: string, { seen, live }: KeyState, origin: Origin): Seen {
     const { devices, replica } = this.#parts;
     if (this.#keys.has(key)) return replica.reaped.storedOf(key, seen);
-    if (devices.by === 'devices' || !('from' in origin) || devices.isWitness(origin.from)) return [];
+    if (devices.by === 'devices' || !('from' in origin)) return [];
     const own = replica.state(key).seen;
+    const isRecent = ([, at]: Sighting): boolean => at >= replica.retention.oldest && !devices.isWitness(origin.from);
+    // A replaced version brings all forgotten writes of its writer back, and its sender lacks the replacement.
+    const isLive = (sighting: Sighting): boolean => live.some(({ dot }) => covers([sighting], dot));
     const isBack = (sighting: Sighting): boolean =>
-      sighting[1] >= replica.retention.oldest && !includes(own, [sighting]);
+      (isRecent(sighting) || isLive(sighting)) && !includes(own, [sighting]);
     return replica.reaped.storedOf(key, seen).filter(isBack);
   }
 
