@@ -3,6 +3,7 @@
  * - `says-synced`: a node calls a key synced only if a witness has committed each acknowledged write of its device that it has of the key.
  * - `stays-unsynced`: if a witness has had a key for a few quiet seconds, no node beside it calls the key unsynced.
  */
+import type { ClientRequest } from '../../src/core/client-requests.ts';
 import type { Dot } from '../../src/core/ids.ts';
 import { SHORT_BYTES } from '../../src/core/line/line.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
@@ -15,7 +16,7 @@ import { shortName } from '../world/names.ts';
 import type { Loss, Observer } from '../world/observer.ts';
 import type { World } from '../world/world.ts';
 
-/** In ms, from the last write, or the last arrival of a node or of a long value. */
+/** In ms, from the last write, or the last arrival of a node, of inherited keys or of a long value. */
 const quietMs = 6000;
 
 interface Write {
@@ -74,7 +75,7 @@ export class UnsyncedChecker implements Observer {
     const said: Said = this.#said.get(host) ?? { unsynced: new Set(), puts: new Map(), by: 'devices' };
     this.#said.set(host, said);
     if (input.type === 'opened') said.by = input.opened.alive?.synced?.by ?? 'devices';
-    if (input.type === 'request' && input.request.kind === 'inherited') this.#inherited(host, input.request.node);
+    if (input.type === 'request') this.#asked(host, input.request);
     const touched = this.#hear(host, said, ready);
     const note = ready.writes?.writes.findLast((write) => write.kind === 'alive')?.alive.synced;
     if (note !== undefined) said.by = note.by;
@@ -108,9 +109,11 @@ export class UnsyncedChecker implements Observer {
     return touched;
   }
 
-  #inherited(heir: Host, node: string): void {
-    this.#changedAt = this.#world.now;
-    for (const write of [...this.#writes.values()].flat()) if (write.writer.id === node) write.writer = heir;
+  /** An heir cannot have asked a witness about a key in the step in which it gets that key. */
+  #asked(heir: Host, request: ClientRequest): void {
+    if (request.kind === 'inherit' || request.kind === 'inherited') this.#changedAt = this.#world.now;
+    if (request.kind !== 'inherited') return;
+    for (const write of [...this.#writes.values()].flat()) if (write.writer.id === request.node) write.writer = heir;
   }
 
   #checkSynced(host: Host, { unsynced, by }: Said, key: string): void {
