@@ -2,7 +2,7 @@
 import { openDB } from 'idb';
 import { afterEach, expect, test, vi } from 'vitest';
 import { type FileReference, openFiles } from '../files/index.ts';
-import { createSecret, eraseRoom, exportRoom, openStore, type Store } from '../index.ts';
+import { createSecret, eraseRoom, exportRoom, openStore, openSync, type Store } from '../index.ts';
 import { deleteMarked } from './indexeddb/blocked.ts';
 import { changeRecords, recordOf } from './indexeddb/namespaces.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
@@ -113,7 +113,7 @@ test('[ID-12] a tab opens while a frozen reader holds up the deletion of a datab
   await deleted;
 });
 
-test('[ID-12] beside a blocked database, a tab opens and writes, and gets the photo when the block ends', async () => {
+test('[ID-12] beside a blocked database, a tab opens, writes and says so, and gets the photo when the block ends', async () => {
   await using frozen = await open('blocked');
   const file = await openFiles(frozen).put(new Blob([photo]));
   const [name = ''] = await databasesOf('blocked');
@@ -129,6 +129,8 @@ test('[ID-12] beside a blocked database, a tab opens and writes, and gets the ph
   await using tab = await open('blocked');
   await tab.put('tea', Uint8Array.of(1));
   expect(performance.now()).toBeLessThan(blockedUntil);
+  expect(openSync(tab).snapshot()).toMatchObject({ blocked: true, saved: 'device' });
   blockedUntil = 0;
   await expect.poll(() => textOf(tab, file), patient).toBe(photo);
+  await expect.poll(() => openSync(tab).snapshot().blocked, patient).toBeUndefined();
 });

@@ -42,6 +42,8 @@ export class OtherTabs {
   readonly #read = new Set<NodeId>();
   /** The copies under way. Each resolves when it has ended, or has had its time. */
   readonly #copies = new Map<NodeId, Promise<unknown>>();
+  /** The nodes among these whose databases have given no answer so far. */
+  readonly #blocked = new Set<NodeId>();
   /** The stalls of this tab up to the last look. */
   #stalls: number;
   #renewal = { lapses: 0, nextAt: 0 };
@@ -63,7 +65,12 @@ export class OtherTabs {
     return this.#copies.size > 0 ? Promise.all(this.#copies.values()) : undefined;
   }
 
-  /** The same for a get that would fetch a chunk from another node. After a reload, the node first has to borrow again. */
+  /** Whether a frozen tab may have writes that this tab cannot read ([ID-12]). */
+  get isBlocked(): boolean {
+    return this.#blocked.size > 0;
+  }
+
+  /** Like `copying`, for a get that would fetch a chunk from another node. After a reload, the node first has to borrow again. */
   get borrowing(): Promise<unknown> | undefined {
     return this.#firstLook?.then(() => this.copying);
   }
@@ -185,12 +192,18 @@ export class OtherTabs {
     this.#read.add(node);
     await new Promise<void>((resolve) => {
       const ended = this.#copyAll(node, resolve).finally(() => this.#copies.delete(node));
-      const unlessBlocked = async () => (await this.#orphans.isBlocked?.(node, wait.blocked)) || ended;
       this.#copies.set(
         node,
-        this.#inTime(unlessBlocked()).then(() => resolve()),
+        this.#inTime(this.#unlessBlocked(node, ended)).then(() => resolve()),
       );
     });
+  }
+
+  /** Waits for the copy only if the database answers. */
+  async #unlessBlocked(node: NodeId, copied: Promise<void>): Promise<void> {
+    if (!(await this.#orphans.isBlocked?.(node, wait.blocked))) return copied;
+    this.#blocked.add(node);
+    void copied.then(() => this.#blocked.delete(node));
   }
 
   async #copyAll(node: NodeId, hasShortValues: () => void): Promise<void> {

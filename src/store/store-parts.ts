@@ -100,6 +100,7 @@ export class StoreParts {
       view: () => this.node.syncView(),
       noted: () => this.driver.until(() => this.node.hasNotedSynced, this.node.env.times.requestTimeout),
       setAside: () => this.setAside,
+      isBlocked: () => this.otherTabs?.isBlocked ?? false,
       keeperTrouble: () => this.keeperCare?.trouble?.kind,
       now: () => deadlines.now(),
     });

@@ -46,6 +46,8 @@ export interface SyncState {
   readonly setAside?: number | undefined;
   /** Set if this device also has the room under another invitation that has replaced the same one. See `joinBranches` ([SEC-27]). */
   readonly branched?: true | undefined;
+  /** Set while a frozen tab blocks its database ([ID-12]). This tab may lack that tab's writes until the user shows or closes it. */
+  readonly blocked?: true | undefined;
   /**
    * The wall time in ms at which this device last reached another one, or the keeper if the room asks for one, and had nothing unsynced.
    * While that lasts, it advances once a minute. Undefined if it never has.

@@ -28,6 +28,7 @@ export interface SyncHost {
   noted(): Promise<void>;
   keeperTrouble(): 'refused' | 'full' | undefined;
   setAside(): { readonly count: number; readonly hasBranch: boolean } | undefined;
+  isBlocked(): boolean;
   /** The node's clock, in ms. */
   now(): number;
 }
@@ -113,6 +114,7 @@ export class StoreSync {
       revoking: this.#host.transport.revocation?.()?.isConfirmed === false || undefined,
       setAside: this.#host.setAside()?.count || undefined,
       branched: this.#host.setAside()?.hasBranch || undefined,
+      blocked: this.#host.isBlocked() || undefined,
       freshness: this.#host.closed.aborted ? 'stale' : view.freshness,
     } as const;
     const last = this.#state;
@@ -123,7 +125,7 @@ export class StoreSync {
   }
 
   #saved({ by, syncedAt }: SyncView): SyncState['saved'] {
-    if (this.#host.keys.size > 0) return 'device';
+    if (this.#host.keys.size > 0 || this.#host.isBlocked()) return 'device';
     if (this.#isChecking) return 'checking';
     if (this.#host.keys.saving.hasWrites || syncedAt === undefined || by === 'keeper') return 'device';
     return by === 'devices' ? 'devices' : 'server';
