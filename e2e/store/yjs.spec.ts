@@ -46,8 +46,13 @@ async function inBoth({ page }: RingTab, act: (keyboard: Page['keyboard']) => Pr
 /** Types at the start or at the end. The selection of all text and an arrow key get there in both editors. */
 const write = (tab: RingTab, arrow: 'ArrowLeft' | 'ArrowRight', text: string): Promise<void> =>
   inBoth(tab, async (keyboard) => {
-    await keyboard.press('ControlOrMeta+a');
-    await keyboard.press(arrow);
+    // ProseMirror hears of a new selection late, and may put the old one back. The text would then replace it.
+    await expect(async () => {
+      await keyboard.press('ControlOrMeta+a');
+      await keyboard.press(arrow);
+      const end = arrow === 'ArrowLeft' ? 'start' : 'end';
+      await tab.page.waitForFunction((at: typeof end) => editors.isAt(at), end, { timeout: 2000 });
+    }).toPass({ timeout: 30_000 });
     await keyboard.type(text);
   });
 

@@ -17,6 +17,8 @@ declare global {
     readonly provider: TabringProvider;
     /** The texts that the two editors show. */
     texts(): string[];
+    /** Whether the editor with the focus has its cursor at that end of the text, and nothing selected. */
+    isAt(end: 'start' | 'end'): boolean;
   };
 }
 
@@ -44,6 +46,14 @@ const prose = new EditorView(document.querySelector('#prosemirror'), {
   state: EditorState.create({ schema, plugins }),
 });
 
+function isAt(end: 'start' | 'end'): boolean {
+  const { from, to } = code.hasFocus ? code.state.selection.main : prose.state.selection;
+  const ends = code.hasFocus
+    ? { start: 0, end: code.state.doc.length }
+    : { start: 1, end: prose.state.doc.content.size - 1 };
+  return from === to && from === ends[end];
+}
+
 await provider.whenSynced;
-globalThis.editors = { provider, texts: () => [code.state.doc.toString(), prose.state.doc.textContent] };
+globalThis.editors = { provider, isAt, texts: () => [code.state.doc.toString(), prose.state.doc.textContent] };
 Object.assign(globalThis, { tabring: store });
