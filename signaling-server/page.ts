@@ -3,6 +3,7 @@
  * of a server without a page. Any other page may load what it needs from anywhere, and have its own router.
  */
 import { type IncomingMessage, type RequestListener, type ServerResponse, STATUS_CODES } from 'node:http';
+import { probeHeaders, probeType } from '../src/signaling/probe.ts';
 import { decodeFragment } from './encoded-fragment.ts';
 import type { StaticFiles } from './static-files.ts';
 
@@ -71,6 +72,10 @@ export function pageHandler(
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.setHeader('Allow', 'GET, HEAD');
       return answer(response, 405, 'Method not allowed\n');
+    }
+    if (request.method === 'HEAD' && request.headers.accept === probeType) {
+      response.writeHead(200, probeHeaders).end();
+      return;
     }
     const path = request.url?.split('?')[0] ?? '/';
     // A problem leaves the status at 200: a host would else stop a server that still signals, and whose rooms can be read.

@@ -61,6 +61,8 @@ export type {
   PutEntry,
   RequestOptions,
 } from './api/request-options.ts';
+export type { ServerTrouble } from './api/server-trouble.ts';
+export type { SignalingFunction } from './api/signaling-function.ts';
 export type { StoredRoom } from './api/stored-room.ts';
 export type { TraceEvent, TreePart } from './api/trace.ts';
 export type {
@@ -83,6 +85,7 @@ export {
   type InvitationOptions,
   readInvitation,
 } from './invitations/invitation.ts';
+export { goToLogin } from './invitations/login.ts';
 export { type PageInvitationOptions, pageInvitation, pageLink } from './invitations/page-invitation.ts';
 export { openPresence, type Presence, type PresenceOptions } from './presence/open-presence.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';

@@ -1,4 +1,5 @@
 /** The HTTP side of the Worker. It serves Cloudflare's static assets as `tabring serve --static` serves a folder ([EDGE-5]). */
+import { probeHeaders, probeType } from '../../src/signaling/probe.ts';
 import { decodeFragment } from '../encoded-fragment.ts';
 import type { Fetcher } from './platform.ts';
 
@@ -6,6 +7,8 @@ export async function servePage(request: Request, assets: Fetcher | undefined): 
   if (request.method !== 'GET' && request.method !== 'HEAD') {
     return answer(request, 405, 'Method not allowed', { Allow: 'GET, HEAD' });
   }
+  if (request.method === 'HEAD' && request.headers.get('Accept') === probeType)
+    return answer(request, 200, '', probeHeaders);
   if (assets === undefined) return answer(request, 404, 'Not found');
   const url = new URL(request.url);
   const page = decodeFragment(url.pathname + url.search);

@@ -19,6 +19,7 @@ import type {
   PutEntry,
   RequestOptions,
 } from './request-options.ts';
+import type { SignalingFunction } from './signaling-function.ts';
 import type { TraceEvent } from './trace.ts';
 
 export type {
@@ -56,8 +57,10 @@ export interface StoreOptions<T> {
    *
    * With `false`, the store contacts no server, and the room has the tabs of this browser profile alone ([SIG-30]). If the page later
    * opens that room with a server, its data joins the room there ([SIG-31]).
+   *
+   * If the address has a token that expires, pass a function. The store calls it before each new socket ([SIG-43]).
    */
-  signaling?: string | URL | false;
+  signaling?: string | URL | false | SignalingFunction;
   /**
    * Admits only tabs that have the same secret ([SEC-1]). `createSecret()` makes one, 43 characters long. Without a secret, everybody
    * who knows the room's name can join. Each secret has a room of its own, with its own data.

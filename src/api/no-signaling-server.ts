@@ -10,8 +10,8 @@ const inScripts = 'Pass the address of the server that the tabs use as "signalin
 /** The host has no signaling server at all, so waiting is no use ([SIG-32]). Applications see a SignalingError. */
 export class NoSignalingServer extends SignalingError {
   /** `why`: how that is known. */
-  constructor(place: string, why: string) {
+  constructor(place: string, why: string, server?: SignalingError['server']) {
     const advice = globalThis.location === undefined ? inScripts : waysOut;
-    super('refused', `there is no signaling server at ${place}: ${why}. ${advice}`);
+    super('refused', `there is no signaling server at ${place}: ${why}. ${advice}`, server);
   }
 }

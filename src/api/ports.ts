@@ -5,6 +5,7 @@
 import type { NodeId } from '../core/ids.ts';
 import type { Found, Opened, Read, StoredEntries, WriteBatch } from '../core/storage.ts';
 import type { Lane } from '../wire/lanes.ts';
+import type { ServerTrouble } from './server-trouble.ts';
 
 export type { Lane };
 
@@ -81,6 +82,8 @@ export interface TransportPort {
     readonly 'no-links': string | undefined;
     readonly 'link-replaced'?: string | undefined;
   };
+  /** For `server` and `movedTo` of the sync state ([SIG-40], [SIG-42]). */
+  server?(): { readonly trouble?: ServerTrouble | undefined; readonly movedTo?: string | undefined };
   /** Drops frames from and/or to these peers until `heal`, here or at the other end ([faults]). */
   cut(peers: readonly NodeId[], direction: 'both' | 'send' | 'receive'): void;
   /** Ends the cuts of these peers, or all, at both ends. A peer without a link learns of it when the next link opens. */
@@ -162,7 +165,7 @@ export class StorageFailure extends Error {
   /** 'full': no space is left. 'lost': the database is deleted or closed. 'failed': any other reason. */
   readonly kind: 'full' | 'lost' | 'failed';
   constructor(kind: 'full' | 'lost' | 'failed', cause: unknown) {
-    super(`storage ${kind}: ${cause instanceof Error ? cause.message : String(cause)}`);
+    super(`storage ${kind}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
     this.name = 'StorageFailure';
     this.kind = kind;
   }
@@ -195,7 +198,7 @@ export interface Stored extends Opened {
 export interface StoragePort {
   /**
    * Opens the database (or opens it again after a loss), and returns all that is stored but the values, with an epoch
-   * higher than that of each opening before. A new database gets a new store id: 12 characters of `a-z2-7`, at
+   * higher than that of each opening before, unless the disk was full then. A new database gets a new store id: 12 characters of `a-z2-7`, at
    * random; with another one `openStore` rejects with StorageError.
    * An opening during which `close`, or `open` again, is called rejects, or what it opened is closed.
    */

@@ -52,7 +52,9 @@ export function nameOf(options: Options): string {
 }
 
 /** If the address is wrong, `openStore` says so. */
-function serverOf(signaling: string | URL | false): string | false {
+function serverOf(signaling: NonNullable<Options['signaling']>): string | boolean {
+  // Each render may make another function.
+  if (typeof signaling === 'function') return true;
   if (signaling === false) return false;
   try {
     const { host, pathname } = new URL(signaling, globalThis.location?.href);
@@ -145,23 +147,19 @@ export class SharedStore {
       },
     };
     if (!hasWrongCodec(options)) options.codec = raw;
-    const first = options.iceServers;
-    if (typeof first === 'function') {
-      // The function of an earlier render may hold credentials that have expired.
-      options.iceServers = () => {
-        const given = [...this.#users].map((user) => user.options.iceServers);
-        const latest = given.find((iceServers) => typeof iceServers === 'function') ?? first;
-        return latest();
-      };
-    }
-    const { keep } = options;
-    if (typeof keep === 'function') {
-      options.keep = () => {
-        const given = [...this.#users].map((user) => user.options.keep);
-        return (given.find((latest) => typeof latest === 'function') ?? keep)();
-      };
-    }
+    const { iceServers, keep, signaling } = options;
+    if (typeof iceServers === 'function') options.iceServers = this.#latest('iceServers', iceServers);
+    if (typeof keep === 'function') options.keep = this.#latest('keep', keep);
+    if (typeof signaling === 'function') options.signaling = this.#latest('signaling', signaling);
     return options;
+  }
+
+  /** The function of an earlier render may hold credentials that have expired. */
+  #latest<R>(name: 'iceServers' | 'keep' | 'signaling', first: () => R): () => R {
+    return () => {
+      const given: unknown[] = [...this.#users].map((user) => user.options[name]);
+      return (given.find((option): option is () => R => typeof option === 'function') ?? first)();
+    };
   }
 
   readonly #retry = (): void => {

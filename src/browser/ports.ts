@@ -11,6 +11,7 @@ import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../run
 import { clockOfHost } from './clock.ts';
 import { editGuardOf } from './edit-guard.ts';
 import { awaitEviction } from './evictions.ts';
+import { withHome } from './identity/home.ts';
 import {
   browserApis,
   type ClaimedNode,
@@ -57,8 +58,9 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     };
     return { ports, onHidden, guardEdits: editGuardOf() };
   }
+  const housed = await abortable(withHome(options), options.signal);
   const survey = surveyProfile();
-  const room = await abortable(rooms.find(options, survey.databases), options.signal);
+  const room = await abortable(rooms.find(housed, survey.databases), options.signal);
   const { namespace } = room;
   let claimed: ClaimedNode | undefined;
   /** For when the tab is loaded again. */

@@ -4,6 +4,7 @@ import { createSecret } from '../secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
 import { edges, signaling } from './page.fixture.ts';
+import { ServerAddress } from './signaling/server-address.ts';
 
 /** `times`: how many openings of this database fail before one succeeds. */
 const damaged = vi.hoisted(() => ({ name: '', times: Number.POSITIVE_INFINITY }));
@@ -72,16 +73,63 @@ test('[SIG-4] a tab with its own storage shows the signaling server the same tok
   expect(edges.tokens[1]).toBe(edges.tokens[0]);
 });
 
-test('[STO-2] a node that a full disk keeps from opening says what to do', async () => {
-  const options = { room: 'full', signaling };
-  await (await openStore(options)).close();
-  const { put } = IDBObjectStore.prototype;
-  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (this: IDBObjectStore, ...of) {
-    if (of[1] === 'epoch') throw new DOMException('', 'QuotaExceededError');
-    return put.apply(this, of);
+const fillDisk = () =>
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('', 'QuotaExceededError');
   });
-  await expect(openStore(options)).rejects.toThrow('storage full: free space on this device, then reload this page');
+
+test('[STO-30] on a full disk, a node shows its data, and refuses writes until there is space', async () => {
+  const { options } = await closedIn('full');
+  const filling = fillDisk();
+  await using store = await openStore(options);
+  const { values, context } = await store.get('k');
+  expect(values).toEqual([Uint8Array.of(1)]);
+  await expect(store.put('k', Uint8Array.of(2), { context })).rejects.toMatchObject({
+    code: 'storage',
+    reason: 'full',
+  });
+  filling.mockRestore();
+  await store.put('k', Uint8Array.of(3), { context });
+  expect((await store.get('k')).values).toEqual([Uint8Array.of(3)]);
 });
+
+const refuseOpenings = (error: DOMException) => () =>
+  vi.spyOn(indexedDB, 'open').mockImplementation(() => {
+    throw error;
+  });
+
+test.each([
+  ['full', fillDisk],
+  ['forbidden', refuseOpenings(new DOMException('The operation is insecure.', 'SecurityError'))],
+  ['forbidden', refuseOpenings(new DOMException('The user denied permission to access the database.', 'UnknownError'))],
+  ['newer', refuseOpenings(new DOMException('', 'VersionError'))],
+])('[API-30] caller and window learn that an opening has failed for the reason "%s"', async (reason, spoil) => {
+  const dispatch = vi.fn();
+  vi.stubGlobal('dispatchEvent', dispatch);
+  spoil();
+  await expect(openStore({ room: 'failing', signaling })).rejects.toMatchObject({ code: 'storage', reason });
+  await expect(openStore({ room: 'failing', signaling, signal: AbortSignal.abort() })).rejects.toThrow();
+  expect(dispatch.mock.calls.map(([{ type, detail }]) => [type, detail.reason])).toEqual([
+    ['tabring-open-failed', reason],
+  ]);
+});
+
+test.each([{}, { secret: createSecret() }])(
+  '[SIG-43] a function finds the data of its address, also if it fails (%#)',
+  async (more) => {
+    const options = { room: 'token', ...more };
+    const ids = new Set<string>();
+    for (const given of [
+      signaling,
+      async () => `${signaling}?token=1`,
+      () => Promise.reject(new TypeError('offline')),
+    ]) {
+      await using store = await openStore({ ...options, signaling: given });
+      ids.add(store.view().self.id);
+    }
+    expect(ids.size).toBe(1);
+  },
+);
 
 test('[API-11] a prerendered page is in no room, and opens its store when it is shown', async () => {
   const page = Object.assign(new EventTarget(), { hidden: false, prerendering: true });
@@ -125,7 +173,7 @@ test('[SIG-3] a tab whose database opens slowly does not count as refused', asyn
   vi.stubGlobal('WebSocket', Impatient);
   const none = () => undefined;
   const events = { welcome: none, joined: none, left: none, signal: none, changed: none, rejected: none };
-  const client = new SignalingClient(new URL(signaling), events);
+  const client = new SignalingClient(new ServerAddress(new URL(signaling)), events);
   await vi.advanceTimersByTimeAsync(18_000);
   expect([client.refused, client.trouble?.message]).toEqual([false, undefined]);
   client.stop();

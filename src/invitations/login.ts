@@ -24,7 +24,7 @@ export function goToLogin(): void {
 /** Restores the address that the page had before `goToLogin`. */
 export function returnFromLogin(): void {
   const hash = takeNote();
-  const search = location.search.replace(new RegExp(`[?&]${parameter}=\\d*`), '').replace(/^&/, '?');
+  const search = location.search.replace(new RegExp(`[?&]${parameter}=[^&]*`), '').replace(/^&/, '?');
   if (!hash && search === location.search) return;
   // Some logins add a hash of their own.
   const isKept = !hash || location.hash.startsWith('#/r/');

@@ -6,6 +6,7 @@ import { hostname } from 'node:os';
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { SignalingError } from '../api/errors.ts';
 import type { StoragePort, TransportPort } from '../api/ports.ts';
+import type { SignalingFunction } from '../api/signaling-function.ts';
 import { onAbort } from '../async/on-abort.ts';
 import type { RoomOptions } from '../browser/room.ts';
 import { roomsOf } from '../browser/rooms.ts';
@@ -16,7 +17,7 @@ import { MemoryStorage } from '../testing/memory-storage.ts';
 import type { NodeNetwork } from './ice-config.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
 import { nativesOf, originOf } from './natives.ts';
-import { readServer } from './server-address.ts';
+import { readSignaling } from './server-address.ts';
 import { followServer } from './server-search.ts';
 
 /** Room, secret and signaling server are those of the link, unless they are given. */
@@ -24,7 +25,7 @@ export interface OpenNodeOptions<T>
   extends Partial<Omit<StoreOptions<T>, 'room' | 'ports' | 'signaling'>>,
     Pick<RoomOptions, 'secrets'>,
     Pick<NodeNetwork, 'udpPorts' | 'udpHost' | 'publicAddress'> {
-  signaling?: string | URL;
+  signaling?: string | URL | SignalingFunction;
   /** How long a new node waits for the signaling server; default: for ever. */
   signalingTimeoutMs?: number;
   /** The page that the node names to the signaling server; default: that of the link. */
@@ -80,7 +81,7 @@ async function open<T>(
   const from = origin === undefined ? page : new URL(origin);
   const search = { origin: originOf(from), timeoutMs: Math.min(searchMs, signalingTimeoutMs), signal: ending.signal };
   const followed = rest.signaling === undefined ? await followServer(page, search) : undefined;
-  const signaling = followed?.server ?? readServer(rest.signaling);
+  const signaling = followed?.server ?? readSignaling(rest.signaling);
   let phase: 'opening' | 'open' | 'warned' = 'opening';
   // A linked keeper relays to all other nodes, so the node then does without WebRTC ([LINK-6]).
   const onWebRtcMissing = (error: Error): void => {
@@ -133,14 +134,16 @@ async function open<T>(
 const searchMs = 5000;
 const longestTimerMs = 2 ** 31 - 1;
 
-function unanswered(transport: TransportPort, server: URL, ms: number): SignalingError {
+function unanswered(transport: TransportPort, server: URL | SignalingFunction, ms: number): SignalingError {
   const refusal = transport.troubles?.().signaling;
-  if (refusal !== undefined) return new SignalingError('refused', refusal);
-  const certificate =
-    server.protocol === 'wss:' ? ', and that Node.js trusts its certificate (NODE_EXTRA_CA_CERTS)' : '';
+  const { trouble } = transport.server?.() ?? {};
+  if (refusal !== undefined) return new SignalingError('refused', refusal, trouble);
+  const place = typeof server === 'function' ? 'the address from signaling()' : `${server.protocol}//${server.host}`;
+  const certificate = place.startsWith('wss:') ? ', and that Node.js trusts its certificate (NODE_EXTRA_CA_CERTS)' : '';
   return new SignalingError(
     'silent',
-    `the signaling server at ${server.protocol}//${server.host} has not answered within ${ms / 1000} s: check the address, and that the server runs${certificate}`,
+    `the signaling server at ${place} has not answered within ${ms / 1000} s: check the address, and that the server runs${certificate}`,
+    'down',
   );
 }
 

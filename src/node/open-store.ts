@@ -19,6 +19,6 @@ export async function openStore<T>(
   first: string | URL | (NodeStoreOptions<T> & RoomAddress),
   second?: NodeStoreOptions<T>,
 ): Promise<Store<T>> {
-  const opening = readArguments(first, second);
+  const opening = await readArguments(first, second);
   return opening.folder === undefined ? openInMemory(opening) : openInFolder(opening, opening.folder);
 }

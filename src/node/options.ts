@@ -1,13 +1,14 @@
 /** The options of `openStore` in Node.js. */
 import type { StoreOptions } from '../api/api.ts';
+import type { SignalingFunction } from '../api/signaling-function.ts';
 
 /** The options of a page's `openStore`, and those that only Node.js needs. */
 export interface NodeStoreOptions<T> extends Omit<StoreOptions<T>, 'room' | 'signaling' | 'join' | 'zone' | 'ports'> {
   /**
    * The signaling server, as `ws://`, `wss://`, `http://` or `https://` address, or as a host name alone. Default: the server of the
-   * link's page.
+   * link's page. The store calls a function before each new socket, so it can renew a token ([SIG-43]).
    */
-  signaling?: string | URL;
+  signaling?: string | URL | SignalingFunction;
   /**
    * The folder for the node's data, with one SQLite file for each room. The next `openStore` with this folder is the same node
    * ([HOST-31]). It needs Node.js 22.13 or newer. Without a folder, the data is in memory, and `close()` hands it over ([HOST-32]).
@@ -38,5 +39,5 @@ export interface RoomAddress {
   /** The name of the room, 1 to 128 characters. */
   room: string;
   /** As in `NodeStoreOptions`. */
-  signaling: string | URL;
+  signaling: string | URL | SignalingFunction;
 }

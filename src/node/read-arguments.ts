@@ -1,11 +1,14 @@
 /** Checks the arguments of `openStore` in Node.js, before any file or socket is opened ([API-1]). */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { addressFrom, type SignalingFunction, throwUnanswered } from '../api/signaling-function.ts';
+import { abortable } from '../async/abortable.ts';
+import { withTimeout } from '../async/timeout.ts';
 import { asGiven, optionNames, settingsOf } from '../store/settings.ts';
 import { checkNames, isObject } from '../store/validation.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
 import type { NodeStoreOptions, RoomAddress } from './options.ts';
-import { pageOf, readServer, serverOf } from './server-address.ts';
+import { pageOf, readSignaling, serverOf } from './server-address.ts';
 
 export interface Opening<T> {
   readonly invitation: Invitation;
@@ -22,18 +25,18 @@ const names = [...optionNames.filter((name) => name !== 'ports'), ...ownNames];
 
 const wrong = (name: string, must: string): TypeError => new TypeError(`openStore: ${name} must be ${must}`);
 
-/** Throws a TypeError that names the wrong argument. */
-export function readArguments<T>(
+/** Rejects with a TypeError that names the wrong argument, or with a SignalingError if a function fails to name the server. */
+export async function readArguments<T>(
   first: string | URL | Options<T>,
   second: NodeStoreOptions<T> | undefined,
-): Opening<T> {
+): Promise<Opening<T>> {
   if (typeof first === 'string' || first instanceof URL) return read(readInvitation(String(first)), second ?? {});
   if (!isObject(first)) throw wrong('the first argument', 'an invitation link, or options with room and signaling');
   if (second !== undefined) throw wrong('the second argument', 'left out if the first one has the options');
   return read(undefined, first);
 }
 
-function read<T>(invited: Invitation | undefined, given: Options<T>): Opening<T> {
+async function read<T>(invited: Invitation | undefined, given: Options<T>): Promise<Opening<T>> {
   checkNames('openStore: options', given, names);
   const {
     room = invited?.room ?? '',
@@ -53,11 +56,13 @@ function read<T>(invited: Invitation | undefined, given: Options<T>): Opening<T>
     throw wrong('origin', 'the origin of a page, such as https://shop.example');
   if (udpPorts !== undefined && !isPortRange(udpPorts)) throw wrong('udpPorts', '{ first, last }, from 1 to 65535');
 
-  const signaling = invited && shared.signaling === undefined ? serverOf(invited.page) : readServer(shared.signaling);
+  const signaling =
+    invited && shared.signaling === undefined ? serverOf(invited.page) : readSignaling(shared.signaling);
   const closed = secret === undefined ? {} : { secret };
   settingsOf(asGiven({ ...shared, ...closed, room, signaling }));
+  const page = invited?.page ?? pageOf(await firstAddressOf(signaling, signalingTimeoutMs, shared.signal));
   return {
-    invitation: { room, ...closed, page: invited?.page ?? pageOf(signaling) },
+    invitation: { room, ...closed, page },
     folder: folder === undefined ? undefined : pathOf(folder),
     whenAlone,
     options: {
@@ -68,6 +73,13 @@ function read<T>(invited: Invitation | undefined, given: Options<T>): Opening<T>
       ...(udpPorts !== undefined && { udpPorts }),
     },
   };
+}
+
+const longestTimerMs = 2 ** 31 - 1;
+
+async function firstAddressOf(signaling: URL | SignalingFunction, ms: number, signal?: AbortSignal): Promise<URL> {
+  if (typeof signaling !== 'function') return signaling;
+  return withTimeout(Math.min(ms, longestTimerMs), abortable(addressFrom(signaling), signal), throwUnanswered);
 }
 
 /** An option that is undefined, such as an unset variable of the environment, must not replace a default. */

@@ -1,4 +1,5 @@
 /** The address of a signaling server, as a page finds it, or as a user types it. */
+import type { SignalingFunction } from '../api/signaling-function.ts';
 
 const socketProtocols: Readonly<Record<string, string>> = {
   'http:': 'ws:',
@@ -18,6 +19,10 @@ export function serverOf(page: URL): URL {
 export function pageOf(server: URL): URL {
   return new URL(server.href.replace(/^ws/, 'http'));
 }
+
+/** As `readServer`, also for the results of a function. */
+export const readSignaling = (given: unknown): URL | SignalingFunction =>
+  typeof given === 'function' ? async () => readServer(await given()) : readServer(given);
 
 /** Takes ws, wss, http and https addresses, and a host alone. Throws a TypeError for anything else. */
 export function readServer(given: unknown): URL {

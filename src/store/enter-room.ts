@@ -36,7 +36,7 @@ export async function enterRoom(
   parts.driver.closed.throwIfAborted();
   // From here on, other nodes may know this one as a member.
   parts.shutdown.leavesNothing = false;
-  await joinRing(parts.driver);
+  await joinRing(parts.driver, stored === 'history');
   await parts.host.copies?.moveTo((prefix, states) => parts.hold({ kind: 'hold', prefix, states, was: 'watched' }));
   // A node that was alone needs no links, but its answers are `under` until the signaling server has confirmed that ([PUT-16]).
   if (stored === 'history' && parts.node.env.ring.members.size === 1) await parts.driver.introducedWithin(aloneWaitMs);

@@ -3,7 +3,7 @@
  * The caller has checked the options.
  */
 import type { Codec, Receipt, Versions } from '../api/api.ts';
-import { UnreachableError } from '../api/errors.ts';
+import { StorageError, UnreachableError } from '../api/errors.ts';
 import type { Context } from '../api/request-options.ts';
 import { abortable } from '../async/abortable.ts';
 import type { GetOutcome, Search } from '../core/client-requests.ts';
@@ -29,6 +29,8 @@ const updateAttempts = 20;
 
 const readOnly =
   'this room is open only for reading, as when it is less protected than the page demands: continue in a new room';
+
+const noSpace = 'this change was not saved, since the device has no space left: free some, then try again';
 
 interface Parts {
   readonly driver: Driver;
@@ -107,6 +109,8 @@ export class KeyRequests {
     } as const;
     const replied = this.#unsynced.during(key, () => this.#driver.request(request, signal, undefined, isBulk));
     const { outcome } = expectReply(await replied, 'put');
+    if (!outcome.ok && outcome.error === 'storage' && this.#driver.alarms().some(({ code }) => code === 'storage-full'))
+      throw new StorageError(noSpace, { reason: 'full' });
     const receipt = receiptOf(key, outcome);
     if (outcome.ok) this.session.saw(key, outcome.context);
     return receipt;

@@ -111,6 +111,17 @@ test('[API-4] an opening on a disk that takes nothing ends with the cause', asyn
   });
 });
 
+test('[STO-30] a member opens though its full disk refuses a change of the ring', async () => {
+  const disk = newDisk();
+  await (await open(new MemoryHub(), disk)).close();
+  disk.fill();
+  const store = await within(openStore({ ...optionsOn(new MemoryHub(), disk), weight: 2, zone: 'another' }));
+  expect(store.view().alarms.map(({ code }) => code)).toContain('storage-full');
+  disk.free();
+  expect(await within(store.put('cart', ['tea']))).toMatchObject({ quorum: 'met' });
+  await store.close();
+});
+
 test('[API-3] a database that cannot be deleted makes leave() reject with a StorageError', async () => {
   const hub = new MemoryHub();
   const storage = new MemoryStorage(newDisk());

@@ -23,10 +23,21 @@ import { NodeStore } from './store.ts';
  * of reach, only those of this browser ([SIG-7]).
  *
  * Rejects with a SignalingError if the server refuses this tab, with a StorageError or an UnsupportedError, with a TypeError for wrong
- * options, and with the signal's reason.
+ * options, and with the signal's reason. Unless the signal has aborted, the window also gets the error as the `detail` of an event
+ * `tabring-open-failed`.
  */
 export function openStore<T = Uint8Array>(options: StoreOptions<T>): Promise<Store<T>>;
 export async function openStore(given: StoreOptions<unknown>): Promise<Store<unknown>> {
+  try {
+    return await openInTurn(given);
+  } catch (error) {
+    // A badge has no store yet, and the caller may catch the error ([API-30]).
+    if (!given?.signal?.aborted) globalThis.dispatchEvent?.(new CustomEvent('tabring-open-failed', { detail: error }));
+    throw error;
+  }
+}
+
+function openInTurn(given: StoreOptions<unknown>): Promise<Store<unknown>> {
   checkBrowser();
   const options = asGiven(given);
   const settings = settingsOf(options);

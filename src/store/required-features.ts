@@ -19,7 +19,12 @@ export const recent = [
 
 const isThere = (path: string): boolean => {
   let found: unknown = globalThis;
-  for (const name of path.split('.')) found = Reflect.get(Object(found), name);
+  try {
+    for (const name of path.split('.')) found = Reflect.get(Object(found), name);
+  } catch {
+    // A browser that blocks site data may throw at the mere name of a storage.
+    return false;
+  }
   return found !== undefined && found !== null;
 };
 

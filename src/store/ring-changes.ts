@@ -12,12 +12,16 @@ import { changed } from './ring-config.ts';
 import { describeValue } from './validation.ts';
 
 /** Rejects with a StorageError that says what is wrong, since the alarms of a store that does not open are never seen. */
-export async function joinRing(driver: Driver): Promise<void> {
+export async function joinRing(driver: Driver, hasHistory: boolean): Promise<void> {
   try {
     expectReply(await driver.request({ kind: 'join', time: Date.now() }), 'done');
   } catch (error) {
     const alarm = driver.alarms().find(({ code }) => ['storage-full', 'storage-failed', 'storage-lost'].includes(code));
-    throw error instanceof StorageError && alarm ? new StorageError(alarm.message, { cause: error }) : error;
+    if (!(error instanceof StorageError) || alarm === undefined) throw error;
+    const reason = alarm.code === 'storage-full' ? 'full' : undefined;
+    // The node has data to show, and writes its join when there is space ([STO-30]).
+    if (reason === 'full' && hasHistory) return;
+    throw new StorageError(alarm.message, { cause: error, reason });
   }
 }
 

@@ -3,6 +3,7 @@ import type { Codec, StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { iceRefusal, iceServersIn, iceServersRule } from '../api/ice-servers.ts';
 import { NoSignalingServer } from '../api/no-signaling-server.ts';
+import { isSocketAddress } from '../api/signaling-function.ts';
 import { isSignal } from '../async/on-abort.ts';
 import { defaultOptions, type NodeOptions } from '../core/config.ts';
 import { isStoreId, type NodeId } from '../core/ids.ts';
@@ -76,8 +77,11 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   // The page's own storage is named after the signaling server.
   signaling: [
     (given, { ports }) =>
-      (ports?.transport && ports.storage) !== undefined || given === false || isSocketAddress(given),
-    'a ws:// or wss:// address, or false for a room without a server',
+      (ports?.transport && ports.storage) !== undefined ||
+      given === false ||
+      typeof given === 'function' ||
+      isSocketAddress(given),
+    'a ws:// or wss:// address, a function that returns one, or false for a room without a server',
   ],
   secret: [
     isSecret,
@@ -122,7 +126,7 @@ export function asGiven<T>(options: StoreOptions<T>): StoreOptions<T> {
     const value: unknown = optionOf(options, name as keyof StoreOptions<T>);
     if (value === undefined) return [];
     if (name === 'iceServers') return [[name, copied(value)]];
-    return [[name, name === 'signaling' && value !== false ? String(value) : value]];
+    return [[name, name === 'signaling' && value !== false && typeof value !== 'function' ? String(value) : value]];
   });
   // Without a prototype, an option that was left out is undefined, whatever scripts have added to all objects.
   const given = { __proto__: null, room: '', signaling: serverOfPage(), ...Object.fromEntries(entries) };
@@ -213,14 +217,6 @@ export function checkPorts({ ports = {}, signaling }: StoreOptions<unknown>): vo
 
 /** The root of the page's server, whatever page of it is open: stored data belongs to the address. */
 const serverOfPage = (): string => `${globalThis.location?.origin.replace('http', 'ws') ?? ''}/`;
-
-function isSocketAddress(given: unknown): boolean {
-  try {
-    return ['ws:', 'wss:'].includes(new URL(String(given)).protocol);
-  } catch {
-    return false;
-  }
-}
 
 function wrong(name: string, must: string): TypeError {
   return new TypeError(`openStore: ${name} must be ${must}`);

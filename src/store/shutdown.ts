@@ -60,5 +60,8 @@ export class Shutdown {
 }
 
 /** A failure of a storage, as the error of the public API. */
-export const storageErrorOf = (error: unknown): unknown =>
-  error instanceof StorageFailure ? new StorageError(error.message, { cause: error }) : error;
+export function storageErrorOf(error: unknown): unknown {
+  if (!(error instanceof StorageFailure)) return error;
+  const known = error.cause instanceof StorageError ? error.cause.reason : undefined;
+  return new StorageError(error.message, { cause: error, reason: error.kind === 'full' ? 'full' : known });
+}

@@ -21,7 +21,7 @@ const wait = {
 
 export interface SyncHost {
   readonly keys: UnsyncedKeys;
-  readonly transport: Pick<TransportPort, 'signaling' | 'keeper' | 'troubles' | 'revocation'>;
+  readonly transport: Pick<TransportPort, 'signaling' | 'keeper' | 'troubles' | 'server' | 'revocation'>;
   readonly closed: AbortSignal;
   view(): SyncView;
   /** Resolves when the disk knows of all keys that have become synced, or has stalled. */
@@ -103,11 +103,14 @@ export class StoreSync {
   #snapshot(): SyncState {
     const view = this.#host.view();
     const reach = this.#reach(view);
+    const { trouble, movedTo } = this.#host.transport.server?.() ?? {};
     const now = {
       saved: this.#saved(view),
       saving: this.#host.keys.saving.hasWrites,
       unsynced: this.#host.keys.size,
       reach,
+      server: reach === 'keeper' ? undefined : trouble,
+      movedTo,
       keeper: this.#keeper(view, reach),
       waiting: view.isWaiting,
       replaced: isReplaced(this.#host.transport),

@@ -402,8 +402,7 @@ export const walls = {
     is: 'the link between a tab and its keeper, by WebSocket',
     imports: [
       'src/browser/webrtc',
-      'src/browser/signaling/client.ts',
-      'src/browser/identity/namespace.ts',
+      'src/browser/signaling/{client,server-address}.ts',
       'src/api',
       'src/core',
       'src/schema',

@@ -24,7 +24,8 @@ export interface Namespace {
 }
 
 /** The same signaling server with and without TLS, and with other parameters, is the same one. Empty only for a room without one. */
-export function serverNameOf(signaling: string | URL | false): string {
+export function serverNameOf(signaling: NonNullable<StoreOptions<unknown>['signaling']>): string {
+  if (typeof signaling === 'function') return 'unknown';
   if (signaling === false) return '';
   const { host, pathname } = new URL(signaling);
   return host + pathname;
@@ -55,10 +56,10 @@ export function namespaceOf({
   secret,
   home,
 }: Pick<StoreOptions<unknown>, 'app' | 'signaling' | 'room' | 'secret'> & Housed): Namespace {
-  const server = serverNameOf(signaling);
+  const server = (signaling && home) || serverNameOf(signaling);
   if (secret !== undefined) {
     const keys = keysOf(secret, app, room);
-    const prefix = `tabring+secret:${encodeURIComponent((signaling && home) || server)}/${keys.room}/`;
+    const prefix = `tabring+secret:${encodeURIComponent(server)}/${keys.room}/`;
     return { room: keys.room, prefix, prefixes: [prefix] };
   }
   const prefix = `tabring:${[app, server, room].map(encodeURIComponent).join('/')}/`;

@@ -4,6 +4,7 @@ import type { StoredRoom } from '../../api/stored-room.ts';
 import { keysOf } from '../../secret/keys.ts';
 import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';
 import { formerIn } from './former-namespaces.ts';
+import { withHome } from './home.ts';
 import { browserApis, nodeOf, nodePattern } from './identity.ts';
 import { isSameSecret, isServerless, namespaceOf } from './namespace.ts';
 import type { RoomHere } from './room-notes.ts';
@@ -51,7 +52,8 @@ function namesOf(prefix: string, records: Records): Pick<StoredRoom, 'app' | 'ro
 /** All prefixes under which this device may have something of a room: also under earlier and later secrets, at other servers, and without one. */
 export async function findRoom(given: StoreOptions<unknown> | StoredRoom): Promise<RoomHere> {
   const records = await allRecords();
-  const { prefix, prefixes } = 'id' in given ? { prefix: given.id, prefixes: [given.id] } : namespaceOf(given);
+  const { prefix, prefixes } =
+    'id' in given ? { prefix: given.id, prefixes: [given.id] } : namespaceOf(await withHome(given));
   const serverless = 'id' in given ? [] : [namespaceOf({ ...given, signaling: false }).prefix];
   const stored = (await browserApis.databaseNames()).map((name) => name.slice(0, -nodeOf(name).length));
   const same = [...records.keys(), ...stored].filter((each) => isSameSecret(each, prefix));

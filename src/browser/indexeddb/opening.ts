@@ -64,7 +64,7 @@ async function readShards(database: Database): Promise<Pick<Stored, 'reaped'>> {
   return reaped.length > 0 ? { reaped } : {};
 }
 
-/** A power cut may take the epoch back, so a writer is not named by it alone ([VER-1]). */
+/** A power cut or a full disk may take the epoch back, so a writer is not named by it alone ([VER-1]). */
 async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
   const [storedId, lastEpoch, history, alive] = await atOnce(database.transaction('meta'), ({ store }) => [
     store.get('storeId'),
@@ -77,7 +77,12 @@ async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
   const epoch = !isNew && Number.isSafeInteger(lastEpoch) ? Number(lastEpoch) + 1 : 1;
   // The node's lock keeps other tabs from writing between the two transactions.
   const writing = database.transaction('meta', 'readwrite', { durability: 'relaxed' });
-  await atOnce(writing, ({ store }) => [store.put(storeId, 'storeId'), store.put(epoch, 'epoch')]);
+  await atOnce(writing, ({ store }) => [store.put(storeId, 'storeId'), store.put(epoch, 'epoch')]).catch(
+    (error: unknown) => {
+      // The node can still show its data ([STO-30]). Browsers have several names for a full disk; the next write raises the alarm.
+      if (isNew) throw error;
+    },
+  );
   return { storeId, epoch, ...notesOf(history, alive) };
 }
 

@@ -13,6 +13,7 @@
  *   write write write ─► one group ─(the turn and the last transaction have ended)─► one transaction ─► complete
  */
 import { openDB, unwrap } from 'idb';
+import { StorageError } from '../../api/errors.ts';
 import { StorageFailure, type StoragePort, type Stored } from '../../api/ports.ts';
 import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
@@ -228,6 +229,8 @@ const heldOpen = 'another tab has this database open, and does not close it: clo
 
 const newer = 'the database was written by a newer version of this page: reload this page to get that version';
 
+const forbidden = 'this browser lets the page store nothing: allow cookies and site data, or leave the private window';
+
 const notOpen = (): DOMException => new DOMException('the database is not open', 'InvalidStateError');
 
 function failure(error: unknown): StorageFailure {
@@ -237,7 +240,10 @@ function failure(error: unknown): StorageFailure {
   const cause = message === '' ? name : error;
   if (name === 'QuotaExceededError')
     return new StorageFailure('full', 'free space on this device, then reload this page');
-  if (name === 'VersionError') return new StorageFailure('failed', newer);
+  if (name === 'VersionError') return new StorageFailure('failed', new StorageError(newer, { reason: 'newer' }));
+  // Chromium reports blocked site data as an UnknownError.
+  if (name === 'SecurityError' || /denied permission/.test(String(message)))
+    return new StorageFailure('failed', new StorageError(forbidden, { reason: 'forbidden' }));
   if (name === 'InvalidStateError' || name === 'NotFoundError') return new StorageFailure('lost', cause);
   return new StorageFailure('failed', cause);
 }

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { closeCodes, heartbeat } from '../../signaling/protocol.ts';
 import { SignalingClient } from './client.ts';
 import { stepsMax } from './negotiation-steps.ts';
+import { ServerAddress } from './server-address.ts';
 
 const self = { id: 'aaaaaaaaaaaa', instance: 'mine' };
 const joining = { room: 'room', ...self, token: 'known to nobody', isMember: false, answersPings: true };
@@ -50,7 +51,7 @@ function client(answers = false, isKnown = true) {
     rejected: vi.fn(),
   };
   vi.stubGlobal('fetch', async () => (answers ? { type: 'opaque' } : Promise.reject(new TypeError('nobody there'))));
-  const signaling = new SignalingClient(new URL('ws://127.0.0.1/'), events);
+  const signaling = new SignalingClient(new ServerAddress(new URL('ws://127.0.0.1/')), events);
   if (isKnown) signaling.join(joining);
   return { signaling, events };
 }
@@ -595,7 +596,7 @@ describe('[SIG-3] a signaling server that refuses this tab', () => {
 test('[LINK-7] a socket that fails with an offer is made again at once without it, and counts as no failure', () => {
   const { events } = client();
   const offer = vi.fn(() => ({ protocols: ['tabring'], takes: () => false }));
-  const signaling = new SignalingClient(new URL('ws://127.0.0.1/'), { ...events, offer });
+  const signaling = new SignalingClient(new ServerAddress(new URL('ws://127.0.0.1/')), { ...events, offer });
   last().ends();
   last().opens();
   last().says(welcome);
@@ -609,7 +610,7 @@ test.each([
   const { signaling: unused, events } = client(answers);
   unused.stop();
   const offer = vi.fn(() => ({ protocols: ['tabring'], takes: () => false }));
-  const signaling = new SignalingClient(new URL('ws://127.0.0.1/'), { ...events, offer });
+  const signaling = new SignalingClient(new ServerAddress(new URL('ws://127.0.0.1/')), { ...events, offer });
   for (let tries = 0; tries < 3; tries++) {
     last().ends();
     await vi.advanceTimersByTimeAsync(1000);

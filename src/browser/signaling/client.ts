@@ -10,6 +10,7 @@
  */
 import type { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
+import type { ServerTrouble } from '../../api/server-trouble.ts';
 import { backoff } from '../../core/backoff.ts';
 import type { ClientMessage } from '../../signaling/client-messages.ts';
 import { type PeerName, parseServerMessage, type Signal } from '../../signaling/protocol.ts';
@@ -18,7 +19,8 @@ import { onForbidden } from './content-security-policy.ts';
 import { Heartbeat } from './heartbeat.ts';
 import { KeeperRequests } from './keeper-requests.ts';
 import { stepsMax } from './negotiation-steps.ts';
-import { blockedByBrowser, type Failure, refusalOf } from './refusal.ts';
+import { diagnose, type Failure } from './refusal.ts';
+import type { ServerAddress } from './server-address.ts';
 
 /** Another use for a socket, which the server may choose instead of signaling ([LINK-1]). */
 export interface SocketOffer {
@@ -79,7 +81,7 @@ const missingMin = 2;
 type Outgoing = Extract<ClientMessage, { type: 'signal' }>;
 
 export class SignalingClient {
-  readonly #url: URL;
+  readonly #address: ServerAddress;
   readonly #events: SignalingEvents;
   readonly #natives: Pick<typeof globalThis, 'WebSocket'>;
   readonly #bucket = new TokenBucket(perSecond, burst, performance.now());
@@ -88,6 +90,8 @@ export class SignalingClient {
   #socket: WebSocket | undefined;
   /** The socket that is being made. */
   #next: WebSocket | undefined;
+  /** Set while the next socket waits for its address. */
+  #addressing: AbortController | undefined;
   #joining: Joining | undefined;
   #isMember = false;
   /** The value of `isMember` in the last join. */
@@ -104,6 +108,7 @@ export class SignalingClient {
   #linkLostAt = Number.NEGATIVE_INFINITY;
   /** Why the signaling server refuses this tab, or the browser blocks it. Undefined while it is merely away. */
   #trouble: SignalingError | undefined;
+  #serverTrouble: ServerTrouble | undefined;
   #refusals = { count: 0, since: 0 };
   #isAway = false;
   /** Whether the page itself forbids the server: waiting is no use. */
@@ -112,11 +117,19 @@ export class SignalingClient {
   readonly #heartbeat = new Heartbeat({ ask: () => this.#sendAtOnce({ type: 'ping' }), lost: () => this.redial() });
   readonly keeper = new KeeperRequests((message) => this.#sendAtOnce(message));
 
-  constructor(url: URL, events: SignalingEvents, natives: Pick<typeof globalThis, 'WebSocket'> = globalThis) {
+  constructor(
+    address: ServerAddress,
+    events: SignalingEvents,
+    natives: Pick<typeof globalThis, 'WebSocket'> = globalThis,
+  ) {
     this.#natives = natives;
-    this.#url = url;
+    this.#address = address;
     this.#events = events;
-    onForbidden(url, this.#stopped.signal, (directive) => this.#lost({ kind: 'policy', directive }));
+    onForbidden(
+      () => address.given,
+      this.#stopped.signal,
+      (directive) => this.#lost({ kind: 'policy', directive }),
+    );
     this.#connect(events.offer?.());
   }
 
@@ -137,6 +150,10 @@ export class SignalingClient {
 
   get trouble(): SignalingError | undefined {
     return this.#trouble;
+  }
+
+  get serverTrouble(): ServerTrouble | undefined {
+    return this.#serverTrouble;
   }
 
   /** Whether no server answers there, as far as is known: a welcome may never come. */
@@ -188,7 +205,7 @@ export class SignalingClient {
 
   /** Asks at once whether the socket is alive. If there is none, the next try is made now. */
   check(): void {
-    if ((this.#socket ?? this.#next) === undefined) this.redial();
+    if ((this.#socket ?? this.#next ?? this.#addressing) === undefined) this.redial();
     else this.#heartbeat.askNow();
   }
 
@@ -214,9 +231,19 @@ export class SignalingClient {
 
   #connect(offer?: SocketOffer): void {
     clearTimeout(this.#timer);
+    this.#next = undefined;
+    this.#addressing = new AbortController();
+    this.#address.next(this.#addressing.signal, (url) => {
+      this.#addressing = undefined;
+      if (url === undefined) this.#lost({ kind: 'unopened' });
+      else this.#dial(url, offer);
+    });
+  }
+
+  #dial(url: URL, offer?: SocketOffer): void {
     let socket: WebSocket;
     try {
-      socket = new this.#natives.WebSocket(this.#url, offer?.protocols);
+      socket = new this.#natives.WebSocket(url, offer?.protocols);
     } catch (error) {
       this.#lost({ kind: 'forbidden', text: error instanceof Error ? error.message : String(error) });
       return;
@@ -287,6 +314,7 @@ export class SignalingClient {
     this.#refusals.count = 0;
     this.#isForbidden = false;
     this.#trouble = undefined;
+    this.#serverTrouble = undefined;
     this.#heartbeat.start();
     if (this.#isMember !== this.#joinedAsMember) this.#sendAtOnce({ type: 'ping', isMember: this.#isMember });
     if (this.#state !== 'open') this.#setState('open');
@@ -299,7 +327,7 @@ export class SignalingClient {
 
   /** Joins again by a new socket, whose welcome names the peers again. */
   renew(): void {
-    if (this.#socket === undefined || this.#next !== undefined) return;
+    if (this.#socket === undefined || (this.#next ?? this.#addressing) !== undefined) return;
     this.#failures = 0;
     this.#connect();
   }
@@ -351,15 +379,15 @@ export class SignalingClient {
     const failures = this.#failures;
     // A policy lasts as long as its page, and each socket that it forbids fails in some other way as well.
     if (this.#isForbidden) return;
-    const refusal = await refusalOf(failure, this.#url);
-    const trouble = refusal ?? (failure.kind === 'unopened' ? await blockedByBrowser(this.#url) : undefined);
+    const { trouble, isRefusal, server } = await diagnose(failure, this.#address);
     if (this.#state !== 'connecting') return;
     // The first failures prove nothing: a restarting server answers HTTP before it accepts sockets.
-    if (refusal !== undefined && failure.kind === 'unopened' && failures < 2) return;
+    if (isRefusal && failure.kind === 'unopened' && failures < 2) return;
     this.#trouble = trouble;
-    this.#isAway = refusal === undefined;
+    if (server === undefined || failures >= 2 || failure.kind === 'policy') this.#serverTrouble = server;
+    this.#isAway = !isRefusal;
     this.#isForbidden = failure.kind === 'policy';
-    if (refusal === undefined) this.#refusals.count = 0;
+    if (!isRefusal) this.#refusals.count = 0;
     else if (this.#refusals.count++ === 0) this.#refusals.since = performance.now();
     this.#events.changed();
   }
@@ -370,6 +398,8 @@ export class SignalingClient {
   }
 
   #closeSockets(): void {
+    this.#addressing?.abort();
+    this.#addressing = undefined;
     clearTimeout(this.#timer);
     clearTimeout(this.#wakeTimer);
     clearTimeout(this.#drainTimer);

@@ -4,9 +4,15 @@
  */
 
 /** Calls with the directive whenever the policy has forbidden a socket to this server, until the signal aborts. */
-export function onForbidden(server: URL, signal: AbortSignal, call: (directive: string) => void): void {
-  const address = originOf(server);
+export function onForbidden(
+  server: () => URL | undefined,
+  signal: AbortSignal,
+  call: (directive: string) => void,
+): void {
   const heard = ({ blockedURI, disposition, effectiveDirective }: SecurityPolicyViolationEvent): void => {
+    const url = server();
+    if (url === undefined) return;
+    const address = originOf(url);
     const isOfServer = blockedURI === address || blockedURI.startsWith(`${address}/`);
     if (isOfServer && disposition === 'enforce') call(effectiveDirective);
   };

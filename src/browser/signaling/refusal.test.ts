@@ -1,6 +1,7 @@
 /** [SIG-9] The message to a page whose browser opens no socket, although the server answers. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { blockedByBrowser, refusalOf } from './refusal.ts';
+import { blockedByBrowser, diagnose } from './refusal.ts';
+import { ServerAddress } from './server-address.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -11,7 +12,7 @@ async function told(signaling: string, page: string, origin = new URL(page).orig
     'fetch',
     async () => new Response(null, { headers: { 'Cross-Origin-Resource-Policy': 'cross-origin' } }),
   );
-  return (await refusalOf({ kind: 'unopened' }, new URL(signaling)))?.message ?? '';
+  return (await diagnose({ kind: 'unopened' }, new ServerAddress(new URL(signaling)))).trouble?.message ?? '';
 }
 
 test.each(['192.168.1.20:7420', '[fd00::1]:7420', 'localhost:7420'])(

@@ -1,12 +1,15 @@
 /**
  * Explains why a signaling server that can be reached refuses this tab ([SIG-9]). A page learns little of that:
- * the code with which a socket was closed, and, if none was opened, whether a server answers there at all.
+ * the code with which a socket was closed, and, if none was opened, how its host answers by HTTP.
  */
 import { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
+import type { ServerTrouble } from '../../api/server-trouble.ts';
 import { closeCodes } from '../../signaling/protocol.ts';
 import { originOf } from './content-security-policy.ts';
+import { askHost, findNewSite } from './host-answer.ts';
 import { lacksLocalNetworkAccess } from './local-network.ts';
+import type { ServerAddress } from './server-address.ts';
 
 /** The end of one attempt to be welcomed. */
 export type Failure =
@@ -23,19 +26,70 @@ export type Failure =
 const passing: ReadonlySet<number> = new Set([1001, 1012]);
 /** The connection has ended without a reason. */
 const wordless: ReadonlySet<number> = new Set([1000, 1005, 1006]);
-const answerMs = 3000;
+
+/** All fields are undefined if no host answers. */
+export interface Diagnosis {
+  /** For the alarm. */
+  readonly trouble?: SignalingError | undefined;
+  /** Whether the trouble counts against a new node's opening. Otherwise the node goes on without the server. */
+  readonly isRefusal?: boolean;
+  readonly server?: ServerTrouble | undefined;
+}
+
+const refusing = (trouble?: SignalingError): Diagnosis =>
+  trouble ? { trouble, isRefusal: true, server: trouble.server } : {};
+
+/** Also tells `address` whether its site has moved. */
+export async function diagnose(failure: Failure, address: ServerAddress): Promise<Diagnosis> {
+  const { given } = address;
+  if (given === undefined) return { trouble: address.failure, server: await troubleOfPage() };
+  if (failure.kind !== 'unopened') return refusing(refusalOf(failure, address.newSite ?? given));
+  const answer = await askHost(given);
+  if (answer === 'none') return { trouble: await blockedByBrowser(given) };
+  if (answer === 'redirect') return ofRedirect(given, address);
+  address.newSite = undefined;
+  if (answer === 'down') return { server: 'down' };
+  if (answer === 'login') return { ...refusing(address.failure ?? loginAt(given)), server: 'login' };
+  if (answer === 'server') return refusing(address.failure ?? errorAt(given, notOpened(given)));
+  if (answer === 'busy') return refusing(errorAt(given, notOpened(given), 'down'));
+  const server = answer === 'page' ? 'login' : 'refused';
+  // If the page has just come from that host, no login keeps it from opening.
+  const ofOpening = globalThis.navigator?.serviceWorker?.controller ? server : 'refused';
+  const why = 'a web server answers there, but takes no WebSocket';
+  return { ...refusing(new NoSignalingServer(given.host, why, ofOpening)), server };
+}
+
+async function ofRedirect(given: URL, address: ServerAddress): Promise<Diagnosis> {
+  const tried = address.newSite;
+  const site = await findNewSite(given);
+  if (site === undefined) return tried ? { server: 'down' } : refusing(loginAt(given));
+  // A program keeps its data when it gets another address.
+  if (globalThis.location === undefined) return refusing(errorAt(given, `has moved to ${site}: use that address`));
+  address.newSite = site;
+  if (tried?.href !== site.href) return {};
+  const why = `has moved to ${site}, which takes no socket of this page: add ${location.origin} to its TABRING_ORIGINS`;
+  return { trouble: errorAt(given, why), server: 'refused' };
+}
+
+/** The function for `signaling` has given no address. Most likely it asks the page's own host. */
+async function troubleOfPage(): Promise<ServerTrouble | undefined> {
+  if (!globalThis.location?.protocol.startsWith('http')) return undefined;
+  const answer = await askHost(new URL(location.href));
+  if (answer === 'none') return undefined;
+  if (answer === 'login' || answer === 'redirect') return 'login';
+  return answer === 'down' || answer === 'busy' ? 'down' : 'refused';
+}
+
+const errorAt = ({ host }: URL, why: string, server?: ServerTrouble, reason: SignalingError['reason'] = 'refused') =>
+  new SignalingError(reason, `the signaling server at ${host} ${why}`, server);
+
+const loginAt = (url: URL): SignalingError =>
+  errorAt(url, 'is behind a login or a redirect: log in again, renew the token, or check the address', 'login');
 
 /** Undefined if the signaling server has refused nothing, and is away. */
-export async function refusalOf(failure: Failure, url: URL): Promise<SignalingError | undefined> {
+function refusalOf(failure: Exclude<Failure, { kind: 'unopened' }>, url: URL): SignalingError | undefined {
   const refusal = (reason: SignalingError['reason'], why: string): SignalingError =>
-    new SignalingError(reason, `the signaling server at ${url.host} ${why}`);
-  if (failure.kind === 'unopened') {
-    const answer = await answerOf(url);
-    if (answer === undefined) return undefined;
-    if (isOfOtherServer(answer))
-      return new NoSignalingServer(url.host, 'a web server answers there, but takes no WebSocket');
-    return refusal('refused', notOpened(url));
-  }
+    errorAt(url, why, reason === 'silent' || reason === 'full' ? 'down' : 'refused', reason);
   if (failure.kind === 'policy') return refusal('refused', notAllowed(failure.directive, url));
   if (failure.kind === 'forbidden') return refusal('refused', forbidden(failure.text, url));
   if (failure.kind === 'silent' || wordless.has(failure.code)) return refusal('silent', silent);
@@ -44,13 +98,6 @@ export async function refusalOf(failure: Failure, url: URL): Promise<SignalingEr
   if (passing.has(failure.code)) return undefined;
   return refusal('refused', `refuses this tab (${failure.code} ${failure.text}): ${otherVersion}`);
 }
-
-/** Answers of a proxy that asks for a login, or is busy: a signaling server may be behind it. */
-const undecided: ReadonlySet<number> = new Set([401, 407, 408, 429]);
-
-/** Tabring's servers give each answer to HEAD this header. A page can read it only at its own origin. */
-const isOfOtherServer = ({ type, status, headers }: Response): boolean =>
-  type !== 'opaque' && !undecided.has(status) && headers.get('Cross-Origin-Resource-Policy') !== 'cross-origin';
 
 /**
  * For a signaling server that seems to be away: whether the browser itself may be the reason ([SIG-17]). That is no refusal,
@@ -103,18 +150,4 @@ function notOpened({ protocol, host, hostname }: URL): string {
     'TABRING_ORIGINS say which it takes), or it has as many connections as it takes, ' +
     `${isSecure ? 'or this browser does not trust its certificate, ' : ''}or it is no signaling server: check the address`
   );
-}
-
-/** Undefined if no server is there. A page of another origin cannot read the answer, but learns that there is one. */
-async function answerOf(url: URL): Promise<Response | undefined> {
-  const address = new URL(url);
-  address.protocol = url.protocol === 'wss:' ? 'https:' : 'http:';
-  address.hash = '';
-  try {
-    const asking = { method: 'HEAD', mode: 'no-cors', cache: 'no-store', credentials: 'omit' } as const;
-    const answer = await fetch(address, { ...asking, signal: AbortSignal.timeout(answerMs) });
-    return answer.type === 'opaque' || answer.status < 500 ? answer : undefined;
-  } catch {
-    return undefined;
-  }
 }

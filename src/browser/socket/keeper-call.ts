@@ -3,6 +3,7 @@ import type { NodeId } from '../../core/ids.ts';
 import { createSecret } from '../../secret/keys.ts';
 import { type LinkSocket, protocolsOf, type SocketListener } from '../../signaling/link-request.ts';
 import { openState } from '../signaling/client.ts';
+import type { ServerAddress } from '../signaling/server-address.ts';
 
 /** In ms. The keeper may have to open the room first. */
 const callMs = 8000;
@@ -18,6 +19,7 @@ export class KeeperCall {
   #socket: WebSocket | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #events: CallEvents;
+  readonly #cancelled = new AbortController();
   /** Undefined after `cancel`. */
   #listener: SocketListener | undefined;
 
@@ -29,6 +31,19 @@ export class KeeperCall {
   /** Whether the server has taken this open socket for the link, and not for signaling. */
   isAccepted(socket: WebSocket): boolean {
     return socket.protocol === this.protocols[1];
+  }
+
+  /** Calls on a socket of its own. */
+  dial(address: ServerAddress, natives: Pick<typeof globalThis, 'WebSocket'>): void {
+    address.next(this.#cancelled.signal, (url) => {
+      if (url === undefined) return this.#fail();
+      try {
+        this.waitOn(new natives.WebSocket(url, this.protocols));
+      } catch {
+        // The browser forbids this address. The signaling client says why.
+        this.#fail();
+      }
+    });
   }
 
   /** Waits for the keeper on a socket that has offered `protocols`. */
@@ -62,6 +77,7 @@ export class KeeperCall {
   }
 
   cancel(): void {
+    this.#cancelled.abort();
     clearTimeout(this.#timer);
     this.#listener = undefined;
     this.#socket?.close();

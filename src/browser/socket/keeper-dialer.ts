@@ -10,8 +10,8 @@ import { createKeyPair } from '../../secret/key-pair.ts';
 import type { Gate } from '../../secret/open-gate.ts';
 import type { LinkSocket } from '../../signaling/link-request.ts';
 import { fromBase64Url } from '../../wire/base64-url.ts';
-import { addressOf } from '../identity/namespace.ts';
 import type { SocketOffer } from '../signaling/client.ts';
+import type { ServerAddress } from '../signaling/server-address.ts';
 import type { LinkTable } from '../webrtc/link-table.ts';
 import type { RendezvousOptions } from '../webrtc/rendezvous.ts';
 import { HelloExchange } from './hello.ts';
@@ -30,6 +30,7 @@ interface Caller {
 export class KeeperDialer {
   readonly #options: RendezvousOptions;
   readonly #links: LinkTable;
+  readonly #address: () => ServerAddress | undefined;
   /** The calls under way, by the node that they are for. That of `offer` is for any node. */
   readonly #calls = new Map<NodeId | undefined, KeeperCall>();
   /** Undefined before `start`. */
@@ -37,7 +38,8 @@ export class KeeperDialer {
   /** Finishes a call that was answered before `start`. */
   #finishEarlyCall: ((caller: Caller) => void) | undefined;
 
-  constructor(options: RendezvousOptions, links: LinkTable) {
+  constructor(options: RendezvousOptions, links: LinkTable, address: () => ServerAddress | undefined) {
+    this.#address = address;
     this.#options = options;
     this.#links = links;
   }
@@ -66,11 +68,11 @@ export class KeeperDialer {
 
   /** Ends with `callEnded` of the node's link, after `adopt` if it has succeeded. */
   call(node: NodeId): void {
-    const { signaling, room, natives = globalThis } = this.#options;
-    if (this.#calls.has(node) || !signaling) return;
+    const address = this.#address();
+    if (this.#calls.has(node) || address === undefined) return;
     const call = this.#newCall(node);
     this.#calls.set(node, call);
-    call.waitOn(new natives.WebSocket(addressOf({ signaling, room }), call.protocols));
+    call.dial(address, this.#options.natives ?? globalThis);
   }
 
   /** The network has changed, so calls on the old one would only wait for their timeout. */

@@ -4,6 +4,7 @@
  */
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { KeeperLink, TransportPort } from '../../api/ports.ts';
+import { addressFrom, type SignalingFunction } from '../../api/signaling-function.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { createSecret } from '../../secret/keys.ts';
 import type { Lineage, Voucher } from '../../secret/lineage.ts';
@@ -12,6 +13,7 @@ import type { KeepRequest } from '../../signaling/client-messages.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
 import { addressOf, type Housed, type Namespace, serverNameOf } from '../identity/namespace.ts';
 import { SignalingClient, type SignalingEvents } from '../signaling/client.ts';
+import { ServerAddress } from '../signaling/server-address.ts';
 import { TabChannel } from '../signaling/tab-channel.ts';
 import type { Natives } from './connection.ts';
 import type { DirectPath } from './link-state.ts';
@@ -25,7 +27,7 @@ interface LineageExchange {
 
 export interface RendezvousOptions extends Pick<Namespace, 'room'>, Housed {
   /** ws:// or wss://, or false for a room without a server. */
-  readonly signaling?: string | URL | false;
+  readonly signaling?: string | URL | false | SignalingFunction;
   /** The node's own token, which it shows the signaling server again after a reload ([SIG-4]); made up if there is none. */
   readonly token?: (() => string | undefined) | undefined;
   /** The room as the application has named it, for a keeper ([KEEP-4]). */
@@ -61,7 +63,17 @@ const askAgainMs = { known: 8000, newcomer: 20_000 };
 /** The least ms between two notes of a contact. */
 const meetingMs = 250;
 
+function serverAddressOf({ signaling = '', room }: RendezvousOptions): ServerAddress | undefined {
+  if (signaling === false) return undefined;
+  const ofRoom = (server: string | URL): URL => addressOf({ signaling: server, room });
+  return new ServerAddress(
+    typeof signaling === 'function' ? () => addressFrom(signaling).then(ofRoom) : ofRoom(signaling),
+  );
+}
+
 export class Rendezvous {
+  /** Undefined in a room without a server. */
+  readonly address: ServerAddress | undefined;
   readonly #options: RendezvousOptions;
   readonly #roster: Roster;
   readonly #events: RendezvousEvents;
@@ -74,6 +86,7 @@ export class Rendezvous {
   #tabs: TabChannel | undefined;
 
   constructor(options: RendezvousOptions, roster: Roster, events: RendezvousEvents) {
+    this.address = serverAddressOf(options);
     this.#options = options;
     this.#roster = roster;
     this.#events = events;
@@ -140,8 +153,7 @@ export class Rendezvous {
 
   /** Opens the socket to the signaling server, unless there is one. */
   connect(): void {
-    const { signaling = '', room, natives } = this.#options;
-    if (signaling === false) return;
+    if (this.address === undefined) return;
     const { welcome, joined, left, signal, signalingChanged, rejected } = this.#events;
     const events: SignalingEvents = {
       welcome: (peers, iceServers, isSample) => {
@@ -168,7 +180,7 @@ export class Rendezvous {
       },
       rejected,
     };
-    this.#signalingClient ??= new SignalingClient(addressOf({ signaling, room }), events, natives);
+    this.#signalingClient ??= new SignalingClient(this.address, events, this.#options.natives);
   }
 
   joinRoom(self: PeerName, isMember: boolean): void {

@@ -22,8 +22,10 @@ import { mayReplace, withAdmission } from '../../secret/rotation.ts';
 
 /** The transport of one secret. */
 export interface SecretTransport
-  extends Required<Omit<TransportPort, 'rotate' | 'revoke' | 'revocation' | 'successor' | 'secret' | 'keeper'>>,
-    Pick<TransportPort, 'keeper'> {
+  extends Required<
+      Omit<TransportPort, 'rotate' | 'revoke' | 'revocation' | 'successor' | 'secret' | 'keeper' | 'server'>
+    >,
+    Pick<TransportPort, 'keeper' | 'server'> {
   /** Tells all linked peers that this secret replaces the transport's own. */
   announceSecret(secret: string): void;
 }
@@ -174,6 +176,10 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
 
   isCrowd(): boolean {
     return this.#newest.transport.isCrowd();
+  }
+
+  server(): ReturnType<NonNullable<TransportPort['server']>> {
+    return this.#newest.transport.server?.() ?? {};
   }
 
   troubles(): ReturnType<SecretTransport['troubles']> {

@@ -72,7 +72,7 @@ export class WebRtcTransport implements SecretTransport {
     this.#connectivity = new Connectivity(options, () => this.#running?.handlers.changed());
     if (options.natives === undefined && !globalThis.RTCPeerConnection)
       this.#withoutWebRtc = new WithoutWebRtc(this.#roster, () => this.keeper()?.state, Boolean(options.keep));
-    this.#dialer = new KeeperDialer(options, this.#links);
+    this.#dialer = new KeeperDialer(options, this.#links, () => this.#rendezvous.address);
     this.#rendezvous = new Rendezvous(options, this.#roster, {
       offer: () => this.#dialer.offer(),
       welcome: (peers, iceServers, isSample) => this.#welcomed(peers, iceServers, isSample),
@@ -434,6 +434,11 @@ export class WebRtcTransport implements SecretTransport {
 
   isCrowd(): boolean {
     return this.#roster.isSample;
+  }
+
+  server(): ReturnType<NonNullable<TransportPort['server']>> {
+    const { signalingClient, address } = this.#rendezvous;
+    return { trouble: signalingClient?.serverTrouble, movedTo: address?.movedTo };
   }
 
   troubles(): ReturnType<NonNullable<TransportPort['troubles']>> {

@@ -1,0 +1,65 @@
+/** Asks by HTTP who answers at an address, since a socket that does not open tells a page nothing ([SIG-40]). */
+import { probeType } from '../../signaling/probe.ts';
+
+export type HostAnswer =
+  /** No network, or no host. */
+  | 'none'
+  /** A server of Tabring, or a host of another origin, whose answer a page cannot read. */
+  | 'server'
+  | 'redirect'
+  | 'login'
+  | 'busy'
+  | 'down'
+  /** Another web server, with a page or without. */
+  | 'page'
+  | 'no-page';
+
+const answerMs = 3000;
+
+export async function askHost(url: URL): Promise<HostAnswer> {
+  const address = httpAddressOf(url);
+  const page = globalThis.location;
+  if (page !== undefined && page.origin !== address.origin) return kindOf(await head(address, { mode: 'no-cors' }));
+  const response = await head(address, { redirect: 'manual' });
+  const answer = kindOf(response);
+  // With credentials, the browser would ask its user for the password at each try.
+  const wouldPrompt = /basic|digest|ntlm|negotiate/i.test(response?.headers?.get('WWW-Authenticate') ?? '');
+  if (page === undefined || wouldPrompt || answer === 'none' || answer === 'server') return answer;
+  // The user may be logged in, and the trouble be behind the proxy.
+  return kindOf(await head(address, { redirect: 'manual', credentials: 'same-origin' }));
+}
+
+function kindOf(response: Response | undefined): HostAnswer {
+  if (response === undefined) return 'none';
+  const { type, status, headers } = response;
+  if (type === 'opaque') return 'server';
+  if (type === 'opaqueredirect' || (status >= 300 && status < 400)) return 'redirect';
+  if ([401, 403, 407, 511].includes(status)) return 'login';
+  if (status === 408 || status === 429) return 'busy';
+  if (status >= 500) return 'down';
+  // Tabring's servers give each answer to HEAD this header.
+  if (headers.get('Cross-Origin-Resource-Policy') === 'cross-origin') return 'server';
+  return status < 300 ? 'page' : 'no-page';
+}
+
+/** The server of Tabring at another origin to which this address redirects, if there is one ([SIG-42]). */
+export async function findNewSite(url: URL): Promise<URL | undefined> {
+  const old = httpAddressOf(url);
+  const response = await head(old, { headers: { Accept: probeType } });
+  if (response?.headers.get('Content-Type') !== probeType) return undefined;
+  const { origin, pathname, search } = new URL(response.url);
+  // Such a server may also serve a login page, which has a name or parameters of its own.
+  const isSamePlace = (pathname.endsWith('/') || pathname.endsWith(old.pathname)) && ['', old.search].includes(search);
+  return origin !== old.origin && isSamePlace ? new URL(origin + pathname) : undefined;
+}
+
+const httpAddressOf = ({ href }: URL): URL => new URL(href.replace(/^ws/, 'http').replace(/#.*/, ''));
+
+async function head(address: URL, options: RequestInit): Promise<Response | undefined> {
+  try {
+    const signal = AbortSignal.timeout(answerMs);
+    return await fetch(address, { method: 'HEAD', cache: 'no-store', credentials: 'omit', signal, ...options });
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,142 @@
+/** The signaling client behind a proxy that wants a login or a token, or redirects. */
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { addressFrom, type SignalingFunction } from '../../api/signaling-function.ts';
+import { probeHeaders } from '../../signaling/probe.ts';
+import { SignalingClient } from './client.ts';
+import { ServerAddress } from './server-address.ts';
+
+const server = 'wss://old.example/?room=abc';
+/** The only address whose sockets are welcomed. */
+let admitted = '';
+let dialed: string[] = [];
+
+class Socket extends EventTarget {
+  constructor({ href }: URL) {
+    super();
+    dialed.push(href);
+    const welcome = new MessageEvent('message', { data: JSON.stringify({ type: 'welcome', peers: [] }) });
+    const events = href === admitted ? [new Event('open'), welcome] : [new Event('close')];
+    for (const event of events) setTimeout(() => this.dispatchEvent(event), 10);
+  }
+  close(): void {}
+}
+
+type Proxy = (request: RequestInit) => unknown;
+
+function behind(proxy: Proxy, signaling?: SignalingFunction) {
+  vi.stubGlobal('fetch', async (_: URL, request: RequestInit) => proxy(request));
+  const address = new ServerAddress(signaling ? () => addressFrom(signaling) : new URL(server));
+  const none = () => undefined;
+  const events = { welcome: none, joined: none, left: none, signal: none, changed: none, rejected: none };
+  const client = new SignalingClient(address, events);
+  onTestFinished(() => client.stop());
+  return { client, address };
+}
+
+const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+const fails = () => Promise.reject(new TypeError('Failed to fetch'));
+const hangs = () => new Promise<never>(() => undefined);
+const says =
+  (status: number, headers = {}) =>
+  () =>
+    new Response(null, { status, headers });
+const tabringAt = (url: string) => () => ({ url, headers: new Headers(probeHeaders) });
+const redirects =
+  (target: () => unknown): Proxy =>
+  ({ redirect }) =>
+    redirect === 'manual' ? { type: 'opaqueredirect' } : target();
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.stubGlobal('WebSocket', Socket);
+  vi.stubGlobal('location', new URL('https://old.example/list/'));
+  admitted = '';
+  dialed = [];
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+test.each<[string, string | undefined, Proxy]>([
+  ['no network', undefined, fails],
+  ['401', 'login', says(401)],
+  ['403', 'login', says(403)],
+  ['a login page with 200', 'login', says(200)],
+  ['a redirect to another origin', 'login', redirects(fails)],
+  ['a redirect within the site', 'login', redirects(tabringAt('https://old.example/login/'))],
+  ['a login page at another server of Tabring', 'login', redirects(tabringAt('https://login.example/?next=old'))],
+  ['404', 'refused', says(404)],
+  ['502', 'down', says(502)],
+  ['502 behind a valid login', 'down', ({ credentials }) => says(credentials === 'omit' ? 401 : 502)()],
+])('[SIG-40] with %s, the trouble is %s until the next welcome', async (_, trouble, proxy) => {
+  const { client, address } = behind(proxy);
+  await pass(1000);
+  expect([client.serverTrouble, address.movedTo]).toEqual([trouble, undefined]);
+  admitted = server;
+  await pass(2000);
+  expect([client.state, client.serverTrouble]).toEqual(['open', undefined]);
+});
+
+test('[SIG-40] the client does not make the browser ask for a password', async () => {
+  const proxy = vi.fn<Proxy>(says(401, { 'WWW-Authenticate': 'Basic' }));
+  behind(proxy);
+  await pass(1000);
+  expect(new Set(proxy.mock.calls.map(([{ credentials }]) => credentials))).toEqual(new Set(['omit']));
+});
+
+test('[SIG-42] the client follows its site, and says what the new server needs', async () => {
+  const { client, address } = behind(redirects(tabringAt('https://new.example/apps/')));
+  await pass(10_000);
+  expect([address.movedTo, client.serverTrouble, client.refused]).toEqual([
+    'https://new.example/apps/list/',
+    'refused',
+    false,
+  ]);
+  expect(client.trouble?.message).toContain('add https://old.example to its TABRING_ORIGINS');
+  admitted = 'wss://new.example/apps/?room=abc';
+  await pass(5100);
+  expect(client.state).toBe('open');
+});
+
+test('[SIG-42] the client returns when the redirect ends', async () => {
+  const proxy = vi.fn(redirects(tabringAt('https://new.example/')));
+  const { client, address } = behind(proxy);
+  await pass(1000);
+  proxy.mockImplementation(says(200));
+  admitted = server;
+  await pass(5000);
+  expect([client.state, address.movedTo]).toEqual(['open', undefined]);
+});
+
+test('[SIG-43] each socket has a new token', async () => {
+  let tokens = 0;
+  admitted = `${server}&token=3`;
+  const { client } = behind(says(401), () => `${server}&token=${++tokens}`);
+  await pass(2000);
+  expect([client.state, dialed.length]).toEqual(['open', 3]);
+});
+
+test.each([
+  ['fails', fails],
+  ['hangs', hangs],
+  ['returns no address', () => 'secret'],
+])('[SIG-43] a function that %s is called again, and its last address serves', async (_, broken) => {
+  const signaling = vi.fn<SignalingFunction>(broken);
+  const { client } = behind(fails, signaling);
+  await pass(9000);
+  expect([client.isAway, client.serverTrouble]).toEqual([true, undefined]);
+  expect(client.trouble?.message).toMatch(/^signaling\(\) has failed(?!.*secret)/);
+  admitted = server;
+  signaling.mockReturnValueOnce(server);
+  await pass(6000);
+  client.redial();
+  await pass(4100);
+  expect([client.state, dialed]).toEqual(['open', [server, server]]);
+});
+
+test('[SIG-43] an address that comes after the end makes no socket', async () => {
+  behind(fails, async () => server).client.stop();
+  await pass(0);
+  expect([dialed, vi.getTimerCount()]).toEqual([[], 0]);
+});
