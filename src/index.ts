@@ -87,6 +87,9 @@ export {
 } from './invitations/invitation.ts';
 export { goToLogin } from './invitations/login.ts';
 export { type PageInvitationOptions, pageInvitation, pageLink } from './invitations/page-invitation.ts';
+export type { LiveName } from './names/api.ts';
+export { openRoomName } from './names/room-name.ts';
+export { openUserName } from './names/user-name.ts';
 export { openPresence, type Presence, type PresenceOptions } from './presence/open-presence.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';

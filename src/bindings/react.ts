@@ -8,6 +8,7 @@ import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { useEffect, useInsertionEffect, useState, useSyncExternalStore } from 'react';
 import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
+import { openUserName } from '../names/user-name.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
 import type { SyncState } from '../sync/api.ts';
 import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
@@ -129,4 +130,10 @@ export function usePresence<T extends object = Record<string, unknown>>(
 export function useSync(store: Store<unknown> | undefined): SyncState {
   const { follow, now } = syncUseOf(store);
   return useSyncExternalStore(follow, now, () => checking);
+}
+
+/** Follows the name of `openUserName`, and returns it with its setter. It can control a text field. A server renders ''. */
+export function useUserName(): readonly [name: string, setName: (name: string) => Promise<void>] {
+  const { subscribe, snapshot, set } = openUserName();
+  return [useSyncExternalStore(subscribe, snapshot, () => ''), set];
 }

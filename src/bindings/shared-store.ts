@@ -10,6 +10,7 @@ import { onAbort } from '../async/on-abort.ts';
 import { openStore } from '../store/open-store.ts';
 import { isCodec } from '../store/settings.ts';
 import type { CodecSlot } from './codec-slot.ts';
+import { noteOptions } from './opened-with.ts';
 import { PendingCalls } from './pending-calls.ts';
 import { Registry } from './registry.ts';
 import { handleOf } from './store-handle.ts';
@@ -124,6 +125,7 @@ export class SharedStore {
     const retry = this.#retry;
     try {
       const store = await openStore(this.#storeOptions());
+      noteOptions(store, this.#options);
       this.#set({ state: 'ready', store, error: undefined, retry });
       onAbort([store.closed], (error) => this.#set({ state: 'failed', store: undefined, error, retry }));
     } catch (error) {

@@ -2,6 +2,7 @@
  * Restores the items of collections, and plain keys ([BACK-2]). The invariant: each gets a new write, also if the room has it. So no
  * deletion that an absent device has made before removes it.
  */
+import { roomKeys } from '../api/room-keys.ts';
 import type { Edit } from '../collection/editing/edit.ts';
 import { ItemWriter } from '../collection/editing/item-writer.ts';
 import { fieldsOf, type Item, isSet } from '../collection/item/item.ts';
@@ -23,6 +24,11 @@ const textsOf = (values: Values): string[] => values.map((value) => new TextDeco
 export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Promise<void> {
   saved.forEach(checkValue);
   const { values: present, context } = await read(run, key);
+  if (key.startsWith(roomKeys)) {
+    // A room keeps the name that it has ([NAME-2]).
+    if (present?.length === 0) await write(run, key, saved, context);
+    return;
+  }
   const texts = textsOf(saved);
   if (texts.some(isMarker) && readItem(texts) === undefined) {
     // A marker keeps a deleted seed away, or an outdated page. It replaces nothing that a user has written.

@@ -4,6 +4,7 @@
  */
 import type { NodeId, Store } from '../api/api.ts';
 import type { KeyListing, KeysOptions } from '../api/request-options.ts';
+import { withRoomKeys } from '../api/room-keys.ts';
 import { ExportedFiles } from './exported-files.ts';
 import { lineOf, textOf } from './record.ts';
 import { isClosedError } from './store-errors.ts';
@@ -39,7 +40,8 @@ export function exportRoom<T>(
   store: Source<T>,
   { prefix = '', signal }: Omit<KeysOptions, 'deleted'> = {},
 ): RoomExport {
-  const keys = store.keys({ prefix, deleted: true, ...(signal && { signal }) });
+  const listed = { prefix, deleted: true, [withRoomKeys]: prefix === '', ...(signal && { signal }) };
+  const keys = store.keys(listed);
   let count = 0;
   let failed = 0;
   /** The length of the longest recent value. It bounds how many keys are read at once. */

@@ -3,6 +3,7 @@
  * merged. The invariant: the keys come in order, so that each comes once, whatever moves, comes or goes meanwhile.
  */
 import type { KeyListing, KeysOptions } from '../api/request-options.ts';
+import { isHidden } from '../api/room-keys.ts';
 import type { ClientRequest, KeysOutcome } from '../core/client-requests.ts';
 import type { NodeId } from '../core/ids.ts';
 import { type KeyState, merge, nothing } from '../core/version/state.ts';
@@ -14,10 +15,12 @@ export type KeysRequest = Extract<ClientRequest, { kind: 'keys' }>;
 export function keysOf(
   ask: (request: KeysRequest) => Promise<KeysOutcome>,
   { prefix = '', deleted = false }: Partial<Given<KeysOptions>>,
+  showsHidden = false,
 ): KeyListing {
   // Typing may leave half a character at the end, which is no text. The keys are asked for by the rest.
   const whole = typeof prefix === 'string' ? prefix.replace(/[\uD800-\uDBFF]$/, '') : prefix;
   if (whole !== '') checkKey(whole);
+  const isListed = (key: string): boolean => key.startsWith(prefix) && (showsHidden || !isHidden(key, prefix));
   let total = 0;
   let unreached = new Set<NodeId>();
   let coverage = 1;
@@ -31,7 +34,7 @@ export function keysOf(
       const { states, last, left } = pageOf(outcome.listed, after);
       for (const node of outcome.unreached) unreached.add(node);
       coverage = Math.min(coverage, outcome.coverage);
-      const wanted = states.filter(([key, { live }]) => key.startsWith(prefix) && (deleted || live.length > 0));
+      const wanted = states.filter(([key, { live }]) => isListed(key) && (deleted || live.length > 0));
       found += wanted.length;
       total = found + left;
       for (const [key] of wanted) yield key;

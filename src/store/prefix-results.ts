@@ -4,6 +4,7 @@
  */
 
 import type { KeyChange, PrefixChanges } from '../api/prefix-changes.ts';
+import { isHidden } from '../api/room-keys.ts';
 import type { ClientReply } from '../core/client-requests.ts';
 import type { Entry } from '../core/storage.ts';
 import type { KeyState, Version } from '../core/version/state.ts';
@@ -33,22 +34,26 @@ interface Gathered<T> {
 }
 
 export class PrefixResults<T> implements PrefixReader {
+  readonly #prefix: string;
   readonly #parts: ResultParts<T>;
   readonly #results: Latest<PrefixChanges<T>>;
   /** Undefined after the first result. */
   #first: Gathered<T> | undefined = { ofNode: new Map(), states: new Map(), ofDisk: new Map(), preview: new Preview() };
+  /** That of the node's last reply. */
+  #status: Reply['status'] | undefined;
   /** Set while the watcher is ahead of the node. */
   #preview: Preview | undefined;
   /** The keys that count as unsynced until the node has loaded them, and counts them itself ([SYNC-10]). */
   readonly #unsynced: string[] = [];
 
-  constructor(parts: ResultParts<T>, results: Latest<PrefixChanges<T>>) {
+  constructor(prefix: string, parts: ResultParts<T>, results: Latest<PrefixChanges<T>>) {
+    this.#prefix = prefix;
     this.#parts = parts;
     this.#results = results;
   }
 
   found(key: string, state: KeyState<Version>, entry: Pick<Entry, 'serial'>): void {
-    if (this.#first === undefined) return;
+    if (this.#first === undefined || isHidden(key, this.#prefix)) return;
     this.#first.preview.add(key, state);
     this.#first.ofDisk.set(key, changeOf(key, state, this.#parts, soundOrNothing));
     if (!this.#parts.isUnsyncedOnDisk(entry)) return;
@@ -67,7 +72,11 @@ export class PrefixResults<T> implements PrefixReader {
   }
 
   /** A reply of the node. */
-  replied({ changes: states, status, isReading }: Reply): void {
+  replied({ changes: all, status, isReading }: Reply): void {
+    const states = all.filter(([key]) => !isHidden(key, this.#prefix));
+    const isOnlyHidden = states.length === 0 && all.length > 0 && status === this.#status;
+    this.#status = status;
+    if (isOnlyHidden && !this.#first && !this.#preview) return;
     const preview = this.#preview;
     const changes = this.#first?.ofNode ?? this.#results.newest?.changes ?? new Map();
     for (const [key, state] of states) {

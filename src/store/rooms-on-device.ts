@@ -4,8 +4,11 @@ import { UnsupportedError } from '../api/errors.ts';
 import type { StoredRoom } from '../api/stored-room.ts';
 import { erase } from '../browser/erase-room.ts';
 import { isNamedBy, storedRooms } from '../browser/identity/stored-rooms.ts';
+import { roomSummary } from '../browser/room-summary.ts';
 import { formatInvitation } from '../invitations/invitation.ts';
-import { Keyring } from '../invitations/keyring.ts';
+import { Keyring, type KnownRoom } from '../invitations/keyring.ts';
+import { latestName, nameKey } from '../names/stored-name.ts';
+import { sealingOf } from '../sealed/sealing.ts';
 import { asGiven } from './settings.ts';
 import { checkNames, isObject, optionOf } from './validation.ts';
 
@@ -21,6 +24,10 @@ export interface PageRoom extends StoredRoom {
   readonly link: string;
   /** Wall time in ms at which the page last opened the room; 0 if that is unknown. */
   readonly openedAt: number;
+  /** The name of `openRoomName`, as this device last got it. */
+  readonly name?: string;
+  /** Set if the room was empty and had only one member when this device last saw it. Others may have used its invitation since. */
+  readonly isUnused?: true;
 }
 
 /**
@@ -30,11 +37,27 @@ export interface PageRoom extends StoredRoom {
 export async function pageRooms(name: string): Promise<PageRoom[]> {
   checkIndexedDb('pageRooms');
   const stored = await storedRooms();
-  return new Keyring(name).all().flatMap((known) => {
+  const rooms = new Keyring(name).all().flatMap((known) => {
     const found = stored.find((room) => isNamedBy(room, known));
-    if (found === undefined) return [];
-    return { ...found, room: known.room, link: formatInvitation(known, location.href), openedAt: known.openedAt };
+    return found ? pageRoomOf(found, known) : [];
   });
+  return Promise.all(rooms);
+}
+
+async function pageRoomOf(stored: StoredRoom, known: KnownRoom): Promise<PageRoom> {
+  const { isUnused, values } = await roomSummary(stored, nameKey);
+  const cipher = sealingOf({ ...stored, ...known }).values;
+  const opened = (value: Uint8Array): Uint8Array[] => {
+    try {
+      return [cipher.open(nameKey, value)];
+    } catch {
+      return [];
+    }
+  };
+  const [name] = latestName(values.flatMap(opened));
+  const { room, openedAt } = known;
+  const link = formatInvitation(known, location.href);
+  return { ...stored, room, link, openedAt, ...(name && { name }), ...(isUnused && { isUnused }) };
 }
 
 /**

@@ -28,6 +28,7 @@ import type {
   PutEntry,
   RequestOptions,
 } from '../api/request-options.ts';
+import { isHidden, withRoomKeys } from '../api/room-keys.ts';
 import type { TraceEvent } from '../api/trace.ts';
 import { abortable } from '../async/abortable.ts';
 import type { GetOutcome } from '../core/client-requests.ts';
@@ -91,7 +92,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.#codec = codec;
     this.#isReadOnly = isReadOnly;
     const parts = new StoreParts(host, sealing, isReadOnly, {
-      change: (key) => this.emit('change', { key }),
+      change: (key) => {
+        if (!isHidden(key)) this.emit('change', { key });
+      },
       membership: () => this.emit('membership'),
       alarm: (alarm) => this.emit('alarm', alarm),
     });
@@ -172,7 +175,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       await this.#parts.requests.waitForFirstLinks(given.signal);
       return expectReply(await this.#parts.driver.request(page, given.signal), 'keys');
     };
-    return keysOf(ask, given);
+    return keysOf(ask, given, Reflect.get(Object(options), withRoomKeys));
   }
 
   async getCopy(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
@@ -270,7 +273,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     // A store opens before its node has read all its keys ([STO-7]).
     if (node.isReading) await this.#parts.driver.until(() => !node.isReading, node.env.times.requestTimeout);
     for (const { key, role } of node.held()) {
-      yield { key, role };
+      if (!isHidden(key)) yield { key, role };
       this.closed.throwIfAborted();
     }
   }

@@ -84,7 +84,7 @@ export function watchPrefix<T>(
     unwatch();
     results.endPreview();
   });
-  const results: PrefixResults<T> = new PrefixResults(source, latest);
+  const results: PrefixResults<T> = new PrefixResults(prefix, source, latest);
 
   const show = (reply: ClientReply): void => {
     if (reply.kind === 'prefix-refused') throw new OverloadedError(refusals[reply.why]);

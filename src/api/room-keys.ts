@@ -1,0 +1,9 @@
+/** The keys in which Tabring describes a room, such as its name. An application meets them only if it asks for their prefix ([NAME-2]). */
+
+export const roomKeys = 'tabring.room/';
+
+/** Whether a listing or a watch of this prefix leaves the key out. */
+export const isHidden = (key: string, prefix = ''): boolean => key.startsWith(roomKeys) && !prefix.startsWith(roomKeys);
+
+/** An option of `keys` by which an export gets the whole room. */
+export const withRoomKeys: unique symbol = Symbol.for('tabring.with-room-keys');
