@@ -185,7 +185,7 @@ test('[INV-4] [INV-5] a user returns to an earlier room, and cannot write into a
   await expect(lured.page.getByText('open only for reading').first()).toBeVisible();
   expect(await lured.store.evaluate((store) => store.view().keys)).toBe(0);
 
-  await choose(lured.page, 'Switch rooms', /The room that you opened/);
+  await choose(lured.page, 'Switch rooms', /Opened on/);
   await expect(lured.page.getByLabel('Title')).toHaveValue('hotel');
 });
 

@@ -11,10 +11,10 @@ import {
 } from '../../src/index.ts';
 import { isLoopback, qrCode } from '../room-parts/qr-code.ts';
 import type { TextName } from './english.ts';
-import { isAllWell } from './sync-words.ts';
+import { saveBackup } from './save-backup.ts';
 import type { Menu, View } from './view.ts';
 
-/** `secret`: if it is not that of the page's address. */
+/** `secret`: that of a revocation whose outcome is unknown. The page's address does not have it yet. */
 export const invitation = (title: TextName, note: TextName, secret?: string): View => ({
   title,
   content({ link: present = '', options, words: { say }, button, field, tell }) {
@@ -31,7 +31,8 @@ export const invitation = (title: TextName, note: TextName, secret?: string): Vi
       }
     };
     const share = () => navigator.share({ title: document.title, url: link });
-    return html`<p>${say(note)} ${isLoopback(link) ? say('localLink') : nothing}</p>
+    return html`${secret ? html`<p part="notice" class="warning">${say('shutOutUnknown')}</p>` : nothing}
+      <p>${say(note)} ${isLoopback(link) ? say('localLink') : nothing}</p>
       ${'share' in navigator ? button(say('share'), share, 'primary') : nothing}
       ${button(say('copy'), copy)}
       ${qrCode(link, say('qrCode'))}
@@ -52,10 +53,9 @@ const result = (title: TextName, text: TextName): View => ({
   content: ({ words }) => html`<p>${words.say(text)}</p>`,
 });
 
-export function showNewInvitation({ show, tell }: Menu, store: Store<unknown>): void {
+export function showNewInvitation({ show }: Menu, store: Store<unknown>): void {
   const { isConfirmed = true, secret } = revocationOf(store) ?? {};
   show(isConfirmed ? invitation('invite', 'shutOutDone') : invitation('invite', 'unconfirmedNote', secret));
-  if (!isConfirmed) tell('shutOutUnknown');
 }
 
 export const shutOut = (store: Store<unknown>): View =>
@@ -83,25 +83,26 @@ export const setAside = (store: Store<unknown>): View => ({
 export const branches = (store: Store<unknown>): View =>
   question('branches', 'branchesQuestion', 'branchesYes', async ({ show }) => {
     await joinBranches(store);
-    show(invitation('invite', 'branchesJoined'));
+    show(openSync(store).snapshot().setAside ? setAside(store) : invitation('invite', 'branchesJoined'));
   });
 
-export const remove: View = {
+/** `isElsewhere` holds for the life of the view, so that "Log out" never takes the place of another button. */
+export const remove = (isElsewhere: boolean): View => ({
   title: 'remove',
   content(menu) {
     const { store, button } = menu;
     const { say } = menu.words;
-    const isElsewhere = store && isAllWell(openSync(store).snapshot());
     const ownInvitation =
       store &&
       revocationOf(store) &&
-      html`<p>${say('lastInvitation')}</p>${button(say('newInvitation'), () => showNewInvitation(menu, store))}`;
+      html`<p class="warning">${say('lastInvitation')}</p>${button(say('newInvitation'), () => showNewInvitation(menu, store))}`;
     return html`<p>${say('removeQuestion')}</p>
-      ${isElsewhere ? nothing : html`<p>${say('lastCopy')}</p>`}
+      ${isElsewhere ? nothing : html`<p class="warning">${say('lastCopy')}</p>`}
+      ${store && !isElsewhere ? button(say('backup'), (signal) => saveBackup(menu, store, signal)) : nothing}
       ${ownInvitation ?? nothing}
       ${button(say('removeYes'), () => logOut(menu), 'danger')}`;
   },
-};
+});
 
 async function logOut({ store, erase, show }: Menu): Promise<void> {
   try {

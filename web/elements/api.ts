@@ -37,4 +37,6 @@ export interface BadgeElement extends HTMLElement, RoomProperties {
 export interface RoomMenuElement extends HTMLElement, RoomProperties {
   /** The attribute `name`: the first argument of `pageInvitation`. */
   name: string;
+  /** The attribute `ask-name`: the menu has the entry "Your name", which sets the name of `openUserName`. */
+  askName?: boolean;
 }

@@ -1,15 +1,17 @@
-/** `<tabring-badge>` ([APP-3]). */
+/** `<tabring-badge>` ([APP-3]). Invariant: its height is the same in all states, so a notice that needs more room floats above the page ([APP-8]). */
 import { html, nothing, type PropertyValues } from 'lit';
-import { type AlarmCode, openSync, type SyncState } from '../../src/index.ts';
+import { keyed } from 'lit/directives/keyed.js';
+import { goToLogin } from '../../src/index.ts';
 import { PageUpdate } from '../room-parts/page-update.ts';
 import type { BadgeElement, ShownTransfer } from './api.ts';
+import type { TextName } from './english.ts';
+import { icon } from './icons.ts';
+import { failureNotice, type Notice, noticesOf, type Remedy } from './notices.ts';
+import { followMenus, menuOf } from './page-menus.ts';
 import { RoomElement } from './room-element.ts';
-import { followCalmly } from './saving.ts';
+import { StoreReport } from './store-report.ts';
 import { badgeStyles } from './styles.ts';
-import { isAllWell, problemOf, statusOf } from './sync-words.ts';
-
-/** In ms. No event reports the end of an alarm, so the badge looks again while there is one. */
-const alarmMs = 3000;
+import { statusOf } from './sync-words.ts';
 
 export class Badge extends RoomElement implements BadgeElement {
   static override properties = {
@@ -20,11 +22,14 @@ export class Badge extends RoomElement implements BadgeElement {
   declare transfers: BadgeElement['transfers'];
   declare pageErrors: boolean;
   readonly #newVersion = new PageUpdate(this);
-  #state: SyncState | undefined;
+  #report: StoreReport | undefined;
   #underWay: readonly ShownTransfer[] = [];
-  #alarms: readonly AlarmCode[] = [];
-  #alarmTimer: ReturnType<typeof setTimeout> | undefined;
-  #error: Error | undefined;
+  #error: unknown;
+  #openingError: unknown;
+  /** The cards that the user has put off. They show as a line. */
+  readonly #putOff = new Set<TextName>();
+  /** A framework may hydrate the badge's children until it gives the badge a store. They stay as they are so long ([APP-10]). */
+  #ownsOutput = false;
 
   constructor() {
     super();
@@ -35,75 +40,157 @@ export class Badge extends RoomElement implements BadgeElement {
     const { store, transfers } = this;
     addEventListener('error', ({ error }) => this.#caught(error), { signal });
     addEventListener('unhandledrejection', ({ reason }) => this.#caught(reason), { signal });
-    store?.addEventListener('alarm', this.#readAlarms, { signal });
-    store?.closed.addEventListener('abort', this.#readAlarms, { signal });
-    this.#readAlarms();
+    followMenus(this.refresh, signal);
+    if (store) {
+      this.#report = new StoreReport(store, this.refresh, signal);
+      if (this.#error === this.#openingError) this.#error = undefined;
+      this.#openingError = undefined;
+    } else {
+      // React's binding takes a store away when it stops.
+      if (!this.#report?.hasStopped) this.#report = undefined;
+      addEventListener('tabring-open-failed', this.#openingFailed, { signal });
+    }
     this.#underWay = [];
-    this.#state = undefined;
-    const stopSync = store && followCalmly(openSync(store), this.#showState);
     const stopTransfers = transfers?.subscribe((underWay) => {
       this.#underWay = underWay;
       this.refresh();
     });
-    signal.addEventListener('abort', () => {
-      stopSync?.();
-      stopTransfers?.();
-      clearTimeout(this.#alarmTimer);
-    });
+    signal.addEventListener('abort', () => stopTransfers?.());
   }
 
-  readonly #readAlarms = (): void => {
-    this.#alarms = this.store?.view().alarms.map(({ code }) => code) ?? [];
-    clearTimeout(this.#alarmTimer);
-    if (this.#alarms.length > 0) this.#alarmTimer = setTimeout(this.#readAlarms, alarmMs);
+  readonly #openingFailed = (event: Event): void => {
+    this.#openingError = Reflect.get(event, 'detail');
     this.refresh();
   };
 
   #caught(error: unknown): void {
-    if (this.pageErrors && error instanceof Error) this.#showError(error);
-  }
-
-  #showError(error: Error | undefined): void {
+    if (!this.pageErrors || !(error instanceof Error)) return;
     this.#error = error;
     this.refresh();
   }
 
-  readonly #showState = (state: SyncState): void => {
-    this.#state = state;
-    this.refresh();
-  };
+  get #failure(): unknown {
+    return this.#report ? undefined : (this.#openingError ?? this.#error);
+  }
+
+  get #status(): string {
+    if (this.#report) return statusOf(this.#report.state, this.words);
+    return this.words.say(this.#failure ? 'notOpen' : 'opening');
+  }
 
   protected override willUpdate(changed: PropertyValues): void {
     super.willUpdate(changed);
     if (changed.has('transfers')) this.listenAgain();
+    this.#ownsOutput ||= Boolean(this.#report ?? this.#failure);
   }
 
-  /** The status is a child of the element. So a page can have it in its HTML, where it shows before any script has loaded. */
   protected override updated(): void {
+    // In the top layer, no style of the page can clip a card or cover it.
+    this.renderRoot.querySelector<HTMLElement>('[popover]')?.togglePopover?.(this.isConnected);
+    if (!this.#ownsOutput) return;
+    // The status is a child of the element. So a page can have it in its HTML, where it shows before any script has loaded.
     const output = this.querySelector('output') ?? this.appendChild(document.createElement('output'));
     // Edits change it often. Screen readers announce only the notices.
     output.setAttribute('aria-live', 'off');
-    const state = this.#state;
-    const text = state ? statusOf(state, this.words) : this.words.say(this.#error ? 'notOpen' : 'opening');
-    if (output.textContent !== text) output.textContent = text;
+    if (output.textContent !== this.#status) output.textContent = this.#status;
   }
 
   protected override render() {
-    const { say } = this.words;
-    const state = this.#state;
-    const problem = state && problemOf(state, this.#alarms);
-    // A closed store is offline too, but nobody can go on working with it.
-    const isShown = problem && (problem === 'stopped' || !this.store?.closed.aborted);
-    const reload = button(say('reload'), () => this.#newVersion.activate().then(() => this.reloadPage()));
-    const dismiss = button(say('close'), () => this.#showError(undefined));
-    return html`<div part="status" class=${state && isAllWell(state) ? 'well' : ''}><slot></slot></div>
-      ${this.#progress('up')}${this.#progress('down')}
-      <div aria-live="polite">
-        ${this.options?.readOnly ? notice(say(this.options.secret?.startsWith('sealed.') ? 'viewOnly' : 'readOnly')) : nothing}
-        ${isShown ? notice(say(problem), problem === 'stopped' ? reload : nothing) : nothing}
-        ${this.#newVersion.isThere ? notice(say('newVersion'), reload) : nothing}
+    const report = this.#report;
+    const notices = noticesOf({
+      state: report?.state,
+      alarms: report?.alarms ?? [],
+      isClosed: report?.isClosed ?? false,
+      hasNewVersion: this.#newVersion.isThere,
+      options: this.storeOptions,
+    });
+    const failure = this.#failure ? failureNotice(this.#failure) : undefined;
+    if (failure && this.#putOff.has(failure.text)) notices.push(failure);
+    if (notices.length === 0) this.#putOff.clear();
+    const alert = failure ? this.#failureCard(failure) : this.#errorCard();
+    const card = alert ? undefined : notices.find(({ weight, text }) => weight !== 'line' && !this.#putOff.has(text));
+    const line = notices.find((notice) => notice !== card);
+    const isBad = failure || notices.some(({ weight }) => weight === 'serious');
+    const hasOutput = this.#ownsOutput || this.querySelector('output')?.textContent === this.#status;
+    return html`<div class="row ${menuOf(this.store)?.isOpen ? 'behind-menu' : ''}">
+      <div class="lines">
+        <div part="status" class=${isBad ? 'bad' : report?.isWell ? 'well' : ''}>
+          <span>${hasOutput ? html`<slot></slot>` : this.#status}</span>
+        </div>
+        <div role="alert">${alert ?? nothing}</div>
+        <div aria-live="polite">${card ? this.#noticeCard(card) : nothing}${line ? this.#line(line) : nothing}</div>
+        ${this.#progress('up')}${line ? nothing : this.#progress('down')}
       </div>
-      <div role="alert">${this.#error ? notice(this.words.explain(this.#error), state ? dismiss : reload) : nothing}</div>`;
+      ${this.#besideLine(line, !card && !alert)}
+    </div>`;
+  }
+
+  #failureCard(notice: Notice) {
+    if (this.#putOff.has(notice.text)) return undefined;
+    const details = html`<details><summary>${this.words.say('details')}</summary><p lang="en">${String(this.#failure)}</p></details>`;
+    return this.#noticeCard(notice, details);
+  }
+
+  #errorCard() {
+    if (!this.#error) return undefined;
+    const dismiss = (): void => {
+      this.#error = undefined;
+    };
+    return floating('error', true, this.words.explain(this.#error), this.#button('close', dismiss));
+  }
+
+  #noticeCard(notice: Notice, details: unknown = nothing) {
+    const buttons = [this.#remedies(notice), this.#button('later', () => this.#putOff.add(notice.text)), details];
+    return floating(notice.addition ?? notice.text, notice.weight === 'serious', this.#textOf(notice), buttons);
+  }
+
+  #line(notice: Notice) {
+    return html`<p part="notice" class="inline ${notice.weight}">${this.#textOf(notice)}</p>`;
+  }
+
+  #besideLine(line: Notice | undefined, mayInvite: boolean) {
+    if (line && line.weight !== 'line')
+      return this.#putOff.has(line.text) ? this.#button('show', () => this.#putOff.delete(line.text)) : nothing;
+    if (line?.remedies.length) return this.#remedies(line);
+    return mayInvite && this.#report?.isEmpty && !this.storeOptions?.readOnly ? this.#remedy('invite') : nothing;
+  }
+
+  #textOf({ text, addition }: Notice): string {
+    const { say } = this.words;
+    const movedTo = this.#report?.state.movedTo;
+    return say(text, movedTo ? { host: new URL(movedTo).host } : {}) + (addition ? ` ${say(addition)}` : '');
+  }
+
+  #remedies({ remedies }: Notice) {
+    return remedies.map((remedy, at) => this.#remedy(remedy, at === 0 ? 'primary' : undefined));
+  }
+
+  #remedy(remedy: Remedy, kind?: 'primary') {
+    const press = this.#actionOf(remedy);
+    return press ? this.#button(remedy === 'setAside' ? 'decide' : remedy, press, kind) : nothing;
+  }
+
+  /** Undefined unless the page has a menu that offers the remedy, or the badge needs none for it. */
+  #actionOf(remedy: Remedy): (() => unknown) | undefined {
+    const menu = menuOf(this.store);
+    if (remedy === 'reload') return () => this.#newVersion.activate().then(() => this.reloadPage());
+    if (remedy === 'logIn' || remedy === 'tryAgain') return () => this.leavePage(goToLogin);
+    if (remedy !== 'openMoved') return menu?.offers(remedy) ? () => menu.choose(remedy) : undefined;
+    return () => {
+      const address = new URL(new URL(menu?.link ?? location.href).hash, this.#report?.state.movedTo);
+      return this.leavePage(() => location.assign(address));
+    };
+  }
+
+  #button(text: TextName, press: () => unknown, kind?: 'primary') {
+    const click = (): void => {
+      press();
+      this.refresh();
+    };
+    return keyed(
+      text,
+      html`<button part=${kind ? `action ${kind}` : 'action'} @click=${click}>${this.words.say(text)}</button>`,
+    );
   }
 
   /** One line for all files of a direction. */
@@ -113,11 +200,17 @@ export class Badge extends RoomElement implements BadgeElement {
     if (first === undefined) return nothing;
     const name = (first.file.name || '…') + (others.length > 0 ? ` (+${others.length})` : '');
     const sum = (field: 'loaded' | 'total'): number => all.reduce((bytes, transfer) => bytes + transfer[field], 0);
-    return html`<label part="transfer">${this.words.say(direction === 'up' ? 'uploading' : 'downloading', { name })}
+    return html`<label part="transfer"><span>${this.words.say(direction === 'up' ? 'uploading' : 'downloading', { name })}</span>
       <progress max=${sum('total')} value=${sum('loaded')}></progress></label>`;
   }
 }
 
-const button = (text: string, press: () => unknown) => html`<button part="action" @click=${press}>${text}</button>`;
-
-const notice = (text: string, action: unknown = nothing) => html`<p part="notice">${text}${action}</p>`;
+/** With another `key`, the card appears anew, and so takes no tap that was meant for the earlier one. */
+const floating = (key: string, isSerious: boolean, text: string, buttons: unknown) =>
+  keyed(
+    key,
+    html`<div part="card" popover="manual" class=${isSerious ? 'serious' : ''}>
+      <p part="notice">${isSerious ? icon('warning') : nothing}${text}</p>
+      <div class="buttons">${buttons}</div>
+    </div>`,
+  );

@@ -1,10 +1,11 @@
 /** The menu's list of the room's earlier days. A day then takes the way of a backup ([DAY-6]). */
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { type EarlierDay, fetchDay, listDays, type Store } from '../../src/index.ts';
 import { showPreview } from './restore-views.ts';
 import type { Menu, View } from './view.ts';
 
 const title = 'earlierDays';
+const shownAtOnce = 10;
 
 const view = (content: View['content']): View => ({ title, content });
 
@@ -14,15 +15,21 @@ export async function showDays(menu: Menu, store: Store<unknown>, signal: AbortS
   menu.show(
     view((menu) => [
       html`<p>${menu.words.say(days.length > 0 ? 'chooseDay' : 'noEarlierDay')}</p>`,
-      days.map((day) => dayButton(menu, store, day)),
+      dayList(menu, store, days.slice(0, shownAtOnce)),
+      days.length > shownAtOnce
+        ? html`<details><summary>${menu.words.say('olderDays')}</summary>${dayList(menu, store, days.slice(shownAtOnce))}</details>`
+        : nothing,
     ]),
   );
 }
 
+const dayList = (menu: Menu, store: Store<unknown>, days: readonly EarlierDay[]) =>
+  html`<div class="group">${days.map((day) => dayButton(menu, store, day))}</div>`;
+
 function dayButton(menu: Menu, store: Store<unknown>, day: EarlierDay) {
   const { words } = menu;
   const name = words.say('dayName', { time: words.dayAndTime(day.at) });
-  return menu.button(`${name} (${words.bytes(day.bytes)})`, async (signal) => {
+  return menu.button(html`<span>${name} <small>${words.bytes(day.bytes)}</small></span>`, async (signal) => {
     menu.show(view(() => html`<p>${words.say('fetchingDay', { name })}</p>`));
     const fetched = await fetchDay(store, day, { signal, onProgress: menu.progress });
     menu.progress(undefined);

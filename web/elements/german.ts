@@ -9,22 +9,21 @@ export const german: Record<TextName, string> = {
   savedOnDevice: 'Auf diesem Gerät gespeichert',
   savedOnDevices: 'Auf anderen Geräten gespeichert',
   savedOnServer: 'Auf dem Server gespeichert',
-  receiving: 'wird aktualisiert …',
+  receiving: 'empfängt …',
   lastUpdate: 'Stand {time}',
   maybeStale: 'vielleicht veraltet',
-  uploading: '{name} wird gesendet',
-  downloading: '{name} wird geladen',
+  uploading: 'Sendet {name}',
+  downloading: 'Lädt {name}',
   offline: 'Keine Verbindung. Du kannst weiterarbeiten.',
   waiting: 'Warten auf jemanden, der diesen Raum hat.',
-  linkReplaced: 'Dieser Link wurde ersetzt. Bitte um den neuen und füge ihn im Menü ein: Deine Änderungen kommen mit.',
+  linkReplaced: 'Dieser Link wurde ersetzt. Bitte um den neuen und füge ihn ein: Deine Änderungen kommen mit.',
   readOnly:
-    'Dieser Raum ist nicht verschlüsselt, darum kannst du ihn nur lesen. Wähle zum Schreiben im Menü einen anderen Raum.',
+    'Dieser Raum ist nicht verschlüsselt, darum kannst du ihn nur lesen. Wähle zum Schreiben einen anderen Raum.',
   viewOnly: 'Du kannst diesen Raum nur lesen.',
   shutOutUnknown:
     'Ob die anderen Geräte ausgesperrt sind, ist noch unbekannt. Dieses Gerät versucht es weiter. Melde dich darum nicht ab.',
-  setAsideNotice: 'Einige Daten der alten Einladung sind nur auf diesem Gerät. Entscheide im Menü darüber.',
-  serverFull:
-    'Der Server hat keinen Platz mehr für diesen Raum. Gib im Menü unter „Speicherplatz“ etwas frei oder wende dich an den Betreiber.',
+  setAsideNotice: 'Einige Daten der alten Einladung sind nur auf diesem Gerät.',
+  serverFull: 'Der Server hat keinen Platz mehr für diesen Raum. Gib etwas frei oder wende dich an den Betreiber.',
   serverRefuses: 'Der Server speichert diesen Raum nicht. Wende dich an den Betreiber.',
   deviceFull:
     'Auf diesem Gerät wird der Platz knapp, Änderungen werden vielleicht nicht gespeichert. Gib Speicher frei.',
@@ -32,6 +31,36 @@ export const german: Record<TextName, string> = {
   newVersion: 'Eine neue Version ist bereit.',
   reload: 'Neu laden',
   unsavedQuestion: 'Einige Änderungen sind noch nicht gespeichert. Trotzdem verlassen und sie verlieren?',
+  noSpace: 'Dieses Gerät hat keinen Platz mehr und kann keine Änderungen speichern. Gib Speicher frei.',
+  notSaved: 'Diese Änderung wurde nicht gespeichert: Das Gerät hat keinen Platz mehr.',
+  otherTabFrozen:
+    'Ein anderer Tab dieser App schläft, und seine Änderungen fehlen hier vielleicht. Wechsle einmal dorthin oder schließe ihn.',
+  needsLogin:
+    'Der Server verlangt wohl eine neue Anmeldung. Deine Änderungen bleiben auf diesem Gerät und werden danach gesendet.',
+  logIn: 'Anmelden',
+  notLetIn:
+    'Der Server weist dieses Gerät ab. Du kannst weiterarbeiten. Wenn es so bleibt, wende dich an den Betreiber.',
+  tryAgain: 'Erneut versuchen',
+  serverDown: 'Der Server ist gerade gestört. Du kannst weiterarbeiten.',
+  moved: 'Diese App ist nach {host} umgezogen.',
+  movedSending: 'Deine Änderungen werden dorthin gesendet …',
+  movedUnsynced: 'Einige Änderungen gibt es nur hier. Speichere eine Sicherung und öffne sie dort im Menü.',
+  openMoved: 'Neue Adresse öffnen',
+  decide: 'Jetzt entscheiden',
+  later: 'Später',
+  show: 'Zeigen',
+  // A store that does not open.
+  openNoSpace: 'Dieses Gerät hat keinen Platz mehr. Gib Speicher frei und versuche es noch einmal.',
+  openForbidden:
+    'Dieser Browser lässt die App nichts speichern. Erlaube Cookies und Websitedaten oder verlasse das private Fenster.',
+  openNewer: 'Deine Daten brauchen eine neuere Version dieser App. Geh online und lade sie neu.',
+  openStorage:
+    'Die Daten auf diesem Gerät lassen sich nicht öffnen. Schließe die anderen Tabs der App oder starte den Browser neu.',
+  openCrowded: 'Der Raum oder der Server ist voll. Versuche es später noch einmal.',
+  openRefused: 'Der Server weist dieses Gerät ab. Wenn es so bleibt, wende dich an den Betreiber.',
+  openUnsupported: 'In diesem Browser läuft die App nicht. Aktualisiere ihn oder nimm einen anderen.',
+  openFailed: 'Die App konnte nicht starten. Lade sie neu. Wenn das nicht hilft, wende dich an den Betreiber.',
+  details: 'Details',
   // The menu.
   menu: 'Raum',
   close: 'Schließen',
@@ -54,7 +83,7 @@ export const german: Record<TextName, string> = {
     'Die Einladung wurde abgeschnitten oder verändert. Kopiere sie noch einmal oder bitte um den ganzen Link.',
   otherSite: 'Diese Einladung gilt für {host}. Hier funktioniert sie nur, wenn das eine andere Adresse dieser App ist.',
   rooms: 'Raum wechseln',
-  roomOpenedAt: 'Der Raum, den du am {time} geöffnet hast',
+  roomOpenedAt: 'Geöffnet am {time}',
   earlierRoom: 'Ein früherer Raum',
   noOtherRoom: 'Dieses Gerät hat keinen anderen Raum.',
   newRoom: 'Neuer Raum',
@@ -85,7 +114,7 @@ export const german: Record<TextName, string> = {
   discarded: 'Die Daten sind gelöscht.',
   branches: 'Beide Kopien dieses Raums vereinen',
   branchesQuestion:
-    'Dieses Gerät hat den Raum auch unter einer anderen neuen Einladung. Alle seine Daten hierher holen? Tu das nur, wenn diese Einladung von einem Mitglied kommt, dem du vertraust: Auch ein verlorenes Gerät kann eine erstellen.',
+    'Dieses Gerät hat den Raum auch unter einer anderen Einladung. Alle seine Daten hierher holen? Dort Gelöschtes wird dann vielleicht auch hier gelöscht. Tu das nur, wenn diese Einladung von einem Mitglied kommt, dem du vertraust: Auch ein verlorenes Gerät kann eine erstellen.',
   branchesYes: 'Daten hierher holen',
   branchesJoined: 'Die Kopien sind vereint. Schicke diese Einladung allen, die die andere haben.',
   lastCopy:
@@ -105,11 +134,24 @@ export const german: Record<TextName, string> = {
   groupRooms: 'Räume',
   groupData: 'Daten',
   groupDevices: 'Geräte',
+  groupOpen: 'Zu erledigen',
+  groupLate: 'Mehr',
+  offlineEntries: 'Um ein verlorenes Gerät auszusperren, brauchst du eine Verbindung zum Server.',
+  unusedRooms: 'Fehlt ein Raum?',
+  unusedNote: 'Diese Räume waren leer, als du sie verlassen hast.',
+  // Names.
+  rename: 'Raum umbenennen',
+  renameNote: 'Alle im Raum sehen diesen Namen.',
+  userName: 'Dein Name',
+  userNameNote: 'Die anderen sehen dich unter diesem Namen. Dieses Gerät merkt ihn sich für alle Räume.',
+  name: 'Name',
+  save: 'Speichern',
   // Earlier days.
   earlierDays: 'Zu einem früheren Tag zurück',
   chooseDay:
-    'Der Server sichert den Raum vor der ersten Änderung jedes Tages. Wähle eine Sicherung, um zu sehen, was zurückkäme.',
-  noEarlierDay: 'Der Server hat keinen früheren Tag dieses Raums. Er sichert ihn vor der ersten Änderung jedes Tages.',
+    'Der Server sichert den Raum vor Änderungen. Wähle eine Sicherung von vor dem Verlust, um zu sehen, was zurückkäme.',
+  noEarlierDay: 'Der Server hat keinen früheren Tag dieses Raums.',
+  olderDays: 'Ältere Sicherungen',
   dayName: 'Vor dem {time}',
   fetchingDay: '„{name}“ wird geladen …',
 

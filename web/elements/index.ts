@@ -31,7 +31,7 @@ declare module 'react' {
   namespace JSX {
     interface IntrinsicElements {
       'tabring-badge': ReactProps<this, BadgeElement> & { transfers?: BadgeElement['transfers']; 'page-errors'?: true };
-      'tabring-room-menu': ReactProps<this, RoomMenuElement> & { name: string };
+      'tabring-room-menu': ReactProps<this, RoomMenuElement> & { name: string; 'ask-name'?: true };
     }
   }
 }

@@ -1,5 +1,6 @@
 /** The base of the badge and the menu. Invariant: an element listens only while it is on a page, and only to its present properties. */
 import { LitElement, type PropertyDeclarations, type PropertyValues } from 'lit';
+import { optionsOf } from '../../src/bindings/opened-with.ts';
 import { openSync } from '../../src/index.ts';
 import type { RoomProperties } from './api.ts';
 import { isSavedSoon } from './saving.ts';
@@ -18,6 +19,10 @@ export abstract class RoomElement extends LitElement implements RoomProperties {
   protected readonly refresh = (): void => this.requestUpdate();
   readonly #languages = new MutationObserver(this.refresh);
   #listening: AbortController | undefined;
+
+  protected get storeOptions(): RoomProperties['options'] {
+    return this.options ?? (this.store ? optionsOf(this.store) : undefined);
+  }
 
   /** Adds all listeners, until the signal aborts. */
   protected abstract listen(signal: AbortSignal): void;
@@ -49,16 +54,25 @@ export abstract class RoomElement extends LitElement implements RoomProperties {
     if (this.isConnected) this.listen(this.#listening.signal);
   }
 
+  /** As `leavePage`. `prepare` may change the address. */
+  protected reloadPage(prepare?: () => void, stay?: () => void): Promise<void> {
+    return this.leavePage(() => {
+      prepare?.();
+      location.reload();
+    }, stay);
+  }
+
   /**
-   * Waits for the writes under way, and closes the store ([APP-2]). `prepare` may then change the address. If the writes take long, it asks
-   * the user, and calls `stay` if the user wants to keep them.
+   * Waits for the writes under way, closes the store, and calls `go` ([APP-2]). If the writes take long, it asks the user, and calls `stay`
+   * if the user wants to keep them.
    */
-  protected async reloadPage(prepare?: () => void, stay?: () => void): Promise<void> {
+  protected async leavePage(go: () => void, stay?: () => void): Promise<void> {
     const { store } = this;
     const isSaved = !store || store.closed.aborted || (await isSavedSoon(openSync(store)));
     if (!isSaved && !confirm(this.words.say('unsavedQuestion'))) return stay?.();
     await store?.close().catch(console.warn);
-    prepare?.();
-    location.reload();
+    // "Back" may bring this page out of the browser's cache, with its store closed.
+    addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+    go();
   }
 }

@@ -1,16 +1,18 @@
 /** `<tabring-room-menu>`: a button, and a dialog with one view at a time ([APP-4]). Invariant: one action runs at a time, and its failure shows. */
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { eraseRoom, openSync, pageLink } from '../../src/index.ts';
-import { offersDays } from '../../src/store/day-offer.ts';
+import { eraseRoom, openRoomName, openSync, pageLink } from '../../src/index.ts';
 import { qrStyles } from '../room-parts/qr-code.ts';
 import type { RoomMenuElement } from './api.ts';
 import type { TextName } from './english.ts';
+import { firstView } from './first-view.ts';
+import { icon } from './icons.ts';
 import { isInstalled } from './installation.ts';
-import { firstView } from './menu-views.ts';
+import { entriesOf } from './menu-entries.ts';
+import { addMenu, menusChanged, type PageMenu } from './page-menus.ts';
 import { RoomElement } from './room-element.ts';
 import { menuStyles } from './styles.ts';
-import type { Menu, View } from './view.ts';
+import type { EntryName, Menu, Press, View } from './view.ts';
 
 interface Action {
   readonly stop: AbortController;
@@ -18,10 +20,11 @@ interface Action {
   done?: number | undefined;
 }
 
-export class RoomMenu extends RoomElement implements RoomMenuElement {
-  static override properties = { name: {} };
+export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
+  static override properties = { name: {}, askName: { type: Boolean, attribute: 'ask-name' } };
   static override styles = [qrStyles, menuStyles];
   declare name: string;
+  declare askName: boolean;
   /** Undefined while the dialog is closed. */
   #view: View | undefined;
   #action: Action | undefined;
@@ -31,18 +34,19 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
   constructor() {
     super();
     this.name = '';
+    this.askName = false;
   }
 
   protected listen(signal: AbortSignal): void {
     const { store } = this;
-    const opened = this.#link();
+    const opened = this.link;
     // The user has opened another invitation in this tab. Any other hash is the page's own.
     const followAddress = ({ oldURL }: HashChangeEvent): void => {
       const stay = (): void => history.replaceState(history.state, '', oldURL);
-      if (location.hash.startsWith('#/r/') && (!store || this.#link() !== opened))
-        void this.reloadPage(undefined, stay);
+      if (location.hash.startsWith('#/r/') && (!store || this.link !== opened)) void this.reloadPage(undefined, stay);
     };
     addEventListener('hashchange', followAddress, { signal });
+    addMenu(this, signal);
     if (!store) return;
 
     const closed = (): void => {
@@ -50,16 +54,33 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
       this.refresh();
     };
     store.closed.addEventListener('abort', closed, { signal });
-    // The server may answer only when the menu is open already.
-    const stop = openSync(store).subscribe(() => this.#view === firstView && offersDays(store) && this.refresh());
-    signal.addEventListener('abort', stop);
+    const refreshEntries = (): void => {
+      if (this.#view?.title === 'menu') this.refresh();
+    };
+    for (const { subscribe } of [openSync(store), openRoomName(store)])
+      signal.addEventListener('abort', subscribe(refreshEntries));
     // This is when browsers agree.
     const persist = (): void => void store.persist().catch(() => undefined);
     addEventListener('appinstalled', persist, { signal });
     if (isInstalled()) persist();
   }
 
-  #link(): string | undefined {
+  get isOpen(): boolean {
+    return this.#view !== undefined;
+  }
+
+  offers(entry: EntryName): boolean {
+    return entriesOf(this.#menu())[entry] !== undefined;
+  }
+
+  choose(entry: EntryName): void {
+    // The dialog returns the focus here, since the badge's button may be gone by then.
+    this.renderRoot.querySelector('button')?.focus({ preventScroll: true });
+    void this.#show(firstView());
+    void this.#run(entriesOf(this.#menu())[entry]);
+  }
+
+  get link(): string | undefined {
     try {
       return pageLink(this.name);
     } catch {
@@ -68,10 +89,11 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
   }
 
   async #erase(force: boolean): Promise<void> {
-    if (this.options === undefined) return;
+    const options = this.storeOptions;
+    if (options === undefined) return;
     this.#isErasing = true;
     try {
-      await eraseRoom(this.options, { force });
+      await eraseRoom(options, { force });
     } finally {
       this.#isErasing = false;
     }
@@ -99,7 +121,7 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
     await this.updateComplete;
     const dialog = this.renderRoot.querySelector('dialog');
     if (this.isConnected && !dialog?.open) dialog?.showModal();
-    const field = this.renderRoot.querySelector<HTMLElement>('textarea:not([readonly])');
+    const field = this.renderRoot.querySelector<HTMLElement>('input, textarea:not([readonly])');
     (field ?? this.renderRoot.querySelector('h2'))?.focus();
   }
 
@@ -113,10 +135,10 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
     this.refresh();
   };
 
-  async #run(press: (signal: AbortSignal) => unknown, { detail: clicks }: MouseEvent): Promise<void> {
+  async #run(press: Press | undefined, clicks = 1): Promise<void> {
     // The second tap of a double tap would answer the next question.
-    if (this.#action || clicks > 1) return;
-    const view = this.#view ?? firstView;
+    if (!press || this.#action || clicks > 1) return;
+    const view = this.#view ?? firstView();
     this.#action = { stop: new AbortController() };
     this.#outcome = {};
     this.refresh();
@@ -131,17 +153,20 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
   }
 
   #menu(): Menu {
-    const { name, store, options, words } = this;
+    const { name, store, storeOptions: options, words } = this;
     return {
       name,
+      asksName: this.askName,
       options,
       words,
       store: store && !store.closed.aborted ? store : undefined,
-      link: this.#link(),
-      button: (text, press, kind) =>
-        html`<button part="action ${kind}" aria-disabled=${this.#action !== undefined} @click=${(event: MouseEvent) => this.#run(press, event)}>${text}</button>`,
-      field: () => this.renderRoot.querySelector('textarea'),
+      link: this.link,
+      button: (label, press, kind) =>
+        html`<button part="action ${kind}" aria-disabled=${!press || this.#action !== undefined} @click=${({ detail }: MouseEvent) => this.#run(press, detail)}>${label}</button>`,
+      field: () => this.renderRoot.querySelector<HTMLInputElement | HTMLTextAreaElement>('input, textarea'),
       show: (view) => void this.#show(view),
+      showFirst: () => void (this.isOpen && this.#show(firstView())),
+      refresh: this.refresh,
       tell: (...told) => {
         this.#outcome = { told };
         this.refresh();
@@ -155,10 +180,14 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
     };
   }
 
+  protected override updated(): void {
+    menusChanged();
+  }
+
   protected override render() {
     const pressBackdrop = ({ target, currentTarget }: Event) => target === currentTarget && this.#close();
-    return html`<button part="button" aria-haspopup="dialog" @click=${() => this.#show(firstView)}>
-        ${icon('M2 4h12M2 8h12M2 12h12')}${this.words.say('menu')}
+    return html`<button part="button" aria-haspopup="dialog" @click=${() => this.#show(firstView())}>
+        ${icon('menu')}${this.words.say('menu')}
       </button>
       <dialog part="dialog" aria-labelledby="title" @close=${this.#closed} @click=${pressBackdrop}>
         ${this.#view ? this.#content(this.#view) : nothing}
@@ -168,21 +197,20 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
   #content(view: View) {
     const { say } = this.words;
     const { told, error } = this.#outcome;
+    const menu = this.#menu();
+    const subtitle = view.subtitle?.(menu);
     return html`<div class="content">
       <div class="top">
-        ${view === firstView ? nothing : html`<button aria-label=${say('back')} @click=${() => this.#show(firstView)}>${icon('M10 2 4 8l6 6')}</button>`}
-        ${keyed(view, html`<h2 id="title" tabindex="-1">${say(view.title)}</h2>`)}
-        <button aria-label=${say('close')} @click=${this.#close}>${icon('m3 3 10 10M13 3 3 13')}</button>
+        ${view.title === 'menu' ? nothing : html`<button aria-label=${say('back')} @click=${() => this.#show(firstView())}>${icon('back')}</button>`}
+        ${keyed(view, html`<h2 id="title" tabindex="-1">${subtitle ? html`<small>${say(view.title)}</small> <bdi>${subtitle}</bdi>` : say(view.title)}</h2>`)}
+        <button aria-label=${say('close')} @click=${this.#close}>${icon('close')}</button>
       </div>
-      <div aria-live="polite">${told ? html`<p part="notice">${told.map((name) => say(name)).join(' ')}</p>` : nothing}</div>
-      <div role="alert">${error === undefined ? nothing : html`<p part="notice">${this.words.explain(error)}</p>`}</div>
-      <div class="view">
-        ${keyed(view, view.content(this.#menu()))}
+      <div class="view">${keyed(view, view.content(menu))}</div>
+      <div class="outcome">
+        <div aria-live="polite">${told ? html`<p part="notice">${told.map((name) => say(name)).join(' ')}</p>` : nothing}</div>
+        <div role="alert">${error === undefined ? nothing : html`<p part="notice">${icon('warning')}${this.words.explain(error)}</p>`}</div>
         ${this.#action ? html`<progress aria-label=${say('working')} value=${this.#action.done ?? nothing}></progress>` : nothing}
       </div>
     </div>`;
   }
 }
-
-const icon = (path: string) =>
-  html`<svg aria-hidden="true" width="16" height="16" fill="none" stroke="currentColor" stroke-width="2" stroke-linecap="round"><path d=${path} /></svg>`;

@@ -6,7 +6,8 @@ import type { Menu, View } from './view.ts';
 
 const isKept = (store: Store<unknown>): boolean => openSync(store).snapshot().keeper !== 'none';
 
-export const hasSpaceView = (store: Store<unknown>): boolean => isKept(store) || freeOfferOf(store) !== undefined;
+export const hasSpaceView = (store: Store<unknown>): boolean =>
+  ['connected', 'full'].includes(openSync(store).snapshot().keeper) || freeOfferOf(store) !== undefined;
 
 const view = (content: View['content']): View => ({ title: 'space', content });
 

@@ -14,32 +14,54 @@ const common = css`
   :host([hidden]) { display: none; }
   * { box-sizing: border-box; }
   p { margin: 0; }
-  button, textarea {
-    min-block-size: 44px; min-inline-size: 44px; padding: 8px 14px; border: 1px solid var(--_line); border-radius: 8px;
-    background: var(--_surface); color: inherit; font: inherit;
+  button, input, textarea, summary { min-block-size: 44px; min-inline-size: 44px; padding: 8px 14px; color: inherit; font: inherit; }
+  button {
+    flex: none; max-inline-size: 100%; border: 1px solid transparent; border-radius: 22px; font-weight: 600;
+    background: color-mix(in srgb, var(--_accent) 16%, var(--_surface)); cursor: pointer; touch-action: manipulation;
   }
-  button { flex: none; cursor: pointer; touch-action: manipulation; }
-  svg { display: block; }
-  button[aria-disabled='true'] { opacity: 0.5; cursor: default; }
-  [part~='action'] { border-color: transparent; background: color-mix(in srgb, var(--_accent) 13%, var(--_surface)); font-weight: 600; }
-  [part~='action']:active { filter: brightness(0.9); }
-  [part~='notice'] {
-    display: flex; align-items: center; justify-content: space-between; gap: 12px; margin-block-start: 8px; padding: 8px 12px;
-    border-radius: 8px; background: color-mix(in srgb, var(--_accent) 12%, transparent);
-  }
-  [role='alert'] [part~='notice'] { background: color-mix(in srgb, var(--_bad) 16%, transparent); }
+  button:active { filter: brightness(0.9); }
+  /* A short action dims nothing. */
+  button[aria-disabled='true'] { opacity: 0.5; cursor: default; transition: opacity 0s 0.2s; }
+  [part~='primary'] { background: var(--_accent); color: var(--_surface); }
+  summary { padding-inline: 4px; line-height: 28px; cursor: pointer; }
+  svg { display: block; flex: none; }
+  [part='notice'] svg { inline-size: 22px; block-size: 22px; color: var(--_bad); stroke-width: 1.5; }
 `;
 
 export const badgeStyles = css`
   ${common}
   :host { display: block; }
-  [part~='action'] { background: var(--_accent); color: var(--_surface); }
-  [part='status'], [part='transfer'] { display: flex; align-items: baseline; gap: 6px; font-size: 0.875em; }
-  [part='status']::before { content: ''; flex: none; inline-size: 6px; block-size: 6px; border: 2px solid; border-radius: 50%; }
-  .well { color: var(--_good); }
-  .well::before { background: currentColor; }
-  [part='transfer'] { align-items: center; justify-content: space-between; margin-block-start: 4px; }
+  /* Three lines, or a button. */
+  .row { display: flex; align-items: center; gap: 8px; block-size: max(44px, 4em); font-size: 0.8125em; line-height: 1.3; }
+  .lines { flex: 1; min-inline-size: 0; }
+  [part='status'], [part='transfer'] { display: flex; align-items: baseline; gap: 6px; }
+  [part='status']::before {
+    content: ''; flex: none; inline-size: 6px; block-size: 6px; border: 2px solid; border-radius: 50%;
+    transition: color 0.4s, background-color 0.4s;
+  }
+  .well::before { color: var(--_good); background-color: var(--_good); }
+  .bad::before { color: var(--_bad); background-color: var(--_bad); }
+  .inline, [part='transfer'] { padding-inline-start: 16px; }
+  .inline.serious { color: var(--_bad); font-weight: 600; }
+  .inline, .lines span { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
+  .lines:has(.inline, progress) span, .lines:has(progress) .inline { -webkit-line-clamp: 1; word-break: break-all; }
+  [part='transfer'] { align-items: center; }
+  [part='transfer'] span { flex: 1; }
   progress { flex: none; inline-size: 30%; }
+  /* It leaves room for a bar at the lower edge of the page. */
+  [part='card'] {
+    position: fixed; z-index: 1000; inset: auto 12px calc(88px + env(safe-area-inset-bottom)); inline-size: auto; max-inline-size: 480px;
+    max-block-size: 60dvh; margin: 0 auto; padding: 14px; overflow-y: auto; border: 2px solid var(--_accent); border-radius: 16px;
+    background: var(--_surface); color: CanvasText; box-shadow: 0 6px 24px rgb(0 0 0 / 30%); font-size: 1.15em; line-height: 1.35;
+    animation: appear 0.5s;
+  }
+  [part='card'].serious { --_accent: var(--_bad); background: color-mix(in srgb, var(--_bad) 7%, var(--_surface)); }
+  [part='card'] [part='notice'] { display: flex; gap: 10px; }
+  .buttons { display: flex; flex-wrap: wrap; gap: 8px; margin-block-start: 12px; }
+  /* A finger that is already on its way reaches the page. */
+  @keyframes appear { from { opacity: 0; } 30% { opacity: 1; } from, to { pointer-events: none; } }
+  .behind-menu [part='card'] { opacity: 0; animation: none; }
+  .behind-menu button { visibility: hidden; }
 `;
 
 export const menuStyles = css`
@@ -52,14 +74,28 @@ export const menuStyles = css`
   }
   dialog::backdrop { background: rgb(0 0 0 / 50%); }
   .content { padding: 12px 16px 16px; }
-  .top { display: flex; align-items: center; gap: 8px; }
-  .top button { border: 0; }
-  h2 { flex: 1; margin: 0; font-size: 1.25em; outline: 0; }
-  .view { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; margin-block-start: 8px; }
-  [aria-live] [part~='notice'], .view [part~='notice'] { border-inline-start: 4px solid var(--_accent); border-radius: 0; background: none; }
+  .top { display: flex; align-items: center; gap: 4px; }
+  .top button { align-self: start; padding: 13px; background: none; }
+  h2 { flex: 1; min-inline-size: 0; margin: 0; font-size: 1.125em; line-height: 1.25; outline: 0; }
+  h2 small { font-size: 0.72em; }
+  h2 bdi { display: block; block-size: 1.25em; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+  small { display: block; font-size: 0.8125em; font-weight: 400; opacity: 0.8; }
+  .view, form { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; }
+  .view { margin-block-start: 8px; }
+  [part='notice'], .warning {
+    padding: 8px 12px; border-inline-start: 4px solid var(--_accent); background: color-mix(in srgb, var(--_accent) 8%, var(--_surface));
+  }
+  .warning, [role='alert'] { --_accent: var(--_bad); }
+  /* Below the buttons, so that it moves none. */
+  .outcome { position: sticky; inset-block-end: 8px; }
+  .outcome [part='notice'] { display: flex; gap: 10px; margin-block-start: 12px; box-shadow: 0 0 0 8px var(--_surface); }
+  details p { margin-block-end: 8px; }
   .label { margin: 6px 14px -4px; font-weight: 600; font-size: 0.8125em; opacity: 0.75; }
   .group { display: grid; gap: 2px; }
-  .group button { font-weight: inherit; text-align: start; }
+  .group button { display: flex; align-items: center; justify-content: space-between; gap: 8px; border-radius: 12px; font-weight: 500; text-align: start; }
+  .group button::after { content: ''; flex: none; padding: 3px; border: solid; border-width: 2px 2px 0 0; opacity: 0.5; rotate: 45deg; }
+  .group button:dir(rtl)::after { rotate: -135deg; }
+  .group bdi { font-weight: 600; }
   .group button:not(:first-child) { border-start-start-radius: 0; border-start-end-radius: 0; }
   .group button:not(:last-child) { border-end-start-radius: 0; border-end-end-radius: 0; }
   table { border-collapse: collapse; overflow-wrap: normal; font-variant-numeric: tabular-nums; }
@@ -67,12 +103,11 @@ export const menuStyles = css`
   th[scope='col'] { font-size: 0.8125em; }
   th[scope='row'] { font-weight: inherit; text-align: start; }
   ul { max-block-size: 7.5lh; margin: 0; padding-inline-start: 20px; overflow-y: auto; }
-  .warning { padding: 8px 12px; border-radius: 8px; background: color-mix(in srgb, var(--_bad) 16%, transparent); }
   meter { inline-size: 100%; block-size: 24px; }
-  [part~='primary'] { background: var(--_accent); color: var(--_surface); }
-  [part~='danger'] { color: var(--_bad); }
+  [part~='danger'] { background: color-mix(in srgb, var(--_bad) 12%, var(--_surface)); color: var(--_bad); }
   /* iOS zooms into a field with smaller letters. */
-  textarea { font-size: max(16px, 1em); word-break: break-all; resize: none; field-sizing: content; min-block-size: 4lh; max-block-size: 9lh; }
-  progress { position: sticky; inset-block-end: 0; inline-size: 100%; }
+  input, textarea { border: 1px solid color-mix(in srgb, currentColor 50%, transparent); border-radius: 6px; background: none; font-size: max(16px, 1em); }
+  textarea { word-break: break-all; resize: none; field-sizing: content; min-block-size: 4lh; max-block-size: 9lh; }
+  progress { display: block; inline-size: 100%; margin-block-start: 8px; }
   .code { justify-self: center; inline-size: 80%; }
 `;

@@ -31,7 +31,7 @@ test.each([
 test('[APP-3] a device that cannot save is not told to go on working, and to be alone is no problem', () => {
   const offline = { ...well, reach: 'offline' } as const;
   expect(problemOf(offline, ['isolated'])).toBe('offline');
-  expect(problemOf(offline, ['storage-full'])).toBe('deviceFull');
+  expect(problemOf(offline, ['storage-full'])).toBe('noSpace');
   expect(problemOf(offline, ['taken'])).toBe('stopped');
   expect(problemOf({ ...well, keeper: 'full' }, ['keeper'])).toBe('serverFull');
   expect(problemOf({ ...well, reach: 'nobody' }, ['storage-evictable'])).toBeUndefined();

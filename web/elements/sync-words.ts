@@ -1,6 +1,5 @@
 /** The badge's words for a store's state ([APP-3]). */
 import type { AlarmCode, SyncState } from '../../src/index.ts';
-import type { TextName } from './english.ts';
 import type { Words } from './words.ts';
 
 const places = { device: 'savedOnDevice', devices: 'savedOnDevices', server: 'savedOnServer' } as const;
@@ -19,13 +18,21 @@ export function statusOf({ saved, saving, freshness, heardAt }: SyncState, words
 export const isAllWell = ({ saved, saving, setAside, freshness }: SyncState): boolean =>
   !saving && !setAside && freshness === 'current' && (saved === 'devices' || saved === 'server');
 
+export type Problem = NonNullable<ReturnType<typeof problemOf>>;
+
 /** The most urgent thing that the user should know. To be alone in the room is normal. */
-export function problemOf(state: SyncState, alarms: readonly AlarmCode[]): TextName | undefined {
+export function problemOf(state: SyncState, alarms: readonly AlarmCode[]) {
   const has = (...codes: AlarmCode[]): boolean => codes.some((code) => alarms.includes(code));
   if (has('storage-failed', 'storage-lost', 'taken', 'crashed', 'erased')) return 'stopped';
-  if (has('storage-full')) return 'deviceFull';
+  if (has('storage-full')) return 'noSpace';
+  // A revocation cannot end without the login.
+  if (state.server === 'login' && !state.movedTo) return 'needsLogin';
   if (state.revoking) return 'shutOutUnknown';
   if (state.replaced) return 'linkReplaced';
+  if (state.movedTo) return 'moved';
+  if (state.server === 'refused') return 'notLetIn';
+  if (state.blocked) return 'otherTabFrozen';
+  if (state.server === 'down') return 'serverDown';
   if (state.reach === 'offline') return 'offline';
   if (state.waiting) return 'waiting';
   if (state.keeper === 'full') return 'serverFull';

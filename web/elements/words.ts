@@ -11,7 +11,8 @@ export class Words {
   /** `language`: the value of a `lang` attribute. */
   constructor(language: string, own?: ElementTexts) {
     const [main] = /^[a-z]{2,3}(?![a-z])/.exec(language.toLowerCase()) ?? [];
-    this.#own = own;
+    // A page's own text for a device that runs out of space also serves for a full one.
+    this.#own = own?.deviceFull ? { noSpace: own.deviceFull, ...own } : own;
     this.#builtIn = main === 'de' ? german : english;
     // The user's region decides the order of day and month.
     this.#locale = globalThis.navigator?.languages?.find((tag) => tag.split('-')[0] === main) ?? main;
@@ -41,6 +42,7 @@ export class Words {
     const { code, reason, message } = Object(error);
     if (code === 'invitation') return this.say(reason === 'no-link' ? 'noInvitation' : 'damagedInvitation');
     if (code === 'keep' && reason === 'unreachable') return this.say('needsServer');
+    if (code === 'storage' && reason === 'full') return this.say('notSaved');
     return String(message ?? error);
   }
 }

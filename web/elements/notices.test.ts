@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { createInvitation, formatInvitation, SignalingError, StorageError, type SyncState } from '../../src/index.ts';
+import { failureNotice, noticesOf } from './notices.ts';
+import { labelOf, nicknameOf } from './room-labels.ts';
+
+const movedTo = 'https://new.example/';
+
+test.each<[Partial<SyncState>, string[]]>([
+  [{ replaced: true, reach: 'offline' }, ['serious', 'paste']],
+  [{ revoking: true, server: 'login' }, ['serious', 'logIn']],
+  [{ keeper: 'full' }, ['serious', 'space']],
+  [{ reach: 'offline' }, ['line']],
+  [{ movedTo }, ['card', 'openMoved']],
+  [{ movedTo, unsynced: 1 }, ['card']],
+  [{ movedTo, setAside: 1 }, ['card', 'setAside']],
+  [{ movedTo, unsynced: 1, server: 'login' }, ['serious', 'backup', 'openMoved']],
+])('[APP-7] the notice for %o is %o', (change, look) => {
+  const state = { saved: 'server', unsynced: 0, reach: 'keeper', keeper: 'connected', ...change } as SyncState;
+  const notices = noticesOf({ state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined });
+  expect(notices.map(({ weight, remedies }) => [weight, ...remedies])).toEqual([look]);
+});
+
+test.each([
+  [new StorageError('', { reason: 'full' }), 'openNoSpace', 'reload'],
+  [new SignalingError('refused', '', 'login'), 'needsLogin', 'logIn'],
+  ['any text', 'openFailed', 'reload'],
+])('[APP-7] a failed opening by %s has words for the user, and a button', (error, text, remedy) => {
+  expect(failureNotice(error)).toMatchObject({ text, remedies: [remedy] });
+});
+
+test('[NAME-3] an unnamed room has one nickname at all addresses, and rooms with one name differ', () => {
+  const invitation = createInvitation('list');
+  expect(nicknameOf(formatInvitation(invitation, movedTo))).toBe(nicknameOf(formatInvitation(invitation)));
+  const rooms = [
+    { name: 'Flat', link: '#/r/~list?check=00000010&s=a' },
+    { name: 'Flat', link: '#/r/~list?check=0000002f&s=b' },
+    { link: '#/r/caf%C3%A9' },
+  ];
+  expect(rooms.map((room) => labelOf(room, rooms))).toEqual(['Flat (Panda 10)', 'Flat (Zebra 11)', 'café']);
+});

@@ -1,0 +1,94 @@
+/** The badge's notices: their texts, their weight, and the buttons that resolve them ([APP-7]). */
+import type { AlarmCode, StoreOptions, SyncState } from '../../src/index.ts';
+import type { TextName } from './english.ts';
+import { type Problem, problemOf } from './sync-words.ts';
+import type { EntryName } from './view.ts';
+
+/** An entry of the menu, or a way in which the badge leaves the page. Each is also the name of its button's text. */
+export type Remedy = EntryName | 'reload' | 'logIn' | 'tryAgain' | 'openMoved';
+
+export interface Notice {
+  readonly text: TextName;
+  readonly addition?: TextName;
+  /** A 'line' fits below the status. The others float above the page. 'serious': changes are at risk, or the page is of no use. */
+  readonly weight: 'line' | 'card' | 'serious';
+  readonly remedies: readonly Remedy[];
+}
+
+type Look = readonly [weight: Notice['weight'], ...remedies: Remedy[]];
+
+const notice = (text: TextName, ...[weight, ...remedies]: Look): Notice => ({ text, weight, remedies });
+
+/** A problem without a remedy ends by itself, or outside of the page. */
+const looks: Record<Exclude<Problem, 'moved'>, Look> = {
+  stopped: ['serious', 'reload'],
+  noSpace: ['serious'],
+  needsLogin: ['serious', 'logIn'],
+  shutOutUnknown: ['serious', 'newInvitation'],
+  linkReplaced: ['serious', 'paste'],
+  serverFull: ['serious', 'space'],
+  serverRefuses: ['serious', 'backup'],
+  notLetIn: ['card', 'tryAgain'],
+  setAsideNotice: ['card', 'setAside'],
+  deviceFull: ['card', 'backup'],
+  otherTabFrozen: ['card'],
+  serverDown: ['line'],
+  offline: ['line'],
+  waiting: ['line'],
+};
+
+export interface Situation {
+  /** Undefined without a store. */
+  readonly state: SyncState | undefined;
+  readonly alarms: readonly AlarmCode[];
+  readonly isClosed: boolean;
+  readonly hasNewVersion: boolean;
+  readonly options: Pick<StoreOptions<unknown>, 'readOnly' | 'secret'> | undefined;
+}
+
+/** In the order in which they get a place. */
+export function noticesOf({ state, alarms, isClosed, hasNewVersion, options }: Situation): Notice[] {
+  const notices = hasNewVersion ? [notice('newVersion', 'line', 'reload')] : [];
+  const problem = state && problemOf(state, alarms);
+  // A closed store is offline too, but nobody can go on working with it. Neither can a viewer.
+  const isMoot = isClosed
+    ? problem !== 'stopped'
+    : options?.readOnly && (problem === 'offline' || problem === 'serverDown');
+  if (options?.readOnly && !options.secret?.startsWith('sealed.')) notices.push(notice('readOnly', 'card', 'rooms'));
+  if (problem && !isMoot) notices.push(problem === 'moved' ? movedNotice(state) : notice(problem, ...looks[problem]));
+  if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));
+  return notices;
+}
+
+/** The page at the new address cannot read this one's data ([SIG-42]). */
+function movedNotice({ unsynced, saving, saved, server, reach, keeper, setAside }: SyncState): Notice {
+  if (setAside) return { ...notice('moved', 'card', 'setAside'), addition: 'setAsideNotice' };
+  if (unsynced === 0 && !saving && saved !== 'checking') return notice('moved', 'card', 'openMoved');
+  const isStuck = server || reach === 'nobody' || reach === 'offline' || ['full', 'refused', 'absent'].includes(keeper);
+  return isStuck && unsynced > 0
+    ? { ...notice('moved', 'serious', 'backup', 'openMoved'), addition: 'movedUnsynced' }
+    : { ...notice('moved', 'card'), addition: 'movedSending' };
+}
+
+const storageFailures = new Map<unknown, TextName>([
+  ['full', 'openNoSpace'],
+  ['forbidden', 'openForbidden'],
+  ['newer', 'openNewer'],
+]);
+
+/** For an error that has kept the store from opening. */
+export function failureNotice(error: unknown): Notice {
+  const { code, reason, server, missing } = Object(error);
+  if (code === 'invitation')
+    return notice(reason === 'no-link' ? 'noInvitation' : 'damagedInvitation', 'serious', 'paste');
+  if (code === 'storage') return notice(storageFailures.get(reason) ?? 'openStorage', 'serious', 'reload');
+  if (code === 'unsupported')
+    return missing === 'indexedDB'
+      ? notice('openForbidden', 'serious', 'reload')
+      : notice('openUnsupported', 'serious');
+  if (code !== 'signaling') return notice('openFailed', 'serious', 'reload');
+  if (server === 'login') return notice('needsLogin', 'serious', 'logIn');
+  if (reason === 'full') return notice('openCrowded', 'serious', 'reload');
+  const isSilent = reason === 'silent' || server === 'down';
+  return isSilent ? notice('needsServer', 'serious', 'reload') : notice('openRefused', 'serious', 'tryAgain');
+}
