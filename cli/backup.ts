@@ -1,5 +1,4 @@
 /** `tabring backup`: copies the rooms of `tabring serve --keep`, whether or not that server runs ([KEEP-30]). */
-import { existsSync } from 'node:fs';
 import { backupArguments } from './backup-arguments.ts';
 import { backUpRoom } from './keeper/backup-room.ts';
 import type { KeeperFolder } from './keeper/folder.ts';
@@ -28,7 +27,8 @@ export async function run(args: readonly string[]): Promise<void> {
   } finally {
     unlock();
   }
-  const gone = [...backup.records().keys()].filter((id) => !existsSync(folder.recordPath(id)));
+  const kept = folder.records();
+  const gone = [...backup.records().keys()].filter((id) => !kept.has(id));
   if (room === undefined && gone.length > 0)
     console.log(
       `The backup also has ${counted(gone.length, 'room')} that the keeper lacks. "tabring forget ID --data ${backup.path}" deletes one: ${gone.join(' ')}`,
@@ -61,7 +61,7 @@ async function backUp(folder: KeeperFolder, backup: KeeperFolder, rooms: readonl
         console.log(printable(`${id} may lack data of its previous backup, which stays in ${aside}`));
     } catch (error) {
       // The room was forgotten meanwhile.
-      if (folder.exists && !existsSync(folder.recordPath(id))) continue;
+      if (folder.exists && !folder.records().has(id)) continue;
       counts.failed += 1;
       reportFailure(`${id} is not backed up, and keeps any earlier backup`, error);
     }

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync, wr
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { NodeView } from '../src/index.ts';
+import { storageProblem } from './keeper/storage-problem.ts';
 
 export interface KeptStatus {
   readonly room: string;
@@ -38,7 +39,11 @@ export function statusOf({
     ...(hints.held > 0 ? [`${hints.held} writes kept for members that are away`] : []),
     ...(hasServer ? [] : ['no signaling server']),
   ].join(', ');
-  return { state: hasServer ? 'open' : 'without-server', holds, alarms: alarms.map(({ message }) => message) };
+  return {
+    state: hasServer ? 'open' : 'without-server',
+    holds,
+    alarms: alarms.map((alarm) => storageProblem(alarm) ?? alarm.message),
+  };
 }
 
 /** The file is filled up with spaces to a multiple of this length, so that a full disk still has room for a longer status. */

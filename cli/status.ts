@@ -1,11 +1,13 @@
 /** `tabring status`: what the kept nodes of a folder hold. */
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { readArguments } from './arguments.ts';
 import { KeeperFolder } from './keeper/folder.ts';
 import { diskProblem } from './keeper/health.ts';
 import { lineOf, listingOf } from './keeper/listing.ts';
+import { asideBytes } from './keeper/replacements.ts';
 import { dataFolder, type FoundStatus, readStatus } from './kept-status.ts';
-import { counted, printable } from './output.ts';
+import { counted, formatted, printable } from './output.ts';
 
 export const help = `Usage: tabring status [--data DIR] [--json]
 
@@ -42,6 +44,11 @@ function printKeeper(folder: KeeperFolder, asJson: boolean): void {
     const problems = room.problem === undefined ? [] : [room.problem];
     print(asJson ? [JSON.stringify({ ...room, runs })] : [lineOf(room), ...problems]);
   }
+  const asideKb = Math.ceil(asideBytes(folder) / 1000);
+  if (!asJson && asideKb > 0)
+    print([
+      `Replaced and damaged files take ${formatted(asideKb)} kB in ${join(folder.path, 'aside')}: delete them if no room lacks data`,
+    ]);
   if (!runs || disk !== undefined || rooms.some(({ state }) => state === 'failed')) process.exitCode = 1;
 }
 

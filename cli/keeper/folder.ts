@@ -47,8 +47,8 @@ const reportSchema = v.object({
   /** Wall time in ms. */
   at: v.number(),
   hasEnded: v.boolean(),
-  /** The value of `--keep-days`. */
-  days: v.optional(v.number()),
+  /** Wall time in ms of the clock's last jump. */
+  jumpedAt: v.optional(v.number()),
   /** By id, the rooms that are open or have a problem. */
   rooms: v.record(v.string(), v.object({ keys: v.optional(v.number()), problem: v.optional(v.string()) })),
 });
@@ -101,10 +101,10 @@ export class KeeperFolder {
     }
   }
 
-  /** All rooms by id. A record that cannot be read is undefined. */
+  /** All rooms by id. A record that cannot be read, or that a database lacks, is undefined. */
   records(): Map<string, RoomRecord | undefined> {
-    const ids = readdirSync(this.#rooms).flatMap((name) => (name.endsWith('.room') ? [name.slice(0, -5)] : []));
-    const known = ids.filter((id) => idPattern.test(id));
+    const ids = readdirSync(this.#rooms).flatMap((name) => /^(.+)\.(?:room|sqlite)$/.exec(name)?.[1] ?? []);
+    const known = [...new Set(ids)].filter((id) => idPattern.test(id));
     return new Map(known.map((id) => [id, this.record(id)]));
   }
 
@@ -157,7 +157,7 @@ export class KeeperFolder {
       for (const name of namesIn(stage))
         if (name.startsWith(id)) rmSync(join(stage, name), { recursive: true, force: true });
     const texts = ['room', 'spare', 'backup'].flatMap((end) => [end, `${end}.new`]);
-    for (const end of [...texts, 'sqlite', 'sqlite-wal', 'sqlite-shm', 'sqlite-journal'])
+    for (const end of ['sqlite', 'sqlite-wal', 'sqlite-shm', 'sqlite-journal', ...texts])
       rmSync(join(this.#rooms, `${id}.${end}`), { force: true });
     rmSync(join(this.#forget, id), { force: true });
   }

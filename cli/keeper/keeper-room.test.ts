@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { ClockWatch } from './clock-watch.ts';
 import { KeeperFolder, newRoomId } from './folder.ts';
 import { KeeperRoom } from './keeper-room.ts';
 
@@ -19,6 +20,7 @@ test('[KEEP-10] a tab that waits for the node keeps its room from being closed a
   const room = new KeeperRoom(newRoomId(), record, {
     folder: new KeeperFolder(path),
     natives: Object(),
+    clock: new ClockWatch(undefined),
     roomBytes: 100_000,
     // The server does not count a tab whose join waits.
     server: () => ({ connect: vi.fn(), hasClients: () => false, disconnect: vi.fn() }),

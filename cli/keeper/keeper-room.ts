@@ -23,8 +23,9 @@ import { Healing } from './healing.ts';
 import { mergeRooms } from './merging.ts';
 import { keeperNatives } from './natives.ts';
 import { bequeath, install } from './replacements.ts';
-import { RoomDays } from './room-days.ts';
+import { type DayHost, RoomDays } from './room-days.ts';
 import { keyOf, lineageIn, nameAtServer, withSecret } from './same-room.ts';
+import { storageProblem } from './storage-problem.ts';
 
 /** A node needs an address of its signaling server. Its sockets ignore it. */
 const signaling = 'ws://keeper.invalid/';
@@ -34,11 +35,9 @@ const againMs = 5000;
 /** In ms. The record of an open room is written at this interval, so that the room does not count as unused after a crash. */
 const saveMs = 3_600_000;
 
-export interface RoomHost {
+export interface RoomHost extends DayHost {
   readonly folder: KeeperFolder;
   readonly natives: Natives;
-  readonly roomBytes: number;
-  readonly days?: number | undefined;
   server(): KeeperServer;
   /** The room has another secret or lineage. */
   renamed(room: KeeperRoom): void;
@@ -62,7 +61,7 @@ export class KeeperRoom {
   readonly id: string;
   readonly #host: RoomHost;
   readonly #healing: Healing;
-  readonly #days: RoomDays | undefined;
+  readonly #days: RoomDays;
   record: RoomRecord;
   name: string;
   /** Wall time in ms at which a tab was last there. */
@@ -84,8 +83,7 @@ export class KeeperRoom {
     this.id = id;
     this.#host = host;
     this.#healing = new Healing(host.folder, id, host.log);
-    if (host.days !== undefined)
-      this.#days = new RoomDays(host.folder.databasePath(id), host.days, host.roomBytes, (line) => host.log(id, line));
+    this.#days = new RoomDays(host.folder.databasePath(id), host, (line) => host.log(id, line));
     this.record = record;
     this.name = nameAtServer(record);
     this.usedAt = record.usedAt;
@@ -94,6 +92,10 @@ export class KeeperRoom {
 
   get isAwake(): boolean {
     return this.#run !== undefined;
+  }
+
+  get offersDays(): boolean {
+    return this.#days.areOffered;
   }
 
   /** Whether the node has refused a write because the room is at its limit. */
@@ -120,9 +122,8 @@ export class KeeperRoom {
 
   /** The reason why the room cannot be stored, apart from its limit. */
   problem(view = this.view()): string | undefined {
-    const codes = this.isFull ? ['storage-failed', 'storage-lost'] : ['storage-failed', 'storage-lost', 'storage-full'];
-    const alarm = view?.alarms.find(({ code }) => codes.includes(code));
-    return this.#failure?.message ?? this.#unsaved ?? alarm?.message;
+    const alarms = view?.alarms.filter(({ code }) => !(this.isFull && code === 'storage-full'));
+    return this.#failure?.message ?? this.#unsaved ?? alarms?.map(storageProblem).find(Boolean);
   }
 
   /** Opens the node. Returns what a tab must wait for, if anything. */
@@ -153,7 +154,7 @@ export class KeeperRoom {
     const { folder } = this.#host;
     install(folder, this.id, this.record, (record) => {
       const before = this.name;
-      if (this.#days) this.#days.loadedAt = Date.now();
+      this.#days.replaced();
       this.#failure = undefined;
       this.usedAt = record.usedAt;
       this.bytes = folder.bytesOf(this.id);
@@ -188,7 +189,8 @@ export class KeeperRoom {
   /** Returns whether it has looked at the file. It does not while the node opens or closes. */
   sweepDays(): boolean {
     const isOpen = this.#run?.store !== undefined;
-    if ((this.#unended > 0 && !isOpen) || !this.#days?.sweep(isOpen)) return false;
+    if ((this.#unended > 0 && !isOpen) || !this.#days.isSweepDue) return false;
+    this.#days.sweep(isOpen);
     this.bytes = this.#host.folder.bytesOf(this.id);
     return true;
   }
@@ -211,8 +213,8 @@ export class KeeperRoom {
       // The node is in the middle of a step.
       setImmediate(() => run.stop.abort());
     };
-    const days = this.#host.days ? this.#days : undefined;
-    const storage = new SqliteStorage(folder.databasePath(this.id), sqliteOfNode(), roomBytes, { damaged, days });
+    const dayRules = () => this.#days.rules();
+    const storage = new SqliteStorage(folder.databasePath(this.id), sqliteOfNode(), roomBytes, { damaged, dayRules });
     const run: Run = { stop: new AbortController(), storage, joining: undefined, store: undefined };
     this.#run = run;
     this.#unended += 1;
@@ -234,9 +236,10 @@ export class KeeperRoom {
       signal.throwIfAborted();
       await this.#merge();
       signal.throwIfAborted();
+      this.#days.beforeOpening();
       await using store = await this.#open(run, joined);
       run.store = store;
-      this.#days?.serve(store, run.storage, () => run.isRevoked === true);
+      this.#days.serve(store, run.storage, () => run.isRevoked === true);
       if (!store.closed.aborted) await once(store.closed, 'abort');
       throw store.closed.reason;
     } catch (error) {
@@ -263,7 +266,7 @@ export class KeeperRoom {
     const { doubtedSince } = this.record;
     if (twins.length === 0 && doubtedSince === undefined) return;
     for (const twin of twins) await twin.sleep().then(() => twin.#prepareFiles());
-    for (const room of [this, ...twins]) room.#days?.beforeMerge();
+    for (const room of [this, ...twins]) room.#days.beforeMerge();
     const line = await mergeRooms(folder, this, twins);
     this.#install();
     if (line !== undefined) log(this.id, line);

@@ -14,13 +14,14 @@ import type { KeepAnswer, KeeperWelcome } from '../../src/signaling/protocol.ts'
 import { keepError, refusalError } from '../../src/store/keeper-errors.ts';
 import { fileError, messageOf, printable } from '../output.ts';
 import { Admission } from './admission.ts';
+import { ClockWatch } from './clock-watch.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
 import { damagedFiles, healRecord } from './healing.ts';
 import { diskProblem, roomsProblem } from './health.ts';
 import { KeeperRoom, type RoomHost } from './keeper-room.ts';
 import { nativesOfKeeper } from './natives.ts';
 import { OpenRooms } from './open-rooms.ts';
-import { install, replacementsIn } from './replacements.ts';
+import { asideBytes, install, replacementsIn } from './replacements.ts';
 import { RoomIndex } from './room-index.ts';
 import { keyOf, lineageIn, nameAtServer } from './same-room.ts';
 import type { KeeperSettings } from './settings.ts';
@@ -92,6 +93,7 @@ export class Keeper implements KeeperPort {
       natives,
       roomBytes: settings.roomBytes,
       days: settings.days,
+      clock: new ClockWatch(folder.report),
       server: () => this.#requireServer(),
       renamed: (room) => this.#renamed(room),
       twinsOf: (room) => this.#index.twinsOf(room),
@@ -136,7 +138,8 @@ export class Keeper implements KeeperPort {
   }
 
   welcome(name: string, handle?: string): KeeperWelcome {
-    return { ...this.#welcome(name, handle), ...(Boolean(this.days) && { keepsDays: true }) };
+    const keepsDays = Boolean(this.days) || this.#index.named(name).some(({ offersDays }) => offersDays);
+    return { ...this.#welcome(name, handle), ...(keepsDays && { keepsDays }) };
   }
 
   #welcome(name: string, handle?: string): KeeperWelcome {
@@ -295,7 +298,8 @@ export class Keeper implements KeeperPort {
   #isExpired(room: KeeperRoom): boolean {
     const { unusedMs } = this.#settings;
     if (unusedMs === undefined || this.#open.isInUse(room)) return false;
-    return Date.now() - room.usedAt >= unusedMs && Date.now() - this.#startedAt >= Math.min(unusedMs, graceMs);
+    const since = Math.max(room.usedAt, this.#host.clock.jumpedAt() ?? 0);
+    return Date.now() - since >= unusedMs && Date.now() - this.#startedAt >= Math.min(unusedMs, graceMs);
   }
 
   #forget(id: string): void {
@@ -326,7 +330,13 @@ export class Keeper implements KeeperPort {
       if (view !== undefined || problem !== undefined) rooms[room.id] = { keys: view?.keys, problem };
     }
     this.#healedRooms = damagedFiles(this.#folder).size;
-    this.#folder.writeReport({ pid: process.pid, at: Date.now(), hasEnded, days: this.days, rooms });
+    this.#folder.writeReport({
+      pid: process.pid,
+      at: Date.now(),
+      hasEnded,
+      jumpedAt: this.#host.clock.jumpedAt(),
+      rooms,
+    });
   }
 
   problems(): string[] {
@@ -344,6 +354,7 @@ export class Keeper implements KeeperPort {
       tabring_kept_rooms_damaged: this.#healedRooms,
       tabring_keeper_disk_failed: Number(this.#diskProblem !== undefined),
       tabring_kept_bytes: rooms.reduce((sum, room) => sum + bytesOf(room), 0),
+      tabring_kept_aside_bytes: asideBytes(this.#folder),
     };
     return [
       ...Object.entries(gauges).flatMap(([name, value]) => [`# TYPE ${name} gauge`, `${name} ${value}`]),

@@ -11,6 +11,7 @@
 import { chmodSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { withSqlite } from '../../src/node/sqlite.ts';
+import { sizeOf } from '../../src/node/sqlite-check.ts';
 import { measureDays } from '../../src/node/sqlite-day-copies.ts';
 import { flushFile, flushFolder, makeFolder, move, namesIn, writeWhole } from './durable.ts';
 import { KeeperFolder, type RoomRecord } from './folder.ts';
@@ -34,6 +35,18 @@ export function replacementsIn(folder: KeeperFolder, stage: Stage): Replacement[
     if (id === undefined || cause === undefined) return [];
     return [{ id, cause, files: new KeeperFolder(join(folder.path, stage, name)) }];
   });
+}
+
+/** The disk that the files in "aside" take, as far as they can be read. */
+export function asideBytes(folder: KeeperFolder): number {
+  let bytes = 0;
+  try {
+    for (const { files } of replacementsIn(folder, 'aside'))
+      for (const name of namesIn(join(files.path, 'rooms'))) bytes += sizeOf(join(files.path, 'rooms', name));
+  } catch {
+    // The operator may be deleting them.
+  }
+  return bytes;
 }
 
 export function newReplacement(folder: KeeperFolder, stage: Stage, id: string, cause: Cause): Replacement {

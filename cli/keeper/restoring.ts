@@ -49,12 +49,12 @@ export class Restoring implements Disposable {
   async submit(backup: KeeperFolder, idInBackup: string): Promise<Replacement> {
     const own = recordIn(this.#folder, idInBackup);
     const record = recordIn(backup, idInBackup) ?? own;
-    if (record === undefined) throw new Error(`${backup.recordPath(idInBackup)} is damaged`);
+    if (record === undefined) throw new Error(`${backup.recordPath(idInBackup)} is damaged or missing`);
     const [id = idInBackup] = own === undefined ? namesOf(record).flatMap((name) => this.#ids.get(name) ?? []) : [];
     const draft = newReplacement(this.#folder, 'drafts', id, 'replaced');
     try {
       await copyDatabase(backup, idInBackup, record, draft.files.databasePath(id));
-      if (this.#folder.report?.days) await carryDays(this.#folder.databasePath(id), draft.files.databasePath(id));
+      await carryDays(this.#folder.databasePath(id), draft.files.databasePath(id));
       draft.files.save(id, { ...record, keys: renew(draft) });
       this.#handOver(draft.files.path);
       submit(this.#folder, draft);
@@ -99,7 +99,7 @@ export class Restoring implements Disposable {
 /** The room may have later days than its backup ([DAY-5]). If its file cannot be copied, they go aside with it. */
 async function carryDays(source: string, target: string): Promise<void> {
   if (sizeOf(source) === 0) return;
-  const copy = `${target}.days`;
+  const copy = `${target}.copy-of-room`;
   const stamp = await snapshot(source, copy).catch(() => undefined);
   if (stamp !== undefined) withSqlite(target, {}, (sqlite) => copyDays(sqlite, copy));
   rmSync(copy, { force: true });

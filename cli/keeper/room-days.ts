@@ -1,31 +1,57 @@
-/** The earlier days of one room, with `--keep-days`: the work on them beside the node's writes ([DAY-1] to [DAY-5]). */
+/** The earlier days of one room: the work on them beside the node's writes ([DAY-1] to [DAY-5]). */
 import { type Sqlite, withSqlite } from '../../src/node/sqlite.ts';
 import { damageOf, sizeOf } from '../../src/node/sqlite-check.ts';
 import { answerOf } from '../../src/node/sqlite-day-answers.ts';
-import { beginDay, type DayRules, expireDays, isDayDue } from '../../src/node/sqlite-days.ts';
+import { beginDay, type DayRules, expireDays, hasDays, isDayDue } from '../../src/node/sqlite-days.ts';
 import type { SqliteStorage } from '../../src/node/sqlite-storage.ts';
 import { hasKnownTables } from '../../src/node/sqlite-tables.ts';
 import { attachmentsOf } from '../../src/store/attachments.ts';
 import { type DayAnswer, type DayQuestion, parseDayQuestion } from '../../src/wire/day-messages.ts';
 import { messageOf } from '../output.ts';
+import type { ClockWatch } from './clock-watch.ts';
 
 /** In ms, between two looks for days that are too old. */
 const sweepMs = 3_600_000;
 
-export class RoomDays implements DayRules {
-  readonly days: number;
+export interface DayHost {
+  /** The value of `--keep-days`. Without it, no day begins, and those that a room has run out. */
+  readonly days?: number | undefined;
   readonly roomBytes: number;
-  loadedAt = Date.now();
+  readonly clock: ClockWatch;
+}
+
+export class RoomDays {
   readonly #path: string;
+  readonly #host: DayHost;
   readonly #log: (line: string) => void;
+  #loadedAt = Date.now();
   #sweptAt = Number.NEGATIVE_INFINITY;
+  /** Whether the last sweep has found days in the file; undefined before the first. */
+  #hasDays: boolean | undefined;
   #problem: string | undefined;
 
-  constructor(path: string, days: number, roomBytes: number, log: (line: string) => void) {
+  constructor(path: string, host: DayHost, log: (line: string) => void) {
     this.#path = path;
-    this.days = days;
-    this.roomBytes = roomBytes;
+    this.#host = host;
     this.#log = log;
+  }
+
+  /** Whether tabs should ask for days. */
+  get areOffered(): boolean {
+    return Boolean(this.#host.days ?? this.#hasDays);
+  }
+
+  /** As of now; undefined if no day is to begin. */
+  rules(): DayRules | undefined {
+    const { days, roomBytes, clock } = this.#host;
+    return days ? { days, roomBytes, loadedAt: this.#loadedAt, jumpedAt: clock.jumpedAt() } : undefined;
+  }
+
+  /** The room has got another file. */
+  replaced(): void {
+    this.#loadedAt = Date.now();
+    this.#sweptAt = Number.NEGATIVE_INFINITY;
+    this.#hasDays = undefined;
   }
 
   /** Only a peer that has proved the room's secret has a link to the store. `isRevoked`: whether that secret has ended. */
@@ -49,21 +75,33 @@ export class RoomDays implements DayRules {
 
   /** A merge is a change too. The room must be closed. Throws SQLite's error. */
   beforeMerge(): void {
-    if (this.days > 0) this.#write((sqlite, now) => isDayDue(sqlite, this, now) && beginDay(sqlite, this, now));
+    const rules = this.rules();
+    if (rules) this.#write((sqlite, now) => isDayDue(sqlite, rules, now) && beginDay(sqlite, rules, now));
   }
 
-  /** Deletes old days, also of a room that no tab changes. Returns false if that was not due. */
-  sweep(isOpen: boolean): boolean {
-    if (Math.abs(Date.now() - this.#sweptAt) < sweepMs) return false;
+  get isSweepDue(): boolean {
+    return (this.areOffered || this.#hasDays !== false) && Math.abs(Date.now() - this.#sweptAt) >= sweepMs;
+  }
+
+  /** The room's file is checked, and its node is about to open. The first tab's welcome must say whether there are days. */
+  beforeOpening(): void {
+    if (this.#hasDays === undefined) this.sweep(true);
+  }
+
+  /** Deletes old days, also of a room that no tab changes. */
+  sweep(isChecked: boolean): void {
+    const { days, clock } = this.#host;
     this.#sweptAt = Date.now();
     try {
-      // The log of a closed file may be that of another one.
-      const isDamaged = !isOpen && sizeOf(`${this.#path}-wal`) > 0 && damageOf(this.#path) !== undefined;
-      if (!isDamaged) this.#write((sqlite, now) => expireDays(sqlite, this.days, now));
+      // The log of an unchecked file may be that of another one.
+      if (!isChecked && sizeOf(`${this.#path}-wal`) > 0 && damageOf(this.#path) !== undefined) return;
+      this.#write((sqlite, now) => {
+        this.#hasDays = hasDays(sqlite);
+        expireDays(sqlite, days, now, clock.jumpedAt());
+      });
     } catch (error) {
-      this.#failed(`its old days cannot be deleted: ${messageOf(error)}`);
+      if (days !== undefined || this.#hasDays) this.#failed(`its old days cannot be deleted: ${messageOf(error)}`);
     }
-    return true;
   }
 
   #write(work: (sqlite: Sqlite, now: number) => unknown): void {

@@ -11,6 +11,7 @@ import { kept, type Story } from './story.ts';
 import type { World } from './world.ts';
 
 const [cards, photoBytes] = [50, 300_000];
+const yearMs = 365 * 86_400_000;
 const pixels = Buffer.alloc(photoBytes, 'an odd period');
 
 const cardsOf = ({ store }: Page) => openCollection<{ photo?: FileReference }>(store, 'cards/');
@@ -132,6 +133,32 @@ export const dayStories: Readonly<Record<string, Story>> = {
     await act(world, ada, goBack);
     await act(world, ben, expectWhole);
   }),
+
+  '[DAY-3] [DAY-5] [DAY-7] a first day outlasts a new secret, jumps of the clock, and a forgotten option': withDays(
+    async (world, ada) => {
+      const { server } = world;
+      await act(world, ada, wipe);
+      await act(world, ada, ({ store }) => store.rotate());
+      server.environment.TABRING_KEEPER_UNUSED_DAYS = '30';
+      delete server.environment.TABRING_KEEPER_DAYS;
+      // The clock jumps while the server runs, and while it does not. The last start must remember that.
+      for (const ms of [yearMs, 0]) {
+        server.skewMs += ms;
+        await sleep(3000);
+        await server.stop();
+        server.skewMs += ms;
+        await server.start();
+      }
+      await world.pass(1);
+      server.skewMs = 0;
+      await act(world, ada, async (page) => {
+        world.invitation = pageLink(roomName);
+        await goBack(page);
+      });
+      await world.pass(9);
+      await act(world, ada, async ({ store }) => assert.deepEqual(await listDays(store), []));
+    },
+  ),
 
   '[DAY-3] the days of a sleeping room end too': afterWipe(async (world, ada) => {
     const folder = new KeeperFolder(world.server.folder);

@@ -1,6 +1,7 @@
 /** Finds damage in a node's SQLite file ([KEEP-33]). The invariant: a check never moves SQLite's log into the file, to which it may not belong. */
 import { statSync } from 'node:fs';
 import { isDamage, type Sqlite, withSqlite } from './sqlite.ts';
+import { alteredValues } from './sqlite-sums.ts';
 import { hasKnownTables } from './sqlite-tables.ts';
 
 export const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
@@ -37,5 +38,6 @@ function damageIn(sqlite: Sqlite): string | undefined {
   if (!hasKnownTables(sqlite)) return undefined;
   const verdict = String(Object(sqlite.prepare('pragma integrity_check(1)').get()).integrity_check);
   if (verdict !== 'ok') return verdict.split('\n').at(-1);
-  return sqlite.prepare(unsoundRecords).get() === undefined ? undefined : 'a record is unreadable, or lacks its value';
+  if (sqlite.prepare(unsoundRecords).get() !== undefined) return 'a record is unreadable, or lacks its value';
+  return alteredValues(sqlite).length > 0 ? 'a value differs from its checksum' : undefined;
 }

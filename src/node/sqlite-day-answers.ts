@@ -1,6 +1,6 @@
 /** Reads a room's earlier days for a tab ([DAY-4]). The invariant: it writes nothing, and each answer fits into a payload. */
 import { allChunks, isChunk } from '../core/file-keys.ts';
-import { answerBytes, type DayAnswer, type DayPiece, type DayQuestion, listedDaysMax } from '../wire/day-messages.ts';
+import { answerBytes, type DayAnswer, type DayPiece, type DayQuestion, daysPerAnswer } from '../wire/day-messages.ts';
 import type { Sqlite } from './sqlite.ts';
 import { hasDays, isInDaySql, ofRoomSql } from './sqlite-days.ts';
 
@@ -8,7 +8,7 @@ const sizeSql = `ifnull(length(v.bytes), (select length(b.bytes) ${ofRoomSql()})
 const ofDaySql = `from day_values v where ${isInDaySql(':number')}`;
 
 export function answerOf(sqlite: Sqlite, question: DayQuestion): DayAnswer {
-  if (question.day === undefined) return { days: hasDays(sqlite) ? listOf(sqlite) : [] };
+  if (question.day === undefined) return hasDays(sqlite) ? listOf(sqlite, question.from?.offset ?? 0) : { days: [] };
   const day = hasDays(sqlite) && sqlite.prepare('select number, count from days where id = ?').get(question.day);
   if (!day) return { refusal: 'gone' };
   const { number, count } = Object(day);
@@ -19,9 +19,10 @@ export function answerOf(sqlite: Sqlite, question: DayQuestion): DayAnswer {
   return { ...page, total: { values: count, bytes } };
 }
 
-function listOf(sqlite: Sqlite): DayAnswer['days'] {
-  const sql = 'select id, at, size as bytes from days where count > 0 order by at desc, number desc limit ?';
-  return sqlite.prepare(sql).all(listedDaysMax).map(Object);
+function listOf(sqlite: Sqlite, offset: number): DayAnswer {
+  const sql = 'select id, at, size as bytes from days where count > 0 order by at desc, number desc limit ? offset ?';
+  const days = sqlite.prepare(sql).all(daysPerAnswer, offset).map(Object);
+  return days.length < daysPerAnswer ? { days } : { days, next: { key: '', dot: '', offset: offset + days.length } };
 }
 
 function pageOf(sqlite: Sqlite, number: number, { key: only, from, bytes }: DayQuestion): DayAnswer {

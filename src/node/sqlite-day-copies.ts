@@ -24,7 +24,7 @@ export function copyDays(target: Sqlite, path: string): void {
           iif(${isFirst} and until is null and ${isInRoom}, null, min(ifnull(until, ${last}), ${last}) + ${shift}),
           iif(${isInRoom}, null, ${bytes})
         from source.day_values v where exists (select 1 ${lacking} and ${isInDaySql('number')});
-      insert into main.days select number + ${shift}, id, at, count, size ${lacking};
+      insert into main.days select number + ${shift}, id, at, count, size, term ${lacking};
       commit;`);
   }
   target.exec('detach source');

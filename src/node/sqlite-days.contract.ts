@@ -8,9 +8,10 @@ import type { Write } from '../core/storage.ts';
 import type { DayQuestion } from '../wire/day-messages.ts';
 import { type Sqlite, sqliteOfNode, withSqlite } from './sqlite.ts';
 import { mergeFiles } from './sqlite-arrivals.ts';
-import { sizeOf } from './sqlite-check.ts';
+import { damageOf, sizeOf } from './sqlite-check.ts';
 import { answerOf } from './sqlite-day-answers.ts';
 import { measureDays } from './sqlite-day-copies.ts';
+import { beginDay, expireDays } from './sqlite-days.ts';
 import { salvage } from './sqlite-salvage.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 
@@ -27,8 +28,11 @@ function writeOf(key: string, n: number, text?: string): Write {
 const setDay = (day: number): void => void vi.setSystemTime((20_000 + day) * 86_400_000);
 
 /** Resolves with the bytes that count for the room's limit. */
-async function write(path: string, writes: Write[], days = 5, loadedAt = 0): Promise<number> {
-  const guardian = { damaged: vi.fn(), days: days > 0 ? { days, roomBytes, loadedAt } : undefined };
+async function write(path: string, writes: Write[], days = 5, loadedAt = 0, jumpedAt = 0): Promise<number> {
+  const guardian = {
+    damaged: vi.fn(),
+    dayRules: () => (days > 0 ? { days, roomBytes, loadedAt, jumpedAt } : undefined),
+  };
   const storage = new SqliteStorage(path, sqliteOfNode(), roomBytes, guardian);
   try {
     await storage.open(vi.fn());
@@ -72,7 +76,7 @@ export function dayTests(): void {
     rmSync(folder, { recursive: true });
   });
 
-  test('[DAY-1] each day is the room before its first change', async () => {
+  test('[DAY-1] each day is the room before the first change of a date, or before a delete after growth', async () => {
     const step = fc.record({
       later: fc.constantFrom(0, 0, 1, 1, 3),
       key: fc.constantFrom('a', 'a\0b', 'ä', '\x01'.repeat(1024)),
@@ -80,12 +84,15 @@ export function dayTests(): void {
     });
     const property = fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 12 }), async (steps) => {
       const [file, room, counts] = [newPath(), new Map<string, string>(), new Map<string, number>()];
-      const days = new Map<number, Record<string, string>>();
+      const days = [] as [date: number, texts: Record<string, string>][];
       let today = 0;
       for (const { later, key, length } of steps) {
         today += later;
         setDay(today);
-        if (!days.has(today)) days.set(today, Object.fromEntries(room));
+        const isDeletion = (room.get(key)?.length ?? -1) >= 2 * (length ?? 0);
+        const [date, last = {}] = days.at(-1) ?? [];
+        if (date !== today || (isDeletion && room.size > Object.keys(last).length))
+          days.push([today, Object.fromEntries(room)]);
         const n = (counts.get(key) ?? 0) + 1;
         const text = length === undefined ? undefined : ''.padEnd(length, `${n}abcdef`);
         counts.set(key, n);
@@ -93,7 +100,7 @@ export function dayTests(): void {
         if (text === undefined) room.delete(key);
         else room.set(key, text);
       }
-      const kept = [...days].filter(([day, texts]) => day > today - 5 && Object.keys(texts).length > 0);
+      const kept = days.filter(([day, texts]) => day > today - 5 && Object.keys(texts).length > 0);
       expect(daysIn(file)).toEqual(kept.map(([, texts]) => texts).reverse());
     });
     await fc.assert(property, { seed: 1, numRuns: 8 });
@@ -136,14 +143,67 @@ export function dayTests(): void {
     expect(readFileSync(path).includes('pixel')).toBe(false);
   });
 
-  test('[DAY-3] without the option, the days go with the next change', async () => {
-    await write(path, [writeOf('a', 1, 'green tea')]);
+  test('[DAY-1] a room that is filled and wiped on one date has a day from before the wipe', async () => {
+    await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum'), writeOf('note', 1, 'Buy')]);
+    for (const key of ['a', 'b']) await write(path, [writeOf(key, 2)]);
+    await write(path, [writeOf('note', 2, 'Buy gin')]);
+    setDay(1 / 16);
+    await write(path, [writeOf('note', 3, '')]);
+    expect(daysIn(path)).toEqual([{ note: 'Buy gin' }, { a: 'tea', b: 'rum', note: 'Buy' }]);
+  });
+
+  test('[DAY-2] many days push none out of the list', async () => {
+    await write(path, [writeOf('a', 1, 'tea')]);
+    withSqlite(path, {}, (sqlite) => {
+      sqlite.exec('begin');
+      for (let n = 0; n < 110; n++) beginDay(sqlite, { days: 5, roomBytes, loadedAt: 0, jumpedAt: 0 }, Date.now());
+      const { days = [], next } = answerOf(sqlite, question);
+      const all = days.concat(answerOf(sqlite, { ...question, from: next }).days ?? []);
+      expect(new Set(all.map(({ id }) => id)).size).toBe(110);
+    });
+  });
+
+  test.each([
+    ['when their time is over', undefined, 6],
+    ['at once with 0 days', 0, 1],
+  ])('[DAY-3] without the option, days stay whole, and go %s', async (_, days, today) => {
+    const sweep = (days?: number) => withSqlite(path, {}, (sqlite) => expireDays(sqlite, days, Date.now()));
+    await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum')]);
     setDay(1);
     await write(path, [writeOf('a', 2)]);
-    await write(path, [], 0);
-    expect(daysIn(path)).toHaveLength(1);
-    await write(path, [writeOf('a', 3, 'rum')], 0);
-    expect([daysIn(path), readFileSync(path).includes('green tea')]).toEqual([[], false]);
+    await write(path, [writeOf('b', 2), writeOf('c', 1, 'green tea')], 0);
+    await write(path, [writeOf('c', 2)], 0);
+    await new SqliteStorage(path, sqliteOfNode(), roomBytes, { damaged: vi.fn() }).destroy();
+    sweep();
+    expect([daysIn(path), readFileSync(path).includes('green tea')]).toEqual([[{ a: 'tea', b: 'rum' }], false]);
+    setDay(today);
+    sweep(days);
+    expect(daysIn(path)).toEqual([]);
+  });
+
+  test('[DAY-7] a clock that jumps again and again leaves a bounded number of days', async () => {
+    for (let n = 1; n <= 10; n++) {
+      setDay(100 * n);
+      await write(path, [writeOf('a', n, `${n}`)], 5, 0, Date.now());
+    }
+    expect(
+      daysIn(path)
+        ?.map(({ a }) => a)
+        .join(),
+    ).toBe('9,8,7,6,5,4');
+  });
+
+  test('[KEEP-33] a zeroed page at the end of a long value is damage, and costs only that value', async () => {
+    const long = writeOf('a', 1, 'the end'.padStart(9000));
+    await write(path, [long, writeOf('b', 1, 'rum'.repeat(3000))], 0);
+    await write(path, [Object.assign(long, { values: [] })], 0);
+    const [bytes, target] = [readFileSync(path), newPath()];
+    const at = Math.floor(bytes.indexOf('the end') / 4096) * 4096;
+    writeFileSync(path, bytes.fill(0, at, at + 4096));
+    expect(damageOf(path)).toMatch('checksum');
+    await salvage(path, target);
+    const keys = withSqlite(target, {}, (sqlite) => sqlite.prepare('select cast(key as text) as key from bytes').all());
+    expect([damageOf(target), keys]).toEqual([undefined, [{ key: 'b' }]]);
   });
 
   test('[DAY-5] a merge keeps the days of each file apart, also if it is repeated', async () => {

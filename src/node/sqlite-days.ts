@@ -1,10 +1,10 @@
 /**
- * The earlier days of a kept room, in its own SQLite file ([DAY-1]). A *day* is the room as it was before the first change of a date.
+ * The earlier days of a kept room, in its own SQLite file ([DAY-1]). A *day* is the room as it was before a change, such as the first of a date.
  *
- *   days         number           → id, wall time in ms, and the count and bytes of its values
+ *   days         number           → id, wall time in ms, the count and bytes of its values, and for how many days it stays
  *   day_values   key, dot, since  → the value is in the days `since` to `until`, or in all later ones. `bytes` is null while the room has it
  *
- * The invariant: only its age ends a day. Each has at most what the room had, so their number bounds their disk ([DAY-3]).
+ * The invariant: only its age ends a day. Each has at most what the room had, and only one a date is made at any cost in disk ([DAY-3]).
  * Numbers order the days, since the clock may go back. The tables exist only while there are days. Callers make the transactions.
  */
 import { dotName } from '../core/ids.ts';
@@ -13,7 +13,10 @@ import { randomId } from '../runtime/random-id.ts';
 import type { Sqlite } from './sqlite.ts';
 import { numberOf, usedBytesSql } from './sqlite-tables.ts';
 
-const dayMs = 86_400_000;
+const hourMs = 3_600_000;
+const dayMs = 24 * hourMs;
+/** If a room has grown by more than this factor since its last day, a deletion begins a further one. Not if the date has so many already. */
+const grown = { factor: 1.25, daysOfDate: 24 };
 
 export interface DayRules {
   /** A day ends after this many. */
@@ -21,17 +24,19 @@ export interface DayRules {
   readonly roomBytes: number;
   /** Wall time in ms of the server's start or the room's restore. Devices may then repeat a deletion, so a further day begins ([DAY-5]). */
   readonly loadedAt: number;
+  /** Wall time in ms of the clock's last jump. */
+  readonly jumpedAt: number | undefined;
 }
 
 export const dayColumns = {
-  days: ['number', 'id', 'at', 'count', 'size'],
+  days: ['number', 'id', 'at', 'count', 'size', 'term'],
   day_values: ['key', 'dot', 'since', 'until', 'bytes'],
 };
 
 /** The checks keep foreign rows out when a damaged file is saved. */
 export const createDaysSql = `
-  create table if not exists main.days (number int primary key, id text, at int, count int, size int,
-    check (typeof(number) = 'integer' and typeof(id) = 'text' and at + count + size is not null));
+  create table if not exists main.days (number int primary key, id text, at int, count int, size int, term int,
+    check (typeof(number) = 'integer' and typeof(id) = 'text' and at + count + size + term is not null));
   create table if not exists main.day_values (key blob, dot text, since int, until int, bytes blob, primary key (key, dot, since),
     check (typeof(key) = 'blob' and typeof(dot) = 'text' and typeof(since) = 'integer'));`;
 
@@ -67,16 +72,32 @@ export function dropDays(sqlite: Sqlite): void {
 export const isChange = (write: Write): write is Extract<Write, { kind: 'key' }> =>
   write.kind === 'key' && (write.entry === undefined || write.values.length + write.drop.length > 0);
 
-/** Whether the next change needs a new day. Dates are those of UTC. */
-export function isDayDue(sqlite: Sqlite, { roomBytes, loadedAt }: DayRules, now: number): boolean {
+/** A deleted file or seed leaves a short marker, which may be sealed. So each write counts that leaves its key at most half of its bytes. */
+function hasDeletion(sqlite: Sqlite, writes: readonly Write[]): boolean {
+  const halves = sqlite.prepare('select sum(length(bytes)) >= 2 * ? as halves from bytes where key = ?');
+  return writes.filter(isChange).some(({ key, entry }) => {
+    const left = entry?.live.reduce((sum, { size }) => sum + size, 0) ?? 0;
+    return Object(halves.get(left, Buffer.from(key))).halves;
+  });
+}
+
+/** Whether a new day must begin before these writes. Dates are those of UTC. */
+export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: readonly Write[] = []): boolean {
   if (!hasDays(sqlite)) return true;
-  const at = numberOf(sqlite, `select max(at) from days where number = ${lastDay}`);
-  if (Math.floor(at / dayMs) !== Math.floor(now / dayMs)) return true;
-  return at < loadedAt && loadedAt <= now && numberOf(sqlite, `select ${dayBytesSql}`) < roomBytes;
+  const { at, count } = Object(sqlite.prepare(`select at, count from days where number = ${lastDay}`).get());
+  const date = Math.floor(now / dayMs);
+  if (Math.floor(at / dayMs) !== date) return true;
+  const isWanted =
+    Math.abs(now - at) >= hourMs ||
+    (at < rules.loadedAt && rules.loadedAt <= now) ||
+    (hasDeletion(sqlite, writes) &&
+      numberOf(sqlite, 'select count(*) from bytes') > count * grown.factor &&
+      numberOf(sqlite, `select count(*) from days where at / ${dayMs} = ${date}`) < grown.daysOfDate);
+  return isWanted && numberOf(sqlite, `select ${dayBytesSql}`) < rules.roomBytes;
 }
 
 /** Makes a day of the room as it is. That copies no value. */
-export function beginDay(sqlite: Sqlite, { days }: DayRules, now: number): void {
+export function beginDay(sqlite: Sqlite, { days, jumpedAt }: DayRules, now: number): void {
   counting(sqlite, () => {
     sqlite.exec(createDaysSql);
     const taken = `select ${lastDay} as n union all select max(since, ifnull(until, since)) from day_values`;
@@ -87,10 +108,10 @@ export function beginDay(sqlite: Sqlite, { days }: DayRules, now: number): void 
       insert or ignore into day_values select key, dot, ${number}, null, null from bytes b
         where not exists (select 1 from day_values v where v.key = b.key and v.dot = b.dot and until is null);`);
     sqlite
-      .prepare(`insert into days select ${number}, ?, ?, count(*), total(length(bytes)) from bytes`)
-      .run(randomId(), now);
+      .prepare(`insert into days select ${number}, ?, ?, count(*), total(length(bytes)), ? from bytes`)
+      .run(randomId(), now, days);
   });
-  expireDays(sqlite, days, now);
+  expireDays(sqlite, days, now, jumpedAt);
 }
 
 /** Runs before these writes, in their transaction. */
@@ -110,10 +131,17 @@ export function keepForDays(sqlite: Sqlite, writes: readonly Write[]): void {
   });
 }
 
-/** Writes nothing unless a day is too old. A day of a clock that was ahead ends when enough others have followed it. */
-export function expireDays(sqlite: Sqlite, days: number, now: number): void {
+/**
+ * Deletes the days that are too old. Without `days`, they keep their term. A day whose age is in doubt, since the clock has jumped or was
+ * ahead, also ends when the days of enough other dates have followed it ([DAY-7]).
+ */
+export function expireDays(sqlite: Sqlite, days: number | undefined, now: number, jumpedAt = 0): void {
   if (!hasDays(sqlite)) return;
-  const isOld = `at <= ${now - days * dayMs} or (at > ${now + dayMs} and number < ${lastDay} - ${days})`;
+  if (days) counting(sqlite, () => sqlite.exec(`update days set term = ${days} where term != ${days}`));
+  const oldest = `${now} - term * ${dayMs}`;
+  const laterDates = `select count(distinct later.at / ${dayMs}) from days later
+    where later.number > days.number and later.at / ${dayMs} != days.at / ${dayMs}`;
+  const isOld = `max(at, ${jumpedAt}) <= ${oldest} or ((at <= ${oldest} or at > ${now + dayMs}) and (${laterDates}) > term)`;
   if (days === 0 || numberOf(sqlite, `select count(*) from days where not (${isOld})`) === 0) {
     dropDays(sqlite);
   } else if (numberOf(sqlite, `select count(*) from days where ${isOld}`) > 0) {

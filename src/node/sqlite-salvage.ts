@@ -9,6 +9,7 @@ import { salvagedEntry } from '../runtime/damaged-records.ts';
 import { isDamage, type Sqlite, sqliteOfNode, withSqlite } from './sqlite.ts';
 import { damageOf, sizeOf } from './sqlite-check.ts';
 import { createDaysSql, dayColumns, dropDays, takeValuesSql } from './sqlite-days.ts';
+import { alteredValues } from './sqlite-sums.ts';
 import { numberOf, prepareTables } from './sqlite-tables.ts';
 
 const columns = { meta: ['name', 'value'], entries: ['key', 'entry'], bytes: ['key', 'dot', 'bytes'] };
@@ -141,15 +142,15 @@ async function dropUnsound(sqlite: Sqlite): Promise<void> {
   sqlite.exec(`
     delete from meta where name in ('history', 'alive') and not json_valid(value);
     delete from entries where entry is null or not json_valid(entry);`);
+  const drop = sqlite.prepare('delete from bytes where key = ? and dot = ?');
+  for (const { key, dot } of alteredValues(sqlite)) drop.run(key, dot);
   const value = sqlite.prepare('select 1 from bytes where key = ? and dot = ? and length(bytes) = ?');
   const replace = sqlite.prepare('update entries set entry = ? where key = ?');
   const remove = sqlite.prepare('delete from entries where key = ?');
   await inTurns(sqlite.prepare('select key, entry from entries').all(), ({ key, entry }) => {
-    const saved = salvagedEntry(
-      JSON.parse(String(entry)),
-      ({ dot, size }) => value.get(key, dotName(dot), size) !== undefined,
-    );
-    return saved === undefined ? remove.run(key) : replace.run(JSON.stringify(saved), key);
+    const stored = JSON.parse(String(entry));
+    const saved = salvagedEntry(stored, ({ dot, size }) => value.get(key, dotName(dot), size) !== undefined);
+    return saved === undefined ? remove.run(key) : replace.run(JSON.stringify({ ...saved, sums: stored.sums }), key);
   });
   sqlite.exec(`${takeValuesSql} key in (select key from bytes except select key from entries)`);
   sqlite.exec('delete from bytes where not exists (select 1 from entries where entries.key = bytes.key)');

@@ -14,18 +14,10 @@ import { dotName } from '../core/ids.ts';
 import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
-import { isDamage, mayLackSpace, type OpenSqlite, type Sqlite, type Statement } from './sqlite.ts';
+import { isDamage, mayLackSpace, type OpenSqlite, type Sqlite, type Statement, withSqlite } from './sqlite.ts';
 import { withArrivals } from './sqlite-arrivals.ts';
-import {
-  beginDay,
-  type DayRules,
-  dayBytesSql,
-  dropDays,
-  hasDays,
-  isChange,
-  isDayDue,
-  keepForDays,
-} from './sqlite-days.ts';
+import { beginDay, type DayRules, dayBytesSql, hasDays, isChange, isDayDue, keepForDays } from './sqlite-days.ts';
+import { sumsOf } from './sqlite-sums.ts';
 import { prepareTables, rollBack, usedBytesSql } from './sqlite-tables.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
@@ -49,16 +41,14 @@ interface Connection {
   /** Identifies the file, in case another one is put in its place. */
   readonly file: number | undefined;
   isStrict: boolean;
-  /** Whether the file has earlier days that its host no longer wants. They go with the next change, which they would not survive. */
-  hasUnwantedDays: boolean;
 }
 
 /** A host that keeps other writers from the file by a lock of its own. Other processes can then read the file, as a backup does. */
 interface Guardian {
   /** A read or a write has met damage. */
   damaged(): void;
-  /** Set if the file is to keep earlier days. */
-  readonly days?: DayRules | undefined;
+  /** Undefined unless the file is to get further earlier days. */
+  dayRules?(): DayRules | undefined;
 }
 
 export class SqliteStorage implements StoragePort {
@@ -187,6 +177,8 @@ export class SqliteStorage implements StoragePort {
 
   async destroy(): Promise<void> {
     await this.close();
+    // A node without keys erases its file if its opening fails, and knows nothing of earlier days.
+    if (this.#guardian && fileAt(this.#path) !== undefined && withSqlite(this.#path, {}, hasDays)) return;
     for (const end of ['', '-wal', '-shm', '-journal']) rmSync(this.#path + end, { force: true });
   }
 
@@ -222,7 +214,7 @@ export class SqliteStorage implements StoragePort {
   }
 
   #write(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[], isStrict: boolean): void {
-    const keepsDays = writes.some(isChange) && this.#prepareDays(connection);
+    const keepsDays = this.#guardian && writes.some(isChange) && this.#prepareDays(connection, writes);
     this.#transact(connection, isStrict, () => {
       if (keepsDays) keepForDays(connection.sqlite, writes);
       const before = this.#maxBytes === Number.POSITIVE_INFINITY ? undefined : usedBytes(connection);
@@ -233,12 +225,11 @@ export class SqliteStorage implements StoragePort {
   }
 
   /** Returns whether the file keeps days. A new day has its own transaction, so a full room does not make it at each refused write. */
-  #prepareDays(connection: Connection): boolean {
-    const [{ sqlite }, rules, now] = [connection, this.#guardian?.days, Date.now()];
-    if (connection.hasUnwantedDays) this.#transact(connection, false, () => dropDays(sqlite));
-    connection.hasUnwantedDays = false;
-    if (rules && isDayDue(sqlite, rules, now)) this.#transact(connection, false, () => beginDay(sqlite, rules, now));
-    return rules !== undefined;
+  #prepareDays(connection: Connection, writes: readonly Write[]): boolean {
+    const [{ sqlite }, rules, now] = [connection, this.#guardian?.dayRules?.(), Date.now()];
+    if (rules === undefined) return hasDays(sqlite);
+    if (isDayDue(sqlite, rules, now, writes)) this.#transact(connection, false, () => beginDay(sqlite, rules, now));
+    return true;
   }
 
   /**
@@ -288,7 +279,7 @@ export class SqliteStorage implements StoragePort {
   #try<T>(use: (connection: Connection) => T): T {
     const connection = this.#connection;
     try {
-      this.#connection ??= connect(this.#path, this.#openSqlite, this.#guardian);
+      this.#connection ??= connect(this.#path, this.#openSqlite, this.#guardian !== undefined);
       return use(this.#connection);
     } catch (error) {
       if (isDamage(error) || error instanceof SyntaxError) this.#guardian?.damaged();
@@ -342,12 +333,7 @@ function checkpoint(sqlite: Sqlite): boolean {
   }
 }
 
-function connect(
-  path: string,
-  openSqlite: OpenSqlite,
-  guardian?: Guardian,
-  isShared = guardian !== undefined,
-): Connection {
+function connect(path: string, openSqlite: OpenSqlite, isShared: boolean): Connection {
   // The file has the secret of its room, and is not encrypted.
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   closeSync(openSync(path, 'a', 0o600));
@@ -357,12 +343,11 @@ function connect(
     // On macOS, fsync leaves data in the cache of the drive. Other systems ignore this setting.
     sqlite.exec('pragma fullfsync = on');
     prepareTables(sqlite, path);
-    const hasUnwantedDays = guardian?.days === undefined && hasDays(sqlite);
-    return { sqlite, statements: new Map(), file: fileAt(path), isStrict: true, hasUnwantedDays };
+    return { sqlite, statements: new Map(), file: fileAt(path), isStrict: true };
   } catch (error) {
     sqlite.close();
     // Sharing needs a further file.
-    if (isShared && mayLackSpace(error)) return connect(path, openSqlite, guardian, false);
+    if (isShared && mayLackSpace(error)) return connect(path, openSqlite, false);
     throw error;
   }
 }
@@ -388,11 +373,13 @@ function readShards(connection: Connection): Pick<Stored, 'reaped'> {
   return rows.length > 0 ? { reaped: rows.map((row) => JSON.parse(Object(row).value)) } : {};
 }
 
-/** Only the keeper needs the times ([SEC-26]). */
+/** Only the keeper needs the times ([SEC-26]) and the sums. */
 function dated(connection: Connection, write: Write): Write {
   if (write.kind !== 'key' || write.entry === undefined) return write;
-  const row = prepared(connection, 'select entry from entries where key = ?').get(Buffer.from(write.key));
-  return { ...write, entry: withArrivals(write.entry, row) };
+  const sql = "select entry, iif(json_valid(entry), entry -> 'sums', null) as sums from entries where key = ?";
+  const row = prepared(connection, sql).get(Buffer.from(write.key));
+  const entry = { ...withArrivals(write.entry, row), sums: sumsOf(write, Object(row).sums) };
+  return { ...write, entry };
 }
 
 function apply(connection: Connection, write: Write): void {

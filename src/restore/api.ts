@@ -44,7 +44,7 @@ export interface RestoreReport {
   wasCurrent: boolean;
 }
 
-/** A room as its keeper had it before the first change of a day. */
+/** A room as its keeper had it before a change, such as the first of a day. */
 export interface EarlierDay {
   readonly id: string;
   /** The time of that change by the keeper's clock, in ms since 1970. */

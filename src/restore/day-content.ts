@@ -1,4 +1,4 @@
-/** What `fetchDay` hands to `restoreRoom`. */
+/** The content that `fetchDay` hands to `restoreRoom`. */
 import type { ParsedLine } from '../room-file/parse.ts';
 
 /** The chunks of a backup that are fetched only for files which the room lacks. */

@@ -44,13 +44,13 @@ export class DayReader {
   async *pages(question: Question, signal: AbortSignal | undefined): AsyncGenerator<DayAnswer> {
     let from: Question['from'];
     do {
-      const answer = await this.ask({ ...question, from }, signal);
+      const answer = await this.#ask({ ...question, from }, signal);
       yield answer;
       from = answer.next;
     } while (from !== undefined);
   }
 
-  async ask(question: Question, signal: AbortSignal | undefined): Promise<DayAnswer> {
+  async #ask(question: Question, signal: AbortSignal | undefined): Promise<DayAnswer> {
     const began = performance.now();
     const answer = await this.#answerTo(question, signal);
     if (answer.refusal !== undefined) throw new KeepError('failed', answer.refusal === 'gone' ? gone : failed);

@@ -25,7 +25,7 @@ function partsOf(caller: string, store: Pick<Store<unknown>, 'closed'>) {
 }
 
 /**
- * Lists the earlier days that the keeper has of this room, the newest first. There are none unless its server runs with `--keep-days`.
+ * Lists the earlier days that the keeper has of this room, the newest first. Only a server with `--keep-days` records them.
  * Rejects with a KeepError if the keeper does not answer, and with a ClosedError or the signal's reason.
  */
 export async function listDays(
@@ -34,7 +34,10 @@ export async function listDays(
 ): Promise<EarlierDay[]> {
   const { reader } = partsOf('listDays', store);
   if (!(await reader.hasDays(signal))) return [];
-  return (await reader.ask({}, signal)).days ?? [];
+  // A new day shifts the pages, so one day may come twice.
+  const days = new Map<string, EarlierDay>();
+  for await (const page of reader.pages({}, signal)) for (const day of page.days ?? []) days.set(day.id, day);
+  return [...days.values()];
 }
 
 /**

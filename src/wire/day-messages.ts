@@ -7,11 +7,11 @@ import * as v from '../schema/valibot.ts';
 
 /** The bounds of a question's `bytes`. An answer may be longer by two keys, and a payload has at most 64 KiB. */
 export const answerBytes = { least: 4000, most: 48_000 };
-export const listedDaysMax = 500;
+export const daysPerAnswer = 100;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** `offset`: the bytes of this value that have come. */
+/** `offset`: the bytes of this value that have come, or the days of the list. */
 const place = v.object({ key: v.string(), dot: v.string(), offset: count });
 
 /** Without a `day`, it asks for the list. With a `key`, it asks for that key alone. Otherwise for all keys, of chunks only by name. */

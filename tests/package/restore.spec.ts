@@ -187,7 +187,10 @@ test('[DAY-6] one phone wipes a sealed board, another one gets yesterday back, a
     await choose(cleo, 'Go back to an earlier day');
     await expect(dialog).toContainText('Choose one', slow);
     expect(await misfitsOf(cleo)).toEqual([]);
-    await press(cleo, /^Before /);
+    await dialog
+      .getByRole('button', { name: /^Before / })
+      .first()
+      .click();
     await expect(dialog.getByRole('row')).toHaveText(['Missing', 'Items50', 'Files2', 'Texts1'], slow);
     await press(cleo, 'Bring back what is missing');
     await expect(dialog).toContainText('The backup is restored.', slow);

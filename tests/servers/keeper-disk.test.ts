@@ -215,6 +215,11 @@ describe('backups', { timeout: 180_000 }, () => {
     await visit(second, 'kitchen');
     expect(await run('backup', backup)).toMatch(/may lack data of its previous backup.*exit 0$/s);
     expect(asideIn(backup).map(keysIn)).toEqual([many]);
+
+    for (const record of filesIn(backup, '.room')) fs.rmSync(record);
+    data = join(root, 'other');
+    expect(await run('restore', backup)).toMatch(/is damaged or missing.*exit 1$/s);
+    expect(await tabring.run('restore', backup, '--data', '')).toMatch('--data is empty');
   });
 });
 
@@ -231,7 +236,7 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     await expect.poll(() => second.metric('tabring_kept_rooms_damaged'), patience).toBe(1);
     await expect.poll(() => keysIn(data), { ...patience, interval: 500 }).toEqual(many);
     expect(second.log).toMatch(/its record is damaged.*its file is damaged.*has saved 7\d keys/s);
-    expect(await run('status')).toMatch(/1 room.*its file was damaged.*exit 0$/s);
+    expect(await run('status')).toMatch(/1 room.*its file was damaged.*files take \d+ kB in .*aside.*exit 0$/s);
     expect(asideIn(data).map((aside) => damaged.equals(fs.readFileSync(databaseIn(aside))))).toEqual([true]);
     await tab.close();
     await run('forget', 'kitchen');
@@ -255,7 +260,9 @@ describe('a failing disk', { timeout: 180_000 }, () => {
       expect((await tab.get('tea')).values).toHaveLength(1);
       expect((await tab.put('milk', 1)).kept).not.toBe(true);
       expect(await health()).toMatch(/^keeper: its disk is full/);
-      expect(await run('status')).toMatch(/The keeper runs.*its disk is full.*exit 1$/s);
+      const status = await run('status');
+      expect(status).toMatch(/The keeper runs.*its disk is full.*exit 1$/s);
+      expect(status).not.toMatch('this tab');
       expect(await tabring.run('check', second.url)).toMatch(/FAIL +keeper +its disk is full/);
       expect(await run('backup', backup)).toMatch(/exit 0$/);
       expect(keysIn(backup)).toEqual(['tea']);
