@@ -102,6 +102,14 @@ describe('the page', () => {
     expect([await policy('HEAD'), await policy('GET')]).toEqual(['cross-origin', 'same-origin']);
   });
 
+  it('[SIG-42] any page can read the answer to a probe, which names no file', async () => {
+    const accept = { Accept: 'application/x-tabring-probe' };
+    const headers = { 'access-control-allow-origin': '*', 'content-type': accept.Accept };
+    for (const path of ['/', '/missing.js'])
+      expect(await get(path, accept, 'HEAD')).toMatchObject({ status: 200, headers });
+    expect((await get('/', accept)).headers).not.toHaveProperty('access-control-allow-origin');
+  });
+
   it('is found with and without .html, and hidden files are not', async () => {
     for (const path of ['/index.html', '/index', '/?a=b', '/caf%C3%A9.html'])
       expect((await get(path)).status).toBe(200);

@@ -246,6 +246,7 @@ describe('[EDGE-5] the page', () => {
     const requests: [string, RequestInit][] = [
       ['/', {}],
       ['/', { method: 'HEAD' }],
+      ['/missing.js', { method: 'HEAD', headers: { Accept: 'application/x-tabring-probe' } }],
       ['/', { method: 'POST' }],
       ['/main.js', {}],
       ['/missing.js', {}],
@@ -253,7 +254,13 @@ describe('[EDGE-5] the page', () => {
       ['/%23/r/~kitchen?s=secret', { redirect: 'manual' }],
       ['/healthz', {}],
     ];
-    const names = ['X-Content-Type-Options', 'Cross-Origin-Resource-Policy', 'Location', 'Allow'];
+    const names = [
+      'X-Content-Type-Options',
+      'Cross-Origin-Resource-Policy',
+      'Access-Control-Allow-Origin',
+      'Location',
+      'Allow',
+    ];
     for (const [path, init] of requests) {
       const ask = async (url: string) => {
         const response = await fetch(url + path, init);

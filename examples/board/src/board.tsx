@@ -54,7 +54,7 @@ export function Board({ options, onOpen }: Props) {
     undo.offer('Removed the photo');
     void cards.patch(id, { photo: null });
   };
-  const problem = error ?? cards.error;
+  if (error) return null; // the badge explains it
 
   return (
     <>
@@ -71,7 +71,7 @@ export function Board({ options, onOpen }: Props) {
           onInput={(e) => setName(e.currentTarget.value)}
         />
       </div>
-      {problem !== undefined && <p role="alert">{String(problem)}</p>}
+      {cards.error !== undefined && <p role="alert">{String(cards.error)}</p>}
       <form action={add}>
         <input name="title" aria-label="New card" placeholder="What is to be done?" autoComplete="off" required />
         <button type="submit">Add</button>
