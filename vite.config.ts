@@ -1,7 +1,8 @@
 /** Builds the page into dist/, and serves it with hot reload and signaling on one port (`npm run dev`). */
-import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
+import { filesOfPage } from './cli/precache.ts';
 import { tabring } from './cli/vite.ts';
 import { simplePeerPlugin } from './scripts/simple-peer/build.mjs';
 import { certificateIfAsked } from './signaling-server/certificate.ts';
@@ -50,22 +51,16 @@ const written = (): Plugin => {
 const delivery = (): Plugin => ({
   name: 'tabring-delivery',
   apply: 'build',
-  generateBundle: {
-    order: 'post',
-    handler(_options, bundle) {
-      const { [serviceWorker]: worker, ...others } = bundle;
-      if (worker?.type !== 'chunk') throw new Error('the build has no service worker');
-      const files = Object.values(others).filter(({ fileName }) => !/\.map$|^written\//.test(fileName));
-      const listed = files.map((file) => ({
-        url: file.fileName,
-        revision: file.fileName.startsWith('assets/') ? null : digest(file.type === 'chunk' ? file.code : file.source),
-      }));
-      worker.code = worker.code.replace('builtFiles', () => JSON.stringify(listed));
-    },
+  async writeBundle({ dir = 'dist' }) {
+    const files = filesOfPage(dir).filter(({ url }) => url !== `./${serviceWorker}` && !url.startsWith('./written/'));
+    const path = join(dir, serviceWorker);
+    const code = await readFile(path, 'utf8');
+    await writeFile(
+      path,
+      code.replace('builtFiles', () => JSON.stringify(files)),
+    );
   },
 });
-
-const digest = (content: string | Uint8Array): string => createHash('sha256').update(content).digest('hex');
 
 const serviceWorker = 'service-worker.js';
 
@@ -107,7 +102,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'lit', test: /node_modules.@?lit/ },
-            { name: 'page', tags: ['$initial'], test: (id) => !/workbox|service-worker/.test(id) },
+            { name: 'page', tags: ['$initial'], test: (id) => !/workbox|service-worker|web.offline/.test(id) },
           ],
         },
       },

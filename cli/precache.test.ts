@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -30,6 +30,21 @@ test('[APP-1] only other content makes a new version', () => {
   const [one, same, other] = ['tea', 'tea', 'rum'].map((text) => filesOfPage(folderWith({ 'index.html': text })));
   expect(same).toEqual(one);
   expect(other).not.toEqual(one);
+});
+
+test.each([
+  [
+    'index.html',
+    '\uFEFF<!-- <head> --><!DOCTYPE html>\n<html lang="de"><head><meta charset="utf-8">STAMP<title>Tü</title>',
+  ],
+  ['index.html', 'STAMP<header>$&</header>'],
+  ['row.html', '<tr></tr>'],
+])('[APP-20] %s is stamped as %j, also by a second run', (name, expected) => {
+  const folder = folderWith({ [name]: expected.replace('STAMP', '') });
+  const files = filesOfPage(folder);
+  expect(filesOfPage(folder)).toEqual(files);
+  const stamp = `<meta name="tabring-revision" content="${files[0]?.revision}">`;
+  expect(readFileSync(join(folder, name), 'utf8')).toBe(expected.replace('STAMP', stamp));
 });
 
 test('a folder without a page is refused', () => {

@@ -1,13 +1,21 @@
 /** Gives a built page a service worker that stores all its files ([APP-1]). */
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { revise } from './built-file.ts';
 
 const workerName = 'offline.js';
 /** Each device would download a larger file at its first visit, before the page works offline. */
 const mostBytes = 10_000_000;
-/** Hidden files, source maps, and the files that static hosts read and do not serve. One file that fails would keep the worker from installing. */
-const notOfPage = /(^|\/)\.|\.(map|gz|br)$|^(_headers|_redirects|_routes\.json|_worker\.js|CNAME|404\.html)$/;
+/** One file that the host does not serve as it is would keep the worker from installing. */
+const notOfPage = [
+  // Hidden files, source maps, compressed copies, and programs of the server.
+  /(^|\/)\.|\.(map|gz|br|zst|php)$/,
+  // Static hosts read these.
+  /^(_headers|_redirects|_routes\.json|_worker\.js|CNAME|404\.html|web\.config|netlify\.toml)$/,
+  /^(vercel|firebase|staticwebapp\.config)\.json$/,
+  // These are for search engines, and some hosts add to them.
+  /^(robots\.txt|sitemap.*\.xml|google[\da-f]+\.html)$/,
+];
 
 /** The plugin, with the hook that Vite calls. */
 export interface PrecachePlugin {
@@ -30,7 +38,8 @@ export function precache(): PrecachePlugin {
 
 /**
  * Writes `offline.js` into the folder of a built page. Once the page has registered that service worker, it opens without asking the
- * network. This function needs no Vite. It throws if the folder has no index.html.
+ * network. The worker refuses files that have changed since, so call this function last. It adds a `<meta>` to each page, needs no Vite, and
+ * throws if the folder has no index.html.
  */
 export function writeServiceWorker(folder: string): void {
   if (!existsSync(join(folder, 'index.html')))
@@ -40,17 +49,18 @@ export function writeServiceWorker(folder: string): void {
   writeFileSync(join(folder, workerName), `const builtFiles = ${JSON.stringify(filesOfPage(folder))};\n${worker}`);
 }
 
-/** Workbox's list of files. It is sorted, so an equal build is no new version. */
+/** Stamps the pages, and returns Workbox's list of files. It is sorted, so an equal build is no new version. */
 export function filesOfPage(folder: string): { url: string; revision: string }[] {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll('\\', '/'));
   return names.sort().flatMap((name) => {
     const path = join(folder, name);
-    if (name === workerName || notOfPage.test(name) || !statSync(path).isFile()) return [];
+    if (name === workerName || notOfPage.some((rule) => rule.test(name)) || !statSync(path).isFile()) return [];
     if (statSync(path).size > mostBytes) {
       console.warn(`[tabring] ${name} has more than ${mostBytes / 1e6} MB, so the page has it only while online.`);
       return [];
     }
-    const revision = createHash('sha256').update(readFileSync(path)).digest('hex').slice(0, 16);
+    const { revision, stamped } = revise(name, readFileSync(path));
+    if (stamped) writeFileSync(path, stamped);
     // The browser encodes all other characters, as it does in the page's own requests.
     return { url: `./${name.replace(/[%#?]/g, encodeURIComponent)}`, revision };
   });

@@ -54,7 +54,7 @@ for (const name of readdirSync('lib/signaling-server', { recursive: true, encodi
   const isUsed = module in metafile.inputs || path.startsWith('lib/signaling-server/cloudflare/');
   if (module.endsWith('.js') && !isUsed) rmSync(path);
 }
-for (const name of ['vite.js.map', 'precache.js', 'precache.js.map']) rmSync(`lib/cli/${name}`);
+for (const name of readdirSync('lib/cli')) if (!/^(vite|precache)\.d\.ts/.test(name)) rmSync(`lib/cli/${name}`);
 buildCli('lib/cli');
 await buildWebEntries();
 

@@ -1,7 +1,7 @@
 /**
  * Bundles the compiled entry `tabring` into one module without imports, for a `<script type="module">` from any origin
  * ([HOST-40]). A page may start a worker only from its own origin. So the file contains the worker's code, and starts it
- * from a blob.
+ * from a blob. A page whose security policy forbids blobs names a copy of the worker in a `<meta>` ([APP-26]).
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,6 +50,8 @@ const workerFromBlob = {
         const code = ${JSON.stringify(outputFiles[0]?.text)};
         let address;
         export function startWorker() {
+          const named = document.querySelector('meta[name="tabring-clock"]');
+          if (named) return new Worker(named.content, { type: 'module' });
           address ??= URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
           return new Worker(address);
         }`;

@@ -251,7 +251,7 @@ const blocksIn = (page: string): string[] =>
 
 test('a block of the guide counts as an excerpt only while its example has the same lines', () => {
   const pageWith = (code: string) => `See [it](../../examples/list/vite.config.js):\n\n\`\`\`js\n${code}\`\`\`\n`;
-  expect(blocksIn(pageWith('export default { plugins: [tabring(), precache()] };\n'))).toEqual([]);
+  expect(blocksIn(pageWith("export default { base: './', plugins: [tabring(), precache()] };\n"))).toEqual([]);
   expect(blocksIn(pageWith('export default { plugins: [] };\n'))).toHaveLength(1);
 });
 

@@ -1,40 +1,47 @@
 /**
- * Stores the page in the browser, which then opens it without the server ([HOST-2]). Invariant: all tabs use the files of one
- * build; a newer build waits until a tab asks for it.
+ * Stores the page in the browser, which then opens it without the server ([HOST-2]). A worker takes over as soon as its build is whole, so
+ * the next load has that build, even if no code of the page runs ([APP-21]). Open tabs keep theirs ([HOST-5]).
  */
-import { addPlugins, precacheAndRoute } from 'workbox-precaching';
+import { answerRequest } from './offline/files.ts';
+import { worker } from './offline/globals.ts';
+import { ownBuild, storeOwnBuild } from './offline/own-build.ts';
+import { answerNavigation } from './offline/pages.ts';
+import { buildOf, forget, note, storedFiles, sweep } from './offline/stored-builds.ts';
+import { assignOpenTabs, isOutdated } from './offline/tabs.ts';
 
-interface FetchEvent {
-  readonly request: Request;
-  respondWith(response: Response): void;
+async function install(): Promise<void> {
+  // The worker of 1.2.0 writes no notes.
+  if (!(await buildOf('active'))) await note('active', await storedFiles());
+  await note('installing', ownBuild);
+  await sweep();
+  await storeOwnBuild();
+  // The next installation may begin before this worker is active.
+  await note('installed', ownBuild);
+  void worker.skipWaiting();
 }
 
-/** The page's build fills it in. `revision`: null if the file's name contains it. */
-declare const builtFiles: { readonly url: string; readonly revision: string | null }[];
-declare const registration: { readonly scope: string };
-declare function skipWaiting(): Promise<void>;
-declare function addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void;
-declare function addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
+/** Half a build must not take the space that the user's edits need. */
+async function giveUp(error: unknown): Promise<never> {
+  if (error instanceof DOMException && error.name === 'QuotaExceededError' && (await buildOf('active'))) {
+    await forget('installing');
+    await sweep();
+  }
+  throw error;
+}
 
-// If the `#` of a link was encoded on its way, the link asks for a page that does not exist.
-addEventListener('fetch', (event) => {
-  const { mode, url } = event.request;
-  const [, own] = /^%(?:25)*23(.*)$/i.exec(url.replace(registration.scope, '')) ?? [];
-  if (mode === 'navigate' && own !== undefined) event.respondWith(Response.redirect(`${registration.scope}#${own}`));
-});
+async function activate(): Promise<void> {
+  await assignOpenTabs((await buildOf('active')) ?? []);
+  await note('active', ownBuild).catch(() => forget('active'));
+}
 
-// Workbox would download each file that the page has just loaded a second time. The server only has to confirm the browser's copy.
-addPlugins([
-  {
-    requestWillFetch: async ({ request }) =>
-      request.cache === 'reload' ? new Request(request, { cache: 'no-cache' }) : request,
-  },
-]);
-
-// No file depends on parameters, and programs that pass on a link add some.
-precacheAndRoute(builtFiles, { ignoreURLParametersMatching: [/^/] });
-
-addEventListener('message', ({ data }) => {
-  // The demo of 1.1.0 says 'replace'.
-  if (data?.type === 'SKIP_WAITING' || data === 'replace') void skipWaiting();
+worker.addEventListener('install', (event) => event.waitUntil(install().catch(giveUp)));
+worker.addEventListener('activate', (event) => event.waitUntil(activate()));
+worker.addEventListener('fetch', (event) =>
+  event.request.mode === 'navigate' ? answerNavigation(event) : answerRequest(event),
+);
+// The other side is room-parts/page-update.ts.
+worker.addEventListener('message', (event) => {
+  const { data, source } = event;
+  if (data === 'tabring-is-outdated')
+    event.waitUntil(isOutdated(source.id).then((isSo) => isSo && source.postMessage('tabring-outdated')));
 });

@@ -1,8 +1,9 @@
 /** `tabring check`: tests a deployment from outside, step by step as a tab would use it ([SIG-16]). */
 import { isIP } from 'node:net';
-import { findServer } from '../../src/node/server-search.ts';
 import { readArguments, UsageError } from '../arguments.ts';
-import { answerTimeoutMs, type Finding, lineOf } from './finding.ts';
+import { checkBuild } from './build.ts';
+import { baseOf, checkOtherPaths, dialedBy } from './dialed.ts';
+import { type Finding, lineOf } from './finding.ts';
 import { checkHealth } from './health.ts';
 import { checkIce } from './ice.ts';
 import { checkKeeper } from './keeper.ts';
@@ -12,8 +13,8 @@ import { trySocketLink } from './socket-trial.ts';
 
 export const help = `Usage: tabring check URL [OPTIONS]
 
-Tests a deployment from outside: the page, the WebSocket, the origin, STUN, TURN and the keeper. Prints
-a line for each, with the fix, and exits with 1 if one fails. Run it on another machine than the server.
+Tests a deployment from outside: the page, its build, the WebSocket, the origin, STUN, TURN and the keeper.
+Prints a line for each, with the fix, and exits with 1 if one fails. Run it on another machine than the server.
 It leaves no room at the keeper. With the package node-datachannel, it also tries the keeper's WebRTC.
 
   URL              the address that your users open, such as https://shop.example
@@ -36,13 +37,14 @@ export async function run(args: readonly string[]): Promise<void> {
 
 /** Yields each finding as soon as it is known. */
 export async function* check(address: URL, signaling?: URL): AsyncGenerator<Finding> {
-  const { finding, page } = await checkPage(address);
+  const { finding, page, html } = await checkPage(address);
   yield finding;
-  const found = signaling ?? (await findServer(page, { origin: page.origin, timeoutMs: answerTimeoutMs }));
-  const server = new URL(found ?? new URL('.', page));
+  const server = new URL(signaling ?? dialedBy(page, html));
   server.protocol = server.protocol.replace('http', 'ws');
+  yield* checkBuild(baseOf(page, html), html, signaling ? undefined : server);
   const { findings, iceServers, hasKeeper } = await checkSignaling(server, page);
   yield* findings;
+  if (signaling === undefined) yield* await checkOtherPaths(page, server, findings[0]?.verdict === 'ok');
   if (iceServers !== undefined) {
     const bySocket = hasKeeper ? await trySocketLink(server, page) : undefined;
     yield* await checkIce(iceServers, page, bySocket === 'returned');

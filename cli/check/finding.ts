@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 export interface Finding {
   /** A `note` is no failure: the deployment works, but not for every user. */
   readonly verdict: 'ok' | 'note' | 'FAIL';
-  readonly subject: 'page' | 'WebSocket' | 'origin' | 'STUN' | 'TURN' | 'keeper';
+  readonly subject: 'page' | 'build' | 'WebSocket' | 'origin' | 'STUN' | 'TURN' | 'keeper';
   /** The result, and for a note or a failure the fix. */
   readonly text: string;
 }

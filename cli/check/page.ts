@@ -3,22 +3,24 @@ import { isLoopback } from '../../signaling-server/loopback.ts';
 import { answerTimeoutMs, explainConnectionError, type Finding } from './finding.ts';
 
 /** `page` is the address after all redirects, which is the origin that a browser would name. */
-export async function checkPage(address: URL): Promise<{ finding: Finding; page: URL }> {
+export async function checkPage(address: URL): Promise<{ finding: Finding; page: URL; html: string }> {
+  let html = '';
   const found = (verdict: Finding['verdict'], text: string, page = address) => ({
     finding: { verdict, subject: 'page', text: `${page.href} ${text}` } as const,
     page,
+    html,
   });
   let response: Response;
   try {
     response = await fetch(address, { headers: { accept: 'text/html' }, signal: AbortSignal.timeout(answerTimeoutMs) });
-    await response.body?.cancel();
+    if (isHtml(response)) html = await response.text();
+    else await response.body?.cancel();
   } catch (error) {
     return found('FAIL', explainConnectionError(error));
   }
   const page = new URL(response.url);
   if (!response.ok) return found('FAIL', `answers ${response.status}: ${fixFor(response.status)}`, page);
-  if (!response.headers.get('content-type')?.includes('text/html'))
-    return found('FAIL', 'is no web page: give the address that your users open', page);
+  if (!isHtml(response)) return found('FAIL', 'is no web page: give the address that your users open', page);
   if (page.protocol === 'http:' && !isLoopback(page.hostname))
     return found(
       'note',
@@ -27,6 +29,8 @@ export async function checkPage(address: URL): Promise<{ finding: Finding; page:
     );
   return found('ok', 'is served', page);
 }
+
+const isHtml = ({ headers }: Response): boolean => headers.get('content-type')?.includes('text/html') === true;
 
 function fixFor(status: number): string {
   if (status === 404)

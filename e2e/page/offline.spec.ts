@@ -69,7 +69,8 @@ async function newerBuild(): Promise<string> {
     await writeFile(path, text.replace(from, to));
   };
   await change('index.html', '<head>', '<head><meta name="build" content="newer">');
-  await change('service-worker.js', /(?<="index\.html","revision":")\w+/, 'newer');
+  await change('index.html', /(?<="tabring-revision" content=")\w+/, 'revised');
+  await change('service-worker.js', /(?<=index\.html","revision":")\w+/, 'revised');
   return folder;
 }
 

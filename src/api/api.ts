@@ -52,7 +52,8 @@ export interface StoreOptions<T> {
    */
   app?: string;
   /**
-   * The `ws://` or `wss://` address of the signaling server ([SIG-1]); default: the root of the page's own server. Stored data of a room
+   * The `ws://` or `wss://` address of the signaling server ([SIG-1]); default: the address in the page's
+   * `<meta name="tabring-signaling">`, else the root of the page's own server ([SIG-45]). Stored data of a room
    * without a secret belongs to this host and path: with another address, the tab is a new node.
    *
    * With `false`, the store contacts no server, and the room has the tabs of this browser profile alone ([SIG-30]). If the page later

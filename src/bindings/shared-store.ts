@@ -8,6 +8,7 @@ import { raw } from '../api/codec.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { openStore } from '../store/open-store.ts';
+import { serverOfPage } from '../store/server-of-page.ts';
 import { isCodec } from '../store/settings.ts';
 import type { CodecSlot } from './codec-slot.ts';
 import { noteOptions } from './opened-with.ts';
@@ -48,7 +49,7 @@ const hasWrongCodec = ({ codec }: Options): boolean => codec !== undefined && !i
 
 /** The name by which a store is shared. */
 export function nameOf(options: Options): string {
-  const { room, app = '', signaling = '/', secret } = options;
+  const { room, app = '', signaling = serverOfPage(), secret } = options;
   return JSON.stringify([app, serverOf(signaling), room, secret, hasWrongCodec(options)]);
 }
 

@@ -9,6 +9,7 @@ import type { NodeId } from '../core/ids.ts';
 import { BorrowingStorage } from '../runtime/borrowing-storage.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
+import { replaceEarlierPage } from './earlier-page.ts';
 import { editGuardOf } from './edit-guard.ts';
 import { awaitEviction } from './evictions.ts';
 import { withHome } from './identity/home.ts';
@@ -60,7 +61,9 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   }
   const housed = await abortable(withHome(options), options.signal);
   const survey = surveyProfile();
+  const replacing = replaceEarlierPage();
   const room = await abortable(rooms.find(housed, survey.databases), options.signal);
+  await abortable(replacing, options.signal);
   const { namespace } = room;
   let claimed: ClaimedNode | undefined;
   /** For when the tab is loaded again. */

@@ -17,6 +17,7 @@ import { isWellFormed } from '../wire/text.ts';
 import { isToken } from './keep.ts';
 import { isWished, type KeepWish } from './keeper-care.ts';
 import { lacking, missingOf } from './required-features.ts';
+import { serverOfPage } from './server-of-page.ts';
 import { checkNames, checkQuorums, isObject, optionOf } from './validation.ts';
 
 /** `zone` is undefined if none is asked for. */
@@ -214,9 +215,6 @@ export function checkPorts({ ports = {}, signaling }: StoreOptions<unknown>): vo
     );
   }
 }
-
-/** The root of the page's server, whatever page of it is open: stored data belongs to the address. */
-const serverOfPage = (): string => `${globalThis.location?.origin.replace('http', 'ws') ?? ''}/`;
 
 function wrong(name: string, must: string): TypeError {
   return new TypeError(`openStore: ${name} must be ${must}`);

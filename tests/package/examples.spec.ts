@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { Doc, encodeStateAsUpdate } from 'yjs';
 import { templates } from '../../cli/init/templates.ts';
-import { launchOptions } from '../../e2e/support/launch.ts';
+import { lightLaunchOptions } from '../../e2e/support/launch.ts';
 import { test as base } from '../../src/testing/playwright.ts';
 import { emptyFolder, run, runWith } from './empty.ts';
 import { root, tarball } from './pack.ts';
 import { asPhone, badgeOf, choose, misfitsOf, press, whenCached } from './phone.ts';
 import { serving } from './serving.ts';
+import { behindStrictHost } from './strict-host.ts';
 
 /** The packages that the templates name, each in the oldest version that they allow, so that no release changes a run. */
 async function packagesOfTemplates(): Promise<Set<string>> {
@@ -96,6 +97,7 @@ const uses: Record<string, readonly [use: (page: Page) => Promise<void>, result:
   bot: [(page) => press(page, 'Roll'), 'li:has-text("2d6")'],
   notes: [
     async (page) => {
+      await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex');
       await page.getByRole('textbox').fill(long);
       await press(page, 'Undo');
       await expect(page.getByText(long)).toHaveCount(0);
@@ -106,7 +108,7 @@ const uses: Record<string, readonly [use: (page: Page) => Promise<void>, result:
 };
 
 for (const template of Object.keys(templates))
-  test(`[INIT-3] [APP-6] ${template}: its test passes, it fits a phone, and only development has the inspector`, async ({
+  test(`[INIT-3] [APP-6] [APP-26] ${template}: its test passes, it fits a phone, and only development has the inspector`, async ({
     init,
     ring,
   }) => {
@@ -121,14 +123,15 @@ for (const template of Object.keys(templates))
       await ring.close();
       expect([server.warnings(), complaints]).toEqual(['', []]);
 
-      const { stdout } = await runWith({ CHROMIUM: launchOptions.executablePath }, folder, 'npm', 'test');
+      const { stdout } = await runWith({ CHROMIUM: lightLaunchOptions.executablePath }, folder, 'npm', 'test');
       expect(stdout).toContain('1 passed');
     });
 
-    await test.step('npm run build, and npm start', async () => {
+    await test.step('npm run build, and npm start below a path with a strict security policy', async () => {
       const { stderr } = await runWith({}, folder, 'npm', 'run', '-s', 'build');
       expect(withoutTimings(stderr)).toBe('');
-      using server = await serving(folder, 'npm', 'start', '--', '--port', '0');
+      using started = await serving(folder, 'npm', 'start', '--', '--port', '0');
+      using server = await behindStrictHost(started.url);
       const [{ page }] = await ring.open(1, { url: server.url, prepare });
       await expect(page).toHaveURL(invitation);
       await expect(page.getByRole('status')).toHaveText('Saved on this device');
@@ -140,7 +143,9 @@ for (const template of Object.keys(templates))
       await expect(page.locator(result)).toBeVisible();
       expect(await misfitsOf(page)).toEqual([]);
       await whenCached(page);
-      expect(complaints).toEqual([]);
+      expect(await page.evaluate('tabring.view().signaling')).toBe('open');
+      // CodeMirror tries a <style> first.
+      expect(complaints).toEqual(template === 'notes' ? [expect.stringContaining('inline style')] : []);
 
       await page.evaluate('tabring.close()');
       await page.context().setOffline(true);

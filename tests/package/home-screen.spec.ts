@@ -57,6 +57,8 @@ test('[APP-1] [APP-2] a page opens without an answer of its server, and takes a 
   await expect(page).toHaveTitle('Second');
   await expect(other).toHaveTitle('List');
   await expect(other.getByLabel('New item')).toHaveValue('half a wo');
+  await badgeOf(other).evaluate((badge) => badge.replaceWith(document.createElement('tabring-badge')));
+  await expect(badgeOf(other)).toContainText('A new version is ready.');
   await other.close();
 
   for (const [at, fault] of [badGateway, () => undefined].entries()) {
@@ -67,7 +69,7 @@ test('[APP-1] [APP-2] a page opens without an answer of its server, and takes a 
   await expect(badgeOf(page)).not.toContainText('new version');
 });
 
-test('[APP-1] a board of 336c95d3 runs unchanged, and its users get the new worker with their cards', async ({
+test('[APP-1] [APP-25] a board of 336c95d3 runs unchanged, and its users get the new worker with their cards', async ({
   page,
 }) => {
   let answer = filesOf(await buildEarlier('board'));
@@ -78,7 +80,18 @@ test('[APP-1] a board of 336c95d3 runs unchanged, and its users get the new work
   await expect(page.getByRole('list', { name: 'Cards' })).toHaveAttribute('aria-busy', 'false');
   await expect.poll(() => page.evaluate(async () => (await caches.match('/'))?.ok)).toBe(true);
 
-  answer = filesOf(await buildBoard());
+  const newer = filesOf(await buildBoard());
+  await test.step('a visit that ends before the new worker has come leaves the new page', async () => {
+    answer = (request, response) => (request.url === '/offline.js' ? badGateway : newer)(request, response);
+    await page.reload();
+    await expect(page.getByLabel('Title')).toHaveValue('tea');
+    answer = ({ socket }) => socket.destroy();
+    await page.reload();
+    await expect(page.getByLabel('Title')).toHaveValue('tea');
+    await expect(badgeOf(page)).toBeVisible();
+  });
+
+  answer = newer;
   await page.reload();
   await expect.poll(() => page.evaluate(() => caches.keys())).toEqual([expect.stringContaining('workbox')]);
   answer = badGateway;

@@ -18,6 +18,7 @@ function build(files: Record<string, string>) {
     'node_modules/tabring/lib/elements.mjs': '',
     'node_modules/tabring/lib/vite.mjs': 'export function writeServiceWorker() {}',
     'node_modules/tabring/lib/src/index.js': '',
+    'node_modules/tabring/lib/src/browser/clock-worker.js': '',
     'node_modules/tabring/lib/tabring.min.js': '',
   };
   for (const [name, text] of Object.entries({ ...installed, ...files })) {

@@ -100,7 +100,7 @@ export const walls = {
       'src/collection/editing',
       'src/presence',
       'src/sync',
-      'src/store/{open-store,store,answers,settings,validation}.ts',
+      'src/store/{open-store,store,answers,server-of-page,settings,validation}.ts',
     ],
     tests: [
       'src/bindings/{react,lit}.ts',
@@ -604,8 +604,9 @@ export const walls = {
   },
   'web/{service,application}-worker.ts': {
     is: 'serves a page while its server is away',
-    imports: ['workbox-precaching'],
+    imports: ['web/offline'],
   },
+  'web/offline': { is: 'the parts of the service worker', imports: ['workbox-precaching'] },
   'web/theme': { is: 'styles and icons', imports: ['web', 'lit'], tests: ['culori'] },
   'web/picture': {
     is: 'the ring as a picture, from plain data alone',
@@ -799,6 +800,8 @@ export const walls = {
       'src/runtime/random-id.ts',
       'src/secret',
       'src/node/{addresses,natives,probe-server,server-search,trial-link}.ts',
+      'src/store/server-of-page.ts',
+      'web/offline/revision.ts',
       'src/signaling',
       'node:*',
     ],
@@ -835,6 +838,7 @@ export const walls = {
     imports: [
       'cli/check',
       'cli/init',
+      'web/offline/revision.ts',
       'src/store/document-tools.ts',
       'src/yjs/provide-tools.ts',
       'cli/keeper',

@@ -16,8 +16,8 @@ async function signalingPort(): Promise<number> {
 }
 
 /** A proxy that passes sockets on to the port of their path. It refuses the others, or ignores them as Vite does. */
-async function startSite(ports: Record<string, number>, others: 'refuses' | 'ignores'): Promise<string> {
-  const site = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end());
+async function startSite(ports: Record<string, number>, others: 'refuses' | 'ignores', html = ''): Promise<string> {
+  const site = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end(html));
   site.on('upgrade', ({ url = '', headers }, socket) => {
     socket.on('error', () => undefined);
     const port = ports[url.replace(/\?.*/, '')];
@@ -52,8 +52,22 @@ test.for(sites)('[HOST-4] a script finds the server at %s of a site that %s othe
 });
 
 test.for(sites)('[SIG-16] the check finds the server at %s of a site that %s other sockets', async ([path, others]) => {
-  const site = await startSite({ [path]: await signalingPort() }, others);
+  const html = path === '/' ? '' : `<meta content='${path}' name=tabring-signaling>`;
+  const site = await startSite({ [path]: await signalingPort() }, others, html);
   const texts = [];
   for await (const { text } of check(new URL(`${site}/shop/lists/42`))) texts.push(text);
   expect(texts).toContain(`${site.replace('http', 'ws')}${path} is reached`);
+});
+
+const besidePage = '<meta name="tabring-signaling" content="./">';
+
+test.for([
+  ['/shop/', `<!-- ${besidePage} -->`],
+  ['/shop/', `<base href="/">${besidePage}`],
+  ['/', besidePage],
+] as const)('[SIG-45] the check fails if the server is at %s, and the page has %s', async ([path, html]) => {
+  const site = await startSite({ [path]: await signalingPort() }, 'refuses', html);
+  const failures = [];
+  for await (const { verdict, text } of check(new URL(`${site}/shop/`))) if (verdict === 'FAIL') failures.push(text);
+  expect(failures.at(-1)).toContain(`put <meta name="tabring-signaling" content="${path}">`);
 });

@@ -6,6 +6,8 @@ import type { ReactiveController, ReactiveControllerHost } from 'lit';
 
 /** In ms. A worker that has not taken over by then is offered again after the reload. */
 const takeOverMs = 5000;
+/** In ms. A page that stays visible asks its server for a newer build this often. */
+const askMs = 300_000;
 
 export class PageUpdate implements ReactiveController {
   isThere = false;
@@ -35,20 +37,38 @@ export class PageUpdate implements ReactiveController {
     await new Promise((resolve) => {
       waiting.addEventListener('statechange', resolve);
       setTimeout(resolve, takeOverMs);
-      // The message that Workbox's own workers expect.
+      // Tabring's worker takes over by itself. Those of vite-plugin-pwa wait for this message.
       waiting.postMessage({ type: 'SKIP_WAITING' });
     });
   }
 
   async #watch(signal: AbortSignal): Promise<void> {
+    const workers = navigator.serviceWorker;
+    // A newer worker may have taken over before this element was on the page.
+    const askWorker = (): void => workers.controller?.postMessage('tabring-is-outdated');
+    workers.addEventListener('message', ({ data }) => data === 'tabring-outdated' && this.#found(), { signal });
+    workers.addEventListener('controllerchange', askWorker, { signal });
+    askWorker();
+
+    // An installed app is seldom loaded again, and browsers look for a newer worker only then.
+    const askServer = (): void => {
+      if (document.hidden) return;
+      workers
+        .getRegistration()
+        .then((found) => found?.update())
+        .catch(() => undefined);
+    };
+    document.addEventListener('visibilitychange', askServer, { signal });
+    addEventListener('online', askServer, { signal });
+    const timer = setInterval(askServer, askMs);
+    signal.addEventListener('abort', () => clearInterval(timer));
+
     // The first worker is active from here on, so each further one is newer.
-    const registration = await navigator.serviceWorker.ready;
+    const registration = await workers.ready;
     this.#registration = registration;
     const follow = (worker: ServiceWorker | null): void => {
       const look = (): void => {
-        if (worker?.state !== 'installed') return;
-        this.isThere = true;
-        this.#host.requestUpdate();
+        if (worker?.state === 'installed') this.#found();
       };
       look();
       worker?.addEventListener('statechange', look, { signal });
@@ -56,10 +76,10 @@ export class PageUpdate implements ReactiveController {
     follow(registration.waiting);
     follow(registration.installing);
     registration.addEventListener('updatefound', () => follow(registration.installing), { signal });
-    // An installed app is seldom loaded again, and browsers look for a newer worker only then.
-    const ask = (): void => {
-      if (!document.hidden) registration.update().catch(() => undefined);
-    };
-    document.addEventListener('visibilitychange', ask, { signal });
+  }
+
+  #found(): void {
+    this.isThere = true;
+    this.#host.requestUpdate();
   }
 }

@@ -7,11 +7,11 @@ import { Board } from './board.tsx';
 
 if (import.meta.env.PROD) navigator.serviceWorker?.register('offline.js').catch(console.warn);
 
-const signaling: string = import.meta.env.VITE_SIGNALING || location.origin.replace('http', 'ws');
+const signaling: string | undefined = import.meta.env.VITE_SIGNALING;
 const options = {
   ...pageInvitation('board', { sealed: true }),
   keep: 'auto',
-  signaling: signaling !== 'false' && signaling,
+  ...(signaling ? { signaling: signaling !== 'false' && signaling } : {}),
 };
 
 async function onOpen(store: Store<Uint8Array>) {

@@ -11,7 +11,7 @@ export function showEditor(parent, text, awareness) {
   awareness.setLocalStateField('user', { name: `Guest ${awareness.clientID % 100}`, color, colorLight: `${color}33` });
   const undoManager = new UndoManager(text, { trackedOrigins: new Set() }); // the binding adds itself
   offerUndo(undoManager);
-  return new EditorView({
+  const view = new EditorView({
     parent,
     doc: text.toString(),
     extensions: [
@@ -22,6 +22,17 @@ export function showEditor(parent, text, awareness) {
       EditorView.contentAttributes.of({ 'aria-label': 'Notes', spellcheck: 'true', autocapitalize: 'sentences' }),
     ],
   });
+  adoptEditorStyles();
+  return view;
+}
+
+/** CodeMirror puts its styles first in the head. A strict security policy blocks that element, and allows a sheet that a script makes. */
+function adoptEditorStyles() {
+  const style = document.head.querySelector('style');
+  if (style?.sheet !== null) return;
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(style.textContent);
+  document.adoptedStyleSheets.push(sheet);
 }
 
 /** A phone has no Ctrl+Z. */
