@@ -404,6 +404,23 @@ test('the example of logging out in the guide asks before it loses writes', asyn
   expect([store.closed.aborted, await listRooms()]).toEqual([true, []]);
 }, 30_000);
 
+test('the recipe "who added this" in the guide names the author', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const { openUserName } = tabring;
+  await using store = await openAlone({ room: 'kitchen' });
+
+  // example begins
+  const user = openUserName();
+  await user.set('Ann'); // from your own field, or from the room's menu
+  const wishes = await openCollection<{ title: string; addedBy: string }>(store, 'wish/');
+  await wishes.set(wishes.newId(), { title: 'tea', addedBy: user.snapshot() });
+  for (const { title, addedBy } of wishes.snapshot().items.values())
+    console.log(`${title}, by ${addedBy || 'a guest'}`);
+  // example ends
+
+  expect(log.mock.calls).toEqual([['tea, by Ann']]);
+});
+
 test('the example without a server in the guide runs, and prints what it says', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const openStore = (options: tabring.StoreOptions<Uint8Array>) =>

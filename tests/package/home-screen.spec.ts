@@ -116,7 +116,7 @@ test('a board of 1.2.0 runs unchanged', async ({ page }) => {
   await expect(badgeOf(page)).toContainText('Saved on this device');
 });
 
-test('[APP-4] [APP-5] the menu invites, saves a backup, and takes a pasted invitation, also in German', async ({
+test('[APP-4] [APP-5] [APP-9] the menu invites, saves a backup, and takes a pasted invitation, also in German', async ({
   page,
 }) => {
   await using server = await serveFolder(await buildList());
@@ -156,8 +156,19 @@ test('[APP-4] [APP-5] the menu invites, saves a backup, and takes a pasted invit
   await test.step('from a new room, a message with the link leads back', async () => {
     await press(page, 'Switch rooms');
     await Promise.all([page.waitForEvent('load'), press(page, 'New room')]);
+    await expect(badgeOf(page).getByRole('button')).toHaveText('Invite');
+    await choose(page);
+    const rename = dialog.getByRole('button', { name: 'Rename this room' });
+    await expect(rename).toBeVisible();
+    await expect(dialog).not.toContainText('Save a backup');
+    await rename.click();
+    await dialog.getByRole('textbox').fill('<i>Bar</i>');
+    await page.keyboard.press('Enter');
+    await expect(dialog.getByRole('heading')).toHaveText('Room <i>Bar</i>');
+    await press(page, 'Close');
     await add(page, 'rum');
     await expect(itemsOf(page)).toHaveText(['rum']);
+    await expect(badgeOf(page).getByRole('button')).toHaveCount(0);
     await choose(page, 'Paste an invitation');
     const paste = async (text: string): Promise<void> => {
       await dialog.getByRole('textbox').fill(text);
@@ -190,8 +201,7 @@ test('[APP-4] [APP-5] the menu invites, saves a backup, and takes a pasted invit
   await test.step('after a damaged link, the menu still leads to a room', async () => {
     await page.goto(`${server.url}/#/r/~list?s=cut`);
     await expect(badgeOf(page)).toContainText('cut short');
-    await choose(page, 'Switch rooms');
-    await page.getByRole('button', { name: 'The room that you opened' }).last().click();
+    for (const name of ['Paste an invitation', 'Back', 'Switch rooms', /^<i>Bar/]) await press(page, name);
     await expect(itemsOf(page)).toHaveText(['rum']);
   });
 });

@@ -44,6 +44,7 @@ export const walls = {
       'src/runtime',
       'src/reconcile',
       'src/presence',
+      'src/names',
       'src/invitations',
       'src/sync',
       'src/secret',
@@ -67,7 +68,8 @@ export const walls = {
       'src/sealed',
       'src/secret',
       'src/sync',
-      'src/browser/{erase-room,ports}.ts',
+      'src/browser/{erase-room,ports,room-summary}.ts',
+      'src/names/stored-name.ts',
       'src/browser/identity/stored-rooms.ts',
       'src/invitations',
     ],
@@ -85,6 +87,11 @@ export const walls = {
     imports: ['src/api', 'src/async', core],
     tests: ['src/index.ts', 'src/store/store.fixture.ts', 'src/testing', 'node:fs', 'node:zlib'],
   },
+  'src/names': {
+    is: 'the names that users choose: that of a room, above the store, and their own',
+    imports: ['src/api', 'src/async'],
+    tests: ['src/index.ts', 'src/store/store.fixture.ts', 'src/testing'],
+  },
   'src/presence': {
     is: '`openPresence`: the states of tabs as JSON, above the bytes that the core carries',
     imports: ['src/api', 'src/async', 'src/core', 'src/runtime/presence-port.ts', 'src/sealed'],
@@ -99,6 +106,7 @@ export const walls = {
       'src/collection/list',
       'src/collection/editing',
       'src/presence',
+      'src/names/user-name.ts',
       'src/sync',
       'src/store/{open-store,store,answers,server-of-page,settings,validation}.ts',
     ],
@@ -691,7 +699,14 @@ export const walls = {
   },
   'web/elements': {
     is: 'the entry `tabring/elements`: the badge and the menu of a room, for any page',
-    imports: ['src/index.ts', 'src/store/{day-offer,free-offer}.ts', 'web/room-parts', 'lit'],
+    imports: [
+      'src/index.ts',
+      'src/store/{day-offer,free-offer}.ts',
+      'src/bindings/opened-with.ts',
+      'src/names/name-length.ts',
+      'web/room-parts',
+      'lit',
+    ],
   },
   'web/inspector': {
     is: 'the entry `tabring/inspector`: the ring view as an element for any page',

@@ -1,6 +1,6 @@
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import type { Store, StoreOptions } from 'tabring';
-import { useCollection, usePresence, useStore } from 'tabring/react';
+import { useCollection, usePresence, useStore, useUserName } from 'tabring/react';
 import * as v from 'valibot';
 import { Photo, photoSchema } from './photo.tsx';
 import { byPosition, migrate, positionAt } from './positions.ts';
@@ -23,7 +23,7 @@ interface Props {
 export function Board({ options, onOpen }: Props) {
   const { store, error } = useStore(options);
   const cards = useCollection(store, 'card/', { schema, migrate });
-  const [name, setName] = useState('');
+  const [name, setName] = useUserName();
   const people = usePresence(store, { name: name.trim() || 'Guest' }, { accepts });
   const undo = useUndoOffer(cards.undo);
   useEffect(() => {
@@ -68,7 +68,8 @@ export function Board({ options, onOpen }: Props) {
           aria-label="Your name"
           placeholder="Your name"
           maxLength={24}
-          onInput={(e) => setName(e.currentTarget.value)}
+          value={name}
+          onChange={(e) => setName(e.target.value)}
         />
       </div>
       {cards.error !== undefined && <p role="alert">{String(cards.error)}</p>}
@@ -119,7 +120,7 @@ export function Board({ options, onOpen }: Props) {
         ))}
       </ol>
       {undo.bar}
-      {rows.length === 0 && cards.status === 'live' && <p>No cards yet. Add one, and open this page in another tab.</p>}
+      {rows.length === 0 && cards.status === 'live' && <p>No cards yet. Add one, and invite the others.</p>}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { defaultKeymap } from '@codemirror/commands';
 import { EditorView, keymap, placeholder } from '@codemirror/view';
+import { openUserName } from 'tabring';
 import { yCollab, yUndoManagerKeymap } from 'y-codemirror.next';
 import { UndoManager } from 'yjs';
 
@@ -8,7 +9,10 @@ const colours = ['#2757c9', '#17753b', '#b3361c', '#7b3fb5', '#8a5a00', '#0b7285
 /** Shows a Y.Text in CodeMirror, with the cursors of other tabs. Undo takes back only the edits of this tab. */
 export function showEditor(parent, text, awareness) {
   const color = colours[awareness.clientID % colours.length];
-  awareness.setLocalStateField('user', { name: `Guest ${awareness.clientID % 100}`, color, colorLight: `${color}33` });
+  openUserName().subscribe((given) => {
+    const name = given || `Guest ${awareness.clientID % 100}`;
+    awareness.setLocalStateField('user', { name, color, colorLight: `${color}33` });
+  });
   const undoManager = new UndoManager(text, { trackedOrigins: new Set() }); // the binding adds itself
   offerUndo(undoManager);
   const view = new EditorView({
@@ -17,7 +21,7 @@ export function showEditor(parent, text, awareness) {
     extensions: [
       yCollab(text, awareness, { undoManager }),
       keymap.of([...yUndoManagerKeymap, ...defaultKeymap]),
-      placeholder('Write here, and open this page in another tab.'),
+      placeholder('Write here, and invite the others.'),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': 'Notes', spellcheck: 'true', autocapitalize: 'sentences' }),
     ],
