@@ -18,7 +18,9 @@ test('what a person adds appears with the name and a short highlight; the name i
   await named.page.getByRole('button', { name: 'Add Honey' }).click();
   const line = page.getByTestId('line-honey');
   const highlights = () => line.evaluate((line) => line.getAnimations().length);
-  await expect.poll(highlights, { intervals: [50] }).toBe(1);
+  const look = () =>
+    line.evaluate((line) => [line.getAnimations().length, getComputedStyle(line).getPropertyValue('--highlight')]);
+  await expect.poll(look, { intervals: [50] }).toEqual([1, '100%']);
   await expect(line).toContainText(`added by ${name}`);
   await expect(page.getByRole('status').filter({ hasText: 'In another tab: 1 Honey' })).toBeAttached();
   await expect.poll(highlights).toBe(0);

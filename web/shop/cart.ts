@@ -1,9 +1,11 @@
 /** The cart: its lines, the receipt of the last change, and the notice of a merge. */
+
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Names } from '../animals.ts';
+import { isMotionReduced } from '../picture/motion.ts';
 import { invitationTo } from '../room-secrets.ts';
 import { announce } from '../shell/announce.ts';
 import { icon } from '../theme/icons.ts';
@@ -112,14 +114,13 @@ export class Cart extends LitElement {
     }
   }
 
-  /** Only a colour fades, so it is shown with reduced motion, too. */
+  /** The colour stays during the delay, in which no frame is drawn. Then it fades, or with reduced motion goes at once. */
   #highlight(heard: readonly Line[]): void {
+    const duration = isMotionReduced() ? 0 : highlightMs / 2;
+    const timing = { delay: highlightMs - duration, duration, fill: 'backwards' } as const;
     for (const line of this.renderRoot.querySelectorAll<HTMLElement>('.line'))
       if (heard.some(({ item }) => item === line.dataset.item))
-        line.animate(
-          [0, 0.5].map((offset) => ({ '--highlight': '100%', offset })),
-          highlightMs,
-        );
+        line.animate([{ '--highlight': '100%', offset: 0 }], timing);
   }
 
   /** The line's price; for a merged line, or one that a named tab has added, who changed it. */
