@@ -18,7 +18,9 @@ const ofTheGallery = '**/e2e/page/{accessibility,docs-site,picture,scenes}.spec.
 const ofCuts = '**/e2e/cuts.spec.ts';
 // The shop's offline copy takes a third of the time in which a tab opens. A test that needs it allows service workers.
 const light = { launchOptions: lightLaunchOptions, serviceWorkers: 'block' } as const;
-const long = { grepInvert: [short, alone], retries: 1, use: light };
+// Each frame is drawn without a graphics card. A test of something that moves asks for motion.
+const still = { ...light, contextOptions: { reducedMotion: 'reduce' } } as const;
+const long = { grepInvert: [short, alone], retries: 1, use: still };
 
 export default defineConfig({
   testDir: '.',
@@ -26,18 +28,11 @@ export default defineConfig({
   projects: [
     { name: 'short', grep: short, retries: 0, workers: 2 },
     { ...long, name: 'alone', grep: alone, grepInvert: short, workers: 1 },
-    { ...long, name: 'long-gallery', testMatch: ofTheGallery, workers: 1 },
+    { ...long, name: 'long-gallery', testMatch: ofTheGallery, workers: 1, use: light },
     { ...long, name: 'long-page', testMatch: ofThePage, testIgnore: ofTheGallery, workers: 1 },
-    {
-      ...long,
-      name: 'long-store',
-      testIgnore: [ofThePage, ofCuts],
-      workers: 3,
-      // If one of these tests opens the shop, it does not need its animations.
-      use: { ...light, contextOptions: { reducedMotion: 'reduce' } },
-    },
+    { ...long, name: 'long-store', testIgnore: [ofThePage, ofCuts], workers: 3 },
     // These get no second try, so they come last, when the cores are least busy.
-    { name: 'long-cuts', testMatch: ofCuts, grepInvert: long.grepInvert, retries: 0 },
+    { name: 'long-cuts', testMatch: ofCuts, grepInvert: long.grepInvert, retries: 0, fullyParallel: true, workers: 2 },
   ],
   snapshotPathTemplate: '{testDir}/page/scenes/{arg}{ext}',
   // Git keeps each version of a picture for ever. So only `--update-snapshots` writes one, even if it is missing.

@@ -35,8 +35,11 @@ export interface ServerOptions extends Partial<Omit<OriginRule, 'isAllowedHost'>
   readonly certificate?: Certificate | undefined;
   /** Addresses and subnets of trusted proxies, whose `X-Forwarded-For` counts. */
   readonly proxies?: readonly string[];
-  /** Folder of the built page, which is copied at the start. Without it, the server only introduces tabs. */
-  readonly dist?: string | undefined;
+  /**
+   * Folder of the built page, which is copied at the start. Without it, the server only introduces tabs. Several servers can share
+   * files that their caller opens and closes.
+   */
+  readonly dist?: string | StaticFiles | undefined;
   /** Whether the page is the demo, which may load less than another page may need. True by default. */
   readonly isDemo?: boolean;
   /** With a TURN server, each tab gets credentials for it. */
@@ -91,7 +94,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     ? createSecureServer({ ...timeouts, handshakeTimeout: limits.headersTimeoutMs, ...certificate })
     : createServer(timeouts);
   server.timeout = limits.idleTimeoutMs;
-  const files = dist === undefined ? undefined : await StaticFiles.open(dist);
+  const files = typeof dist === 'string' ? await StaticFiles.open(dist) : dist;
+  const ownFiles = files === dist ? undefined : files;
   const metrics = () =>
     signaling.metrics(httpLimiter.waiting) + (stunServer?.metrics() ?? '') + (options.keeper?.metrics() ?? '');
   const problems = () => options.keeper?.problems?.().map((problem) => `keeper: ${problem}`) ?? [];
@@ -106,7 +110,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   try {
     await listen(server, { port, host, backlog: connectionBacklog });
   } catch (error) {
-    files?.close();
+    ownFiles?.close();
     throw error;
   }
   const stopCollecting = collectGarbageWhenIdle(server);
@@ -133,7 +137,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       signaling.close();
       server.closeAllConnections();
       await Promise.all([closed, stunServer?.close()]);
-      files?.close();
+      ownFiles?.close();
     },
   };
 }

@@ -3,16 +3,15 @@ import { expect, type Page } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
 import { nth } from '../support/cluster.ts';
 import { rendererOf, stopProcess } from '../support/faults/processes.ts';
-import { test as base, figure, pageFolder } from '../support/fixtures.ts';
-import { launchOptions } from '../support/launch.ts';
+import { test as base, figure } from '../support/fixtures.ts';
+import { lightLaunchOptions } from '../support/launch.ts';
 import type { Tab } from '../support/tab.ts';
 
 const host = 'tabring.example';
 
 const test = base.extend({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
-  server: async ({}, use) => {
-    const server = await startServer({ dist: pageFolder(), hosts: [host] });
+  server: async ({ pageFiles }, use) => {
+    const server = await startServer({ dist: pageFiles, hosts: [host] });
     await use({ ...server, url: server.url.replace('127.0.0.1', host) });
     await server.close();
   },
@@ -20,8 +19,8 @@ const test = base.extend({
 
 test.use({
   launchOptions: {
-    ...launchOptions,
-    args: [...launchOptions.args, `--host-resolver-rules=MAP ${host} 127.0.0.1`],
+    ...lightLaunchOptions,
+    args: [...lightLaunchOptions.args, `--host-resolver-rules=MAP ${host} 127.0.0.1`],
   },
 });
 

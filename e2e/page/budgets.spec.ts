@@ -3,7 +3,6 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect } from '@playwright/test';
-import { nth } from '../support/cluster.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 
@@ -66,7 +65,7 @@ test('nothing is painted while nothing happens', async ({ browser, server }) => 
 test('[MON-3] a page asks other nodes what they see only while it shows their links, and is not hidden', async ({
   cluster,
 }) => {
-  const { page } = nth(await cluster.open(2), 0);
+  const { page } = await cluster.openShopWith(1);
   await cluster.agreed();
   const questions = await page.evaluateHandle(() => {
     const counted = { asked: 0 };

@@ -52,7 +52,7 @@ test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', a
 });
 
 test('[MON-3] a healed cut is not shown, even if one of its ends has not answered since', async ({ cluster }) => {
-  const tabs = await cluster.open(3);
+  const tabs = [...(await cluster.open(1)), ...(await cluster.open(2, { url: cluster.bare }))];
   await cluster.agreed();
   const { page } = nth(tabs, 0);
   const silent = nth(tabs, 1);

@@ -60,7 +60,7 @@ test('one press pauses a tab: the others go on without it, and it does its waiti
 test('[HINT-1] before a tab is killed, the page says how many keys will lack an owner, and hints keep as many', async ({
   cluster,
 }) => {
-  const tabs = await cluster.open(5);
+  const tabs = [...(await cluster.open(2)), ...(await cluster.open(3, { url: cluster.bare }))];
   await cluster.agreed();
   const first = nth(tabs, 0);
   const killed = nth(tabs, 1);

@@ -47,9 +47,8 @@ test('a reload of a lesson does not lose the room', async ({ page, server }) => 
 test('the lines of the cart stay in place while a change is saved, so a second press counts, too', async ({
   cluster,
 }) => {
-  await cluster.open(3);
+  const { page } = await cluster.openShopWith(2);
   await cluster.agreed();
-  const { page } = nth(cluster.tabs, 0);
   await page.setViewportSize({ width: 1280, height: 1000 });
   for (const product of ['Honey', 'Lemons', 'Eggs', 'Milk']) await add(page, product);
   await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
@@ -96,9 +95,8 @@ test('messages about an answer, and about a refused key, follow the language', a
 });
 
 test('the goal of the first lesson is not reached by a node that was chosen before the key', async ({ cluster }) => {
-  await cluster.open(2);
+  const { page } = await cluster.openShopWith(1);
   await cluster.agreed();
-  const { page } = nth(cluster.tabs, 0);
   await page.evaluate(() => (location.hash = '#/learn/walk?step=99'));
   await link(page, 'Do it in your room');
   await page.getByRole('button', { name: /keeps copy 1$/ }).click();

@@ -32,6 +32,7 @@ test('a link made after a reload plays a split and its merge in another browser;
   await expect(page.getByRole('slider')).toHaveAttribute('max', '4');
   const link = page.url();
 
+  await reader.emulateMedia({ reducedMotion: 'no-preference' });
   await reader.goto(link);
   await expect(reader.getByTestId('about')).toContainText('Tabring keeps data in open browser tabs');
   await expect(reader.getByRole('slider')).not.toHaveValue('0');

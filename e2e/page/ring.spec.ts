@@ -72,10 +72,10 @@ test('the ring and its sentence fit one screen, and the address keeps the select
 
 test('[RING-3] for twenty keys, the picture, the table and the store name the same owners', async ({ cluster }) => {
   // Three tabs of one browser are one zone.
-  await cluster.open(3, { together: true });
-  await cluster.open(1);
+  const [tab] = await cluster.open(1);
+  await Promise.all([1, 2].map(() => cluster.openIn(tab.page.context(), { url: cluster.bare })));
+  await cluster.open(1, { url: cluster.bare });
   await cluster.agreed();
-  const tab = nth(cluster.tabs, 0);
   const { page } = tab;
   await openRing(page, 'Key');
   const keys = Array.from({ length: 20 }, (_, at) => `key ${at}`);
@@ -143,7 +143,8 @@ test('[RING-3] for twenty keys, the picture, the table and the store name the sa
 test('[RING-4] before a weight changes or a tab leaves, the page predicts what moves, within two points', async ({
   cluster,
 }) => {
-  const [first, tab] = await cluster.open(5);
+  const tab = await cluster.openShopWith(4);
+  const first = nth(cluster.tabs, 1);
   await cluster.agreed();
   const { page, id } = tab;
   const keys = await tab.keyOfEachPartition();
@@ -302,7 +303,6 @@ test('in a window of 1280 names cover neither nodes nor each other: 3, 8, 16 and
 });
 
 test('no part of the ring view scrolls by itself, and none is wider than a phone', async ({ page, server }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   const view = page.locator('tabring-inspector');
   const scrolling = () =>
     view.locator('*').evaluateAll((all) =>
@@ -375,6 +375,7 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   const keepers = tabs.filter((tab) => owners.includes(tab.id));
   const { page, id } = nth(keepers, 0);
   const other = nth(keepers, 1);
+  for (const each of [page, other.page]) await each.emulateMedia({ reducedMotion: 'no-preference' });
   const names = new Map(await cluster.all(async (tab) => [tab.id, await nameOf(tab.page)] as const));
   const heard = await cluster.all(async (tab) => [tab.id, await overhear(tab)] as const);
   await addHoney(page);

@@ -146,7 +146,7 @@ test('[XFER-1] a cart in two browsers stays saved while two more tabs join at on
 });
 
 test('a paused tab says so in one place, and does not invite the user to go on', async ({ cluster }) => {
-  const { page } = nth(await cluster.open(2), 0);
+  const { page } = await cluster.openShopWith(1);
   await cluster.agreed();
   await page.evaluate(() => tabring.faults.cut(tabring.view().members.map(({ id }) => id)));
   await expect(page.getByTestId('moment')).toContainText('You can go on shopping');
@@ -246,7 +246,7 @@ test('receipts, and changes by other tabs, are announced', async ({ cluster }) =
 });
 
 test('on a phone each press of Add shows its receipt without scrolling', async ({ cluster }) => {
-  const { page } = nth(await cluster.open(2), 0);
+  const { page } = await cluster.openShopWith(1);
   await cluster.agreed();
   await page.setViewportSize({ width: 390, height: 844 });
   const receipt = page.getByTestId('receipt').locator('summary');

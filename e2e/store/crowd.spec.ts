@@ -62,7 +62,10 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
   await expectInAll(cluster, 'basil');
 });
 
-test('one press of a visitor kills all other tabs, also visitors that it does not know', async ({ cluster }) => {
+test('one press of a visitor kills all other tabs, also visitors that it does not know', {
+  // Seven shops start again at the same moment.
+  tag: '@alone',
+}, async ({ cluster }) => {
   const visitor = nth(await openCrowd(cluster), 0);
   await openRing(visitor.page, 'Faults');
   await press(visitor, 'Kill others');

@@ -13,8 +13,10 @@ import { builtPage } from './fixtures.ts';
 export default async function buildPage(): Promise<() => Promise<void>> {
   const outDir = await mkdtemp(join(tmpdir(), 'tabring-page-'));
   const root = fileURLToPath(new URL('../..', import.meta.url));
-  // The server of each test copies the folder, and source maps would be most of it.
-  await build({ root, logLevel: 'warn', build: { outDir, emptyOutDir: true, sourcemap: false } });
+  // Bundling the configuration takes seconds, and Playwright can import it.
+  const configLoader = 'native';
+  // Each worker copies the folder, and source maps would be most of it.
+  await build({ root, configLoader, logLevel: 'warn', build: { outDir, emptyOutDir: true, sourcemap: false } });
   const bare = fileURLToPath(new URL('bare-page', import.meta.url));
   await build({
     root: bare,

@@ -22,6 +22,8 @@ export class Cluster extends TabRing<Tab> {
   readonly errors: string[] = [];
   /** The address of the room in the shop. */
   readonly shop: string;
+  /** The address of the room in the bare page, for a tab whose page the test never looks at. */
+  readonly bare: string;
   /** The address that tabs load unless the test names another. */
   readonly address: string;
   readonly #url: string;
@@ -31,7 +33,8 @@ export class Cluster extends TabRing<Tab> {
     this.#url = url;
     this.room = room;
     this.shop = `${url}/#/r/${room}/cart/main`;
-    this.address = page === 'shop' ? this.shop : `${url}/bare.html#/r/${room}`;
+    this.bare = `${url}/bare.html#/r/${room}`;
+    this.address = this[page];
   }
 
   get ids(): string[] {
@@ -41,6 +44,13 @@ export class Cluster extends TabRing<Tab> {
   /** The prefix of the names of the room's databases. */
   get databases(): string {
     return namespaceOf({ room: this.room, signaling: this.#url.replace('http', 'ws') }).prefix;
+  }
+
+  /** Opens one shop, and bare pages that only make its ring larger. The shop is the first of them in `tabs`. */
+  async openShopWith(peers: number): Promise<Tab> {
+    const [tab] = await this.open(1, { url: this.shop });
+    await this.open(peers, { url: this.bare });
+    return tab;
   }
 
   override openIn(context: BrowserContext, options: OpenOptions = {}): Promise<Tab> {

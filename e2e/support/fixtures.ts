@@ -6,6 +6,7 @@ import { basename, dirname } from 'node:path';
 import { test as base } from '@playwright/test';
 import type { Limits } from '../../signaling-server/limits.ts';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
+import { StaticFiles } from '../../signaling-server/static-files.ts';
 import { Cluster, type TabPage } from './cluster.ts';
 
 /** The environment variable that names the folder of the built page. */
@@ -32,10 +33,20 @@ interface Fixtures {
   cluster: Cluster;
 }
 
-export const test = base.extend<Fixtures>({
+export const test = base.extend<Fixtures, { pageFiles: StaticFiles }>({
+  // To copy and compress the page takes half a second, so the servers of a worker share one copy.
+  pageFiles: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
+    async ({}, use) => {
+      const files = await StaticFiles.open(pageFolder());
+      await use(files);
+      files.close();
+    },
+    { scope: 'worker' },
+  ],
   serverLimits: [{}, { option: true }],
-  server: async ({ serverLimits }, use) => {
-    const server = await startServer({ dist: pageFolder(), limits: serverLimits });
+  server: async ({ pageFiles, serverLimits }, use) => {
+    const server = await startServer({ dist: pageFiles, limits: serverLimits });
     await use(server);
     await server.close();
   },

@@ -8,12 +8,15 @@ function found(): string {
 }
 
 /**
- * Features that are switched off: those of the address bar, which give each window two more renderers, and those of
- * Playwright's own list.
+ * Features that are switched off: those of the address bar, which give each window two more renderers, the spare renderer,
+ * which no new profile can use, and those of Playwright's own list.
  */
 const disabledFeatures = [
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
+  'SpareRendererForSitePerProcess',
+  'AimEnabled',
+  'LensOverlay',
   'HttpsUpgrades',
   'MediaRouter',
   'OptimizationHints',
@@ -40,4 +43,6 @@ export const launchOptions = launchOptionsWithout();
 export const lightLaunchOptions = {
   ...launchOptions,
   executablePath: findHeadlessShell() ?? launchOptions.executablePath,
+  // A test's tab lives for seconds, so machine code pays only for its busiest functions.
+  args: [...launchOptions.args, '--js-flags=--no-sparkplug --invocation-count-for-maglev=5000 --no-memory-reducer'],
 };
