@@ -3,6 +3,7 @@
  * still run. A part that gives no result or counts no test is a failure. The last line is the sum.
  */
 import '../setup.mjs';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { providePrograms } from '../install-programs.mjs';
 import { runCommand } from './run-script.mjs';
@@ -22,6 +23,12 @@ if (suite === undefined || options.some((option) => !isLong || option !== '--ins
 }
 
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
+// Hundreds of processes load the same modules. From version 22 on, Node.js can keep their compiled code.
+process.env.NODE_COMPILE_CACHE ??= resolve('node_modules/.cache/compiled');
+// With more memory, npm, bundlers and compilers collect garbage less often. TypeScript and esbuild are written in Go.
+process.env.NODE_OPTIONS ??= '--max-semi-space-size=64 --v8-pool-size=1';
+process.env.GOGC ??= '400';
+process.env.GOMEMLIMIT ??= '3GiB';
 
 if (isLong) providePrograms(options.includes('--install'));
 const whyNoBrowser = await prepareBrowser();

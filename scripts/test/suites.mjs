@@ -112,22 +112,25 @@ export const suites = {
     'browser tests': { ...browserTests(script('test:e2e'), 'e2e', '--project=short'), needsAllCores: true },
   },
   long: {
-    'long unit tests': { ...unitTests(quickVitest, 'long-shared', '--project=long-shared'), inBackground: true },
+    // It has one worker, so it runs while the foreground has work for the other core.
     'histories of the whole product': histories,
-    'simulation of everyday rooms': simulation(quickSim, '--everyday', '--seeds=24'),
-    'long simulation': simulation(quickSim, '--seeds=16', '--events=10000'),
+    'long unit tests': { ...unitTests(quickVitest, 'long-shared', '--project=long-shared'), inBackground: true },
+    'planted bugs': plantedBugs,
+    'servers and commands': unitTests(script('test:unit'), 'long-isolated', '--project=long-isolated'),
+    consumers: browserTests(script('test:consumers'), 'consumers'),
+    'browser tests that run alone': { ...browserTests(quickE2e, 'e2e', '--project=alone'), needsAllCores: true },
+    // These use the moments in which all browser tests wait.
+    'simulation of everyday rooms': simulation(quickSim, '--workers=1', '--everyday', '--seeds=24'),
+    'long simulation': simulation(quickSim, '--workers=1', '--seeds=16', '--events=10000'),
     'simulation of collections': simulation(
       quickSim,
+      '--workers=1',
       '--collections',
       '--churn',
       '--seeds=8',
       '--nodes=5',
       '--events=2000',
     ),
-    'planted bugs': plantedBugs,
-    'servers and commands': unitTests(script('test:unit'), 'long-isolated', '--project=long-isolated'),
-    consumers: browserTests(script('test:consumers'), 'consumers'),
-    'browser tests that run alone': { ...browserTests(quickE2e, 'e2e', '--project=alone'), needsAllCores: true },
     'long browser tests': browserTests(quickE2e, 'e2e', '--project=long-*'),
   },
 };

@@ -38,7 +38,9 @@ const forgetful: CreateCore = (options) => {
   };
 };
 
-const attempt = (seed: number) => (changed: SizedSettings) => simulate(planOf(seed, changed), forgetful);
+/** Only the first violation counts for the shrinker. */
+const attempt = (seed: number) => (changed: SizedSettings) =>
+  simulate({ ...planOf(seed, changed), endsAtViolation: true }, forgetful);
 
 test('a failing run shrinks to few faults and operations, and its printed command fails in the same way', () => {
   const seed = [18, 29, 36, 42, 53].find((each) => attempt(each)(settings).violations[0]?.checker === 'S7') ?? 0;

@@ -1,7 +1,7 @@
 /** The package as npm installs it in an empty project: from a repository, and from the packed file. */
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, realpath } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { emptyFolder, run } from './empty.ts';
@@ -12,6 +12,22 @@ const test = base.extend<{ empty: string }>({
   empty: ({}, use) => emptyFolder(use),
 });
 
+/**
+ * Writes the lockfile with the address of each package in this machine's registry, and returns its path. Without addresses, npm reads the
+ * list of all versions of each package, even if its cache has the file with the locked hash.
+ */
+async function lockfileWithAddresses(): Promise<string> {
+  const registry = (await run(root, 'npm', 'config', 'get', 'registry')).trim().replace(/\/$/, '');
+  const lock = JSON.parse(await readFile(join(root, 'package-lock.json'), 'utf8'));
+  for (const [path, entry] of Object.entries<Record<string, string>>(lock.packages)) {
+    const { name = path.replace(/.*node_modules\//, ''), version, integrity } = entry;
+    if (integrity) entry.resolved ??= `${registry}/${name}/-/${basename(name)}-${version}.tgz`;
+  }
+  const file = join(project(), 'lockfile-with-addresses.json');
+  await writeFile(file, JSON.stringify(lock));
+  return file;
+}
+
 /** A repository with one commit: all files of this one as they are now. */
 async function committed(): Promise<string> {
   const repository = join(project(), 'repository');
@@ -20,7 +36,11 @@ async function committed(): Promise<string> {
     run(root, 'git', `--git-dir=${repository}`, `--work-tree=${root}`, ...author, ...parameters);
   await git('init', '--quiet');
   await git('add', '--all');
+  const lockfile = await git('hash-object', '-w', await lockfileWithAddresses());
+  await git('update-index', '--cacheinfo', `100644,${lockfile.trim()},package-lock.json`);
   await git('commit', '--quiet', '--allow-empty', '--message', 'As it is now');
+  // npm clones it up to three times, and each clone would pack it anew.
+  await git('repack', '--quiet', '-a', '-d', '--window=0');
   return `git+file://${repository}`;
 }
 

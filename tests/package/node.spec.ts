@@ -10,7 +10,7 @@ import { checkPackage, createPackageFromTarballData, type Problem } from '@areth
 import { expect, test } from '@playwright/test';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
-import { launchOptions } from '../../e2e/support/launch.ts';
+import { lightLaunchOptions } from '../../e2e/support/launch.ts';
 import { copyTemplate } from './builds.ts';
 import { project, root, tarball } from './pack.ts';
 import { serveByVite } from './serve.ts';
@@ -43,7 +43,7 @@ test('Node: the simulator runs a seed, and again to the same end', async () => {
 test('Playwright: the example of tabring/testing/playwright', async () => {
   await using served = await serveByVite(project(), join(project(), 'vite-of-the-example'));
   const runner = join(root, 'node_modules/@playwright/test/cli.js');
-  const env = { PAGE: served.url, LAUNCH_OPTIONS: JSON.stringify(launchOptions) };
+  const env = { PAGE: served.url, LAUNCH_OPTIONS: JSON.stringify(lightLaunchOptions) };
   expect(await node([runner, 'test', '--reporter=line'], env)).toContain('1 passed');
 });
 
