@@ -97,6 +97,7 @@ test('[MON-2] the log shows reads and saves, but not the watches of other tabs',
 test('the chart is drawn after a request, and not at rest', async ({ cluster }) => {
   const [tab] = await cluster.open(1);
   const { page } = tab;
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openRing(page, 'Log');
   await tab.put('notes/one', 1);
   await expect(page.getByTestId('latencies')).toBeVisible();

@@ -49,6 +49,7 @@ test('the lines of the cart stay in place while a change is saved, so a second p
 }) => {
   const { page } = await cluster.openShopWith(2);
   await cluster.agreed();
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.setViewportSize({ width: 1280, height: 1000 });
   for (const product of ['Honey', 'Lemons', 'Eggs', 'Milk']) await add(page, product);
   await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');

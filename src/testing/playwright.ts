@@ -35,7 +35,8 @@ type SoMany<T, N extends number, Found extends T[] = []> = number extends N
 
 /** In ms. How long tabs may take to become one ring, unless a test says otherwise. */
 const joinMs = 20_000;
-const intervals = [50];
+/** In ms; the last one repeats. Each poll takes processor time from the tabs that are joining. */
+const intervals = [50, 100, 200];
 
 /** Waits until a page exposes its store, and returns both. Playwright's time limits apply. */
 export async function tabOf(page: Page): Promise<RingTab> {
