@@ -50,8 +50,8 @@ const write = (tab: RingTab, arrow: 'ArrowLeft' | 'ArrowRight', text: string): P
     await expect(async () => {
       await keyboard.press('ControlOrMeta+a');
       await keyboard.press(arrow);
-      const end = arrow === 'ArrowLeft' ? 'start' : 'end';
-      await tab.page.waitForFunction((at: typeof end) => editors.isAt(at), end, { timeout: 2000 });
+      const isThere = (key: string): boolean => editors.isAt(key === 'ArrowLeft' ? 'start' : 'end');
+      await tab.page.waitForFunction(isThere, arrow, { timeout: 2000 });
     }).toPass({ timeout: 30_000 });
     await keyboard.type(text);
   });
