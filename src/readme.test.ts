@@ -447,6 +447,7 @@ test('the README and the guide show exactly the examples that tests run', () => 
     'cdn.html',
     'import-map.html',
     'node.mjs',
+    'policy.txt',
     'sim.mjs',
   ];
   const run = [...here, ...consumers.map((name) => textOf(`../tests/package/app/${name}`))];

@@ -15,7 +15,7 @@ async function download(url: URL): Promise<{ response: Response; content: ArrayB
   }
 }
 
-/** Only files beside the worker, whatever the server's list says. */
+/** Only files of the worker's own host, whatever its list says. */
 const filesIn = (worker: string): BuiltFile[] =>
   Array.from(worker.matchAll(/\{"url":"(\.\/[^"]+)","revision":"(\w+)"\}/g), ([, url = '', revision = '']) => ({
     url,

@@ -4,9 +4,11 @@ export const signalingMeta = 'tabring-signaling';
 
 /** The server that a page names, relative to its own address. Else the root, whatever page is open: stored data belongs to the address. */
 export function serverNamed(named: string | null | undefined, origin: string, base: string): string {
-  if (named && !URL.canParse(named, base))
+  try {
+    return (named ? new URL(named, base).href : `${origin}/`).replace(/^http/, 'ws');
+  } catch {
     throw new TypeError(`<meta name="${signalingMeta}"> must have an address as its content, such as "./" or "/"`);
-  return (named ? new URL(named, base).href : `${origin}/`).replace(/^http/, 'ws');
+  }
 }
 
 export function serverOfPage(): string {

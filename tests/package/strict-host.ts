@@ -11,9 +11,8 @@ const folder = '/apps/ours';
 const pathOf = ({ url }: IncomingMessage) => (url?.startsWith(`${folder}/`) ? url.slice(folder.length) : undefined);
 
 export async function behindStrictHost(server: string): Promise<{ url: string } & Disposable> {
-  const manual = readFileSync(join(root, 'docs/guide/deploy.md'), 'utf8');
-  const [, policy] = /^Content-Security-Policy: (.+)$/m.exec(manual) ?? [];
-  if (policy === undefined) throw new Error('the manual has no policy');
+  const header = readFileSync(join(root, 'tests/package/app/policy.txt'), 'utf8');
+  const policy = header.replace('Content-Security-Policy:', '').trim();
   const { hostname: host, port } = new URL(server);
   const proxy = createServer((asked, response) => {
     const path = pathOf(asked);
