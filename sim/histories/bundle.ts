@@ -22,11 +22,17 @@ function withOwnSingletons(text: string, path: string): string {
   return `import { perProgram } from ${program};${text.replace(singleton, '$1perProgram(() => $2);')}`;
 }
 
+/** The search for a secret with the room's label would take a sixth of a history. With 16 labels, it still takes several turns. */
+function withFewLabels(text: string, path: string): string {
+  if (path !== join(root, 'src/secret/successor.ts')) return text;
+  return text.replace('.slice(0, 3)', '[0].repeat(3)').replace('triesAtOnce = 128', 'triesAtOnce = 2');
+}
+
 const transforming = (transform: Transform): Plugin => ({
   name: 'transform',
   setup: ({ onLoad }) =>
     onLoad({ filter: /\.ts$/ }, ({ path }) => ({
-      contents: withOwnSingletons(transform(readFileSync(path, 'utf8'), path), path),
+      contents: withOwnSingletons(withFewLabels(transform(readFileSync(path, 'utf8'), path), path), path),
       loader: 'ts',
     })),
 });

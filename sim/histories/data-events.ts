@@ -147,6 +147,8 @@ async function wipeAndRestore(scene: Rescue): Promise<void> {
     photo.mayBeFreed &&= false;
     ledger.stored(photo, owner);
   }
+  // A restored edit can be deleted like any other.
+  if (random.chance(0.5)) await sleep(storedAfterMs).then(() => wipe(page, () => random.chance(0.3)));
   await endDay(scene);
 }
 

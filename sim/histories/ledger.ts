@@ -19,6 +19,8 @@ export interface Edit {
   readonly restoredBy: Edit[];
   /** Of a restore. */
   bringsBack?: Edit;
+  /** Of a restore: those of `replacedBy` whose device had the restore. The others may have replaced only the original. */
+  readonly undoneBy: Edit[];
   /** The devices that must have it on disk, and since when. */
   readonly holders: Map<Device, number>;
   /** When its author first said that the keeper has it, or without one, another device. */
@@ -52,11 +54,14 @@ export class Ledger {
       replacedBy: [],
       harmedBy: [],
       restoredBy: [],
+      undoneBy: [],
       holders: new Map(),
     };
     this.#edits.set(edit.name, edit);
     for (const earlier of replaces.flatMap((each) => [each, ...each.restoredBy]))
       (edit.isOfFinder ? earlier.harmedBy : earlier.replacedBy).push(edit);
+    for (const { restoredBy } of replaces)
+      for (const restore of restoredBy) if (this.atHand(author).includes(restore)) restore.undoneBy.push(edit);
     return edit;
   }
 
@@ -122,7 +127,7 @@ export const isAccountedFor = (edit: Edit, shown: ReadonlySet<Edit>): boolean =>
 export function flawsOf(shown: ReadonlySet<Edit>, due: readonly Edit[]): string[] {
   const lacking = due.filter((edit) => !isPhoto(edit) && !isAccountedFor(edit, shown));
   const back = [...shown]
-    .filter(({ restoredBy }) => restoredBy.length === 0)
+    .filter(({ restoredBy }) => restoredBy.every(({ undoneBy }) => undoneBy.some((later) => due.includes(later))))
     .flatMap(({ name, replacedBy }) =>
       replacedBy.filter((later) => due.includes(later)).map((later) => `shows ${name} after ${later.name}`),
     );

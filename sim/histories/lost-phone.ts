@@ -4,21 +4,26 @@
  * - `not-outside`: the phone gets no later invitation, and no edit that was made under one.
  */
 import { openSync } from '../../src/index.ts';
-import { type Edit, isHarmed } from './ledger.ts';
+import { type Edit, isAccountedFor, isHarmed } from './ledger.ts';
 import type { Page } from './page.ts';
 import { clock } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
 import type { Tab } from './platform/tab.ts';
 import type { Watcher, World } from './world.ts';
 
+/** In ms. The messages of a tab may arrive this long after its end. */
+const underWayMs = 1000;
+
 export class LostPhone implements Watcher {
   readonly device: Device;
-  /** The members that have met another node under a revoked invitation, since the finder's first edit. */
+  /** The members that the finder's edits may have reached: from the phone, from the keeper, or from another such member. */
   readonly exposed = new Set<Device>();
   readonly #world: World;
   readonly #isLater: (address: string) => boolean;
   readonly #insideSince = new Map<Device, number>();
   readonly #admitted = new Set<Edit>();
+  /** The open tabs with a revoked invitation. */
+  readonly #outside = new Set<Tab>();
 
   constructor(world: World, device: Device, isLater: (address: string) => boolean) {
     this.device = device;
@@ -28,8 +33,12 @@ export class LostPhone implements Watcher {
     world.watchers.push(this);
   }
 
-  opened({ device, address }: Tab): void {
-    if (this.#isLater(address) && !this.#insideSince.has(device)) this.#insideSince.set(device, clock.now);
+  opened(tab: Tab): void {
+    const { device, address } = tab;
+    if (!this.#isLater(address)) {
+      this.#outside.add(tab);
+      tab.atEnd(() => clock.after(underWayMs, () => this.#outside.delete(tab)));
+    } else if (!this.#insideSince.has(device)) this.#insideSince.set(device, clock.now);
   }
 
   loaded(page: Page): void {
@@ -60,17 +69,20 @@ export class LostPhone implements Watcher {
     }
   }
 
-  /** An untold member or keeper must obey the finder's deletes like any others. So only the other copies still owe these edits. */
+  /** An untold member or keeper must obey the finder's deletes like any others. Once its tab has lost an edit, only the other copies owe that. */
   #noteContact(page: Page): void {
     const { ledger, log, server, hasKeeperForgotten } = this.#world;
     const { device, address } = page.tab;
     page.isExposed = device === this.device;
     if (this.#isLater(address) || (server.hasKeeper && !hasKeeperForgotten)) return;
-    const hasContact = ['keeper', 'devices'].includes(page.state.reach);
+    const isCarrier = (tab: Tab): boolean => tab.device === this.device || this.exposed.has(tab.device);
+    const { reach } = page.state;
+    const hasContact = reach === 'keeper' || (reach === 'devices' && [...this.#outside].some(isCarrier));
     if (hasContact && ledger.edits.some(({ isOfFinder }) => isOfFinder)) this.exposed.add(device);
     if (!this.exposed.has(device)) return;
     page.isExposed = true;
-    for (const edit of ledger.edits.filter(isHarmed)) {
+    const { shown } = page;
+    for (const edit of ledger.edits.filter((each) => isHarmed(each) && !isAccountedFor(each, shown))) {
       if (edit.holders.delete(device) && edit.holders.size === 0)
         log.count('excused: the finder has reached all holders');
       edit.syncedAt = undefined;

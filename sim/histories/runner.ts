@@ -11,8 +11,8 @@ import type { Outcome, Request, Task } from './task.ts';
 /** In memory, the keeper's flushes take no time. */
 const temporary = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 
-/** Most objects are short-lived, and helper threads would only add to the processor time. */
-const nodeOptions = ['--no-warnings', '--min-semi-space-size=32', '--single-threaded-gc'];
+/** Most objects are short-lived, and helper threads would only add to the processor time. Code that is rare in one history runs again in the next. */
+const nodeOptions = ['--no-warnings', '--min-semi-space-size=32', '--single-threaded-gc', '--no-flush-bytecode'];
 
 export class Runner {
   readonly #worker: ChildProcess;
