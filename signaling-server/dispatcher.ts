@@ -133,7 +133,8 @@ export class Dispatcher<Socket extends ClientSocket> {
       this.#joins += 1;
       from.joined(message);
       joined.replaced?.end('replaced', closeCodes.replaced, 'replaced');
-      this.#deliver(joined.deliveries.map((delivery) => this.#withHostFields(delivery)));
+      const time = message.handle === undefined ? {} : { now: Date.now() };
+      this.#deliver(joined.deliveries.map((delivery) => this.#withHostFields(delivery, time)));
     } else if (joined.why === 'full') {
       from.end('busy', closeCodes.busy, 'try again later');
     } else if (joined.holder === undefined) {
@@ -143,10 +144,10 @@ export class Dispatcher<Socket extends ClientSocket> {
     }
   }
 
-  #withHostFields(delivery: Delivery<Socket>): Delivery<Socket> {
+  #withHostFields(delivery: Delivery<Socket>, time: Pick<HostFields, 'now'>): Delivery<Socket> {
     const { to, message, id } = delivery;
     if (id === undefined || message.type !== 'welcome') return delivery;
-    return { to, message: { ...message, ...this.#host.welcomeFields(to, id) } };
+    return { to, message: { ...message, ...time, ...this.#host.welcomeFields(to, id) } };
   }
 
   /**

@@ -267,7 +267,7 @@ export class KeeperRoom {
     if (twins.length === 0 && doubtedSince === undefined) return;
     for (const twin of twins) await twin.sleep().then(() => twin.#prepareFiles());
     for (const room of [this, ...twins]) room.#days.beforeMerge();
-    const line = await mergeRooms(folder, this, twins);
+    const line = await mergeRooms(folder, this, twins, this.#host.roomBytes);
     this.#install();
     if (line !== undefined) log(this.id, line);
     // The room has heard of an earlier revocation meanwhile, and opens again.

@@ -2,24 +2,33 @@
  * Makes one file of a room and its twins, without what came under a revoked secret ([SEC-26]).
  * The invariant: it only reads their files, and submits a replacement. The room's own file is set aside when that is installed.
  */
+import { dirname, join } from 'node:path';
 import { lastUseOf, mergeFiles, type Source } from '../../src/node/sqlite-arrivals.ts';
 import { sizeOf } from '../../src/node/sqlite-check.ts';
+import { namesIn } from './durable.ts';
 import type { KeeperFolder, RoomRecord } from './folder.ts';
-import { discard, newReplacement, pathAt, renew, replacementsIn, submit } from './replacements.ts';
+import { discard, newReplacement, pathAt, type Replacement, renew, replacementsIn, submit } from './replacements.ts';
 
 interface Room {
   readonly id: string;
   readonly record: RoomRecord;
 }
 
-/** Any member can cause a merge, so only this many of a room's earlier files stay. */
+/** Any member can cause a merge, and each earlier file may be a last copy. So a merge waits while they take this many times a room's space. */
 const asideMax = 3;
 
-/** Resolves with a line for the log; with undefined if the room's file can stay. Rejects with the system's error. */
+/** A file that the room has got from a twin has the twin's id. */
+function bytesOf({ id, files }: Replacement): number {
+  const rooms = dirname(files.databasePath(id));
+  return namesIn(rooms).reduce((sum, name) => sum + sizeOf(join(rooms, name)), 0);
+}
+
+/** Resolves with a line for the log; with undefined if the room's file can stay. Rejects if it must wait, or with the system's error. */
 export async function mergeRooms(
   folder: KeeperFolder,
   room: Room,
   twins: readonly Room[],
+  roomBytes: number,
 ): Promise<string | undefined> {
   const sources = [room, ...twins].flatMap(({ id, record: { doubtedSince } }): Source[] => {
     const path = folder.databasePath(id);
@@ -32,11 +41,14 @@ export async function mergeRooms(
   const earlier = (stage: 'drafts' | 'aside') =>
     replacementsIn(folder, stage).filter(({ id, cause }) => id === room.id && cause === 'merged');
   for (const old of earlier('drafts')) discard(old);
+  if (earlier('aside').reduce((sum, each) => sum + bytesOf(each), 0) >= asideMax * roomBytes)
+    throw new Error(
+      `must set its file aside, but its earlier files take too much space: move or delete ${join(folder.path, 'aside', room.id)}.*-merged, and the room opens again`,
+    );
   const draft = newReplacement(folder, 'drafts', room.id, 'merged');
   await mergeFiles(sources, draft.files.databasePath(room.id));
   renew(draft);
   submit(folder, draft);
-  for (const old of earlier('aside').slice(0, 1 - asideMax)) discard(old);
   const what = isDoubted
     ? 'was open to an invitation that is revoked, and leaves out the changes of that time. If data is missing that only the keeper had, run "tabring restore" again'
     : 'was kept twice, and is one room again';

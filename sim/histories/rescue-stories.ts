@@ -1,10 +1,11 @@
 /** Stories in which people replace a secret, restore the keeper or rename the server. Each must pass with every seed. */
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eraseRoom, joinBranches, pageLink, resolveSetAside, revokeInvitation } from '../../src/index.ts';
 import { reunion } from './audits.ts';
 import type { Edit } from './ledger.ts';
+import { dayMs } from './log.ts';
 import { type Page, roomName } from './page.ts';
 import { sleep, until } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
@@ -148,6 +149,38 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     await reunion(world);
   }),
 
+  '[SEC-31] a member is offered its data if only the lost phone had the lineage': unkept(async (world) => {
+    const [phone, ben] = [await world.found(), world.addDevice()];
+    await meet(world, phone, ben);
+    await revoke(world, phone);
+    world.retire(phone);
+    world.ledger.moving.add(ben);
+    const page = await world.open(ben, world.invitation);
+    await soon(() => page.state.branched);
+    assert.equal(page.shown.size, 0);
+    await page.tab.do(() => joinBranches(page.store));
+    await soon(() => page.state.setAside && !page.state.branched);
+    await page.tab.do(() => resolveSetAside(page.store, 'bring'));
+    await world.pass(1);
+    world.ledger.moving.clear();
+    world.addDevice();
+    await reunion(world);
+  }),
+
+  '[SEC-30] clocks that are set after a revocation let no write of the lost phone in': unkept(async (world) => {
+    const [ada, ben, phone] = [await world.found(), world.addDevice(), world.addDevice()];
+    world.retire(phone);
+    await meet(world, ben, phone);
+    await revoke(world, ada);
+    await world.open(ben);
+    const ofFinder = await vandalize(world, phone);
+    world.ledger.forgetDevice(ben);
+    [ada.skewMs, ben.skewMs] = [-40 * dayMs, 40 * dayMs];
+    const [adas, bens] = [await world.open(ada), await world.open(ben, world.invitation)];
+    await soon(() => bens.state.setAside);
+    expectNone(adas, ofFinder);
+  }),
+
   '[SEC-22] data that is set aside comes along when the user agrees': unkept(async (world) => {
     const [ben, cleo] = [await world.found(), world.addDevice()];
     const ada = world.addDevice();
@@ -178,6 +211,28 @@ export const rescueStories: Readonly<Record<string, Story>> = {
 
   '[SEC-25] [SEC-26] a restored keeper is one room again, without the lost phone': forgetfulKeeper('restoreKeeper'),
   '[SEC-25] [SEC-26] an emptied keeper is one room again, without the lost phone': forgetfulKeeper('emptyKeeper'),
+
+  '[SEC-26] a keeper deletes no file that it has set aside, and waits if they take too much space': kept(
+    async (world) => {
+      const [ada, ben] = [await world.found(), world.addDevice()];
+      await meet(world, ben);
+      await world.backUpKeeper();
+      await revoke(world, ada);
+      await world.restoreKeeper();
+      await meet(world, ben);
+      const aside = join(world.server.folder, 'aside');
+      const id = readdirSync(join(world.server.folder, 'rooms'))[0]?.slice(0, 16);
+      for (const at of [1, 2, 3, 4]) mkdirSync(join(aside, `${id}.${at}-merged/rooms`), { recursive: true });
+      const large = join(aside, `${id}.1-merged/rooms/${id}.sqlite`);
+      writeFileSync(large, '');
+      truncateSync(large, 150_000_000);
+      await meet(world, ada);
+      assert.equal(readdirSync(aside).length, 4);
+      rmSync(large);
+      await reunion(world);
+      assert.equal(readdirSync(aside).length, 5);
+    },
+  ),
 
   '[SEC-25] an emptied keeper refuses the old invitation once a member has come': kept(async (world) => {
     const [phone, ada] = [await world.found(), world.addDevice()];

@@ -33,6 +33,39 @@ export const stories: Readonly<Record<string, Story>> = {
   ...rescueStories,
   ...dayStories,
 
+  '[PUT-18] [YJS-3] in a group, edits on a silent line outlast a killed tab': kept(async (world) => {
+    await world.found();
+    await Promise.all(Array.from({ length: 6 }, () => world.open(world.addDevice())));
+    const page = await world.open(world.addDevice());
+    await sleep(5000);
+    page.tab.device.line.state = 'silent';
+    for (let left = 10; left > 0; left--) void page.add();
+    void page.type();
+    void page.addPhoto(photoBytes);
+    await sleep(1.5 * storedAfterMs);
+    await world.pass(1);
+    await auditDevice(world, page.tab.device);
+  }),
+
+  '[SYNC-17] [ID-9] the keeper gets from a reader what it has missed, though the author never returns': kept(
+    async (world) => {
+      const [author, reader] = [await world.open(await world.found()), await world.open(world.addDevice())];
+      await reader.add();
+      await sleep(15_000);
+      await world.server.stop();
+      const [photo] = await Promise.all([author.addPhoto(photoBytes), author.type()]);
+      await sleep(10_000);
+      assert.ok(await reader.openPhoto(photo));
+      await sleep(2 * storedAfterMs);
+      await world.pass(1);
+      world.retire(author.tab.device);
+      const empty = world.newTab(reader.tab.device);
+      await empty.do(() => assert.rejects(eraseRoom(reader.options), /keeper may lack/));
+      await empty.close();
+      await reunion(world);
+    },
+  ),
+
   '[BLOB-11] the next visit ends an upload to the keeper': kept(interruptedUpload),
   '[BLOB-11] the next visit ends an upload to another device': unkept(interruptedUpload),
 

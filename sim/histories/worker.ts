@@ -7,7 +7,6 @@ import { format } from 'node:util';
 import { defaultOptions } from '../../src/core/config.ts';
 import { drawsKeeper, playHistory } from './history.ts';
 import { Log } from './log.ts';
-import { outageStories } from './outage-stories.ts';
 import { clock } from './platform/clock.ts';
 import { seedPlatform } from './platform/globals.ts';
 import { stories } from './stories.ts';
@@ -15,7 +14,6 @@ import type { Outcome, Request, Task } from './task.ts';
 import { tapCores } from './wiretap.ts';
 import { World } from './world.ts';
 
-const allStories: typeof stories = { ...stories, ...outageStories };
 const { partitions } = defaultOptions;
 const print = console.log;
 let log = new Log();
@@ -23,7 +21,7 @@ let log = new Log();
 async function play(task: Task): Promise<Outcome> {
   const { seed, story: title, trace } = task;
   const before = process.cpuUsage();
-  const story = title === undefined ? undefined : allStories[title];
+  const story = title === undefined ? undefined : stories[title];
   if (title !== undefined && !story) throw new Error(`there is no story "${title}"`);
   const scratch = mkdtempSync(join(import.meta.dirname, 'run-'));
   log = new Log(trace && print);
@@ -50,7 +48,7 @@ console.warn = console.log;
 console.error = (...parts) => log.failed(format(...parts));
 process.on('uncaughtException', (error) => log.failed(error));
 process.on('message', (request: Request) => {
-  if (request === 'titles') return process.send?.(Object.keys(allStories));
+  if (request === 'titles') return process.send?.(Object.keys(stories));
   return play(request).then(
     (outcome) => process.send?.(outcome),
     (error) => {

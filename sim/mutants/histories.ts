@@ -24,7 +24,7 @@ export const histories: readonly Mutant[] = [
     replace: 'false',
     inHistories: {
       check: 'photo-stays-away',
-      story: '[SYNC-17] the keeper gets from a reader what it has missed, though the author never returns',
+      story: '[SYNC-17] [ID-9] the keeper gets from a reader what it has missed, though the author never returns',
     },
   },
   {

@@ -3,7 +3,7 @@
  *
  *   count unsynced keys ─► close its stores in all tabs ─► lock its nodes ─► count again ─► delete databases, records and notes
  *
- * The invariant: without `force`, no unsynced write and no unconfirmed secret is deleted. The records go last, so that an erasure that was cut short can be repeated.
+ * The invariant: without `force`, no write that the room may lack and no unconfirmed secret is deleted. The records go last, so that an erasure that was cut short can be repeated.
  */
 
 import type { StoreOptions } from '../api/api.ts';
@@ -27,6 +27,8 @@ const deletionMs = 1000;
 /** In ms: the time for an open tab to take over closed ones and to confirm their keys, and the time between two counts. */
 const heirMs = 2000;
 const lookMs = 100;
+/** In ms. An open tab asks the keeper about a photo of another device within this time ([SYNC-17]). */
+const secondHandMs = 8000;
 /** In ms. A browser that has not answered by then never will. */
 const answerMs = 30_000;
 
@@ -39,6 +41,10 @@ export async function erase(given: StoreOptions<unknown> | StoredRoom, force: bo
   if (!force && (await countUnsynced(prefixes)) > 0) {
     tell('counting');
     refuseAny(await countAfterHeirs(prefixes));
+  }
+  if (!force && (await countSecondHand(prefixes)) > 0) {
+    tell('counting');
+    refuseAny(await countWithin(secondHandMs, () => countSecondHand(prefixes)), keeperMayLack);
   }
   tell('erasing');
   const lock = (database: string) => hold(browserApis.locks, database, { signal: AbortSignal.timeout(closingMs) });
@@ -73,9 +79,23 @@ async function countUnsynced(prefixes: readonly string[]): Promise<number> {
 /** An open tab may have synced the writes of a closed one. The disk says so only after the open tab has taken it over. */
 async function countAfterHeirs(prefixes: readonly string[]): Promise<number> {
   const nodes = await nodesOf(prefixes);
-  const until = performance.now() + (nodes.length > 1 ? heirMs : 0);
+  return countWithin(nodes.length > 1 ? heirMs : 0, () => countUnsynced(prefixes));
+}
+
+/** Their authors may never return. */
+async function countSecondHand(prefixes: readonly string[]): Promise<number> {
+  const found = await answered(Promise.all((await nodesOf(prefixes)).map(unsyncedIn)));
+  return new Set(found.flatMap(({ secondHand }) => secondHand)).size;
+}
+
+const keeperMayLack =
+  'this device has changes of other devices that the keeper may lack: open the room online for a moment, or erase it all the same';
+
+/** Counts again until the result is 0, or the time is over. */
+async function countWithin(ms: number, countOnce: () => Promise<number>): Promise<number> {
+  const until = performance.now() + ms;
   for (;;) {
-    const count = await countUnsynced(prefixes);
+    const count = await countOnce();
     if (count === 0 || performance.now() >= until) return count;
     await sleep(lookMs);
   }
@@ -99,8 +119,8 @@ async function refuseAfterRevocation(prefixes: readonly string[]): Promise<void>
     );
 }
 
-function refuseAny(unsynced: number): void {
-  if (unsynced > 0) throw new UnsyncedError(unsynced);
+function refuseAny(unsynced: number, message?: string): void {
+  if (unsynced > 0) throw new UnsyncedError(unsynced, message);
 }
 
 /** An open connection holds up a deletion, but no transaction. So the data go first. */

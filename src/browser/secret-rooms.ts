@@ -4,6 +4,7 @@ import { callListener } from '../async/call-listener.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { joinLineages, keysIn, type Lineage } from '../secret/lineage.ts';
 import { RoomSecrets, type SecretDisk } from '../secret/room-secrets.ts';
+import { hasEarlierEpoch } from '../secret/sealed-secret.ts';
 import { evict } from './evictions.ts';
 import { contactNotesOf, noteRetired } from './identity/contact-notes.ts';
 import {
@@ -24,6 +25,9 @@ import { secretTransportOf } from './webrtc/secret-transport.ts';
 
 /** In ms. If the disk has not noted a new secret by then, the application is told it all the same. */
 const noteMs = 3000;
+
+/** In ms. The keeper and the members have this long to tell the lineage, before the user is asked about strays. */
+const lineageMs = 8000;
 
 export const secretRooms: Rooms = {
   async find(given, databases) {
@@ -59,6 +63,8 @@ class SecretRoom implements Room {
   /** The events since which no node has doubted its witnesses. */
   #lostWitnesses: number;
   #branches: readonly Lineage[] = [];
+  #strays: readonly string[] = [];
+  #enteredAt = Number.POSITIVE_INFINITY;
   /** Records are written one after the other. */
   #noted = Promise.resolve();
   /** Whether a `takeAlong` has yet to begin. It covers all that is heard until then. */
@@ -85,7 +91,12 @@ class SecretRoom implements Room {
   }
 
   get hasBranch(): boolean {
-    return this.#branches.length > 0;
+    return this.#branches.length > 0 || this.#offersStrays;
+  }
+
+  get #offersStrays(): boolean {
+    if (this.#strays.length === 0 || performance.now() < this.#enteredAt + lineageMs) return false;
+    return !contactNotesOf(this.#whole.prefix).isRetired();
   }
 
   async afterLostWitnesses(doubt: () => Promise<void>): Promise<void> {
@@ -100,7 +111,8 @@ class SecretRoom implements Room {
     // A member of the other branch may have joined this one to it meanwhile.
     this.#takeAlongSoon();
     await this.#noted;
-    this.#secrets.hear(joinLineages(...this.#branches));
+    if (this.#branches.length > 0) this.#secrets.hear(joinLineages(...this.#branches));
+    else if (this.#offersStrays) this.#noted = this.#noted.then(() => tryToWrite(this.#takeStrays()));
     return this.#noted;
   }
 
@@ -112,7 +124,8 @@ class SecretRoom implements Room {
   entered(): void {
     const { named, record } = this.#secrets;
     if (!this.#wasNoted) this.note();
-    if (keysIn(record).length > 0) this.#takeAlongSoon();
+    this.#enteredAt = performance.now();
+    if (keysIn(record).length > 0 || hasEarlierEpoch(named.secret)) this.#takeAlongSoon();
     // This device knew a newer secret.
     if (named.secret !== this.#given.secret) reportSecret(this.#given, named.secret);
   }
@@ -157,22 +170,40 @@ class SecretRoom implements Room {
   async #takeAlong(): Promise<void> {
     this.#isDue = false;
     const { named, record } = this.#secrets;
-    const { prefixes, revoked, branches, known } = await relativesOf(this.#whole, named, record);
+    const { prefixes, revoked, branches, strays, known } = await relativesOf(this.#whole, named, record);
     // Another tab may have found them first, and have closed since.
     const noted = await recordOf(this.#whole.prefix);
     this.#branches = branches;
-    this.revoked = [...new Set([...this.revoked, ...revoked, ...(noted?.revoked ?? [])])];
-    this.#whole = withFormer(this.#whole, [...prefixes, ...(noted?.former ?? [])]);
+    this.#extend([...prefixes, ...(noted?.former ?? [])], [...revoked, ...(noted?.revoked ?? [])]);
+    this.#strays = strays.filter((prefix) => !this.#whole.prefixes.includes(prefix));
     if (prefixes.length === 0) return;
+    // The member who has made the present secret may not have known the earlier ones.
+    for (const each of known) this.#secrets.hear(each);
+    if (known.some(({ wasKept }) => wasKept)) this.#secrets.noteKept();
+    await this.#retire(prefixes);
+  }
+
+  /** No device knows whether their secrets were revoked, or when. So their databases are set aside, and the lineage gets no guess. */
+  async #takeStrays(): Promise<void> {
+    const strays = this.#strays;
+    this.#strays = [];
+    this.#extend(strays, strays);
+    await this.#retire(strays);
+  }
+
+  #extend(former: readonly string[], revoked: readonly string[]): void {
+    this.revoked = [...new Set([...this.revoked, ...revoked])];
+    this.#whole = withFormer(this.#whole, former);
+  }
+
+  /** The links of these prefixes lead to the present secret from now on, and their tabs close. */
+  async #retire(prefixes: readonly string[]): Promise<void> {
     for (const prefix of prefixes) {
       this.replaced.add(prefix);
       // A secret that is replaced at a server says nothing about the room without one.
       if (!isServerless(prefix)) noteRetired(prefix);
     }
     this.#lostWitnesses += 1;
-    // The member who has made the present secret may not have known the earlier ones.
-    for (const each of known) this.#secrets.hear(each);
-    if (known.some(({ wasKept }) => wasKept)) this.#secrets.noteKept();
     await this.#note();
     evict({ kind: 'replaced', prefixes: [...prefixes] });
   }

@@ -3,6 +3,7 @@ import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { isRevokedIn, keysIn, lineageKeyOf, type Named } from '../secret/lineage.ts';
 import type { SecretDisk, SecretRecord } from '../secret/room-secrets.ts';
+import { serverClock } from '../secret/server-clock.ts';
 import { storageErrorOf } from '../store/shutdown.ts';
 import type { SqliteStorage } from './sqlite-storage.ts';
 
@@ -70,8 +71,8 @@ export function secretsIn(
           tryToNote('retired', key);
         },
         met(isNewLink) {
-          if (!isNewLink && Date.now() - notedAt < contactMs) return;
-          notedAt = Date.now();
+          if (!isNewLink && serverClock.now() - notedAt < contactMs) return;
+          notedAt = serverClock.now();
           tryToNote('met', String(notedAt));
         },
       };

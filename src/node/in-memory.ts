@@ -36,8 +36,13 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
     return closing;
   };
   if (whenAlone === 'reject' && !store.view().links.some(({ state }) => state === 'open')) {
+    const isReplaced = store.view().alarms.some(({ code }) => code === 'link-replaced');
     await store.close();
-    throw new UnreachableError('nobody is in this room now: open a tab of it, or keep a node there, and try again');
+    throw new UnreachableError(
+      isReplaced
+        ? 'the link of this room was replaced, and this is the old one: ask a member for the new link'
+        : 'nobody is in this room now: open a tab of it, or keep a node there, and try again',
+    );
   }
 
   if (open.size === 0) process.on('exit', warnOfOpenStores);

@@ -8,11 +8,12 @@ import { lineageMax, type ToldLineage } from '../signaling/protocol.ts';
 import { toBase64Url } from '../wire/base64-url.ts';
 import { deriveKey } from './derive.ts';
 import { keysOf } from './keys.ts';
+import { serverClock } from './server-clock.ts';
 
 export interface Lineage {
   /** The newest come last. The key of a revoked secret ends with `!`, so 1.1.0 finds no room by it. */
   readonly earlier?: readonly string[];
-  /** By key, the time of the revocation in ms of this machine's wall clock. 1.2.0 has noted none. */
+  /** By key, the time of the revocation in ms of `serverClock`. 1.2.0 has noted none. */
   readonly revokedAt?: Readonly<Record<string, number>>;
 }
 
@@ -61,7 +62,7 @@ export function withReplaced(lineage: Lineage, key: string, revokedAt?: number):
 
 /** Turns times into ages, and ages into times. */
 const beforeNow = (numbers: Readonly<Record<string, number>>): Record<string, number> =>
-  Object.fromEntries(Object.entries(numbers).map(([key, ms]) => [key, Date.now() - ms]));
+  Object.fromEntries(Object.entries(numbers).map(([key, ms]) => [key, serverClock.now() - ms]));
 
 export const toTold = ({ earlier = [], revokedAt = {} }: Lineage): ToldLineage => ({
   lineage: [...earlier],

@@ -11,6 +11,7 @@ import {
 } from './lineage.ts';
 import { withAdmission } from './rotation.ts';
 import { admissionOf } from './sealed-secret.ts';
+import { serverClock } from './server-clock.ts';
 
 export interface SecretRecord extends Lineage {
   /** Whether a keeper has had the room, under this secret or an earlier one. */
@@ -19,7 +20,7 @@ export interface SecretRecord extends Lineage {
   readonly isOwn?: boolean;
   /** The admission of the secret by which this device has begun to revoke this one ([SEC-21]). */
   readonly intended?: string;
-  /** The wall time of that, in ms. 1.2.0 has noted none. */
+  /** The time of that, in ms of `serverClock`. 1.2.0 has noted none. */
   readonly intendedAt?: number;
   /** The admission of the secret of the last rotation that this device has begun. Perhaps only the keeper has heard it ([SEC-5]). */
   readonly announced?: string;
@@ -110,7 +111,11 @@ export class RoomSecrets {
   /** Resolves, once it is durable, with the secret that a tab of this device has proposed first. */
   async intend(proposed: string): Promise<string> {
     const { secret } = this.#named;
-    const change: RecordChange = (record) => ({ intended: admissionOf(proposed), intendedAt: Date.now(), ...record });
+    const change: RecordChange = (record) => ({
+      intended: admissionOf(proposed),
+      intendedAt: serverClock.now(),
+      ...record,
+    });
     this.#takeIntent(secret, (await this.disk.change?.(secret, change)) ?? change(this.#record));
     this.disk.contactNotes?.(secret).noteRevoking?.(true);
     return this.intended ?? proposed;

@@ -22,6 +22,8 @@ const generationLength = 4;
 const createEpoch = (generation: number): string =>
   generation.toString(36).padStart(generationLength, '0') + toBase64Url(randomBytes(16));
 
+const generationOf = (epoch: string): number => Number.parseInt(epoch.slice(0, generationLength), 36);
+
 /**
  * Makes the secret of a sealed room: 76 characters that are safe in an address. Tabs encrypt the values and the presence of such a
  * room, so that its keeper cannot read them ([SEAL-2]). The names of keys are not encrypted.
@@ -48,6 +50,9 @@ export const isKeeperSecret = (secret: string | undefined): boolean => keeperFor
 /** Undefined unless this is the whole secret of a sealed room. */
 export const rootOf = (secret: string | undefined): string | undefined => wholeForm.exec(secret ?? '')?.[2];
 
+/** Whether this is the whole secret of a sealed room that has had another one before. */
+export const hasEarlierEpoch = (secret: string): boolean => generationOf(wholeForm.exec(secret)?.[1] ?? '') > 0;
+
 /** The part of a secret that admits to the room: all of it, unless it is the whole secret of a sealed room. */
 export function admissionOf(secret: string): string {
   const [, epoch, root] = wholeForm.exec(secret) ?? [];
@@ -63,7 +68,7 @@ export function withNextEpoch(secret: string): string {
   const [, epoch = '', root] = wholeForm.exec(secret) ?? [];
   if (root === undefined)
     throw new TypeError("a keeper's secret cannot replace the secret of its room: open the room with the whole link");
-  const next = `sealed.${createEpoch(Number.parseInt(epoch.slice(0, generationLength), 36) + 1)}${root}`;
+  const next = `sealed.${createEpoch(generationOf(epoch) + 1)}${root}`;
   if (isSealed(next)) return next;
   throw new RangeError('the secret of this room was replaced too often: export the room, and import it into a new one');
 }

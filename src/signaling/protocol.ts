@@ -93,6 +93,8 @@ const serverMessage = v.variant('type', [
     isPart: v.optional(v.boolean()),
     iceServers: v.optional(v.unknown()),
     renewalMs: v.optional(v.number()),
+    /** The server's wall time in ms, in a room with a secret ([SEC-30]). */
+    now: v.optional(v.pipe(v.number(), v.finite())),
     /** Set if the server keeps rooms. */
     keeper: v.optional(keeperWelcome),
   }),

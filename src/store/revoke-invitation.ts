@@ -58,8 +58,8 @@ export async function resolveSetAside(
 
 /**
  * If the sync state says `branched`, moves the data of the other branch into this room, and revokes that branch's invitation. Ask the user first
- * whether the present invitation comes from a member who stays: a device that was shut out can make such an invitation too. Rejects as
- * `resolveSetAside` does.
+ * whether the present invitation comes from a member who stays: a device that was shut out can make such an invitation too. The branch's deletes
+ * come along too. Data that such a device may have changed is set aside instead. Rejects as `resolveSetAside` does.
  */
 export async function joinBranches(store: Pick<Store<unknown>, 'closed'>): Promise<void> {
   return portOf('joinBranches', store).joinBranches();

@@ -303,13 +303,16 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   get #revokePort(): RevokePort {
-    const { host, setAside } = this.#parts;
+    const { host, driver, setAside } = this.#parts;
     const { transport } = host.ports;
     return {
       revocation: () => transport.revocation?.(),
-      revoke: () => {
+      revoke: async () => {
         this.#checkWritable();
-        return revokeSecret(transport, keepersIn(this.view()).length > 0);
+        const secret = await revokeSecret(transport, keepersIn(this.view()).length > 0);
+        // In a browser, the room's record causes this, also after a reload. A store that has closed meanwhile still owes the secret.
+        if (!setAside) await driver.request({ kind: 'witnesses-lost' }).catch(() => undefined);
+        return secret;
       },
       decide: async (decision) => {
         this.#checkWritable();

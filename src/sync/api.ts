@@ -44,7 +44,7 @@ export interface SyncState {
    * written ([SEC-22]). Undefined if there are none. They stay on this device until `resolveSetAside`.
    */
   readonly setAside?: number | undefined;
-  /** Set if this device also has the room under another invitation that has replaced the same one. See `joinBranches` ([SEC-27]). */
+  /** Set if this device also has the room under another invitation, and only the user can join the two. See `joinBranches` ([SEC-27], [SEC-31]). */
   readonly branched?: true | undefined;
   /** Set while a frozen tab blocks its database ([ID-12]). This tab may lack that tab's writes until the user shows or closes it. */
   readonly blocked?: true | undefined;

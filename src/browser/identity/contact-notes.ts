@@ -4,12 +4,13 @@
  *
  *   tabring/retired/PREFIX   the secret is known to be replaced; perhaps with a voucher
  *   tabring/revoking/PREFIX  whether a tab waits for the outcome of a revocation
- *   tabring/met/PREFIX       the wall time in ms at which another device was last heard
+ *   tabring/met/PREFIX       the time in ms of `serverClock` at which another device was last heard
  *   tabring/writers/PREFIX   the names under which this device's tabs have written
  */
 import type { Actor } from '../../core/ids.ts';
 import { type Voucher, voucherOf } from '../../secret/lineage.ts';
 import type { ContactNotes } from '../../secret/room-secrets.ts';
+import { serverClock } from '../../secret/server-clock.ts';
 import { recall, remember } from './web-storage.ts';
 
 type Kind = 'retired' | 'revoking' | 'met' | 'writers';
@@ -25,7 +26,7 @@ const write = (kind: Kind, prefix: string, text: string): void =>
 export const contactNotesOf = (prefix: string): ContactNotes => ({
   isRetired: () => read('retired', prefix) !== undefined,
   retire: (voucher) => noteRetired(prefix, voucher),
-  met: () => write('met', prefix, String(Date.now())),
+  met: () => write('met', prefix, String(serverClock.now())),
   isRevoking: () => read('revoking', prefix) === 'true',
   noteRevoking: (isRevoking) => write('revoking', prefix, String(isRevoking)),
 });

@@ -16,7 +16,8 @@ import {
   withReplaced,
 } from '../../secret/lineage.ts';
 import type { SecretRecord } from '../../secret/room-secrets.ts';
-import { rootOf } from '../../secret/sealed-secret.ts';
+import { hasEarlierEpoch, rootOf } from '../../secret/sealed-secret.ts';
+import { serverClock } from '../../secret/server-clock.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
 import { noteOf } from '../indexeddb/contents.ts';
 import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';
@@ -47,6 +48,8 @@ export interface Relatives {
   readonly known: readonly SecretRecord[];
   /** For each other branch of the room, the lineage by which it would become a part of this one ([SEC-27]). */
   readonly branches: readonly Lineage[];
+  /** The prefixes with the root of this sealed room that no lineage leads to. Perhaps only a lost device had that lineage ([SEC-31]). */
+  readonly strays: readonly string[];
 }
 
 export async function relativesOf(own: Namespace, named: Named, lineage: Lineage): Promise<Relatives> {
@@ -54,10 +57,16 @@ export async function relativesOf(own: Namespace, named: Named, lineage: Lineage
   const isNew = (prefix: string): boolean => !own.prefixes.includes(prefix);
   const [prefixes, revoked, branches]: [string[], string[], Lineage[]] = [[], [], []];
   const known: SecretRecord[] = [];
-  for (const [at, record] of await allRecords()) {
+  const strays: string[] = [];
+  const records = await allRecords();
+  const setAside = records.get(own.prefix)?.revoked ?? [];
+  for (const [at, record] of records) {
     // A namespace with a successor belongs to that one.
     const isFree = isNew(at) && record.successor === undefined && isServerless(at) === isServerless(own.prefix);
-    if (!isFree || record.family !== family || record.lineage === undefined) continue;
+    if (record.family !== family || record.lineage === undefined || record.lineage === key) continue;
+    // A stray that the user has taken may yet turn out to be a branch, which the room must revoke.
+    const isTakenStray = setAside.includes(at) && !earlier.includes(record.lineage);
+    if (!(isFree || isTakenStray)) continue;
     const all = [at, ...record.former];
     if (earlier.includes(record.lineage)) {
       const isTrusted =
@@ -68,11 +77,19 @@ export async function relativesOf(own: Namespace, named: Named, lineage: Lineage
       known.push({ ...record, ...withReplaced(record, record.lineage, since) });
       prefixes.push(...all);
       revoked.push(...(isTrusted ? (record.revoked ?? []) : all));
-    } else if (!keysIn(record).includes(key) && keysIn(record).some((each) => earlier.includes(each))) {
-      branches.push(asEarlier(record, record.lineage, lineage));
+    } else if (!keysIn(record).includes(key)) {
+      if (keysIn(record).some((each) => earlier.includes(each)))
+        branches.push(asEarlier(record, record.lineage, lineage));
+      else if (hasEarlierEpoch(named.secret)) strays.push(...all);
     }
   }
-  return { prefixes: prefixes.filter(isNew), revoked: revoked.filter(isNew), known, branches };
+  return {
+    prefixes: prefixes.filter(isNew),
+    revoked: revoked.filter(isNew),
+    known,
+    branches,
+    strays: strays.filter(isNew),
+  };
 }
 
 /** The lost device may have reached the branch if that has only rotated a secret which the room has revoked, or has used it for longer. */
@@ -82,7 +99,7 @@ function asEarlier(branch: NamespaceRecord, key: string, room: Lineage): Lineage
     !isRevokedIn(branch, each) ||
     Math.min(met, branch.revokedAt?.[each] ?? met) > (room.revokedAt?.[each] ?? 0) + toleranceMs;
   const missed = keysIn(branch).filter((each) => isRevokedIn(room, each) && isMissed(each));
-  const since = Math.min(Date.now(), ...missed.map((each) => room.revokedAt?.[each] ?? 0));
+  const since = Math.min(serverClock.now(), ...missed.map((each) => room.revokedAt?.[each] ?? 0));
   return joinLineages(room, withReplaced(branch, key, since));
 }
 
@@ -90,6 +107,8 @@ function asEarlier(branch: NamespaceRecord, key: string, room: Lineage): Lineage
 async function lastContactUnder(prefixes: readonly string[]): Promise<number> {
   const notes = await Promise.all(nodesAmong(await browserApis.databaseNames(), prefixes).map(noteOf));
   const met = metAt(prefixes);
-  if (met === undefined) return Math.max(...notes.map((note) => note?.at ?? Number.POSITIVE_INFINITY));
-  return Math.max(met, ...notes.map((note) => note?.heardAt ?? 0));
+  const noted = notes.map((note) =>
+    met === undefined ? (note?.at ?? Number.POSITIVE_INFINITY) : (note?.heardAt ?? 0),
+  );
+  return Math.max(met ?? Number.NEGATIVE_INFINITY, ...noted.map((time) => serverClock.fromLocal(time)));
 }

@@ -12,6 +12,7 @@ import type { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { ServerTrouble } from '../../api/server-trouble.ts';
 import { backoff } from '../../core/backoff.ts';
+import { serverClock } from '../../secret/server-clock.ts';
 import type { ClientMessage } from '../../signaling/client-messages.ts';
 import { type PeerName, parseServerMessage, type Signal } from '../../signaling/protocol.ts';
 import { TokenBucket } from '../../signaling/token-bucket.ts';
@@ -290,6 +291,7 @@ export class SignalingClient {
       this.#renewalMs = Math.min(renewMaxMs, Math.max(renewMs, message.renewalMs ?? 0));
       // The server welcomes a client again when its room becomes a crowd.
       if (socket !== this.#socket) this.#adopt(socket);
+      serverClock.told(message.now);
       this.keeper.welcomed(message.keeper);
       this.#events.welcome(message.peers, message.iceServers, message.isPart === true);
     } else if (socket !== this.#socket) this.#events.rejected('signaling');

@@ -13,6 +13,7 @@ import type { NodeId } from '../../core/ids.ts';
 import { keysIn, type Lineage, lacksOf, toTold, voucherOf, withReplaced } from '../../secret/lineage.ts';
 import type { RoomSecrets } from '../../secret/room-secrets.ts';
 import { admissionOf } from '../../secret/sealed-secret.ts';
+import { serverClock } from '../../secret/server-clock.ts';
 import type { Outcome } from '../../secret/succession.ts';
 import { successorOf } from '../../secret/successor.ts';
 import { lineageMax } from '../../signaling/protocol.ts';
@@ -202,7 +203,7 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
     const key = secrets.keyOf(secret);
     if (!wasRetired) current.announceRevocation((peer) => voucherOf(key, peer));
     // An earlier request has done it, at a time that this tab does not know.
-    const stored = secrets.move(secret, wasRetired ? (secrets.record.intendedAt ?? 0) : Date.now());
+    const stored = secrets.move(secret, wasRetired ? (secrets.record.intendedAt ?? 0) : serverClock.now());
     this.moveAlone(secret);
     await stored;
     return 'taken';
@@ -218,7 +219,7 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
     const outcome = await keeper.tell([secrets.keyOf()], async () => ({
       ...secrets.named,
       secret: await intend(),
-      ...toTold(withReplaced(secrets.record, secrets.keyOf(), Date.now())),
+      ...toTold(withReplaced(secrets.record, secrets.keyOf(), serverClock.now())),
       isRepeated: false,
     }));
     if (outcome === 'taken') secrets.noteKept();
