@@ -100,6 +100,18 @@ export const stories: Readonly<Record<string, Story>> = {
     await reunion(world);
   }),
 
+  '[ID-11] offline, a new tab shows the list of a tab that dies before they have compared': kept(async (world) => {
+    const device = await world.found();
+    device.line.state = 'offline';
+    const first = await world.open(device);
+    first.tab.globals = { ...first.tab.globals, RTCPeerConnection: undefined };
+    const second = await world.open(device);
+    await sleep(100);
+    first.tab.kill();
+    await sleep(5000);
+    assert.equal(second.shown.size, 1);
+  }),
+
   '[ID-11] a frozen tab costs no second copy of a synced photo': kept(async (world) => {
     const device = await world.found();
     const frozen = await world.open(device);

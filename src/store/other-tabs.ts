@@ -38,6 +38,8 @@ export class OtherTabs {
   readonly #node: RingNode;
   /** The nodes whose tabs ran at the last look. */
   readonly #running = new Set<NodeId>();
+  /** For each of them, at how many looks in a row it was linked. After two, the nodes have had time to compare. */
+  readonly #linkedLooks = new Map<NodeId, number>();
   /** The nodes whose databases were read since their tabs last ran. */
   readonly #read = new Set<NodeId>();
   /** The copies under way. Each resolves when it has ended, or has had its time. */
@@ -162,6 +164,7 @@ export class OtherTabs {
   /** `wasFrozen`: this tab has just woken, and does not know yet which of its links work. */
   async #lookAtOpen(node: NodeId, wasFrozen = false): Promise<void> {
     const { reach } = this.#node.env;
+    this.#linkedLooks.set(node, this.#isLinked(node) ? (this.#linkedLooks.get(node) ?? 0) + 1 : 0);
     const answerMs = !wasFrozen && reach.linked().includes(node) ? wait.answerOfLinked : wait.answer;
     if (this.#isLinked(node) || (await this.#orphans.isRunning(node, answerMs))) {
       this.#running.add(node);
@@ -176,12 +179,13 @@ export class OtherTabs {
     await this.#tellUnsynced(node);
   }
 
-  /** A tab that has run beside this one until it closed may be reloading, and has passed on all writes but its uploads. */
+  /** A tab that was in step with this one until it closed may be reloading, and has passed on all writes but its uploads. */
   async #lookAtClosed(node: NodeId): Promise<void> {
     if (this.#read.has(node)) return;
     this.#read.add(node);
     const awaitsHeir = this.#node.env.times.heirAfter > 0;
-    if (awaitsHeir && !this.#running.has(node)) return this.#copy(node);
+    const wasInStep = this.#running.has(node) && (this.#linkedLooks.get(node) ?? 0) >= 2;
+    if (awaitsHeir && !wasInStep) return this.#copy(node);
     const unsynced = await this.#tellUnsynced(node);
     if (awaitsHeir && unsynced.some(isChunk)) await this.#copy(node);
   }
