@@ -7,6 +7,7 @@
  *   --from N        begin with this seed (1)
  *   --devices N     give each room so many devices; by default, a seed draws 2 to 6
  *   --rescues       also draw new secrets, lost phones, log-outs, new server names, backups, freed files and wrong clocks
+ *   --mixed         like --rescues for every fourth seed
  *   --story TEXT    play the scripted stories with this in their title; a seed then draws only names and delays
  *   --messages      like --trace, with the messages of all nodes
  *   --workers N     use N processes (2)
@@ -25,6 +26,7 @@ const { values } = parseArgs({
     seed: { type: 'string' },
     devices: { type: 'string' },
     rescues: { type: 'boolean' },
+    mixed: { type: 'boolean' },
     story: { type: 'string' },
     trace: { type: 'boolean' },
     messages: { type: 'boolean' },
@@ -41,7 +43,8 @@ function whole(name: string, text: string, least = 1): number {
 }
 
 function tasksOf(titles: readonly string[]): Task[] {
-  const { seed, story: text, messages, rescues } = values;
+  const { seed, story: text, messages } = values;
+  const hasRescues = (each: number) => values.rescues || (values.mixed && each % 4 === 3);
   const from = seed === undefined ? whole('from', values.from) : whole('seed', seed);
   const length = whole('seeds', values.seeds ?? ((seed ?? text) === undefined ? '20' : '1'));
   const devices = values.devices === undefined ? undefined : whole('devices', values.devices, 2);
@@ -49,7 +52,7 @@ function tasksOf(titles: readonly string[]): Task[] {
   const stories = text === undefined ? [undefined] : titles.filter((title) => title.includes(text));
   if (stories.length === 0) throw new UsageError(`no story has '${text}' in its title`);
   return stories.flatMap((story) =>
-    Array.from({ length }, (_, at) => ({ seed: from + at, story, devices, rescues, trace })),
+    Array.from({ length }, (_, at) => ({ seed: from + at, story, devices, rescues: hasRescues(from + at), trace })),
   );
 }
 

@@ -48,6 +48,8 @@ export class SentOnceChecker {
   }
 
   stepped(id: NodeId, input: Input, { sends }: Ready): void {
+    // A link takes the values with it that were on their way. Those that have arrived are on the peer's disk.
+    if (input.type === 'peer-down') this.#counts.get(`${id} ${input.peer}`)?.names.clear();
     if (input.type === 'message')
       for (const { key, dot } of longValuesIn(input.message))
         this.#count(id, input.from).got.add(`${key} ${dotName(dot)}`);

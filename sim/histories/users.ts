@@ -1,7 +1,7 @@
 /** The users of a room whose invitation changes. They send each other the newest one, and answer the questions of the room's menu. */
 import { joinBranches, resolveSetAside } from '../../src/index.ts';
 import { oneOf, type Scene } from './events.ts';
-import { flawsOf, isAccountedFor, isPhoto } from './ledger.ts';
+import { type Edit, flawsOf, isAccountedFor, isPhoto, isSynced } from './ledger.ts';
 import { LostPhone } from './lost-phone.ts';
 import { patience } from './onlooker.ts';
 import type { Page } from './page.ts';
@@ -16,6 +16,8 @@ export class Users implements Watcher {
   lostPhone: LostPhone | undefined;
   readonly #scene: Scene;
   readonly #answering = new Set<Page>();
+  /** When each device last got a new invitation. */
+  readonly #invitedAt = new Map<Device, number>();
   /** When each page was last seen with data that had yet to come along. */
   readonly #unsettledAt = new WeakMap<Page, number>();
 
@@ -31,6 +33,7 @@ export class Users implements Watcher {
     if ((device.lastAddress ?? invitation) !== invitation) {
       log.note(`${device.name} gets invitation ${this.invitations.length - 1}`);
       ledger.moving.add(device);
+      this.#invitedAt.set(device, clock.now);
     }
     device.lastAddress = invitation;
   }
@@ -71,10 +74,24 @@ export class Users implements Watcher {
     if ((setAside || branched) && !this.#answering.has(page))
       this.#answer(page).catch((error) => page.store.closed.aborted || log.failed(error));
     if (!ledger.moving.has(device)) return;
+    if (setAside || this.lostPhone?.exposed.has(device)) this.#giveUpDoubtfulDeletes(device);
     if (setAside || branched || freshness !== 'current' || flawsOf(page.shown, ledger.heldBy(device)).length > 0)
       this.#unsettledAt.set(page, clock.now);
     const since = Math.max(this.#unsettledAt.get(page) ?? page.shownAt, page.tab.resumedAt);
     if (clock.now - since >= patience.inherited) ledger.moving.delete(device);
+  }
+
+  /** In a database that is set aside, the delete of an item looks like the finder's if the room lacks another device's write of that item. */
+  #giveUpDoubtfulDeletes(device: Device): void {
+    const { ledger, log, server } = this.#scene.world;
+    const isForeign = (edit: Edit): boolean => edit.author !== device && !(server.hasKeeper && isSynced(edit));
+    const deletesOf = (edit: Edit): Edit[] => (edit.kind === 'delete' ? [edit] : edit.replacedBy.flatMap(deletesOf));
+    const held = ledger.heldBy(device, this.#invitedAt.get(device));
+    for (const edit of ledger.edits.filter((each) => each.kind === 'title' && isForeign(each)).flatMap(deletesOf)) {
+      if (!held.includes(edit) || !edit.holders.delete(device)) continue;
+      if (!server.hasKeeper) edit.syncedAt = undefined;
+      log.count('excused: a delete is set aside');
+    }
   }
 
   async #answer(page: Page): Promise<void> {

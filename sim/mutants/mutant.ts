@@ -29,6 +29,8 @@ export interface InHistories {
   readonly check: string;
   /** The title of a story, if few seeded histories show the bug. */
   readonly story?: string;
+  /** If true, the seeds are those of `--rescues`. */
+  readonly rescues?: boolean;
 }
 
 export interface Needs {

@@ -11,7 +11,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import { createSealedSecret, createSecret, json, revokeInvitation } from '../../src/index.ts';
+import { createSealedSecret, createSecret, json, openSync, revokeInvitation } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 
 /** A folder in which the command finds the package for WebRTC. */
@@ -177,6 +177,17 @@ describe('a kept node', { timeout: 180_000 }, () => {
     await using tab = await openTab(old);
     await (await keep(linkWith(await revokeInvitation(tab)))).logs('has taken over');
     expect((await tab.get('only here')).values).toEqual([1]);
+  });
+
+  test('[SEC-29] a script doubts what the device that it shuts out has confirmed', async () => {
+    const old = linkWith(createSecret());
+    await using script = await openTab(old);
+    await using lost = await openNode(old, { join: 'now', zone: 'phone' });
+    await script.put('list', 1);
+    await openSync(script).whenSynced();
+    await lost.close();
+    await revokeInvitation(script);
+    await expect.poll(() => openSync(script).snapshot().unsynced).toBe(1);
   });
 
   test('[SEC-22] sets its file aside if it has met a device under a revoked invitation', async () => {

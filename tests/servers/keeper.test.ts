@@ -270,7 +270,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
   );
 
   test('[SEC-21] takes one of two revocations at once, and a kill does not undo it', async () => {
-    const old = { room: 'kitchen', secret: createSecret() };
+    const old = { room: '~kitchen', secret: createSecret() };
     await using first = await serve();
     await keepRoom(first, old);
     await using one = await openTab(first, old);
@@ -280,8 +280,9 @@ describe('the keeper', { timeout: 180_000 }, () => {
     const secrets = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? outcome.value : []));
     expect(secrets).toHaveLength(1);
     await using second = await serve();
-    expect(await nameIn(second, { ...old, secret: secrets.join() })).toEqual(['kitchen']);
+    expect(await nameIn(second, { ...old, secret: secrets.join() })).toEqual(['~kitchen']);
     expect(await nameIn(second, old)).toEqual([]);
+    expect(await tabring.run('export', `${second.url}/#/r/~kitchen?s=${old.secret}`)).toMatch(/was replaced.*exit 1$/s);
   });
 
   test('[KEEP-5] [KEEP-6] refuses with a reason', async () => {

@@ -108,6 +108,16 @@ Blob.prototype.arrayBuffer = function () {
   return later(2).then(() => reading);
 };
 
+// Node keeps a listener with a `signal` in a global registry. A killed tab never aborts that, so its whole history would stay in memory.
+const { addEventListener } = EventTarget.prototype;
+EventTarget.prototype.addEventListener = function (type, listener, options) {
+  if (typeof options !== 'object' || !options.signal) return addEventListener.call(this, type, listener, options);
+  const { signal, ...rest } = options;
+  if (signal.aborted) return;
+  addEventListener.call(this, type, listener, rest);
+  signal.addEventListener('abort', () => this.removeEventListener(type, listener, rest), { once: true });
+};
+
 export const tabGlobals = [
   'addEventListener',
   'removeEventListener',

@@ -22,6 +22,14 @@ type Listener = (event: Event) => void;
 
 for (const [name, value] of Object.entries(fake)) if (name.startsWith('IDB')) Reflect.set(globalThis, name, value);
 
+/** A frozen tab gets `upgradeneeded` after fake-indexeddb has dispatched it. In a browser, the transaction is active during the listener. */
+function deliver(event: Event, listener: Listener): void {
+  const upgrade: Transaction | undefined =
+    event.type === 'upgradeneeded' ? Object(event.target).transaction : undefined;
+  if (upgrade?._state === 'inactive') upgrade._state = 'active';
+  listener(event);
+}
+
 // Each listener runs as a step of the tab that has added it.
 const target: EventTarget = Object.getPrototypeOf(fake.IDBRequest.prototype);
 const { addEventListener, removeEventListener } = target;
@@ -29,7 +37,7 @@ const steps = new WeakMap<Listener, Listener>();
 Object.assign(target, {
   addEventListener(type: string, listener: Listener, options?: AddEventListenerOptions) {
     const program = runningProgram();
-    if (program && !steps.has(listener)) steps.set(listener, (event) => program.step(() => listener(event)));
+    if (program && !steps.has(listener)) steps.set(listener, (event) => program.step(() => deliver(event, listener)));
     addEventListener.call(this, type, steps.get(listener) ?? listener, options);
   },
   removeEventListener(type: string, listener: Listener, options?: EventListenerOptions) {
