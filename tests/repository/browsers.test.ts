@@ -56,6 +56,7 @@ const notMissed = {
   'AbortSignal.reason': 'a reason is made up',
   'Intl.Segmenter': 'texts are shortened by code points',
   'Navigator.share': 'the menu offers to copy the link',
+  'HTMLElement.togglePopover': 'a notice floats by its z-index',
   reportError: 'the console is told',
   'Navigator.permissions': 'such a browser has no Local Network Access either',
   'Permissions.query': 'as above',
