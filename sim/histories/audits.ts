@@ -92,7 +92,6 @@ export async function reunion(world: World): Promise<void> {
     await expectShown(world, 'lost', page, due, transferMs);
     await world.synced(page, transferMs);
     if (at === 0 || !server.hasKeeper) await expectCopies(world, page, due);
-    if (at === 0 && !server.hasKeeper) await expectPhotos(world, 'lost', page, due);
     const transfers = () => page.tab.call(() => openTransfers(page.store).snapshot());
     if (!(await until(() => transfers().length === 0, transferMs)))
       log.report('stays-unsynced', `${page.tab.name} still has the transfers ${JSON.stringify(transfers())}`);
@@ -101,6 +100,8 @@ export async function reunion(world: World): Promise<void> {
   const pages = await Promise.all(devices.map(attend));
   // `same-list` gets its turn.
   await sleep(Math.max(...pages.map(({ shownAt }) => shownAt)) + patience.equal + 600 - clock.now);
+  // A visitor has only the photos that it has opened, so the others must be there.
+  if (pages[0] && !server.hasKeeper) await expectPhotos(world, 'lost', pages[0], due);
   const texts = () => new Set(pages.map(({ provider }) => provider.doc.getText().toString()));
   if (!(await until(() => texts().size === 1, patience.equal)))
     log.report('same-text', 'the devices show different texts');

@@ -106,6 +106,7 @@ function noteRestores({ ledger, log }: World, page: Page, backup: Backup): Edit[
     log.note(`${tab.name} writes ${restore.name} for ${edit.name}`);
     // An absent device's later title stays, as if the item had never been deleted.
     restore.replacedBy = edit.replacedBy.filter(({ kind }) => kind === 'title');
+    restore.harmedBy.push(...edit.harmedBy.filter(({ kind }) => kind === 'title'));
     edit.restoredBy.push(restore);
     if (gone.includes(edit) || backup.texts.includes(edit)) restores.push(restore);
   }
