@@ -421,6 +421,25 @@ test('the recipe "who added this" in the guide names the author', async () => {
   expect(log.mock.calls).toEqual([['tea, by Ann']]);
 });
 
+test('[SIG-40] the example of a login in the guide shows its button, and closes the store first', async () => {
+  const transport = Object.assign(new MemoryHub().transport(), { server: () => ({ trouble: 'login' as const }) });
+  const store = await tabring.openStore({ room: 'kitchen', ports: { transport, storage: new MemoryStorage() } });
+  const loginButton = Object.assign(new EventTarget(), { hidden: true });
+  const goToLogin = vi.fn(() => store.closed.aborted);
+  const { openSync } = tabring;
+
+  // example begins
+  openSync(store).subscribe(({ server }) => {
+    loginButton.hidden = server !== 'login';
+  });
+  loginButton.addEventListener('click', () => store.close().then(goToLogin));
+  // example ends
+
+  expect(loginButton.hidden).toBe(false);
+  loginButton.dispatchEvent(new Event('click'));
+  await vi.waitFor(() => expect(goToLogin).toHaveReturnedWith(true));
+});
+
 test('the example without a server in the guide runs, and prints what it says', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const openStore = (options: tabring.StoreOptions<Uint8Array>) =>
