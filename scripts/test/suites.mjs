@@ -99,7 +99,7 @@ const histories = {
   inBackground: true,
   run: async (shell) =>
     findNewerNode()
-      ? simulation(quickSim, 'histories', '--mixed', '--seeds=19', '--workers=1').run(shell)
+      ? simulation(quickSim, 'histories', '--mixed', '--seeds=30', '--workers=1').run(shell)
       : { ok: true, count: { passed: 0, failed: [], skipped: [withoutNewerNode] } },
 };
 
