@@ -27,3 +27,11 @@ test.each([
   show(returned);
   expect([pageInvitation('list').secret, location.search, notes.size]).toEqual([secret, search, 0]);
 });
+
+test('[SIG-41] a page with its own router keeps its hash, which may be its only invitation', async () => {
+  vi.resetModules();
+  vi.stubGlobal('sessionStorage', { setItem: () => undefined });
+  show('/#/r/kitchen');
+  (await import('./login.ts')).goToLogin();
+  expect(location.href).toMatch(/tabring-login=\d+#\/r\/kitchen$/);
+});

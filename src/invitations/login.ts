@@ -4,17 +4,23 @@
 const parameter = 'tabring-login';
 const note = 'tabring/before-login';
 
+/** Whether this page calls `pageInvitation`. No code would give a page with its own router its hash back. */
+let restoresHash = false;
+
 /**
  * Loads this page from its server and not from the service worker, so that a proxy can show its login. Afterwards `pageInvitation` returns
- * to the same room, whose unsynced edits have stayed on this device. Close the store first.
+ * to the same room, whose unsynced edits have stayed on this device. A page that does not call `pageInvitation` keeps its hash.
+ * Close the store first.
  */
 export function goToLogin(): void {
   const address = new URL(location.href);
   address.searchParams.set(parameter, String(Date.now()));
   try {
-    sessionStorage.setItem(note, address.hash);
-    // Redirects pass the hash on, so a login page at another site could read the room's secret.
-    address.hash = '';
+    if (restoresHash) {
+      sessionStorage.setItem(note, address.hash);
+      // Redirects pass the hash on, so a login page at another site could read the room's secret.
+      address.hash = '';
+    }
   } catch {
     // The address may have the only copy of the secret.
   }
@@ -23,6 +29,7 @@ export function goToLogin(): void {
 
 /** Restores the address that the page had before `goToLogin`. */
 export function returnFromLogin(): void {
+  restoresHash = true;
   const hash = takeNote();
   const search = location.search.replace(new RegExp(`[?&]${parameter}=[^&]*`), '').replace(/^&/, '?');
   if (!hash && search === location.search) return;

@@ -3,6 +3,7 @@ import { SignalingError } from '../api/errors.ts';
 import { timerClock } from '../runtime/timer-clock.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
+import { takeFailure } from './failed-opening.ts';
 import { openStore } from './open-store.ts';
 import { newDisk, open, optionsOn, until, within } from './store.fixture.ts';
 
@@ -162,4 +163,13 @@ test.each([
 ])('[API-1] a port that is none, or that this host lacks, is a TypeError that names it: %#', async (ports, saying) => {
   const opening = Reflect.apply(openStore, undefined, [{ room: 'r', signaling: 'ws://localhost:1', ports }]);
   await expect(opening).rejects.toThrow(saying);
+});
+
+test('[API-30] a badge that loads late gets the error of the last opening, once', async () => {
+  const fail = () => openStore({ room: '' }).catch((error: unknown) => error);
+  const error = await fail();
+  expect([takeFailure(), takeFailure()]).toEqual([error, undefined]);
+  await fail();
+  await (await open(new MemoryHub(), newDisk())).close();
+  expect(takeFailure()).toBeUndefined();
 });

@@ -12,6 +12,7 @@ import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { browserHost } from '../browser/ports.ts';
 import { givenHost, type StoreHost } from '../runtime/host.ts';
 import { sealingOf } from '../sealed/sealing.ts';
+import { announceFailure, takeFailure } from './failed-opening.ts';
 import { KeyedQueue } from './keyed-queue.ts';
 import { checkBrowser } from './required-features.ts';
 import { asGiven, checkPorts, type StoreSettings, settingsOf } from './settings.ts';
@@ -28,11 +29,13 @@ import { NodeStore } from './store.ts';
  */
 export function openStore<T = Uint8Array>(options: StoreOptions<T>): Promise<Store<T>>;
 export async function openStore(given: StoreOptions<unknown>): Promise<Store<unknown>> {
+  // An earlier failure no longer counts.
+  takeFailure();
   try {
     return await openInTurn(given);
   } catch (error) {
     // A badge has no store yet, and the caller may catch the error ([API-30]).
-    if (!given?.signal?.aborted) globalThis.dispatchEvent?.(new CustomEvent('tabring-open-failed', { detail: error }));
+    if (!given?.signal?.aborted) announceFailure(error);
     throw error;
   }
 }

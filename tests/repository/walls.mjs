@@ -701,7 +701,7 @@ export const walls = {
     is: 'the entry `tabring/elements`: the badge and the menu of a room, for any page',
     imports: [
       'src/index.ts',
-      'src/store/{day-offer,free-offer}.ts',
+      'src/store/{day-offer,failed-opening,free-offer}.ts',
       'src/bindings/opened-with.ts',
       'src/names/name-length.ts',
       'web/room-parts',

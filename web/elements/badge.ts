@@ -1,7 +1,8 @@
 /** `<tabring-badge>` ([APP-3]). Invariant: its height is the same in all states, so a notice that needs more room floats above the page ([APP-8]). */
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { goToLogin } from '../../src/index.ts';
+import { formatInvitation, goToLogin } from '../../src/index.ts';
+import { takeFailure } from '../../src/store/failed-opening.ts';
 import { PageUpdate } from '../room-parts/page-update.ts';
 import type { BadgeElement, ShownTransfer } from './api.ts';
 import type { TextName } from './english.ts';
@@ -48,6 +49,7 @@ export class Badge extends RoomElement implements BadgeElement {
     } else {
       // React's binding takes a store away when it stops.
       if (!this.#report?.hasStopped) this.#report = undefined;
+      this.#openingError ??= takeFailure();
       addEventListener('tabring-open-failed', this.#openingFailed, { signal });
     }
     this.#underWay = [];
@@ -59,7 +61,7 @@ export class Badge extends RoomElement implements BadgeElement {
   }
 
   readonly #openingFailed = (event: Event): void => {
-    this.#openingError = Reflect.get(event, 'detail');
+    this.#openingError = takeFailure() ?? Reflect.get(event, 'detail');
     this.refresh();
   };
 
@@ -177,9 +179,16 @@ export class Badge extends RoomElement implements BadgeElement {
     if (remedy === 'logIn' || remedy === 'tryAgain') return () => this.leavePage(goToLogin);
     if (remedy !== 'openMoved') return menu?.offers(remedy) ? () => menu.choose(remedy) : undefined;
     return () => {
-      const address = new URL(new URL(menu?.link ?? location.href).hash, this.#report?.state.movedTo);
+      const address = new URL(new URL(menu?.link ?? this.#linkWithoutMenu).hash, this.#report?.state.movedTo);
       return this.leavePage(() => location.assign(address));
     };
+  }
+
+  /** Another site cannot read the secrets that this one has stored, so the link must have the secret. */
+  get #linkWithoutMenu(): string {
+    const options = this.storeOptions;
+    const lacksSecret = options?.secret && options.room.startsWith('~') && !location.hash.includes('&s=');
+    return lacksSecret ? formatInvitation(options, location.href) : location.href;
   }
 
   #button(text: TextName, press: () => unknown, kind?: 'primary') {

@@ -40,6 +40,8 @@ export const english = {
   moved: 'This app has moved to {host}.',
   movedSending: 'Your changes are being sent there …',
   movedUnsynced: 'Some changes are only here. Save a backup, and open it in the menu there.',
+  movedUnkept:
+    'The server has no copy of this room. Save a backup. If the room is empty there, open the backup in the menu.',
   openMoved: 'Open the new address',
   decide: 'Decide now',
   later: 'Later',

@@ -45,6 +45,8 @@ export const german: Record<TextName, string> = {
   moved: 'Diese App ist nach {host} umgezogen.',
   movedSending: 'Deine Änderungen werden dorthin gesendet …',
   movedUnsynced: 'Einige Änderungen gibt es nur hier. Speichere eine Sicherung und öffne sie dort im Menü.',
+  movedUnkept:
+    'Der Server hat keine Kopie dieses Raums. Speichere eine Sicherung. Ist der Raum dort leer, öffne sie im Menü.',
   openMoved: 'Neue Adresse öffnen',
   decide: 'Jetzt entscheiden',
   later: 'Später',

@@ -11,6 +11,7 @@ test.each<[Partial<SyncState>, string[]]>([
   [{ keeper: 'full' }, ['serious', 'space']],
   [{ reach: 'offline' }, ['line']],
   [{ movedTo }, ['card', 'openMoved']],
+  [{ movedTo, saved: 'devices', keeper: 'none' }, ['card', 'backup', 'openMoved']],
   [{ movedTo, unsynced: 1 }, ['card']],
   [{ movedTo, setAside: 1 }, ['card', 'setAside']],
   [{ movedTo, unsynced: 1, server: 'login' }, ['serious', 'backup', 'openMoved']],

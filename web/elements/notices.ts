@@ -63,7 +63,12 @@ export function noticesOf({ state, alarms, isClosed, hasNewVersion, options }: S
 /** The page at the new address cannot read this one's data ([SIG-42]). */
 function movedNotice({ unsynced, saving, saved, server, reach, keeper, setAside }: SyncState): Notice {
   if (setAside) return { ...notice('moved', 'card', 'setAside'), addition: 'setAsideNotice' };
-  if (unsynced === 0 && !saving && saved !== 'checking') return notice('moved', 'card', 'openMoved');
+  if (unsynced === 0 && !saving && saved !== 'checking') {
+    // Without a keeper, all copies may be at the old address.
+    return saved === 'server'
+      ? notice('moved', 'card', 'openMoved')
+      : { ...notice('moved', 'card', 'backup', 'openMoved'), addition: 'movedUnkept' };
+  }
   const isStuck = server || reach === 'nobody' || reach === 'offline' || ['full', 'refused', 'absent'].includes(keeper);
   return isStuck && unsynced > 0
     ? { ...notice('moved', 'serious', 'backup', 'openMoved'), addition: 'movedUnsynced' }

@@ -21,10 +21,10 @@ class Socket extends EventTarget {
   close(): void {}
 }
 
-type Proxy = (request: RequestInit) => unknown;
+type Proxy = (request: RequestInit, url: URL) => unknown;
 
 function behind(proxy: Proxy, signaling?: SignalingFunction) {
-  vi.stubGlobal('fetch', async (_: URL, request: RequestInit) => proxy(request));
+  vi.stubGlobal('fetch', async (url: URL, request: RequestInit) => proxy(request, url));
   const address = new ServerAddress(signaling ? () => addressFrom(signaling) : new URL(server));
   const none = () => undefined;
   const events = { welcome: none, joined: none, left: none, signal: none, changed: none, rejected: none };
@@ -97,6 +97,21 @@ test('[SIG-42] the client follows its site, and says what the new server needs',
   admitted = 'wss://new.example/apps/?room=abc';
   await pass(5100);
   expect(client.state).toBe('open');
+});
+
+test.each([
+  ['/signal', undefined],
+  ['/', 'https://new.example/list/?team=a'],
+])('[SIG-42] if all below %s redirects, the page has moved to %s', async (path, movedTo) => {
+  vi.stubGlobal('location', new URL('https://old.example/list/?team=a'));
+  admitted = 'wss://new.example/signal';
+  const moved = redirects(tabringAt('https://new.example/signal'));
+  const { client, address } = behind(
+    (request, url) => (url.pathname.startsWith(path) ? moved(request, url) : says(200)()),
+    () => 'wss://old.example/signal',
+  );
+  await pass(2000);
+  expect([client.state, address.movedTo]).toEqual(['open', movedTo]);
 });
 
 test('[SIG-42] the client returns when the redirect ends', async () => {

@@ -48,6 +48,7 @@ export async function diagnose(failure: Failure, address: ServerAddress): Promis
   if (answer === 'none') return { trouble: await blockedByBrowser(given) };
   if (answer === 'redirect') return ofRedirect(given, address);
   address.newSite = undefined;
+  address.hasPageMoved = false;
   if (answer === 'down') return { server: 'down' };
   if (answer === 'login') return { ...refusing(address.failure ?? loginAt(given)), server: 'login' };
   if (answer === 'server') return refusing(address.failure ?? errorAt(given, notOpened(given)));
@@ -65,6 +66,8 @@ async function ofRedirect(given: URL, address: ServerAddress): Promise<Diagnosis
   if (site === undefined) return tried ? { server: 'down' } : refusing(loginAt(given));
   // A program keeps its data when it gets another address.
   if (globalThis.location === undefined) return refusing(errorAt(given, `has moved to ${site}: use that address`));
+  address.hasPageMoved ||=
+    location.pathname.startsWith(given.pathname) || (await askHost(new URL(location.href))) === 'redirect';
   address.newSite = site;
   if (tried?.href !== site.href) return {};
   const why = `has moved to ${site}, which takes no socket of this page: add ${location.origin} to its TABRING_ORIGINS`;

@@ -17,6 +17,8 @@ export class ServerAddress {
   failure: SignalingError | undefined;
   /** The server to which the given address redirects. */
   newSite: URL | undefined;
+  /** False if only the server has moved. Its new host must then not get the page's invitation. */
+  hasPageMoved = false;
   readonly #renew: (() => Promise<URL>) | undefined;
 
   /** A function rejects only with a SignalingError. */
@@ -28,8 +30,9 @@ export class ServerAddress {
   /** This page at the new site. */
   get movedTo(): string | undefined {
     const { given, newSite } = this;
-    if (given === undefined || !newSite?.pathname.endsWith(given.pathname)) return newSite?.href;
-    return newSite.href.slice(0, -given.pathname.length) + location.pathname;
+    if (given === undefined || newSite === undefined || !this.hasPageMoved) return undefined;
+    if (!newSite.pathname.endsWith(given.pathname)) return newSite.href + location.search;
+    return newSite.href.slice(0, -given.pathname.length) + location.pathname + location.search;
   }
 
   /** Calls `dial` unless the signal aborts first. Without a function, it does so at once. */
