@@ -17,6 +17,7 @@ export class Log {
   readonly violations: Violation[] = [];
   /** How often each event and each check has taken place. */
   readonly counts: Record<string, number> = {};
+  onViolation = (_check: string): void => undefined;
   readonly #hash = createHash('sha256');
   readonly #print: ((line: string) => void) | undefined;
 
@@ -47,6 +48,7 @@ export class Log {
     if (this.violations.some((earlier) => earlier.check === check)) return;
     this.detail(`VIOLATION of ${check}: ${text}`);
     this.violations.push({ check, text: `${time()}: ${text}` });
+    this.onViolation(check);
   };
 
   readonly failed = (error: unknown): void => {

@@ -181,6 +181,23 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     expectNone(adas, ofFinder);
   }),
 
+  '[SEC-30] a wrong clock does not time a revocation that the keeper tells before its welcome': kept(async (world) => {
+    const [ada, ben, phone] = [await world.found(), world.addDevice(), world.addDevice()];
+    world.retire(phone);
+    await meet(world, ben, phone);
+    await world.backUpKeeper();
+    await revoke(world, ada);
+    await world.restoreKeeper();
+    await world.open(ben);
+    const ofFinder = await vandalize(world, phone);
+    world.ledger.forgetDevice(ben);
+    await meet(world, ada);
+    ben.skewMs = 40 * dayMs;
+    const page = await world.open(ben, world.invitation);
+    await soon(() => page.state.setAside);
+    expectNone(page, ofFinder);
+  }),
+
   '[SEC-22] data that is set aside comes along when the user agrees': unkept(async (world) => {
     const [ben, cleo] = [await world.found(), world.addDevice()];
     const ada = world.addDevice();

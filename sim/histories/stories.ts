@@ -104,12 +104,13 @@ export const stories: Readonly<Record<string, Story>> = {
     const device = await world.found();
     device.line.state = 'offline';
     const first = await world.open(device);
-    first.tab.globals = { ...first.tab.globals, RTCPeerConnection: undefined };
-    const second = await world.open(device);
+    const tab = world.newTab(device);
+    tab.globals = { ...tab.globals, RTCPeerConnection: undefined };
+    const second = await world.load(tab);
     await sleep(100);
     first.tab.kill();
     await sleep(5000);
-    assert.equal(second.shown.size, 1);
+    assert.equal(second?.shown.size, 1);
   }),
 
   '[ID-11] a frozen tab costs no second copy of a synced photo': kept(async (world) => {

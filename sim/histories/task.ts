@@ -7,6 +7,8 @@ export interface Task {
   readonly story?: string | undefined;
   readonly devices?: number | undefined;
   readonly rescues?: boolean | undefined;
+  /** The run ends when this check fails, since a broken product makes the rest slow. */
+  readonly endsAt?: string;
   readonly trace?: 'events' | 'messages' | undefined;
 }
 

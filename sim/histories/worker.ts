@@ -34,7 +34,10 @@ async function play(task: Task): Promise<Outcome> {
     .run(async () => {
       world = new World(log, scratch, story?.hasKeeper ?? drawsKeeper(seed));
       await world.server.start();
-      await (story ? story.play(world) : playHistory(world, task));
+      const found = new Promise<void>((resolve) => {
+        log.onViolation = (check) => check === task.endsAt && resolve();
+      });
+      await Promise.race([story ? story.play(world) : playHistory(world, task), found]);
     })
     .catch(log.failed);
   world?.end();

@@ -15,8 +15,8 @@ type Sources = ReadonlyMap<string, string>;
 /** Those of the core, and of the folders above it that have planted bugs. */
 export function coreSources(): Sources {
   const filesIn = (folder: string) => readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  const above = ['../collection', '../yjs', '../store', '../browser', '../node', '../secret', '../files'].flatMap(
-    (folder) => filesIn(corePath + folder).map((file) => `${folder}/${file}`),
+  const above = ['../collection', '../yjs', '../store', '../browser', '../node', '../files'].flatMap((folder) =>
+    filesIn(corePath + folder).map((file) => `${folder}/${file}`),
   );
   const all = [...filesIn(corePath), ...above];
   const files = all.filter((file) => file.endsWith('.ts') && !/\.(test|fixture)\.ts$/.test(file));

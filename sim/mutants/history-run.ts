@@ -16,7 +16,9 @@ export async function huntInHistories(
   );
   const sound = await Runner.start();
   const fails = async (runner: Runner, seed: number): Promise<boolean> =>
-    (await runner.play({ seed, story, rescues })).violations.some((violation) => violation.check === check);
+    (await runner.play({ seed, story, rescues, endsAt: check })).violations.some(
+      (violation) => violation.check === check,
+    );
   const seeds = [...new Set([mutant.seed ?? 1, ...Array.from({ length: story ? 1 : most }, (_, at) => at + 1)])];
   try {
     for (const [at, seed] of seeds.entries())

@@ -9,9 +9,12 @@ const toleranceMs = 60_000;
 class ServerClock {
   /** In ms, ahead of this machine's wall clock. */
   #lead = 0;
+  /** Whether a server has welcomed this program. */
+  isSet = false;
 
   /** `now`: that field of a welcome. Earlier servers leave it out, and the machine's own clock counts. */
   told(now: number | undefined): void {
+    this.isSet = true;
     if (now === undefined) return;
     const lead = now - Date.now();
     this.#lead = Math.abs(lead) > toleranceMs ? lead : 0;

@@ -26,7 +26,8 @@ const write = (kind: Kind, prefix: string, text: string): void =>
 export const contactNotesOf = (prefix: string): ContactNotes => ({
   isRetired: () => read('retired', prefix) !== undefined,
   retire: (voucher) => noteRetired(prefix, voucher),
-  met: () => write('met', prefix, String(serverClock.now())),
+  // A clock that is set back must not hide an earlier contact.
+  met: () => write('met', prefix, String(Math.max(serverClock.now(), metAt([prefix]) ?? 0))),
   isRevoking: () => read('revoking', prefix) === 'true',
   noteRevoking: (isRevoking) => write('revoking', prefix, String(isRevoking)),
 });

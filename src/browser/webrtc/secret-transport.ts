@@ -6,6 +6,7 @@ import { keysOf } from '../../secret/keys.ts';
 import { handleOf } from '../../secret/lineage.ts';
 import type { RoomSecrets } from '../../secret/room-secrets.ts';
 import { admissionOf } from '../../secret/sealed-secret.ts';
+import { serverClock } from '../../secret/server-clock.ts';
 import { RevokingTransport } from './revoking-transport.ts';
 import { type MakeSecretTransport, RotatingTransport } from './rotating-transport.ts';
 import { type WebRtcOptions, WebRtcTransport } from './transport.ts';
@@ -15,6 +16,8 @@ export function secretTransportOf(
   secrets: RoomSecrets,
 ): TransportPort {
   const { app, room } = secrets.named;
+  // The keeper and the tabs of this browser can link before the welcome. Their lineage is also in that welcome, or on this device's disk.
+  const knowsTime = (): boolean => serverClock.isSet || options.signaling === false;
   const make: MakeSecretTransport<WebRtcTransport> = (secret, replaced) => {
     const keys = keysOf(secret, app, room);
     // Peers that have only an old secret neither hear the lineage nor add to it.
@@ -29,9 +32,9 @@ export function secretTransportOf(
       isRevoking: () => secrets.record.intendedAt !== undefined,
       contactNotes: secrets.disk.contactNotes?.(secret),
       lineage: {
-        known: () => (isPresent() ? secrets.record : {}),
+        known: () => (isPresent() && knowsTime() ? secrets.record : {}),
         heard: (lineage) => {
-          if (isPresent()) secrets.hear(lineage);
+          if (isPresent()) secrets.hear(knowsTime() ? lineage : {});
         },
       },
     });
