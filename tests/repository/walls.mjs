@@ -128,6 +128,7 @@ export const walls = {
       'src/api',
       'src/bindings',
       'src/collection/api.ts',
+      'src/names/user-name.ts',
       'src/presence/open-presence.ts',
       'src/sync/api.ts',
       '@standard-schema/spec',
