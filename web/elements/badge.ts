@@ -1,7 +1,7 @@
 /** `<tabring-badge>` ([APP-3]). Invariant: its height is the same in all states, so a notice that needs more room floats above the page ([APP-8]). */
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { formatInvitation, goToLogin } from '../../src/index.ts';
+import { formatInvitation, goToLogin, pageRooms } from '../../src/index.ts';
 import { takeFailure } from '../../src/store/failed-opening.ts';
 import { PageUpdate } from '../room-parts/page-update.ts';
 import type { BadgeElement, ShownTransfer } from './api.ts';
@@ -31,6 +31,8 @@ export class Badge extends RoomElement implements BadgeElement {
   readonly #putOff = new Set<TextName>();
   /** A framework may hydrate the badge's children until it gives the badge a store. They stay as they are so long ([APP-10]). */
   #ownsOutput = false;
+  /** Undefined until the site has moved. */
+  #hasOtherRooms: boolean | undefined;
 
   constructor() {
     super();
@@ -84,6 +86,16 @@ export class Badge extends RoomElement implements BadgeElement {
     super.willUpdate(changed);
     if (changed.has('transfers')) this.listenAgain();
     this.#ownsOutput ||= Boolean(this.#report ?? this.#failure);
+    if (this.#report?.state.movedTo) void this.#lookForOtherRooms();
+  }
+
+  async #lookForOtherRooms(): Promise<void> {
+    const menu = menuOf(this.store);
+    if (!menu || this.#hasOtherRooms !== undefined) return;
+    this.#hasOtherRooms = false;
+    const rooms = await pageRooms(menu.name).catch(() => []);
+    this.#hasOtherRooms = rooms.some(({ link, isUnused }) => link !== menu.link && !isUnused);
+    this.refresh();
   }
 
   protected override updated(): void {
@@ -104,6 +116,7 @@ export class Badge extends RoomElement implements BadgeElement {
       alarms: report?.alarms ?? [],
       isClosed: report?.isClosed ?? false,
       hasNewVersion: this.#newVersion.isThere,
+      hasOtherRooms: this.#hasOtherRooms,
       options: this.storeOptions,
     });
     const failure = this.#failure ? failureNotice(this.#failure) : undefined;
@@ -143,7 +156,7 @@ export class Badge extends RoomElement implements BadgeElement {
 
   #noticeCard(notice: Notice, details: unknown = nothing) {
     const buttons = [this.#remedies(notice), this.#button('later', () => this.#putOff.add(notice.text)), details];
-    return floating(notice.addition ?? notice.text, notice.weight === 'serious', this.#textOf(notice), buttons);
+    return floating([notice.text, notice.additions].join(), notice.weight === 'serious', this.#textOf(notice), buttons);
   }
 
   #line(notice: Notice) {
@@ -157,10 +170,10 @@ export class Badge extends RoomElement implements BadgeElement {
     return mayInvite && this.#report?.isEmpty && !this.storeOptions?.readOnly ? this.#remedy('invite') : nothing;
   }
 
-  #textOf({ text, addition }: Notice): string {
+  #textOf({ text, additions = [] }: Notice): string {
     const { say } = this.words;
     const movedTo = this.#report?.state.movedTo;
-    return say(text, movedTo ? { host: new URL(movedTo).host } : {}) + (addition ? ` ${say(addition)}` : '');
+    return [text, ...additions].map((name) => say(name, movedTo ? { host: new URL(movedTo).host } : {})).join(' ');
   }
 
   #remedies({ remedies }: Notice) {

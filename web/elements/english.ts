@@ -33,6 +33,7 @@ export const english = {
   otherTabFrozen:
     'Another tab of this app is asleep, and its changes may be missing here. Switch to it once, or close it.',
   needsLogin: 'The server may want you to log in again. Your changes stay on this device, and are sent afterwards.',
+  loginOrMove: 'If you end up at a new address, come back for the invitation and a backup, and open both there.',
   logIn: 'Log in',
   notLetIn: 'The server does not let this device in. You can go on working. If it lasts, tell its operator.',
   tryAgain: 'Try again',
@@ -42,6 +43,7 @@ export const english = {
   movedUnsynced: 'Some changes are only here. Save a backup, and open it in the menu there.',
   movedUnkept:
     'The server has no copy of this room. Save a backup. If the room is empty there, open the backup in the menu.',
+  movedOtherRooms: 'Your other rooms do not come along. Come back here, and switch to each one to move it.',
   openMoved: 'Open the new address',
   decide: 'Decide now',
   later: 'Later',

@@ -37,6 +37,7 @@ export const german: Record<TextName, string> = {
     'Ein anderer Tab dieser App schläft, und seine Änderungen fehlen hier vielleicht. Wechsle einmal dorthin oder schließe ihn.',
   needsLogin:
     'Der Server verlangt wohl eine neue Anmeldung. Deine Änderungen bleiben auf diesem Gerät und werden danach gesendet.',
+  loginOrMove: 'Landest du bei einer neuen Adresse, hole hier die Einladung und eine Sicherung und öffne beide dort.',
   logIn: 'Anmelden',
   notLetIn:
     'Der Server weist dieses Gerät ab. Du kannst weiterarbeiten. Wenn es so bleibt, wende dich an den Betreiber.',
@@ -47,6 +48,7 @@ export const german: Record<TextName, string> = {
   movedUnsynced: 'Einige Änderungen gibt es nur hier. Speichere eine Sicherung und öffne sie dort im Menü.',
   movedUnkept:
     'Der Server hat keine Kopie dieses Raums. Speichere eine Sicherung. Ist der Raum dort leer, öffne sie im Menü.',
+  movedOtherRooms: 'Deine anderen Räume kommen nicht mit. Komm hierher zurück und ziehe mit jedem einzeln um.',
   openMoved: 'Neue Adresse öffnen',
   decide: 'Jetzt entscheiden',
   later: 'Später',

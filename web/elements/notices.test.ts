@@ -7,7 +7,7 @@ const movedTo = 'https://new.example/';
 
 test.each<[Partial<SyncState>, string[]]>([
   [{ replaced: true, reach: 'offline' }, ['serious', 'paste']],
-  [{ revoking: true, server: 'login' }, ['serious', 'logIn']],
+  [{ revoking: true, server: 'login' }, ['serious', 'logIn', 'invite', 'backup']],
   [{ keeper: 'full' }, ['serious', 'space']],
   [{ reach: 'offline' }, ['line']],
   [{ movedTo }, ['card', 'openMoved']],
@@ -19,6 +19,14 @@ test.each<[Partial<SyncState>, string[]]>([
   const state = { saved: 'server', unsynced: 0, reach: 'keeper', keeper: 'connected', ...change } as SyncState;
   const notices = noticesOf({ state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined });
   expect(notices.map(({ weight, remedies }) => [weight, ...remedies])).toEqual([look]);
+});
+
+test('[APP-7] the notice of a move leads to the other rooms of the device', () => {
+  const state = { saved: 'server', unsynced: 0, movedTo } as SyncState;
+  const situation = { state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined };
+  expect(noticesOf({ ...situation, hasOtherRooms: true })).toMatchObject([
+    { additions: ['movedOtherRooms'], remedies: ['openMoved', 'rooms'] },
+  ]);
 });
 
 test.each([

@@ -9,7 +9,7 @@ export type Remedy = EntryName | 'reload' | 'logIn' | 'tryAgain' | 'openMoved';
 
 export interface Notice {
   readonly text: TextName;
-  readonly addition?: TextName;
+  readonly additions?: readonly TextName[];
   /** A 'line' fits below the status. The others float above the page. 'serious': changes are at risk, or the page is of no use. */
   readonly weight: 'line' | 'card' | 'serious';
   readonly remedies: readonly Remedy[];
@@ -20,10 +20,9 @@ type Look = readonly [weight: Notice['weight'], ...remedies: Remedy[]];
 const notice = (text: TextName, ...[weight, ...remedies]: Look): Notice => ({ text, weight, remedies });
 
 /** A problem without a remedy ends by itself, or outside of the page. */
-const looks: Record<Exclude<Problem, 'moved'>, Look> = {
+const looks: Record<Exclude<Problem, 'moved' | 'needsLogin'>, Look> = {
   stopped: ['serious', 'reload'],
   noSpace: ['serious'],
-  needsLogin: ['serious', 'logIn'],
   shutOutUnknown: ['serious', 'newInvitation'],
   linkReplaced: ['serious', 'paste'],
   serverFull: ['serious', 'space'],
@@ -43,11 +42,12 @@ export interface Situation {
   readonly alarms: readonly AlarmCode[];
   readonly isClosed: boolean;
   readonly hasNewVersion: boolean;
+  readonly hasOtherRooms?: boolean | undefined;
   readonly options: Pick<StoreOptions<unknown>, 'readOnly' | 'secret'> | undefined;
 }
 
 /** In the order in which they get a place. */
-export function noticesOf({ state, alarms, isClosed, hasNewVersion, options }: Situation): Notice[] {
+export function noticesOf({ state, alarms, isClosed, hasNewVersion, hasOtherRooms, options }: Situation): Notice[] {
   const notices = hasNewVersion ? [notice('newVersion', 'line', 'reload')] : [];
   const problem = state && problemOf(state, alarms);
   // A closed store is offline too, but nobody can go on working with it. Neither can a viewer.
@@ -55,24 +55,35 @@ export function noticesOf({ state, alarms, isClosed, hasNewVersion, options }: S
     ? problem !== 'stopped'
     : options?.readOnly && (problem === 'offline' || problem === 'serverDown');
   if (options?.readOnly && !options.secret?.startsWith('sealed.')) notices.push(notice('readOnly', 'card', 'rooms'));
-  if (problem && !isMoot) notices.push(problem === 'moved' ? movedNotice(state) : notice(problem, ...looks[problem]));
+  if (problem && !isMoot) notices.push(problemNotice(problem, state, hasOtherRooms));
   if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));
   return notices;
 }
 
+function problemNotice(problem: Problem, state: SyncState, hasOtherRooms = false): Notice {
+  // A page cannot tell each move from a login.
+  if (problem === 'needsLogin')
+    return { ...notice(problem, 'serious', 'logIn', 'invite', 'backup'), additions: ['loginOrMove'] };
+  if (problem !== 'moved') return notice(problem, ...looks[problem]);
+  const moved = movedNotice(state);
+  const { additions = [], remedies } = moved;
+  if (!hasOtherRooms || !remedies.includes('openMoved')) return moved;
+  return { ...moved, additions: [...additions, 'movedOtherRooms'], remedies: [...remedies, 'rooms'] };
+}
+
 /** The page at the new address cannot read this one's data ([SIG-42]). */
 function movedNotice({ unsynced, saving, saved, server, reach, keeper, setAside }: SyncState): Notice {
-  if (setAside) return { ...notice('moved', 'card', 'setAside'), addition: 'setAsideNotice' };
+  if (setAside) return { ...notice('moved', 'card', 'setAside'), additions: ['setAsideNotice'] };
   if (unsynced === 0 && !saving && saved !== 'checking') {
     // Without a keeper, all copies may be at the old address.
     return saved === 'server'
       ? notice('moved', 'card', 'openMoved')
-      : { ...notice('moved', 'card', 'backup', 'openMoved'), addition: 'movedUnkept' };
+      : { ...notice('moved', 'card', 'backup', 'openMoved'), additions: ['movedUnkept'] };
   }
   const isStuck = server || reach === 'nobody' || reach === 'offline' || ['full', 'refused', 'absent'].includes(keeper);
   return isStuck && unsynced > 0
-    ? { ...notice('moved', 'serious', 'backup', 'openMoved'), addition: 'movedUnsynced' }
-    : { ...notice('moved', 'card'), addition: 'movedSending' };
+    ? { ...notice('moved', 'serious', 'backup', 'openMoved'), additions: ['movedUnsynced'] }
+    : { ...notice('moved', 'card'), additions: ['movedSending'] };
 }
 
 const storageFailures = new Map<unknown, TextName>([

@@ -3,6 +3,7 @@ import type { RoomProperties } from './api.ts';
 import type { EntryName } from './view.ts';
 
 export interface PageMenu extends Pick<RoomProperties, 'store'> {
+  readonly name: string;
   readonly isOpen: boolean;
   /** The room's invitation; undefined if the address names no room. */
   readonly link: string | undefined;

@@ -11,7 +11,7 @@ import { isInstalled } from './installation.ts';
 import { entriesOf } from './menu-entries.ts';
 import { addMenu, menusChanged, type PageMenu } from './page-menus.ts';
 import { RoomElement } from './room-element.ts';
-import { menuStyles } from './styles.ts';
+import { menuStyles, pageButtonStyle } from './styles.ts';
 import type { EntryName, Menu, Press, View } from './view.ts';
 
 interface Action {
@@ -107,6 +107,7 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
     note.setAttribute('role', 'alert');
     // An installed app has no button that reloads it.
     const next = Object.assign(document.createElement('button'), { textContent: this.words.say('continue') });
+    next.style.cssText = pageButtonStyle.cssText;
     next.addEventListener('click', () => location.reload());
     document.body.replaceChildren(note, next);
     next.focus();

@@ -1,10 +1,19 @@
 /** The look of the elements. They inherit the page's font and colour scheme. The `--tabring-…` properties and the parts are public. */
 import { css } from 'lit';
 
+const accent = css`var(--tabring-accent, light-dark(#2757c9, #8fb1ff))`;
+const surface = css`var(--tabring-surface, Canvas)`;
+
+/** For a button in the page itself, which the elements' style sheets do not reach. */
+export const pageButtonStyle = css`
+  min-block-size: 44px; padding: 8px 14px; border: 1px solid transparent; border-radius: 22px; outline-offset: 2px;
+  background: ${accent}; color: ${surface}; font: inherit; font-weight: 600;
+`;
+
 const common = css`
   :host {
-    --_accent: var(--tabring-accent, light-dark(#2757c9, #8fb1ff));
-    --_surface: var(--tabring-surface, Canvas);
+    --_accent: ${accent};
+    --_surface: ${surface};
     --_good: var(--tabring-good, light-dark(#17753b, #6fd695));
     --_bad: var(--tabring-bad, light-dark(#b3361c, #ffa08a));
     --_line: color-mix(in srgb, currentColor 25%, transparent);
@@ -13,7 +22,7 @@ const common = css`
   }
   :host([hidden]) { display: none; }
   * { box-sizing: border-box; }
-  p { margin: 0; }
+  p { margin: 0; text-wrap: pretty; }
   button, input, textarea, summary { min-block-size: 44px; min-inline-size: 44px; padding: 8px 14px; color: inherit; font: inherit; }
   button {
     flex: none; max-inline-size: 100%; border: 1px solid transparent; border-radius: 22px; font-weight: 600;
@@ -44,6 +53,8 @@ export const badgeStyles = css`
   .inline, [part='transfer'] { padding-inline-start: 16px; }
   .inline.serious { color: var(--_bad); font-weight: 600; }
   .inline, .lines span { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
+  /* No "…" gets a line of its own. */
+  .lines:not(:has(.inline, progress)) span { text-wrap: balance; }
   .lines:has(.inline, progress) span, .lines:has(progress) .inline { -webkit-line-clamp: 1; word-break: break-all; }
   [part='transfer'] { align-items: center; }
   [part='transfer'] span { flex: 1; }
