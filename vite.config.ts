@@ -57,7 +57,7 @@ const delivery = (): Plugin => ({
     const code = await readFile(path, 'utf8');
     await writeFile(
       path,
-      code.replace('builtFiles', () => JSON.stringify(files)),
+      code.replaceAll('builtFiles', () => JSON.stringify(files)),
     );
   },
 });

@@ -47,6 +47,18 @@ test.each([
   expect(readFileSync(join(folder, name), 'utf8')).toBe(expected.replace('STAMP', stamp));
 });
 
+test('[APP-20] settings, copies from public/ and the files of the option are editable', () => {
+  const built = ['a.css', 'b.css', 'brand.json', 'env-config.js', 'main.js', 'src/config.js'].map((name) => [
+    `dist/${name}`,
+    '',
+  ]);
+  const project = folderWith({ ...Object.fromEntries(built), 'public/brand.json': '' });
+  const editableIn = (folder: string) =>
+    filesOfPage(join(project, folder), { editable: /\.css$/g }).flatMap(({ url, editable }) => (editable ? url : []));
+  expect(editableIn('dist')).toEqual(['./a.css', './b.css', './brand.json', './env-config.js']);
+  expect(editableIn('public')).toEqual([]);
+});
+
 test('a folder without a page is refused', () => {
   expect(() => writeServiceWorker(folderWith({}))).toThrow('has no index.html');
 });

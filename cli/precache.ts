@@ -1,6 +1,6 @@
 /** Gives a built page a service worker that stores all its files ([APP-1]). */
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { revise } from './built-file.ts';
 
 const workerName = 'offline.js';
@@ -17,6 +17,18 @@ const notOfPage = [
   /^(robots\.txt|sitemap.*\.xml|google[\da-f]+\.html)$/,
 ];
 
+/** The usual names of a file that a container writes at its start. */
+const ofSettings = /^(assets\/)?[\w.-]*(config|env|settings)\.js(on)?$/i;
+
+/** The options of `precache` and `writeServiceWorker`. */
+export interface PrecacheOptions {
+  /**
+   * Matches the paths in the build, such as `assets/main.js`, of more files that your deployment changes after the build. Files from
+   * `public/`, and those with a name like `config.js`, may always change.
+   */
+  readonly editable?: RegExp | undefined;
+}
+
 /** The plugin, with the hook that Vite calls. */
 export interface PrecachePlugin {
   readonly name: 'tabring-precache';
@@ -28,29 +40,33 @@ export interface PrecachePlugin {
 }
 
 /** Makes a plugin for `plugins` in vite.config, which calls `writeServiceWorker` after each build. */
-export function precache(): PrecachePlugin {
+export function precache(options?: PrecacheOptions): PrecachePlugin {
   return {
     name: 'tabring-precache',
     apply: 'build',
-    writeBundle: { order: 'post', handler: ({ dir = 'dist' }) => writeServiceWorker(dir) },
+    writeBundle: { order: 'post', handler: ({ dir = 'dist' }) => writeServiceWorker(dir, options) },
   };
 }
 
 /**
  * Writes `offline.js` into the folder of a built page. Once the page has registered that service worker, it opens without asking the
- * network. The worker refuses files that have changed since, so call this function last. It adds a `<meta>` to each page, needs no Vite, and
- * throws if the folder has no index.html.
+ * network. The worker refuses files that have changed since, unless they are `editable`, so call this function last. It adds a `<meta>` to
+ * each page, needs no Vite, and throws if the folder has no index.html.
  */
-export function writeServiceWorker(folder: string): void {
+export function writeServiceWorker(folder: string, options?: PrecacheOptions): void {
   if (!existsSync(join(folder, 'index.html')))
     throw new Error(`${folder} has no index.html, so there is no page to precache: name the folder of a built page`);
   // The package's build puts it beside this module.
   const worker = readFileSync(new URL('application-worker.js', import.meta.url), 'utf8');
-  writeFileSync(join(folder, workerName), `const builtFiles = ${JSON.stringify(filesOfPage(folder))};\n${worker}`);
+  const files = filesOfPage(folder, options);
+  writeFileSync(join(folder, workerName), `const builtFiles = ${JSON.stringify(files)};\n${worker}`);
 }
 
 /** Stamps the pages, and returns Workbox's list of files. It is sorted, so an equal build is no new version. */
-export function filesOfPage(folder: string): { url: string; revision: string }[] {
+export function filesOfPage(
+  folder: string,
+  options?: PrecacheOptions,
+): { url: string; revision: string; editable?: boolean }[] {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll('\\', '/'));
   return names.sort().flatMap((name) => {
     const path = join(folder, name);
@@ -62,6 +78,13 @@ export function filesOfPage(folder: string): { url: string; revision: string }[]
     const { revision, stamped } = revise(name, readFileSync(path));
     if (stamped) writeFileSync(path, stamped);
     // The browser encodes all other characters, as it does in the page's own requests.
-    return { url: `./${name.replace(/[%#?]/g, encodeURIComponent)}`, revision };
+    const url = `./${name.replace(/[%#?]/g, encodeURIComponent)}`;
+    return { url, revision, ...(isEditable(folder, name, options) && { editable: true }) };
   });
+}
+
+function isEditable(folder: string, name: string, { editable }: PrecacheOptions = {}): boolean {
+  const original = resolve(folder, '../public', name);
+  const isCopied = original !== resolve(folder, name) && existsSync(original);
+  return isCopied || ofSettings.test(name) || (editable !== undefined && name.search(editable) >= 0);
 }

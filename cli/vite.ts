@@ -16,9 +16,9 @@ import { Signaling } from '../signaling-server/signaling.ts';
 import { stunFromEnvironment } from '../signaling-server/stun/settings.ts';
 import { turnFromEnvironment } from '../signaling-server/turn.ts';
 import { answerWithoutUpgrade } from '../signaling-server/upgrades.ts';
-import { type PrecachePlugin, precache, writeServiceWorker } from './precache.ts';
+import { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker } from './precache.ts';
 
-export { type PrecachePlugin, precache, writeServiceWorker };
+export { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker };
 
 /** The parts of Vite's servers that this plugin uses. Vite's own types differ from version to version. */
 interface ViteServer {

@@ -1,5 +1,5 @@
 /** Downloads the page's build as its service worker does: one wrong file keeps all devices on their old build ([SIG-46]). */
-import { type BuiltFile, isContentOf, mayBeRecoded, stampName } from '../../web/offline/revision.ts';
+import { type BuiltFile, isContentOf, mayBeEdited, mayBeRecoded, stampName } from '../../web/offline/revision.ts';
 import type { Finding } from './finding.ts';
 
 /** In ms. A file may have 10 MB. */
@@ -17,10 +17,10 @@ async function download(url: URL): Promise<{ response: Response; content: ArrayB
 
 /** Only files of the worker's own host, whatever its list says. */
 const filesIn = (worker: string): BuiltFile[] =>
-  Array.from(worker.matchAll(/\{"url":"(\.\/[^"]+)","revision":"(\w+)"\}/g), ([, url = '', revision = '']) => ({
-    url,
-    revision,
-  }));
+  Array.from(
+    worker.matchAll(/\{"url":"(\.\/[^"]+)","revision":"(\w+)"(,"editable":true)?\}/g),
+    ([, url = '', revision = '', mark]) => ({ url, revision, editable: mark !== undefined }),
+  );
 
 /** Finds nothing if the page has no worker of `precache` beside it. `dialed`: the server that the check takes for the page's. */
 export async function* checkBuild(base: URL, html: string, dialed: URL | undefined): AsyncGenerator<Finding> {
@@ -31,9 +31,11 @@ export async function* checkBuild(base: URL, html: string, dialed: URL | undefin
   for (const file of files) {
     const url = new URL(file.url, base);
     const found = await download(url);
-    if (!found || !(mayBeRecoded(file, found.response) || (await isContentOf(file, found.content)))) {
+    const mayDiffer = found && (mayBeRecoded(file, found.response) || mayBeEdited(file, found.response));
+    if (!found || !(mayDiffer || (await isContentOf(file, found.content)))) {
       const fault = found ? 'is not the file of the build' : 'is not served';
-      const fix = 'upload the whole build, empty the cache of your CDN, and let no later step change scripts or styles';
+      const fix =
+        'upload the whole build, and empty the cache of your CDN. If a later step changes the file, name it in the option "editable" of precache';
       yield { verdict: 'FAIL', subject: 'build', text: `${url.href} ${fault}, so devices do not install it: ${fix}` };
       return;
     }

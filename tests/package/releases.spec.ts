@@ -21,6 +21,7 @@ async function release(name: string, more: Files = {}): Promise<Files> {
     'main.js': `document.title += '${name}'; navigator.serviceWorker.register('offline.js');`,
     'lazy.js': `export default '${name}';`,
     [`lazy-${name}.js`]: `export default '${name}';`,
+    'config.js': name,
     'icon.png': name,
     ...more,
   };
@@ -40,17 +41,17 @@ interface Host {
   /** Served in each folder. */
   files: Record<string, Answer | undefined>;
   /** Answers in place of the files. */
-  proxy?: ((url: URL) => Answer | undefined) | undefined;
+  proxy?: ((url: URL) => Answer | Promise<Answer> | undefined) | undefined;
 }
 
 const test = base.extend<{ host: Host }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
   host: async ({}, use) => {
     const host: Host = { url: '', files: await release('A') };
-    await using server = await serve((request, response) => {
+    await using server = await serve(async (request, response) => {
       const url = new URL(request.url ?? '', host.url);
       const name = url.pathname.split('/').at(-1) || 'index.html';
-      const found = host.proxy?.(url) ?? host.files[name] ?? { status: 404 };
+      const found = (await host.proxy?.(url)) ?? host.files[name] ?? { status: 404 };
       const { status, headers = {}, body } = typeof found === 'string' ? { status: 200, body: found } : found;
       response.writeHead(status, { 'content-type': lookup(name) ?? 'text/html', ...headers }).end(body);
     });
@@ -82,6 +83,9 @@ const lazyParts = (page: Page, name: string) =>
 const isStored = (page: Page, url: string): Promise<boolean> =>
   page.evaluate(async (url) => (await caches.match(url, { ignoreSearch: true })) !== undefined, url);
 
+const textAt = (page: Page, url: string): Promise<string> =>
+  page.evaluate(async (url) => (await fetch(url)).text(), url);
+
 async function verdictOnBuild({ url }: Host): Promise<string | undefined> {
   for await (const { subject, verdict } of check(new URL(url))) if (subject === 'build') return verdict;
   return undefined;
@@ -98,6 +102,8 @@ test('[APP-20] [SIG-46] a build is installed whole or not at all, also from a ho
   await visit(page, host.url);
   // In the order of the downloads, since a verified file is not asked for again.
   for (const fault of [
+    { 'config.js': a['config.js'] },
+    { 'config.js': { status: 200, headers: { 'content-type': 'text/html' }, body: 'Log in' } },
     { 'icon.png': a['icon.png'] },
     { 'index.html': rewritten(a['index.html']) },
     { 'index.html': toLogin, login: 'Log in' },
@@ -114,7 +120,7 @@ test('[APP-20] [SIG-46] a build is installed whole or not at all, also from a ho
 
   const c = await release('C');
   const html = { status: 200, headers: { vary: '*' }, body: rewritten(c['index.html']) };
-  host.files = { ...c, 'index.html': html, 'icon.png': 'compressed again' };
+  host.files = { ...c, 'index.html': html, 'icon.png': 'compressed again', 'config.js': 'edited' };
   host.proxy = ({ pathname, search }) => {
     if (pathname.endsWith('index.html')) return { status: 308, headers: { location: './' } };
     return pathname.endsWith('main.js') && search === '' ? a['main.js'] : undefined;
@@ -125,6 +131,7 @@ test('[APP-20] [SIG-46] a build is installed whole or not at all, also from a ho
   expect(await isStored(page, 'lazy-B.js')).toBe(false);
   host.files = {};
   expect(await visit(page, host.url)).toBe('CC');
+  expect(await textAt(page, 'config.js')).toBe('edited');
 });
 
 for (const [which, asBuilt] of [
@@ -248,4 +255,14 @@ test('[APP-23] only a login and its callback pass the stored page', async ({ pag
     host.proxy = () => answer;
     expect(await titleAt('?tabring-login')).toBe('AA');
   }
+  expect(await textAt(page, '?tabring-login')).toContain('<title>B');
+
+  await test.step('a start address does not wait for a silent line, and a late answer still logs in', async () => {
+    host.proxy = ({ search }) =>
+      search
+        ? page.waitForURL(/token/).then(() => ({ status: 302, headers: { location: './', 'set-cookie': 'user=2' } }))
+        : undefined;
+    await page.goto(`${host.url}?token=1`, { timeout: 9000 });
+    await expect.poll(() => page.evaluate('document.cookie')).toBe('user=2');
+  });
 });

@@ -26,6 +26,7 @@ interface Events {
 }
 
 declare const self: {
+  readonly location: { readonly href: string };
   readonly registration: ServiceWorkerRegistration;
   readonly clients: {
     matchAll(options: { type: 'all'; includeUncontrolled?: boolean }): Promise<Client[]>;

@@ -1,7 +1,7 @@
 /** The build of this worker, which Workbox downloads. Invariant: only verified files are stored ([APP-20]). */
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
-import type { FetchEvent, LastingEvent } from './globals.ts';
-import { type BuiltFile, isContentOf, isPage, mayBeRecoded, revisionOf } from './revision.ts';
+import { type FetchEvent, type LastingEvent, worker } from './globals.ts';
+import { type BuiltFile, isContentOf, isPage, mayBeEdited, mayBeRecoded, revisionOf } from './revision.ts';
 import { type Build, cacheName, fileOf, keyOf, stored, storedFiles } from './stored-builds.ts';
 
 /** The page's build fills it in. */
@@ -47,10 +47,13 @@ async function reusable(file: BuiltFile, copy: Response | undefined): Promise<Re
   return (await isContentOf(file, await copy.clone().arrayBuffer())) ? copy : undefined;
 }
 
-/** After a wrong answer, it asks by an address that no cache on the way has. */
+/** After a wrong answer, it asks by an address that no cache on the way has. Only that answer may count as edited. */
 async function downloaded(file: BuiltFile, first: Response): Promise<Response> {
   const askAgain = () => fetch(`${file.url}?tabring-fresh=${crypto.randomUUID()}`, { cache: 'no-store' });
-  const response = (await verified(file, first)) ?? (await verified(file, await askAgain()));
+  const editable = builtFiles.some(
+    (each) => each.editable && new URL(each.url, worker.location.href).href === file.url,
+  );
+  const response = (await verified(file, first)) ?? (await verified({ ...file, editable }, await askAgain()));
   if (response !== undefined) return response;
   throw new Error(
     `[tabring] the server's ${file.url} is not the file of the build, so the build is not installed. If no upload is under way, run "tabring check".`,
@@ -61,7 +64,8 @@ async function verified(file: BuiltFile, response: Response): Promise<Response |
   if (response.status !== 200) return undefined;
   const content = await response.arrayBuffer();
   const isOfEarlierBuild = async () => stored(keyOf({ ...file, revision: await revisionOf(content) }));
-  const isRight = (await isContentOf(file, content)) || (mayBeRecoded(file, response) && !(await isOfEarlierBuild()));
+  const mayDiffer = mayBeRecoded(file, response) || mayBeEdited(file, response);
+  const isRight = (await isContentOf(file, content)) || (mayDiffer && !(await isOfEarlierBuild()));
   if (!isRight) return undefined;
   const headers = new Headers(response.headers);
   // A cache refuses `Vary: *`.

@@ -6,13 +6,15 @@ import { stored, sweep } from './stored-builds.ts';
 import { assign, ofNetwork } from './tabs.ts';
 
 /** The badge adds this parameter to reach the login of a proxy. */
-const login = 'tabring-login';
+export const login = 'tabring-login';
 /** With this value, the worker leaves the request to the browser. */
 const direct = 'direct';
 /** Parameters with which a login begins, or returns to the page. */
 const ofLogin = /^(code|state)$|login|auth(?!or$)|ticket|token|saml|jwt/i;
 /** In ms. If the server takes longer, the stored page is shown. */
 const answerMs = 10_000;
+/** The same for a start address that only looks like a login. A later answer still sets its cookies. */
+const startMs = 1500;
 
 export function answerNavigation(event: FetchEvent): void {
   const { method, url } = event.request;
@@ -53,6 +55,8 @@ async function inPlaceOfPage(request: Request, isWhole: boolean): Promise<Respon
     const isApplication = answer.ok && (await answer.clone().text()).includes(stampName);
     return isWhole && isApplication ? undefined : answer;
   };
-  const late = new Promise<undefined>((resolve) => setTimeout(resolve, answerMs));
+  const isFromOtherPage = request.referrer.startsWith('http') && new URL(request.referrer).search !== url.search;
+  const isStart = isWhole && !url.searchParams.has(login) && !isFromOtherPage;
+  const late = new Promise<undefined>((resolve) => setTimeout(resolve, isStart ? startMs : answerMs));
   return Promise.race([ask().catch(() => undefined), late]);
 }

@@ -7,6 +7,8 @@ export interface BuiltFile {
   /** Relative to the service worker. */
   readonly url: string;
   readonly revision: string;
+  /** Whether a deployment may change the file after the build. */
+  readonly editable?: boolean;
 }
 
 /** In hexadecimal digits. */
@@ -25,6 +27,10 @@ export async function isContentOf({ url, revision }: BuiltFile, content: ArrayBu
   if (isPage(url) && new TextDecoder().decode(content).includes(revision)) return true;
   return (await revisionOf(content)) === revision;
 }
+
+/** A host answers with a page if it lacks the file, or wants a login. */
+export const mayBeEdited = ({ editable }: BuiltFile, { headers }: Response): boolean =>
+  editable === true && !headers.get('Content-Type')?.startsWith('text/html');
 
 /** Some hosts compress pictures again, so a picture with other bytes may still be that of the build. */
 export const mayBeRecoded = ({ url }: BuiltFile, { headers }: Response): boolean =>

@@ -19,14 +19,14 @@ const answerMs = 3000;
 export async function askHost(url: URL): Promise<HostAnswer> {
   const address = httpAddressOf(url);
   const page = globalThis.location;
-  if (page !== undefined && page.origin !== address.origin) return kindOf(await head(address, { mode: 'no-cors' }));
-  const response = await head(address, { redirect: 'manual' });
+  if (page !== undefined && page.origin !== address.origin) return kindOf(await ask(address, { mode: 'no-cors' }));
+  const response = await ask(address, { redirect: 'manual' });
   const answer = kindOf(response);
   // With credentials, the browser would ask its user for the password at each try.
   const wouldPrompt = /basic|digest|ntlm|negotiate/i.test(response?.headers?.get('WWW-Authenticate') ?? '');
   if (page === undefined || wouldPrompt || answer === 'none' || answer === 'server') return answer;
   // The user may be logged in, and the trouble be behind the proxy.
-  return kindOf(await head(address, { redirect: 'manual', credentials: 'same-origin' }));
+  return kindOf(await ask(address, { redirect: 'manual', credentials: 'same-origin' }));
 }
 
 function kindOf(response: Response | undefined): HostAnswer {
@@ -42,10 +42,20 @@ function kindOf(response: Response | undefined): HostAnswer {
   return status < 300 ? 'page' : 'no-page';
 }
 
+/** Whether the page at this address is the application, and so no login. The parameter and the stamp are those of web/offline. */
+export async function showsApplication(url: URL): Promise<boolean> {
+  const address = httpAddressOf(url);
+  if (globalThis.location?.origin !== address.origin) return false;
+  address.searchParams.set('tabring-login', String(Date.now()));
+  const response = await ask(address, { method: 'GET', redirect: 'manual', credentials: 'same-origin' });
+  const page = await response?.text().catch(() => undefined);
+  return page?.includes('tabring-revision') === true;
+}
+
 /** The server of Tabring at another origin to which this address redirects, if there is one ([SIG-42]). */
 export async function findNewSite(url: URL): Promise<URL | undefined> {
   const old = httpAddressOf(url);
-  const response = await head(old, { headers: { Accept: probeType } });
+  const response = await ask(old, { headers: { Accept: probeType } });
   if (response?.headers.get('Content-Type') !== probeType) return undefined;
   const { origin, pathname, search } = new URL(response.url);
   // Such a server may also serve a login page, which has a name or parameters of its own.
@@ -55,7 +65,7 @@ export async function findNewSite(url: URL): Promise<URL | undefined> {
 
 const httpAddressOf = ({ href }: URL): URL => new URL(href.replace(/^ws/, 'http').replace(/#.*/, ''));
 
-async function head(address: URL, options: RequestInit): Promise<Response | undefined> {
+async function ask(address: URL, options: RequestInit): Promise<Response | undefined> {
   try {
     const signal = AbortSignal.timeout(answerMs);
     return await fetch(address, { method: 'HEAD', cache: 'no-store', credentials: 'omit', signal, ...options });

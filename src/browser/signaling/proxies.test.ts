@@ -66,6 +66,11 @@ test.each<[string, string | undefined, Proxy]>([
   ['a redirect to another origin', 'login', redirects(fails)],
   ['a redirect within the site', 'login', redirects(tabringAt('https://old.example/login/'))],
   ['a login page at another server of Tabring', 'login', redirects(tabringAt('https://login.example/?next=old'))],
+  [
+    'the application at the path of the socket',
+    'down',
+    ({ method }) => new Response(method === 'GET' ? '<meta name="tabring-revision">' : null),
+  ],
   ['404', 'refused', says(404)],
   ['502', 'down', says(502)],
   ['502 behind a valid login', 'down', ({ credentials }) => says(credentials === 'omit' ? 401 : 502)()],

@@ -7,7 +7,7 @@ import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { ServerTrouble } from '../../api/server-trouble.ts';
 import { closeCodes } from '../../signaling/protocol.ts';
 import { originOf } from './content-security-policy.ts';
-import { askHost, findNewSite } from './host-answer.ts';
+import { askHost, findNewSite, showsApplication } from './host-answer.ts';
 import { lacksLocalNetworkAccess } from './local-network.ts';
 import type { ServerAddress } from './server-address.ts';
 
@@ -53,12 +53,16 @@ export async function diagnose(failure: Failure, address: ServerAddress): Promis
   if (answer === 'login') return { ...refusing(address.failure ?? loginAt(given)), server: 'login' };
   if (answer === 'server') return refusing(address.failure ?? errorAt(given, notOpened(given)));
   if (answer === 'busy') return refusing(errorAt(given, notOpened(given), 'down'));
-  const server = answer === 'page' ? 'login' : 'refused';
+  const server = answer === 'page' ? await troubleBehindPage(given) : 'refused';
   // If the page has just come from that host, no login keeps it from opening.
   const ofOpening = globalThis.navigator?.serviceWorker?.controller ? server : 'refused';
   const why = 'a web server answers there, but takes no WebSocket';
   return { ...refusing(new NoSignalingServer(given.host, why, ofOpening)), server };
 }
+
+/** A proxy may serve the application itself, and pass only the sockets of that path on. */
+const troubleBehindPage = async (url: URL): Promise<ServerTrouble> =>
+  (await showsApplication(url)) ? 'down' : 'login';
 
 async function ofRedirect(given: URL, address: ServerAddress): Promise<Diagnosis> {
   const tried = address.newSite;
