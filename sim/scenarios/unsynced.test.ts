@@ -56,6 +56,19 @@ test.each([false, true])('[SYNC-4] a put with acks of other devices costs no mes
   expect([cluster.sends('unsynced'), cluster.hosts.flatMap(unsynced)]).toEqual([[], []]);
 });
 
+test('[SYNC-4] an offline put becomes synced at another member if its owners stay away', () => {
+  const { cluster, unsynced, untilSynced, start } = room(5);
+  const writer = cluster.host(0);
+  for (const host of cluster.hosts.slice(1)) cluster.crash(host);
+  cluster.wait(4000);
+  for (const key of keys) cluster.put(writer, key, 'rum');
+  expect(unsynced(writer)).toEqual(keys);
+  start(cluster.host(1));
+  untilSynced(writer);
+  cluster.wait(30_000);
+  expect(new Set(keys.map((key) => cluster.role(cluster.host(1), key)))).toEqual(new Set(['primary', 'extra']));
+});
+
 test.each([0, 4])(
   '[SYNC-2] [SYNC-4] offline puts and deletes become synced as hints and by anti-entropy (read at once: %i)',
   (keysAtOnce) => {

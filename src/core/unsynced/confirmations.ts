@@ -35,6 +35,8 @@ const FEW_KEYS = 256;
 const FEW_EDITS = 32;
 /** A round asks about so many of the long values that are being sent. Another device with a faster line may have brought them. */
 const KEYS_UNDER_WAY = 16;
+/** The owners of a key have so many rounds to come within reach. */
+const ROUNDS_FOR_OWNERS = 4;
 
 interface Parts {
   readonly env: Needs<'out' | 'timers' | 'placement' | 'reach' | 'crowd'>;
@@ -121,6 +123,21 @@ export class Confirmations {
     const { unsynced, isRefilling } = this.#parts;
     for (const { key } of page)
       if (fileOf(key) !== undefined && unsynced.keys.has(key) && !isRefilling(witness, key)) this.#send(witness, key);
+  }
+
+  /** If all other owners of a key stay away, as those of lost phones do, the next member keeps a copy until they have it ([XFER-1]). */
+  #sendToStandIn(witness: NodeId, { page, rounds }: Asking): void {
+    const { env, devices, unsynced, refill, isRefilling, isRefusing, isWriting } = this.#parts;
+    if (devices.by !== 'devices' || rounds < ROUNDS_FOR_OWNERS || isRefusing(witness)) return;
+    const isAtHand = (node: NodeId): boolean => env.reach.isUsable(node) && devices.isWitness(node);
+    for (const { key } of page) {
+      if (!unsynced.keys.has(key) || fileOf(key) !== undefined || isWriting(key) || isRefilling(witness, key)) continue;
+      const { primaries, fallbacks } = env.placement.preferenceOf(key);
+      // With N = 1, this node may be the only owner, and the stand-in would drop its copy at once.
+      const isAwaited = primaries.some((owner) => devices.isWitness(owner)) && !primaries.some(isAtHand);
+      const isOwed = unsynced.stateOf(key).seen.length > 0;
+      if (isAwaited && isOwed && fallbacks.find(isAtHand) === witness) refill(witness, key, []);
+    }
   }
 
   /** A peer may have become a witness by a change of the ring, or reachable through a gateway. New writes keep their grace. */
@@ -321,6 +338,7 @@ export class Confirmations {
     if (asking === undefined) return;
     asking.until = 0;
     if (!devices.isHere(from)) this.#sendFiles(from, asking);
+    this.#sendToStandIn(from, asking);
     asking.page = [];
     if (states.length > 0) asking.rounds = 0;
     this.#ask(from, asking);
