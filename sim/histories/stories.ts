@@ -101,16 +101,24 @@ export const stories: Readonly<Record<string, Story>> = {
   }),
 
   '[ID-11] offline, a new tab shows the list of a tab that dies before they have compared': kept(async (world) => {
-    const device = await world.found();
-    device.line.state = 'offline';
-    const first = await world.open(device);
-    const tab = world.newTab(device);
-    tab.globals = { ...tab.globals, RTCPeerConnection: undefined };
-    const second = await world.load(tab);
-    await sleep(100);
-    first.tab.kill();
-    await sleep(5000);
-    assert.equal(second?.shown.size, 1);
+    await world.found();
+    // The line fails at some step of the new tab's opening.
+    for (let ms = 200; ms <= 600; ms += 200) {
+      const device = world.addDevice();
+      const first = await world.open(device);
+      await sleep(2000);
+      const opening = world.open(device);
+      await sleep(ms);
+      device.line.state = 'offline';
+      const second = await opening;
+      await sleep(20);
+      first.tab.kill();
+      // The first look at the other tabs may come before the link has timed out.
+      world.ledger.forgetDevice(device);
+      await sleep(7000);
+      assert.equal(second.shown.size, 1, `offline after ${ms} ms`);
+      await world.pass(1);
+    }
   }),
 
   '[ID-11] a frozen tab costs no second copy of a synced photo': kept(async (world) => {

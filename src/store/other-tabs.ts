@@ -38,8 +38,6 @@ export class OtherTabs {
   readonly #node: RingNode;
   /** The nodes whose tabs ran at the last look. */
   readonly #running = new Set<NodeId>();
-  /** For each of them, at how many looks in a row it was linked. After two, the nodes have had time to compare. */
-  readonly #linkedLooks = new Map<NodeId, number>();
   /** The nodes whose databases were read since their tabs last ran. */
   readonly #read = new Set<NodeId>();
   /** The copies under way. Each resolves when it has ended, or has had its time. */
@@ -164,7 +162,6 @@ export class OtherTabs {
   /** `wasFrozen`: this tab has just woken, and does not know yet which of its links work. */
   async #lookAtOpen(node: NodeId, wasFrozen = false): Promise<void> {
     const { reach } = this.#node.env;
-    this.#linkedLooks.set(node, this.#isLinked(node) ? (this.#linkedLooks.get(node) ?? 0) + 1 : 0);
     const answerMs = !wasFrozen && reach.linked().includes(node) ? wait.answerOfLinked : wait.answer;
     if (this.#isLinked(node) || (await this.#orphans.isRunning(node, answerMs))) {
       this.#running.add(node);
@@ -179,15 +176,28 @@ export class OtherTabs {
     await this.#tellUnsynced(node);
   }
 
-  /** A tab that was in step with this one until it closed may be reloading, and has passed on all writes but its uploads. */
+  /** A tab that has run beside this one until it closed may be reloading, and has passed on its writes to their owners, but not its uploads. */
   async #lookAtClosed(node: NodeId): Promise<void> {
     if (this.#read.has(node)) return;
     this.#read.add(node);
     const awaitsHeir = this.#node.env.times.heirAfter > 0;
-    const wasInStep = this.#running.has(node) && (this.#linkedLooks.get(node) ?? 0) >= 2;
-    if (awaitsHeir && !wasInStep) return this.#copy(node);
+    if (awaitsHeir && !this.#running.has(node)) return this.#copy(node);
     const unsynced = await this.#tellUnsynced(node);
     if (awaitsHeir && unsynced.some(isChunk)) await this.#copy(node);
+    else if (awaitsHeir && this.#node.syncView().freshness !== 'current') await this.#copyHeld(node);
+  }
+
+  /** This node's holds may have waited for a device that has gone, and have not compared with the tab. If this fails, the heir brings the keys. */
+  async #copyHeld(node: NodeId): Promise<void> {
+    const copier: Copier = {
+      ask: (request) => this.#driver.request(request),
+      lacks: (key, state) => !isChunk(key) && this.#node.env.holds.covers(key) && lacks(this.#node.state(key), state),
+      hasShortValues: () => undefined,
+    };
+    const copying = this.#orphans.peek(node, async (data) => {
+      if (data.stored.alive?.holds?.length) await copy(data, copier);
+    });
+    await this.#inTime(copying.catch(() => undefined));
   }
 
   /** Resolves when only long values are left to copy. Never rejects. */
