@@ -34,8 +34,8 @@ const unnoticed = [
   /^sim\..*\.node\.(?:times|limits)\.\w+ (?:is gone|must be given)$/,
   // A test hands back a tab whose store `openStore` has made, with all that stores and their results have gained.
   /^playwright\..*\bstore\b.* must be given$/,
-  // A controller keeps the options that the program has given it, and an earlier program never gives `false`.
-  /^lit\.StoreController\..*followed\.options\.signaling may be false$/,
+  // A controller keeps the options that the program has given it, and an earlier program never gives `false` or a function.
+  /^lit\.StoreController\..*followed\.options\.signaling may be (?:false|SignalingFunction)$/,
 ];
 
 for (const build of ['tabring-12d161e', 'tabring-4fdff1c', 'tabring-1.0.0', 'tabring-336c95d3', 'tabring-1.2.0']) {
