@@ -30,7 +30,7 @@ export default defineConfig({
   description: 'An always-writeable key-value store whose nodes are browser tabs',
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(icon)}` }]],
   srcDir: root,
-  srcExclude: ['tests/repository/api/**', 'test-results/**'],
+  srcExclude: ['tests/repository/api/**', 'test-results/**', 'site/html/**'],
   rewrites: addressOf,
   outDir: join(root, 'site/html'),
   markdown: {
