@@ -15,7 +15,7 @@ export interface KeeperPort {
   has(room: string): boolean;
   /** Whether the room has another secret by now ([KEEP-20]). */
   isReplaced(room: string): boolean;
-  /** What the keeper tells each client of the room. `handle`: as in its join. */
+  /** The keeper's news for each client of the room. `handle`: as in its join. */
   welcome(room: string, handle?: string): KeeperWelcome;
   /** A client of the room asks for a kept node. */
   keep(room: string, request: KeepRequest, address: string): KeepAnswer;

@@ -49,7 +49,7 @@ export function withOne<T>(random: SeededRandom, choices: Iterable<T>, use: (cho
   return choice && use(choice);
 }
 
-/** What a user does in an open page. The tab may be killed at any step of it. */
+/** A user's action in an open page. The tab may be killed at any step of it. */
 export const actions: Table<{ readonly page: Page }> = {
   'adds an item': { weight: 5, play: ({ page }) => page.add() },
   // Beside the list, for `sent-once`. As an item, it could not cross a thin line as soon as `same-list` asks.
@@ -108,7 +108,7 @@ const outage = (state: 'silent' | 'offline'): EventKind<{ readonly tab: Tab }> =
   },
 });
 
-/** What befalls a tab, also while it opens. */
+/** An event at a tab, also while it opens. */
 export const mishaps: Table<{ readonly tab: Tab }> = {
   'gets a silent line': outage('silent'),
   'goes offline': outage('offline'),
@@ -137,7 +137,7 @@ export const mishaps: Table<{ readonly tab: Tab }> = {
 
 export const isKept = ({ server }: World): boolean => server.hasKeeper;
 
-/** What happens while no tab is open. */
+/** An event while no tab is open. */
 export const interludes: Table = {
   'the keeper is backed up': { weight: 3, isPossible: isKept, play: ({ world }) => world.backUpKeeper() },
   'the keeper is restored': {

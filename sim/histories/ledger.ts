@@ -123,7 +123,7 @@ export const isAccountedFor = (edit: Edit, shown: ReadonlySet<Edit>): boolean =>
   shown.has(edit.bringsBack ?? edit) ||
   edit.replacedBy.some((later) => isAccountedFor(later, shown));
 
-/** What is wrong with the items and the text of a tab that must have the `due` edits. */
+/** The flaws in the items and the text of a tab that must have the `due` edits. */
 export function flawsOf(shown: ReadonlySet<Edit>, due: readonly Edit[]): string[] {
   const lacking = due.filter((edit) => !isPhoto(edit) && !isAccountedFor(edit, shown));
   const back = [...shown]

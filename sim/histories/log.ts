@@ -1,4 +1,4 @@
-/** What a run has done, and what its checks have found. */
+/** The events of a run, and the findings of its checks. */
 import { createHash } from 'node:crypto';
 import { clock } from './platform/clock.ts';
 import { runningProgram } from './platform/program.ts';

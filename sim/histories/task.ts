@@ -1,4 +1,4 @@
-/** What a worker is asked, and what it answers. */
+/** The requests to a worker, and its answers. */
 import type { Violation } from './log.ts';
 
 export interface Task {

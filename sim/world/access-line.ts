@@ -4,7 +4,7 @@ export interface LineSpeed {
   /** In Mbit/s. */
   readonly up: number;
   readonly down: number;
-  /** What the line adds to a round trip. */
+  /** The line's share of a round trip. */
   readonly roundTripMs: number;
   /** For how long frames may wait in buffers, where nothing overtakes them. */
   readonly bufferMs: number;

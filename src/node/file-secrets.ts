@@ -1,4 +1,4 @@
-/** What a node's file knows of its room's secrets ([SEC-25]), in notes beside the present secret. */
+/** A room's secrets in a node's file ([SEC-25]), in notes beside the present secret. */
 import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { isRevokedIn, keysIn, lineageKeyOf, type Named } from '../secret/lineage.ts';

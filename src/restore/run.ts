@@ -1,4 +1,4 @@
-/** What the parts of one restore share. */
+/** The shared state of one restore. */
 import type { Store } from '../api/api.ts';
 import type { Context } from '../api/request-options.ts';
 import type { Search } from '../core/client-requests.ts';

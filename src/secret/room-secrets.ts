@@ -1,4 +1,4 @@
-/** What a device knows of a room's secrets, in memory and on the disk of its host. The invariant: `record` is always that of `secret`. */
+/** A device's record of a room's secrets, in memory and on the disk of its host. The invariant: `record` is always that of `secret`. */
 import {
   joinLineages,
   keysIn,

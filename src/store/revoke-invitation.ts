@@ -5,7 +5,7 @@ import type { Revocation } from '../api/ports.ts';
 /** The key under which a store takes these requests. A copy of the store, such as a component's, takes them too. */
 export const revokePort: unique symbol = Symbol.for('tabring.revocations');
 
-/** What becomes of the versions that are set aside. */
+/** The choice for the versions that are set aside. */
 export type Decision = 'bring' | 'discard';
 
 export interface RevokePort {

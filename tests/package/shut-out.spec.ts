@@ -1,4 +1,4 @@
-/** What the badge and the menu say when a revocation does not go smoothly. */
+/** The texts of badge and menu for a revocation that does not go smoothly. */
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BrowserContext, expect } from '@playwright/test';

@@ -5,7 +5,7 @@ export interface Speed {
   /** In Mbit/s. */
   readonly up: number;
   readonly down: number;
-  /** What the line adds to a round trip. */
+  /** The line's share of a round trip. */
   readonly roundTripMs: number;
 }
 

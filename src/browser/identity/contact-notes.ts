@@ -1,5 +1,5 @@
 /**
- * What this device has done under one secret ([SEC-21], [SEC-22]). The notes are in localStorage, so a tab that wakes can read them before
+ * Notes of this device's actions under one secret ([SEC-21], [SEC-22]). The notes are in localStorage, so a tab that wakes can read them before
  * it uses a link. `eraseRoom` removes them by the prefix in their names.
  *
  *   tabring/retired/PREFIX   the secret is known to be replaced; perhaps with a voucher

@@ -44,7 +44,7 @@ export interface Relatives {
   readonly prefixes: readonly string[];
   /** Those of them that a device which was shut out may have reached ([SEC-22]). */
   readonly revoked: readonly string[];
-  /** What their records know of the room's past. */
+  /** The room's past, as their records have it. */
   readonly known: readonly SecretRecord[];
   /** For each other branch of the room, the lineage by which it would become a part of this one ([SEC-27]). */
   readonly branches: readonly Lineage[];
