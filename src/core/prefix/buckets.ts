@@ -36,10 +36,10 @@ function hashOf(text: string): number {
 }
 
 function hashesOf(key: string, { seen, live }: KeyContext): Hashes {
-  const versions = `${live.map(({ dot }) => dotName(dot))} ${key}`;
+  const versions = `${live.map(({ dot }) => dotName(dot)).join()} ${key}`;
   return {
     plain: live.length === 0 ? 0 : hashOf(versions),
-    exact: hashOf(`${seen.map(([writer, , spans]) => `${writer} ${spans}`)};${versions}`),
+    exact: hashOf(`${seen.map(([writer, , spans]) => `${writer} ${spans.join()}`).join()};${versions}`),
   };
 }
 

@@ -143,10 +143,10 @@ export class ReplicaFeeds implements Feeds {
 
   *#indexAll(index: Index): SlicedWork {
     let cost = 0;
-    for (const [key, { bucket }] of this.#replica.keys()) {
+    for (const key of this.#replica.names()) {
       if (index !== this.#indexes.get(index.prefix)) return;
       const isOfPrefix = key.startsWith(index.prefix);
-      if (isOfPrefix) index.buckets.set(key, this.#replica.storedEntry(key), bucket);
+      if (isOfPrefix) index.buckets.set(key, this.#replica.storedEntry(key), this.#replica.place(key).bucket);
       cost += isOfPrefix ? INDEXED_COST : SKIPPED_COST;
       if (cost < 1) continue;
       cost = 0;

@@ -30,7 +30,7 @@ type OnLearnt = (from: NodeId, partition: Partition) => void;
 interface Learnt {
   readonly losses: number;
   /** The nodes from which it has learnt all that they had. */
-  readonly from: Set<NodeId>;
+  readonly from: NodeId[];
   /** Whether these were all nodes within reach, at some time. */
   readonly isFromAll?: true;
 }
@@ -142,8 +142,8 @@ export class HandOff {
     const losses = this.#replica.losses.of(partition);
     if (isWhole) this.#whole.add(partition);
     const learnt = this.#learnt.get(partition);
-    if (learnt?.losses !== losses) this.#learnt.set(partition, { losses, from: new Set([from]) });
-    else learnt.from.add(from);
+    if (learnt?.losses !== losses) this.#learnt.set(partition, { losses, from: [from] });
+    else if (!learnt.from.includes(from)) learnt.from.push(from);
     // Checked at once, not at the next request: until then an owner may have gone.
     this.isWhole(partition);
   }
@@ -187,7 +187,7 @@ export class HandOff {
   /** Whether this node has yet to learn from a node within reach. One that is back is missed no longer, but may have more. */
   #awaitsSource(partition: Partition): boolean {
     const from = this.#learnt.get(partition)?.from;
-    return this.#sources(partition).some((node) => !from?.has(node));
+    return this.#sources(partition).some((node) => !from?.includes(node));
   }
 
   /** The nodes within reach that may have data of the partition: its other owners, and those that have to hand it over. */
@@ -307,8 +307,8 @@ export class HandOff {
     const isAlone = sources.length === 0 && !this.#replica.losses.isInDoubt(partition, this.#env.now);
     // An absent member may have learnt more since, so this holds only for the moment.
     if (isAlone && ring.members.size > 1) return true;
-    if (!isAlone && !(from && sources.every((node) => from.has(node)))) return false;
-    this.#learnt.set(partition, { losses, from: from ?? new Set(), isFromAll: true });
+    if (!isAlone && !(from && sources.every((node) => from.includes(node)))) return false;
+    this.#learnt.set(partition, { losses, from: from ?? [], isFromAll: true });
     this.#replica.losses.settled(partition);
     return true;
   }
@@ -333,7 +333,7 @@ export class HandOff {
   /** The hub keeps the owners of a group equal. But only a comparison with each of them makes a partition whole ([GROUP-3]). */
   #mustLearn(partition: Partition, peer: NodeId): boolean {
     const learnt = this.#learnt.get(partition);
-    const hasLearnt = learnt?.losses === this.#replica.losses.of(partition) && learnt.from.has(peer);
+    const hasLearnt = learnt?.losses === this.#replica.losses.of(partition) && learnt.from.includes(peer);
     return !hasLearnt && !this.isWhole(partition);
   }
 

@@ -26,6 +26,8 @@ interface Claimant {
 
 export class Claim {
   readonly #n: number;
+  /** How far ahead of a partition its near ones are. */
+  readonly #offsets: number[] = [];
   readonly #owners: (Claimant | undefined)[];
   /** For each partition, how many other partitions of its owner are nearer than N; 0 if it has no owner. */
   readonly #neighbours: Uint8Array;
@@ -37,6 +39,7 @@ export class Claim {
 
   constructor(partitions: number, n: number) {
     this.#n = n;
+    for (let d = 1; d < n && d < partitions; d++) this.#offsets.push(d, partitions - d);
     this.#owners = new Array(partitions).fill(undefined);
     this.#neighbours = new Uint8Array(partitions);
     this.#free = new Set(this.#owners.keys());
@@ -110,7 +113,7 @@ export class Claim {
     }
     // A single member gets everything at once. Choosing each move would delay a founder's first put.
     const [only, other] = claimants;
-    if (only && !other) for (const partition of this.#free) this.#give(partition, only);
+    if (only && !other) this.#giveAll(only);
     for (;;) {
       const most = claimants.reduce((max, { surplus }) => Math.max(max, surplus), Number.NEGATIVE_INFINITY);
       const least = claimants.reduce((min, { surplus }) => Math.min(min, surplus), Number.POSITIVE_INFINITY);
@@ -200,6 +203,14 @@ export class Claim {
     });
   }
 
+  #giveAll(to: Claimant): void {
+    for (const partition of this.#free) to.partitions.add(partition);
+    to.surplus += this.#free.size;
+    this.#free.clear();
+    this.#owners.fill(to);
+    this.#neighbours.fill(this.#offsets.length);
+  }
+
   #give(partition: Partition, to: Claimant): void {
     const giver = this.#owners[partition];
     this.#free.delete(partition);
@@ -240,20 +251,14 @@ export class Claim {
 
   /** Updates the distances around a partition that the claimant owns. */
   #approach(distances: Uint8Array, partition: Partition): void {
-    for (const [at, near] of this.#near(partition).entries()) {
-      const distance = (at >> 1) + 1;
-      distances[near] = Math.min(distances[near] ?? 0, distance);
-    }
+    this.#near(partition).forEach((near, at) => {
+      distances[near] = Math.min(distances[near] ?? 0, (at >> 1) + 1);
+    });
   }
 
   /** The partitions nearer than N to this one, on either side, the nearest first. */
   #near(partition: Partition): Partition[] {
-    const partitions = this.#owners.length;
-    const near: Partition[] = [];
-    for (let d = 1; d < this.#n && d < partitions; d++) {
-      near.push((partition + d) % partitions, (partition - d + partitions) % partitions);
-    }
-    return near;
+    return this.#offsets.map((offset) => (partition + offset) % this.#owners.length);
   }
 
   #ownerOf(partition: Partition): Claimant {

@@ -157,3 +157,18 @@ describe('any ring', () => {
     );
   });
 });
+
+test('[RING-3] partitions share a list only if their walks agree', () => {
+  const zone = fc.constantFrom('x', 'y', 'z');
+  const zones = fc.record({ a: zone, b: zone, c: zone, d: zone });
+  fc.assert(
+    fc.property(fc.stringMatching(/^[a-d]{1,24}$/), zones, fc.constantFrom('', 'e'), (owners, zones, idle) => {
+      const ring = ringOf(owners, zones, idle);
+      for (const partition of ring.owners.keys()) {
+        const { primaries, fallbacks } = preferenceOf(ring, partition);
+        const met = walk(ring, partition).filter(({ role }) => role !== 'skipped');
+        expect([...primaries, ...fallbacks]).toEqual(met.map(({ node }) => node));
+      }
+    }),
+  );
+});
