@@ -135,6 +135,7 @@ export class LinkTransport implements SecretTransport {
 
   #startSocketLinks({ gate, handlers }: Running): void {
     this.#dialer.start({
+      expectsKeeper: Boolean(this.#options.keep),
       gate,
       token: () => this.#rendezvous.token,
       linked: (isAlone) => {

@@ -15,8 +15,8 @@ import { foundPartOf, sizeOf } from '../version/state.ts';
 
 type Env = Needs<'out' | 'lines' | 'reach' | 'placement'>;
 
-/** First keys come in short pages, so the asker stores one while the next is on the line. */
-const FIRST_PAGE_KEYS = 50;
+/** First keys come in short pages, so the asker stores one while the next is on the line. A page of items fits into TCP's first window. */
+const FIRST_PAGE_KEYS = 25;
 
 /** The keys of one page, and where the next page begins. */
 interface Selection extends Pick<MessageOf<'page'>, 'done' | 'after'> {

@@ -7,6 +7,7 @@
  */
 import type { NodeId } from '../../core/ids.ts';
 import { createKeyPair } from '../../secret/key-pair.ts';
+import type { KeyPair } from '../../secret/noise.ts';
 import type { Gate } from '../../secret/open-gate.ts';
 import type { LinkSocket } from '../../signaling/link-request.ts';
 import { fromBase64Url } from '../../wire/base64-url.ts';
@@ -21,6 +22,7 @@ import { SocketConnection } from './socket-connection.ts';
 /** The tab's node. */
 interface Caller {
   readonly gate: Gate;
+  readonly expectsKeeper: boolean;
   token(): string;
   /** A link has opened. `isAlone`: the keeper says that no other node is in the room. */
   linked(isAlone: boolean): void;
@@ -35,6 +37,8 @@ export class KeeperDialer {
   readonly #calls = new Map<NodeId | undefined, KeeperCall>();
   /** Undefined before `start`. */
   #caller: Caller | undefined;
+  /** For the first handshake. It is made while the call is on the line. */
+  #spareKeyPair: KeyPair | undefined;
   /** Finishes a call that was answered before `start`. */
   #finishEarlyCall: ((caller: Caller) => void) | undefined;
 
@@ -46,6 +50,7 @@ export class KeeperDialer {
 
   start(caller: Caller): void {
     this.#caller = caller;
+    if (caller.expectsKeeper) this.#spareKeyPair = createKeyPair();
     // Later, so that no link opens within the transport's `start`.
     queueMicrotask(() => this.#finishEarlyCall?.(caller));
   }
@@ -109,7 +114,8 @@ export class KeeperDialer {
 
   /** Returns whether the socket has become a link. */
   #open(socket: LinkSocket, hello: Uint8Array, { gate, token, linked, rejected }: Caller): boolean {
-    const exchange = new HelloExchange('tab', socket, gate, createKeyPair());
+    const exchange = new HelloExchange('tab', socket, gate, this.#spareKeyPair ?? createKeyPair());
+    this.#spareKeyPair = undefined;
     const keeper = exchange.read(hello);
     if (keeper === undefined) {
       rejected('proof');
