@@ -64,7 +64,7 @@ import {
   isObject,
 } from './validation.ts';
 import { type HoldPort, holdPort } from './watches/hold-prefix.ts';
-import { cipherOfWatch } from './watches/lent-values.ts';
+import { termsOfWatch } from './watches/lent-values.ts';
 import { checkedWatch, type PrefixSource, watchPrefix } from './watches/watch-prefix.ts';
 import { watchValues } from './watches/watch-values.ts';
 
@@ -235,7 +235,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const source: PrefixSource<T> = {
       driver: parts.driver,
       codec,
-      cipher: cipherOfWatch(parts.cipher, options),
+      ...termsOfWatch(parts.cipher, options),
       session: parts.requests.session,
       unsynced: this[attachments].unsynced(),
       isUnsyncedOnDisk: (entry) => parts.isUnsyncedOnDisk(entry),

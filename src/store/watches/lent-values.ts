@@ -16,5 +16,7 @@ export const borrowing = (bytes: ByteStore): ByteStore => ({
 const lending: Cipher = { ...plain, open: (_, stored) => stored };
 
 /** Decrypting makes new bytes anyway. */
-export const cipherOfWatch = (cipher: Cipher, options: object): Cipher =>
-  cipher === plain && borrowsValues in options ? lending : cipher;
+export function termsOfWatch(cipher: Cipher, options: object): { cipher: Cipher; isLent: boolean } {
+  const isLent = borrowsValues in options;
+  return { isLent, cipher: isLent && cipher === plain ? lending : cipher };
+}
