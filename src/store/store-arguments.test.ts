@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Codec } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { ContextError, DecodeError, MemberError, ValueTooLargeError } from '../api/errors.ts';
@@ -6,14 +6,18 @@ import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { openStore } from './open-store.ts';
 
-const open = <T>(hub: MemoryHub, codec: Codec<T>, signal?: AbortSignal) =>
-  openStore<T>({
+/** A store that stayed open would run on in the simulated time of later files. */
+async function open<T>(hub: MemoryHub, codec: Codec<T>, signal?: AbortSignal) {
+  const store = await openStore<T>({
     room: 'r',
     signaling: '',
     codec,
     ...(signal && { signal }),
     ports: { transport: hub.transport(), storage: new MemoryStorage(new MemoryDisk()) },
   });
+  onTestFinished(() => store.close());
+  return store;
+}
 
 /** A promise that the test resolves. */
 function gate() {
