@@ -8,12 +8,14 @@ import { survive } from '../support/faults/survive.ts';
 const minutes = 60_000;
 const years = 365 * 24 * 60 * minutes;
 
-for (const [what, jumps] of [
-  ['five minutes', [5 * minutes, -5 * minutes]],
-  ['ten years', [10 * years, -10 * years]],
+// A tab cannot tell a jump ahead from a sleep of its device, so a long one raises an alarm ([DEL-7]).
+for (const [what, jumps, alarmsAfterJump] of [
+  ['five minutes', [5 * minutes, -5 * minutes], []],
+  ['ten years', [10 * years, -10 * years], ['late-return']],
 ] as const) {
   test(`[VER-2] [MEM-3] the clocks of two tabs jump by ${what}, one ahead and one back`, ({ cluster }) =>
-    survive(cluster, {}, async ({ tabs, carts }) => {
+    // A clock that is installed in a running page would stop the node's own time for a while.
+    survive(cluster, { prepare: (page) => page.clock.install() }, async ({ tabs, carts }) => {
       for (const [at, jump] of jumps.entries()) {
         const { page } = nth(tabs, at);
         await page.clock.setSystemTime(Date.now() + jump);
@@ -24,7 +26,9 @@ for (const [what, jumps] of [
       // In the middle of a session, in the other direction.
       for (const [at, jump] of jumps.entries()) await nth(tabs, at).page.clock.setSystemTime(Date.now() - jump);
       await carts.progress(5);
-      expect((await cluster.all((tab) => tab.view())).flatMap(({ alarms }) => alarms)).toEqual([]);
+      await expect
+        .poll(() => Promise.all(tabs.map(async (tab) => (await tab.view()).alarms.map(({ code }) => code))))
+        .toEqual(tabs.map((_, at) => (at < jumps.length ? alarmsAfterJump : [])));
     }));
 }
 
