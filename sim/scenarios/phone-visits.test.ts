@@ -1,6 +1,5 @@
 /** A phone's visit: what it costs in round trips. */
 import { expect, test } from 'vitest';
-import type { Host } from '../world/host.ts';
 import { PhoneRoom } from './phone.fixture.ts';
 import { fill, holder, replace, trafficOf, valuesIn } from './prefix.fixture.ts';
 
@@ -48,19 +47,4 @@ test('[AE-11] a returning owner gets many items by its hold, and not by anti-ent
   holder(room, room.phone).until('live');
   room.wait(15_000);
   expect(valuesIn(trafficOf(room, since)) + room.sends('store', since).length).toBeLessThan(1150);
-});
-
-test('[AE-16] a keeper that has just opened compares as soon as the phone has its list', () => {
-  const room = new PhoneRoom({ up: 100, down: 100, roundTripMs: 10 });
-  room.atLaptop(() => fill(room, 200));
-  room.restart(room.phone);
-  holder(room, room.phone).until('live');
-  room.wait(3000);
-  room.close(room.keeper);
-  const since = room.world.now;
-  room.restart(room.keeper);
-  room.wait(2000);
-  const firstAt = (type: string, { id }: Host): number =>
-    room.sent.find(({ at, from, message }) => at >= since && from === id && message.type === type)?.at ?? Number.NaN;
-  expect(firstAt('compare', room.keeper) - firstAt('prefix-confirm', room.phone)).toBeLessThan(50);
 });

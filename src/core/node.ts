@@ -248,11 +248,9 @@ export class RingNode {
       case 'changed':
         return watches.receive(from, message);
       case 'prefix-watch':
+      case 'prefix-confirm':
       case 'prefix-fetch':
         return this.#parts.subscriptions.receive(from, message);
-      case 'prefix-confirm':
-        this.#parts.subscriptions.receive(from, message);
-        return sync.pageConfirmed(from);
       case 'prefix-changed':
       case 'prefix-fetched':
       case 'prefix-refused':

@@ -111,11 +111,6 @@ export class Sync {
     this.due(peer);
   }
 
-  /** A tab that has got its list most likely equals its kept node, and is current only after their comparison ([AE-16]). */
-  pageConfirmed(peer: NodeId): void {
-    if (this.#env.placement.isKept(this.#env.self)) this.#begin(peer);
-  }
-
   /** The partitions of a pull were left out of all comparisons. The other owners do not know that it is over, so this node begins. */
   pullEnded(): void {
     const partners = this.#handOff.partners();
