@@ -1,21 +1,21 @@
 /**
  * Unit tests lie beside their subject; anything that needs a browser is in e2e.
  *
- * The projects `long-*` are part of `npm run test:long`, the others of `npm test`. Most files share a process and its modules, since
+ * Each tier of scripts/test/tiers.ts has two projects. Most files share a process and its modules, since
  * loading and compiling the store takes longer than their tests.
  */
 import { defineConfig } from 'vitest/config';
 import { simplePeerPlugin } from './scripts/simple-peer/build.mjs';
-import { filesOf, ownFixtures } from './scripts/test/unit-projects.ts';
+import { ownFixtures, unitProjects } from './scripts/test/unit-projects.ts';
 
 /** In ms. It ends a test that hangs, and says nothing about speed. */
 const testTimeout = 300_000;
 
-const project = (name: string, isolate: boolean) => ({
+const project = ({ name, isolate, include }: (typeof unitProjects)[number]) => ({
   plugins: [simplePeerPlugin(), !isolate && ownFixtures],
   test: {
     name,
-    include: filesOf(name),
+    include,
     isolate,
     // Keeps compiled modules in node_modules, under a hash of their source and of this configuration.
     experimental: { fsModuleCache: true },
@@ -32,11 +32,6 @@ export default defineConfig({
   test: {
     // By itself it leaves one core of two idle.
     maxWorkers: 2,
-    projects: [
-      project('shared', false),
-      project('isolated', true),
-      project('long-shared', false),
-      project('long-isolated', true),
-    ],
+    projects: unitProjects.map(project),
   },
 });

@@ -1,45 +1,45 @@
 /**
- * Real tabs in a real Chromium. Three tests run at a time: with two, cores are idle, and with four, tabs starve. At most two of them are
- * tests of the page, which keep a core busy, or short tests, which get no second try.
+ * Real tabs in a real Chromium. Two tests run at a time: with more, tabs starve on two cores.
  *
- * Each test is in exactly one of six projects. `short` is part of `npm test`: the tests with the tag `@short`.
- * Those with the tag `@alone` need both cores, so `npm run test:long` runs their project by itself.
- * Of all others, `long-cuts` has the network partitions, `long-gallery` those in page/ that only build or draw, `long-page`
- * the others there, and `long-store` the rest.
+ * Each test is in exactly one project, whose name begins with its tier (scripts/test/tiers.ts).
  */
 import { defineConfig } from '@playwright/test';
+import { browserTestsOf, retried, type Tier } from '../scripts/test/tiers.ts';
 import { patienceMs } from './support/cluster.ts';
 import { launchOptions, lightLaunchOptions } from './support/launch.ts';
 
-const short = /@short\b/;
+/** These tests need both cores, so the runner starts their project by itself. */
 const alone = /@alone\b/;
-const ofThePage = '**/e2e/page/*.spec.ts';
+const notAlone = /^(?!.*@alone\b)/;
 const ofTheGallery = '**/e2e/page/{accessibility,docs-site,picture,scenes}.spec.ts';
 const ofCuts = '**/e2e/cuts.spec.ts';
 // The shop's offline copy takes a third of the time in which a tab opens. A test that needs it allows service workers.
 const light = { launchOptions: lightLaunchOptions, serviceWorkers: 'block' } as const;
 // Each frame is drawn without a graphics card. A test of something that moves asks for motion.
 const still = { ...light, contextOptions: { reducedMotion: 'reduce' } } as const;
-const long = { grepInvert: [short, alone], retries: 1, use: still };
+
+function projectsOf(tier: Tier) {
+  const grep = browserTestsOf(tier, 'e2e');
+  const others = { grep, grepInvert: alone };
+  return [
+    { name: `${tier}-alone`, grep, grepInvert: notAlone, workers: 1, use: still },
+    { name: `${tier}-tabs-gallery`, ...others, testMatch: ofTheGallery, workers: 1, use: light },
+    { name: `${tier}-tabs-retried`, ...others, testMatch: [...retried], workers: 1, retries: 1, use: still },
+    { name: `${tier}-tabs`, ...others, testIgnore: [ofTheGallery, ofCuts, ...retried], use: still },
+    { name: `${tier}-tabs-cuts`, ...others, testMatch: ofCuts, fullyParallel: true },
+  ];
+}
 
 export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.ts',
-  projects: [
-    { name: 'short', grep: short, retries: 0, workers: 2 },
-    { ...long, name: 'alone', grep: alone, grepInvert: short, workers: 1 },
-    { ...long, name: 'long-gallery', testMatch: ofTheGallery, workers: 1, use: light },
-    { ...long, name: 'long-page', testMatch: ofThePage, testIgnore: ofTheGallery, workers: 1 },
-    { ...long, name: 'long-store', testIgnore: [ofThePage, ofCuts] },
-    // These get no second try, so they come last, when the cores are least busy.
-    { name: 'long-cuts', testMatch: ofCuts, grepInvert: long.grepInvert, retries: 0, fullyParallel: true, workers: 2 },
-  ],
+  projects: [{ name: 'short', grep: browserTestsOf('short', 'e2e') }, ...projectsOf('ci'), ...projectsOf('all')],
   snapshotPathTemplate: '{testDir}/page/scenes/{arg}{ext}',
   // Git keeps each version of a picture for ever. So only `--update-snapshots` writes one, even if it is missing.
   updateSnapshots: 'none',
   outputDir: '../test-results/e2e',
   globalSetup: ['./support/build-page.ts', './support/built-command.ts'],
-  workers: 3,
+  workers: 2,
   forbidOnly: true,
   timeout: 180_000,
   expect: { timeout: patienceMs },

@@ -5,12 +5,14 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  schedule:
+    - cron: '17 2 * * 1'
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -33,9 +35,10 @@ jobs:
           path: test-results
           retention-days: 7
 
+  # A push or a pull request gets the tier "ci". The weekly run and a manual one get all tiers.
   long:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 360
     # On the runner itself the tests are not root, and would skip networks, power cuts, proxies, Firefox and WebKit.
     # They install these programs by Debian's package names, and Ubuntu has no firefox-esr.
     container:
@@ -54,6 +57,11 @@ jobs:
       - run: chown -R root:root .
       # Firefox refuses to run as root with a home folder of another user.
       - run: HOME=/root npm run test:long -- --install
+        if: github.event_name == 'push' || github.event_name == 'pull_request'
+      - run: HOME=/root npm run test:all -- --install
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        env:
+          SEEDS_FROM: ${{ github.run_number }}000
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -56,10 +56,9 @@ const put = async (value: string): Promise<string> => (await tabring.update('key
 const get = async (): Promise<unknown[]> => (await tabring.get('key')).values;
 const alarms = (): string[] => tabring.view().alarms.map(({ code }) => code);
 
-test('[ID-1] a page from the back/forward cache is still its node, and has what another page wrote meanwhile', async ({
-  webkit,
-  address,
-}) => {
+test('[ID-1] a page from the back/forward cache is still its node, and has what another page wrote meanwhile', {
+  tag: '@ci',
+}, async ({ webkit, address }) => {
   await webkit.goto(address);
   const id = await webkit.evaluate(open, 'back');
   await webkit.evaluate(put, 'before');
@@ -74,7 +73,10 @@ test('[ID-1] a page from the back/forward cache is still its node, and has what 
   expect(await webkit.evaluate(alarms)).toEqual([]);
 });
 
-test('[ID-4] a page from the back/forward cache stops if another tab has its node', async ({ webkit, address }) => {
+test('[ID-4] a page from the back/forward cache stops if another tab has its node', { tag: '@ci' }, async ({
+  webkit,
+  address,
+}) => {
   await webkit.goto(address);
   const id = await webkit.evaluate(open, 'taken');
   await webkit.evaluate(put, 'before');

@@ -62,14 +62,15 @@ const test = base.extend<Fixtures, { networked: Networked | string }>({
   },
 });
 
-test('[MEM-5] [AE-1] networks: two halves that no packet crosses', ({ surviveApart }) =>
+test('[MEM-5] [AE-1] networks: two halves that no packet crosses', { tag: '@ci' }, ({ surviveApart }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {
     await networks.drop(networks.between([0, 1], [2, 3]));
     await seen(cluster, tabs.slice(0, 2), tabs.slice(2), ['unreachable']);
     await seen(cluster, tabs.slice(2), tabs.slice(0, 2), ['unreachable']);
     await carts.progress(10);
     await networks.drop([]);
-  }));
+  }),
+);
 
 test('[MEM-3] [RELAY-1] networks: two of them reach the others, but not each other', ({ surviveApart }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {

@@ -118,7 +118,7 @@ async function shop(cluster: Cluster, members: number, meanwhile?: (carts: Carts
 const check = (internet: Internet, { namespace }: Host): Promise<string> =>
   internet.output(namespace, tabring(process.execPath, 'check', url));
 
-test('[SIG-14] [SIG-16] two homes behind ordinary NATs link with tabring serve alone', async ({
+test('[SIG-14] [SIG-16] two homes behind ordinary NATs link with tabring serve alone', { tag: '@ci' }, async ({
   internet,
   cluster,
 }) => {
@@ -171,7 +171,7 @@ test('[SIG-16] tabring check names a missing STUN server, and a TURN server that
   expect(lines).toMatch(/^FAIL +TURN .*external-ip=198\.51\.100\./m);
 });
 
-test('[NET-13] a tab whose address changes during writes is linked again, and loses nothing', async ({
+test('[NET-13] a tab whose address changes during writes is linked again, and loses nothing', { tag: '@ci' }, async ({
   internet,
   cluster,
 }) => {

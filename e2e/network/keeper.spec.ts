@@ -56,7 +56,9 @@ async function keepAndFind(
   expect(cluster.errors).toEqual([]);
 }
 
-test('[LINK-6] tabs reach the keeper from a network that passes only one TCP port', async ({ internet }) => {
+test('[LINK-6] tabs reach the keeper from a network that passes only one TCP port', { tag: '@ci' }, async ({
+  internet,
+}) => {
   await serve(internet, internet.server, []);
   await keepAndFind(
     internet,

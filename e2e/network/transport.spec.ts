@@ -186,7 +186,7 @@ test('[SIG-4] a second page of the same node takes no link of the first, and joi
   await closeAll([first, second, copy]);
 });
 
-test('[NET-1] 1,000 messages per lane and one of 1 MiB arrive whole and in order', { tag: '@short' }, async ({
+test('[NET-1] 1,000 messages per lane and one of 1 MiB arrive whole and in order', { tag: '@ci' }, async ({
   browser,
 }) => {
   const [first, second] = await pairOfPages(browser);
@@ -300,9 +300,9 @@ test('[NET-6] if the network lets only relays through, links use one, also after
   await closeAll(pages);
 });
 
-test('[NET-6] tabs use the relay that the signaling server names, with the credentials that it gives them', async ({
-  browser,
-}) => {
+test('[NET-6] tabs use the relay that the signaling server names, with the credentials that it gives them', {
+  tag: '@ci',
+}, async ({ browser }) => {
   const reason = Turn.unavailable();
   if (reason !== undefined) return skip(reason);
   await using turn = await Turn.start();

@@ -15,7 +15,7 @@ test.use({ serviceWorkers: 'allow' });
 const ceilingKib = 800;
 
 test('the size of the page is reported and below a ceiling, and the page is served compressed', {
-  tag: '@short',
+  tag: '@ci',
 }, async ({ server }) => {
   const assets = join(pageFolder(), 'assets');
   const document = await readFile(join(pageFolder(), 'index.html'), 'utf8');

@@ -25,9 +25,9 @@ async function openClass(cluster: Cluster): Promise<readonly [teacher: Tab, pupi
   return [teacher, pupil];
 }
 
-test('only the teacher splits the room and sets N, R and W; pupils see who did it, and can follow the view', async ({
-  cluster,
-}) => {
+test('only the teacher splits the room and sets N, R and W; pupils see who did it, and can follow the view', {
+  tag: '@ci',
+}, async ({ cluster }) => {
   const [{ page }, pupil] = await openClass(cluster);
   await openDetails(pupil.page);
   await pupil.page.getByRole('checkbox', { name: 'Follow the teacher’s view' }).check();

@@ -40,7 +40,10 @@ async function places(page: Page): Promise<unknown[]> {
   return found;
 }
 
-test('a lone visitor cuts and heals a simulated ring on one screen, where nothing jumps', async ({ page, server }) => {
+test('a lone visitor cuts and heals a simulated ring on one screen, where nothing jumps', { tag: '@ci' }, async ({
+  page,
+  server,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(server.url);
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Dynamo');

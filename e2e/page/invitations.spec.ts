@@ -16,10 +16,9 @@ async function host(cluster: Cluster, url: string): Promise<Tab> {
 
 const hasPantry = async (tab: Tab): Promise<void> => expect((await tab.get('pantry')).values).toEqual(['saffron']);
 
-test('[HOST-3] the address bar is the invitation on each page of the room, and every way back to the room works', async ({
-  cluster,
-  server,
-}) => {
+test('[HOST-3] the address bar is the invitation on each page of the room, and every way back to the room works', {
+  tag: '@ci',
+}, async ({ cluster, server }) => {
   const first = await host(cluster, server.url);
   const link = await invitation(first);
   expect(link).toMatch(/\?s=[\w-]{43}$/);
@@ -93,7 +92,7 @@ test('[HOST-7] for a link that was cut short, the page says how to get a whole o
   }
 });
 
-test('[SEC-1] a room whose secret an earlier build has stored opens by its old address', async ({
+test('[SEC-1] a room whose secret an earlier build has stored opens by its old address', { tag: '@ci' }, async ({
   cluster,
   server,
 }) => {

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { problemsOf } from '../support/accessibility.ts';
 import { test } from '../support/fixtures.ts';
 
-test('German applies at once, everywhere and for the next visit, and the store stays open', async ({
+test('German applies at once, everywhere and for the next visit, and the store stays open', { tag: '@ci' }, async ({
   page,
   server,
 }) => {

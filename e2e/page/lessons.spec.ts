@@ -9,7 +9,10 @@ test.use({ serviceWorkers: 'allow' });
 
 const isLessons = (address: URL | string): boolean => /\/learn-[^/]*\.js$/.test(String(address));
 
-test('the first lesson by keyboard, forwards and back; its question can be failed', async ({ page, server }) => {
+test('the first lesson by keyboard, forwards and back; its question can be failed', { tag: '@ci' }, async ({
+  page,
+  server,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   const complaints: string[] = [];
   page.on('console', (message) => {

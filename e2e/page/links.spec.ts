@@ -15,7 +15,7 @@ async function expectCells(page: Page, counts: Readonly<Record<string, number>>)
   for (const [state, count] of Object.entries(counts)) await expect(cells(page, state)).toHaveCount(count);
 }
 
-test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', async ({ cluster }) => {
+test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', { tag: '@ci' }, async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const { page } = nth(tabs, 0);

@@ -33,7 +33,9 @@ const drawnWithin = (page: Page, looks: number): Promise<number> =>
     looks,
   );
 
-test('[MON-2] puts are in the log and in the chart; the log is filtered, paused and exported', async ({ cluster }) => {
+test('[MON-2] puts are in the log and in the chart; the log is filtered, paused and exported', { tag: '@ci' }, async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
   const tab = nth(tabs, 0);

@@ -14,9 +14,11 @@ const add = (page: Page, product: string) => page.getByRole('button', { name: `A
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
 const idOf = (page: Page) => page.evaluate(() => globalThis.tabring.view().self.id);
 
-test('[HOST-2] a page that is reloaded without its server is the same node with its cart, and works on', {
-  tag: '@short',
-}, async ({ browser, page, server }) => {
+test('[HOST-2] a page that is reloaded without its server is the same node with its cart, and works on', async ({
+  browser,
+  page,
+  server,
+}) => {
   await page.goto(server.url);
   // If the helpers are late, the page first shows the shop without them.
   await expect(page.getByTestId('simulated')).toBeVisible();

@@ -8,9 +8,9 @@ import { nameOf } from '../support/tab.ts';
 const openPage = (page: Page, name: 'Shop' | 'Ring') => page.getByRole('link', { name, exact: true }).click();
 const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
 
-test('one press kills all other tabs of the room, and each comes back as the same node with the cart', async ({
-  cluster,
-}) => {
+test('one press kills all other tabs of the room, and each comes back as the same node with the cart', {
+  tag: '@ci',
+}, async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const pages = tabs.map(({ page }) => page);

@@ -109,7 +109,10 @@ test('no request leaves the origin, nothing violates the policy, and the clock r
   await expect.poll(() => page.evaluate(() => violations)).toEqual([expect.stringContaining('connect-src')]);
 });
 
-test('markup in values, keys and the name of a room is shown as text and runs nothing', async ({ browser, server }) => {
+test('markup in values, keys and the name of a room is shown as text and runs nothing', { tag: '@ci' }, async ({
+  browser,
+  server,
+}) => {
   const markup = '<img src=x onerror="globalThis.injected=1">';
   const cluster = new Cluster(browser, server.url, encodeURIComponent(`${markup}<script>injected=2</script>`), 'shop');
   try {
@@ -207,7 +210,9 @@ test('a merge says what each tab has changed: one removed the honey, the other a
   await expect(result).toContainText(`1 added by ${await nameOf(theirs)}`);
 });
 
-test('[MAP-1] everything that is pressed and typed in two tabs counts once, linked or apart', async ({ cluster }) => {
+test('[MAP-1] everything that is pressed and typed in two tabs counts once, linked or apart', { tag: '@ci' }, async ({
+  cluster,
+}) => {
   const [mine, theirs] = (await cluster.open(2)).map(({ page }) => page);
   if (mine === undefined || theirs === undefined) throw new Error('two tabs');
   const both = [mine, theirs];
@@ -300,7 +305,7 @@ test('the chosen theme applies to the page, whatever the system prefers', async 
   await expect(page.locator('body')).toHaveCSS('background-color', paper.dark);
 });
 
-test('the shop works by the keyboard alone', async ({ cluster }) => {
+test('the shop works by the keyboard alone', { tag: '@ci' }, async ({ cluster }) => {
   const { page } = nth(await cluster.open(1), 0);
   const focused = () =>
     page.evaluate(() => {

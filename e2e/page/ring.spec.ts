@@ -70,7 +70,9 @@ test('the ring and its sentence fit one screen, and the address keeps the select
   await expect(page.getByTestId('walk')).toContainText('cart/main');
 });
 
-test('[RING-3] for twenty keys, the picture, the table and the store name the same owners', async ({ cluster }) => {
+test('[RING-3] for twenty keys, the picture, the table and the store name the same owners', { tag: '@ci' }, async ({
+  cluster,
+}) => {
   // Three tabs of one browser are one zone.
   const [tab] = await cluster.open(1);
   await Promise.all([1, 2].map(() => cluster.openIn(tab.page.context(), { url: cluster.bare })));
@@ -362,9 +364,9 @@ test('the ring shows the write of the receipt, even if another tab has written s
   await expect(steps.first()).toContainText('This tab saves cart/main');
 });
 
-test('[MON-2] a write is shown step by step as its nodes have traced it, and then nothing moves', async ({
-  cluster,
-}) => {
+test('[MON-2] a write is shown step by step as its nodes have traced it, and then nothing moves', {
+  tag: '@ci',
+}, async ({ cluster }) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
   // On a busy machine, an owner may be late. The writer would then ask a stand-in as well, which adds steps.

@@ -30,9 +30,9 @@ const focused = (page: Page): Promise<string | undefined> =>
     return `${element.localName} ${element.getAttribute('aria-label') ?? element.textContent?.trim().slice(0, 60) ?? ''}`;
   });
 
-test('[PUT-3] [HINT-1] a stand-in keeps the copy of an owner that is gone, which gets it when it is back', async ({
-  cluster,
-}) => {
+test('[PUT-3] [HINT-1] a stand-in keeps the copy of an owner that is gone, which gets it when it is back', {
+  tag: '@ci',
+}, async ({ cluster }) => {
   const tabs = await cluster.open(4);
   await cluster.agreed();
   const { page, id } = nth(tabs, 0);
@@ -75,7 +75,9 @@ test('[PUT-3] [HINT-1] a stand-in keeps the copy of an owner that is gone, which
   await expect(page.getByTestId('receipt').locator('[data-state=stored]')).toHaveCount(3);
 });
 
-test('[HOLD-1] a customer who returns alone sees the cart, though only other tabs own it', async ({ cluster }) => {
+test('[HOLD-1] a customer who returns alone sees the cart, though only other tabs own it', { tag: '@ci' }, async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(4);
   await cluster.agreed();
   const [owners = []] = await nth(tabs, 0).owners(['cart/main']);

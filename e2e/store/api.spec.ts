@@ -73,9 +73,7 @@ test('globalThis.tabring is the open store, with every method', async ({ cluster
   expect(found).toEqual({ ofStore, ofFaults, isTarget: true, isDisposable: true });
 });
 
-test('view(), explain(), inspect(), receipts and versions have the documented shapes', { tag: '@short' }, async ({
-  cluster,
-}) => {
+test('view(), explain(), inspect(), receipts and versions have the documented shapes', async ({ cluster }) => {
   const tabs = await cluster.open(4);
   expect(cluster.tabs.map(({ id }) => id)).toEqual(tabs.map(({ id }) => id));
   await cluster.agreed();
@@ -180,9 +178,7 @@ test('[CFG-1] configure() refuses impossible settings, and its changes hold in a
   expect((await configOf(second)).version).toBeGreaterThan(changed.version);
 });
 
-test('[DEL-1] [GET-4] delete, update and recreation, each read by another tab at once', { tag: '@short' }, async ({
-  cluster,
-}) => {
+test('[DEL-1] [GET-4] delete, update and recreation, each read by another tab at once', async ({ cluster }) => {
   const [first, second] = await cluster.open(2);
   await cluster.agreed();
   await first.page.evaluate(() => tabring.update('list', (siblings) => [...siblings.flat(), 'one']));
@@ -196,9 +192,9 @@ test('[DEL-1] [GET-4] delete, update and recreation, each read by another tab at
   expect((await first.get('list')).values).toEqual([['new']]);
 });
 
-test('[WATCH-1] watch() and the change event hear of each new state, and do not miss the last one', {
-  tag: '@short',
-}, async ({ cluster }) => {
+test('[WATCH-1] watch() and the change event hear of each new state, and do not miss the last one', async ({
+  cluster,
+}) => {
   const [writer, watcher] = await cluster.open(2);
   await cluster.agreed();
   await watcher.page.evaluate(() => {

@@ -44,7 +44,7 @@ async function expectUnaffected(cluster: Cluster, tag: string): Promise<void> {
   }
 }
 
-test('[KEY-1] a wrong key, a wrong value, and a context of another key are refused by name', { tag: '@short' }, async ({
+test('[KEY-1] a wrong key, a wrong value, and a context of another key are refused by name', { tag: '@ci' }, async ({
   cluster,
 }) => {
   const tabs = await cluster.open(2);

@@ -73,9 +73,7 @@ test('[VER-1] after each opening, a tab writes under another name, and replaces 
   expect(Object.keys(replica?.versions[0]?.seen ?? {}).toSorted()).toEqual(dots.map(actorOf).toSorted());
 });
 
-test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epoch', { tag: '@short' }, async ({
-  cluster,
-}) => {
+test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epoch', async ({ cluster }) => {
   const [tab] = await cluster.open(1);
   await tab.put('key', 'before');
   cluster.forget(tab);

@@ -18,9 +18,9 @@ for (const together of [false, true]) {
   });
 }
 
-test('[PUT-1] [GET-1] [RING-3] a put anywhere is read everywhere, and exactly the preference list holds it', {
-  tag: '@short',
-}, async ({ cluster }) => {
+test('[PUT-1] [GET-1] [RING-3] a put anywhere is read everywhere, and exactly the preference list holds it', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
   const keys = tabs.map((_, at) => `from tab ${at}`);

@@ -49,9 +49,10 @@ const traces = (page: Page): Promise<string[]> =>
     return [...all, location.hash].filter((name) => !/^(tabring\/(profile|places|zone|secret))?$/.test(name));
   });
 
-test('[ID-9] [ID-10] a room is erased offline, with open and closed tabs and former secrets, and another room stays', {
-  tag: '@short',
-}, async ({ cluster, server }) => {
+test('[ID-9] [ID-10] a room is erased offline, with open and closed tabs and former secrets, and another room stays', async ({
+  cluster,
+  server,
+}) => {
   const device = await cluster.newContext();
   const first = await visit(device, `${server.url}/invited.html`);
   await add(first, 'tea');

@@ -41,9 +41,10 @@ const rejectedBy = async (tab: Tab) => (await tab.view()).rejected;
 const openChannels = (page: Page): Promise<number> =>
   page.evaluate(() => links.channels.filter(({ readyState }) => readyState === 'open').length);
 
-test('[SEC-1] pages with the secret are in, and the signaling server and pages at the door learn nothing', {
-  tag: '@short',
-}, async ({ cluster, server }) => {
+test('[SEC-1] pages with the secret are in, and the signaling server and pages at the door learn nothing', async ({
+  cluster,
+  server,
+}) => {
   const frames: string[] = [];
   const prepare = async (page: Page): Promise<void> => {
     page.on('websocket', (socket) => {

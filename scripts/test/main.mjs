@@ -1,5 +1,5 @@
 /**
- * Runs a suite of suites.mjs: `npm test` the short one, `npm run test:long` the long one. If a part fails, the later ones
+ * Runs a suite of suites.mjs, or those of its parts whose names begin with one of the arguments. If a part fails, the later ones
  * still run. A part that gives no result or counts no test is a failure. The last line is the sum.
  */
 import '../setup.mjs';
@@ -14,13 +14,18 @@ import { slowest, stopwatch } from './times.mjs';
 /** @typedef {import('./reports.mjs').Count} Count */
 
 const [suiteName = '', ...options] = process.argv.slice(2);
-const suite = suites[suiteName];
-const isLong = suiteName === 'long';
-if (suite === undefined || options.some((option) => !isLong || option !== '--install')) {
-  console.error(`This command takes ${isLong ? 'only the option --install' : 'no arguments'}.`);
+const parts = Object.entries(suites[suiteName] ?? {});
+const chosen = options.filter((option) => option !== '--install');
+const unknown = chosen.find((start) => !parts.some(([name]) => name.startsWith(start)));
+if (parts.length === 0 || unknown !== undefined) {
+  console.error('This command takes the option --install, and the names of its parts or their beginnings:');
+  for (const [name] of parts) console.error(`  ${name}`);
   console.error('To run some tests, use "npm run test:unit -- PATH" or "npm run test:e2e -- PATH".');
   process.exit(2);
 }
+const suite = Object.fromEntries(
+  parts.filter(([name]) => chosen.length === 0 || chosen.some((start) => name.startsWith(start))),
+);
 
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
 // Hundreds of processes load the same modules. From version 22 on, Node.js can keep their compiled code.
@@ -30,7 +35,7 @@ process.env.NODE_OPTIONS ??= '--max-semi-space-size=64 --v8-pool-size=1';
 process.env.GOGC ??= '400';
 process.env.GOMEMLIMIT ??= '3GiB';
 
-if (isLong) providePrograms(options.includes('--install'));
+if (suiteName !== 'short') providePrograms(options.includes('--install'));
 const whyNoBrowser = await prepareBrowser();
 
 /** Returns the reason if there is no browser. */

@@ -1,4 +1,5 @@
-/** The parts of `npm test` and of `npm run test:long`, in their order. Together they have every test. */
+/** The parts of each tier, in their order. tiers.ts says which test files a tier has. */
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { findNewerNode, withoutNewerNode } from '../newer-node.mjs';
 import {
@@ -73,7 +74,6 @@ const browserTests = (playwright, name, ...options) => ({
  * @returns {Part}
  */
 const simulation = (sim, ...options) => ({
-  inBackground: true,
   async run(shell) {
     const { ok, lastLine } = await shell(sim(...options, '--json'));
     return { ok, count: countSeeds(reportIn(lastLine)) };
@@ -87,50 +87,76 @@ const quickE2e = quickScript('test:e2e', 'node_modules/@playwright/test/cli.js',
 
 /** @type {Part} */
 const plantedBugs = {
-  inBackground: true,
   async run(shell) {
-    const { ok, lastLine } = await shell(quickSim('mutants', '--quick'));
+    const { ok, lastLine } = await shell(quickSim('mutants'));
     return { ok, count: countPlantedBugs(reportIn(lastLine)) };
   },
 };
 
-/** @type {Part} */
-const histories = {
-  inBackground: true,
+/**
+ * @param {string[]} options
+ * @returns {Part}
+ */
+const histories = (...options) => ({
   run: async (shell) =>
     findNewerNode()
-      ? simulation(quickSim, 'histories', '--mixed', '--seeds=30', '--workers=1').run(shell)
+      ? simulation(quickSim, 'histories', ...options).run(shell)
       : { ok: true, count: { passed: 0, failed: [], skipped: [withoutNewerNode] } },
+});
+
+/** Each commit gets seeds of its own, unless `SEEDS_FROM` names the first one. */
+function firstFreshSeed() {
+  const commit = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: import.meta.dirname, encoding: 'utf8' }).stdout ?? '';
+  return process.env.SEEDS_FROM || 1000 + (Number.parseInt(commit.slice(0, 7), 16) || 0);
+}
+
+const fresh = `--from=${firstFreshSeed()}`;
+
+/** @param {string[]} options */
+const freshSeeds = (...options) => simulation(quickSim, fresh, '--seeds=100', ...options);
+
+/** @param {Part} part */
+const inBackground = (part) => ({ ...part, inBackground: true });
+
+/** @param {Part} part */
+const onAllCores = (part) => ({ ...part, needsAllCores: true });
+
+/** It needs only npm's packages and a Chromium. */
+const short = {
+  'short-seeds': inBackground(simulation(script('sim'), '--workers=1', '--seeds=3', '--events=2000')),
+  'short-history': inBackground(histories('--seeds=1')),
+  'short-unit': unitTests(script('test:unit'), 'short-unit', '--project=short-*'),
+  'short-tabs': onAllCores(browserTests(script('test:e2e'), 'e2e', '--project=short')),
 };
 
-/** The short suite needs only npm's packages and a Chromium. @type {Readonly<Record<string, Readonly<Record<string, Part>>>>} */
-export const suites = {
-  short: {
-    simulation: simulation(script('sim'), '--seeds=16', '--events=2000'),
-    'static checks': { run: (shell) => shell(script('check')()) },
-    'unit tests': unitTests(script('test:unit'), 'unit', '--project=!long-*'),
-    'browser tests': { ...browserTests(script('test:e2e'), 'e2e', '--project=short'), needsAllCores: true },
-  },
-  long: {
-    // It has one worker, so it runs while the foreground has work for the other core.
-    'histories of the whole product': histories,
-    'long unit tests': { ...unitTests(quickVitest, 'long-shared', '--project=long-shared'), inBackground: true },
-    'planted bugs': plantedBugs,
-    'servers and commands': unitTests(script('test:unit'), 'long-isolated', '--project=long-isolated'),
-    consumers: browserTests(script('test:consumers'), 'consumers'),
-    'browser tests that run alone': { ...browserTests(quickE2e, 'e2e', '--project=alone'), needsAllCores: true },
-    // These use the moments in which all browser tests wait.
-    'simulation of everyday rooms': simulation(quickSim, '--workers=1', '--everyday', '--seeds=24'),
-    'long simulation': simulation(quickSim, '--workers=1', '--seeds=16', '--events=10000'),
-    'simulation of collections': simulation(
-      quickSim,
-      '--workers=1',
-      '--collections',
-      '--churn',
-      '--seeds=8',
-      '--nodes=5',
-      '--events=2000',
-    ),
-    'long browser tests': browserTests(quickE2e, 'e2e', '--project=long-*'),
-  },
+/** @type {Readonly<Record<string, Part>>} */
+const ci = {
+  'ci-histories': inBackground(histories('--workers=1', '--mixed', '--seeds=30')),
+  'ci-static': { run: (shell) => shell(script('check')()) },
+  'ci-seeds': inBackground(simulation(quickSim, '--workers=1', '--seeds=16', '--events=2000')),
+  'ci-collections': inBackground(
+    simulation(quickSim, '--workers=1', '--collections', '--churn', '--seeds=8', '--nodes=5', '--events=2000'),
+  ),
+  'ci-unit': inBackground(unitTests(quickVitest, 'ci-unit', '--project=ci-shared')),
+  'ci-processes': unitTests(script('test:unit'), 'ci-processes', '--project=ci-isolated'),
+  'ci-package': browserTests(script('test:consumers'), 'consumers', '--project=ci-*'),
+  'ci-alone': onAllCores(browserTests(quickE2e, 'e2e', '--project=ci-alone')),
+  'ci-tabs': onAllCores(browserTests(quickE2e, 'e2e', '--project=ci-tabs*')),
 };
+
+const all = {
+  'all-unit': unitTests(quickVitest, 'all-unit', '--project=all-*'),
+  'all-package': browserTests(script('test:consumers'), 'consumers', '--project=all-*'),
+  'all-alone': onAllCores(browserTests(quickE2e, 'e2e', '--project=all-alone')),
+  'all-tabs': onAllCores(browserTests(quickE2e, 'e2e', '--project=all-tabs*')),
+  'all-planted-bugs': plantedBugs,
+  'all-seeds-long': simulation(quickSim, '--seeds=16', '--events=10000'),
+  'all-seeds-faults': freshSeeds(),
+  'all-seeds-collections': freshSeeds('--collections', '--churn', '--events=2000'),
+  'all-seeds-crowd': freshSeeds('--crowd', '--events=2000'),
+  'all-seeds-mesh': freshSeeds('--mesh', '--events=2000'),
+  'all-seeds-histories': histories(fresh, '--mixed', '--seeds=100'),
+};
+
+/** By the command: `npm test`, `test:long` and `test:all`. @type {Readonly<Record<string, Readonly<Record<string, Part>>>>} */
+export const suites = { short, long: ci, all: { ...short, ...ci, ...all } };

@@ -89,7 +89,7 @@ async function installWebRtc(application: string): Promise<void> {
   await run(application, 'npm', 'install', '--prefer-offline', `node-datachannel@${version}`);
 }
 
-test('[HOST-30] a script of ten lines adds an item that a tab shows, and sees the answer', async ({
+test('[HOST-30] a script of ten lines adds an item that a tab shows, and sees the answer', { tag: '@ci' }, async ({
   application,
   ring,
 }) => {
@@ -105,10 +105,9 @@ test('[HOST-30] a script of ten lines adds an item that a tab shows, and sees th
   expect(said).toBe('Added bread. Tick it in a tab.\nA tab has ticked it.\n');
 });
 
-test('a kept node has the list while every browser is closed, and a file takes it to another room', async ({
-  application,
-  ring,
-}) => {
+test('a kept node has the list while every browser is closed, and a file takes it to another room', {
+  tag: '@ci',
+}, async ({ application, ring }) => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   await installWebRtc(application);

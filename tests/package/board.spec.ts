@@ -40,9 +40,9 @@ async function expectPeople(tabs: readonly RingTab[]): Promise<void> {
   for (const { page } of tabs) await expect(peopleOf(page)).toHaveCount(tabs.length, { timeout: 60_000 });
 }
 
-test('six tabs of the board end equal after typing, a cut, an offline reload of a visitor, and a late tab', async ({
-  ring,
-}) => {
+test('six tabs of the board end equal after typing, a cut, an offline reload of a visitor, and a late tab', {
+  tag: '@ci',
+}, async ({ ring }) => {
   test.setTimeout(300_000);
   await using served = await serveFolder(board);
   const errors: string[] = [];
@@ -165,7 +165,9 @@ test('[HOLD-3] cards, likes and a delete travel along a chain of five devices th
 });
 
 for (const fate of ['deleted', 'restored from a backup'])
-  test(`[HOLD-3] [KEEP-4] a keeper whose folder was ${fate} is whole after one visit of one tab`, async ({ ring }) => {
+  test(`[HOLD-3] [KEEP-4] a keeper whose folder was ${fate} is whole after one visit of one tab`, {
+    tag: '@ci',
+  }, async ({ ring }) => {
     const node = findNewerNode();
     if (node === undefined) return skip(withoutNewerNode);
     const folder = await mkdtemp(join(project(), 'keeper-'));

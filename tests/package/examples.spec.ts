@@ -108,10 +108,9 @@ const uses: Record<string, readonly [use: (page: Page) => Promise<void>, result:
 };
 
 for (const template of Object.keys(templates))
-  test(`[INIT-3] [APP-6] [APP-26] ${template}: its test passes, it fits a phone, and only development has the inspector`, async ({
-    init,
-    ring,
-  }) => {
+  test(`[INIT-3] [APP-6] [APP-26] ${template}: its test passes, it fits a phone, and only development has the inspector`, {
+    tag: template === 'board' ? '@ci' : '@all',
+  }, async ({ init, ring }) => {
     const folder = await init(template);
     const { complaints, prepare } = listen();
 
@@ -198,10 +197,9 @@ test('[INIT-3] the test of a template finds a Chromium on the PATH, or says how 
   await expect(load({ CHROMIUM: 'none' })).rejects.toThrow(/no Chromium at none.*npx playwright install chromium/s);
 });
 
-test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and can be removed', async ({
-  init,
-  ring,
-}) => {
+test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and can be removed', {
+  tag: '@ci',
+}, async ({ init, ring }) => {
   const folder = await init('notes');
   using server = await start(folder);
   const { complaints, prepare } = listen();

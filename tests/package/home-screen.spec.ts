@@ -23,10 +23,9 @@ async function add(page: Page, title: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('[APP-1] [APP-2] a page opens without an answer of its server, and takes a new version without losing an edit', async ({
-  page,
-  context,
-}) => {
+test('[APP-1] [APP-2] a page opens without an answer of its server, and takes a new version without losing an edit', {
+  tag: '@ci',
+}, async ({ page, context }) => {
   const folder = await copyTemplate('list');
   const files = filesOf(await build(folder));
   let answer = files;
@@ -108,7 +107,7 @@ test('a list of 336c95d3 runs unchanged', async ({ page }) => {
   await expect(page.getByRole('status')).toHaveText('Saved on this device');
 });
 
-test('a board of 1.2.0 runs unchanged', async ({ page }) => {
+test('a board of 1.2.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {
   await using server = await serveFolder(await buildEarlier('board', '1.2.0'));
   await page.goto(server.url);
   await add(page, 'tea');
@@ -116,9 +115,9 @@ test('a board of 1.2.0 runs unchanged', async ({ page }) => {
   await expect(badgeOf(page)).toContainText('Saved on this device');
 });
 
-test('[APP-4] [APP-5] [APP-9] the menu invites, saves a backup, and takes a pasted invitation, also in German', async ({
-  page,
-}) => {
+test('[APP-4] [APP-5] [APP-9] the menu invites, saves a backup, and takes a pasted invitation, also in German', {
+  tag: '@ci',
+}, async ({ page }) => {
   await using server = await serveFolder(await buildList());
   // A headless browser has no share sheet, and installs nothing.
   await page.addInitScript(() => {

@@ -78,7 +78,9 @@ app.delete('/users/:id', ({ params }, response) => {
 if (!server.listening) await new Promise((resolve) => server.once('listening', resolve));
 console.log('http://127.0.0.1:' + server.address().port);`;
 
-test('[KEEP-50] [KEEP-53] two phones share the board inside Express, until an account ends', async ({ ring }) => {
+test('[KEEP-50] [KEEP-53] two phones share the board inside Express, until an account ends', { tag: '@ci' }, async ({
+  ring,
+}) => {
   if (node === undefined) return skip(withoutNewerNode);
   const folder = await mkdtemp(join(project(), 'express-'));
   const [main, rooms] = [join(folder, 'server.js'), join(folder, 'rooms')];
@@ -108,7 +110,9 @@ test('[KEEP-50] [KEEP-53] two phones share the board inside Express, until an ac
   await expect(badgeOf(ada.page)).toContainText(/log in/i, { timeout: 60_000 });
 });
 
-test('[INIT-4] two phones share the board on workerd, across a deployment and hibernation', async ({ ring }) => {
+test('[INIT-4] two phones share the board on workerd, across a deployment and hibernation', { tag: '@ci' }, async ({
+  ring,
+}) => {
   const folder = await mkdtemp(join(project(), 'worker-'));
   // With this entry, the command need not pack Tabring. The project finds it in the folder above.
   await writeFile(join(folder, 'package.json'), JSON.stringify({ dependencies: { tabring: `file:${tarball()}` } }));

@@ -58,9 +58,9 @@ const surroundingsOf = (page: Page) =>
     violations: Reflect.get(globalThis, 'violations'),
   }));
 
-test('[INSP-1] under a strict policy, the floating panel shows any value as text, and leaves its page alone', async ({
-  ring,
-}) => {
+test('[INSP-1] under a strict policy, the floating panel shows any value as text, and leaves its page alone', {
+  tag: '@ci',
+}, async ({ ring }) => {
   await using served = await serveFolder(project());
   const url = `${served.url}/inspector.html#strict`;
   const [one, other] = await ring.open(2, { url });

@@ -27,7 +27,7 @@ async function node(parameters: readonly string[], env: Readonly<Record<string, 
   return stdout;
 }
 
-test('Node, without a DOM: two stores in memory', async () => {
+test('Node, without a DOM: two stores in memory', { tag: '@ci' }, async () => {
   expect(await node(['node.mjs'])).toBe("[ [ 'tea' ] ] met\n");
 });
 
@@ -41,7 +41,7 @@ test('Node: the simulator runs a seed, and again to the same end', async () => {
   expect(await node(['sim.mjs'])).toBe(said);
 });
 
-test('Playwright: the example of tabring/testing/playwright', async () => {
+test('Playwright: the example of tabring/testing/playwright', { tag: '@ci' }, async () => {
   await using served = await serveByVite(project(), join(project(), 'vite-of-the-example'));
   const runner = join(root, 'node_modules/@playwright/test/cli.js');
   const env = { PAGE: served.url, LAUNCH_OPTIONS: JSON.stringify(lightLaunchOptions) };
@@ -89,7 +89,7 @@ test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modu
   ]);
 });
 
-test('the package has the licenses of all code that it contains', async () => {
+test('the package has the licenses of all code that it contains', { tag: '@ci' }, async () => {
   const licenses = await readFile(join(project(), 'node_modules/tabring/THIRD-PARTY-LICENSES'), 'utf8');
   const isNamed = (name: string) => licenses.includes(` ${name},`) || licenses.includes(` ${name}: Copyright`);
   const lib = join(project(), 'node_modules/tabring/lib');
@@ -123,7 +123,7 @@ test('the package has all that its README links to, and all pages and pictures o
   expect(existsSync(join(installed, 'docs/.vitepress'))).toBe(false);
 });
 
-test('publint finds nothing', async () => {
+test('publint finds nothing', { tag: '@ci' }, async () => {
   const { buffer } = new Uint8Array(await readFile(tarball()));
   const { messages, pkg } = await publint({ pack: { tarball: buffer }, strict: true });
   expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);

@@ -64,7 +64,7 @@ async function expectClock(ring: TabRing, url: string, ...changes: readonly (() 
   await expect.poll(statusOfOther).toBe('unreachable');
 }
 
-test('[HOST-40] from another origin, the worker is the clock of a hidden page without timers', async ({
+test('[HOST-40] from another origin, the worker is the clock of a hidden page without timers', { tag: '@ci' }, async ({
   ring,
   cdn,
 }) => {

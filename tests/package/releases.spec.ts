@@ -94,10 +94,9 @@ async function verdictOnBuild({ url }: Host): Promise<string | undefined> {
 const rewritten = (html = ''): string => `${html.replaceAll('"', '')}<script>/* ${Math.random()} */</script>`;
 const toLogin = { status: 302, headers: { location: '/login' } };
 
-test('[APP-20] [SIG-46] a build is installed whole or not at all, also from a host that rewrites', async ({
-  page,
-  host,
-}) => {
+test('[APP-20] [SIG-46] a build is installed whole or not at all, also from a host that rewrites', {
+  tag: '@ci',
+}, async ({ page, host }) => {
   const [a, b] = [await release('A'), await release('B')];
   await visit(page, host.url);
   // In the order of the downloads, since a verified file is not asked for again.

@@ -67,12 +67,15 @@ test('[HOST-30] a process ends after it has closed its stores, and after failed 
   expect(stderr).toMatch(/^tabring: this store was closed, and no other node has taken over the key [^\n]*\n$/);
 });
 
-test('[HOST-32] a process that exits with data in memory says so', async ({ folder, server }) => {
+test('[HOST-32] a process that exits with data in memory says so', { tag: '@ci' }, async ({ folder, server }) => {
   const script = `await (await openStore('${server}/#/r/kitchen', { codec })).put('list', ['tea']); process.exit();`;
   expect((await evaluate(folder, script)).stderr).toContain('the process ends with an open store');
 });
 
-test('[HOST-31] a folder is one member, which only one store has at a time', async ({ folder, server }) => {
+test('[HOST-31] a folder is one member, which only one store has at a time', { tag: '@ci' }, async ({
+  folder,
+  server,
+}) => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   await mkdir(join(folder, 'data'));
@@ -120,7 +123,10 @@ test('[HOST-31] a returning member has its links when it opens, so a short scrip
   expect((await evaluate(folder, script, node)).stdout).toBe('open\n');
 });
 
-test('[HOST-31] [SEC-3] a folder follows a replaced secret, and tells the script', async ({ folder, server }) => {
+test('[HOST-31] [SEC-3] a folder follows a replaced secret, and tells the script', { tag: '@ci' }, async ({
+  folder,
+  server,
+}) => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   const script = `const told = [];

@@ -125,9 +125,9 @@ function dataKeysOf(secret: string): string[] {
 const placesOf = (seen: Readonly<Record<string, string>>, text: string): string[] =>
   Object.keys(seen).filter((place) => seen[place]?.includes(text));
 
-test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data key, through a rotation and a restart', async ({
-  ring,
-}) => {
+test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data key, through a rotation and a restart', {
+  tag: '@ci',
+}, async ({ ring }) => {
   if (node === undefined) return skip(withoutNewerNode);
   const secret = createSealedSecret();
   const { next, seen } = await workOnBoard(ring, node, await buildBoard(), secret);

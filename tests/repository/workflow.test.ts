@@ -6,9 +6,11 @@ import { filesIn, read, root } from './declarations.ts';
 
 const workflow = read('.github/workflows/tests.yml');
 
-test('the workflow runs both suites', () => {
+test('the workflow runs two tiers for each commit, and all on a schedule', () => {
   expect(workflow).toMatch(/^ +- run: npm test$/m);
   expect(workflow).toMatch(/^ +- run: .*npm run test:long -- --install$/m);
+  expect(workflow).toMatch(/^ +schedule:\n +- cron: /m);
+  expect(workflow).toMatch(/npm run test:all -- --install\n +if: github.event_name == 'schedule'/);
 });
 
 test('actionlint finds nothing in the workflows', ({ skip }) => {
