@@ -2,59 +2,13 @@
 
 import { expect, test } from 'vitest';
 import type { Message } from '../../src/core/message.ts';
-import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { bytesOf } from '../world/text.ts';
-import { Cluster, must, type Setup } from './cluster.ts';
-import { holder, type PrefixWatcher } from './prefix.fixture.ts';
+import { must } from './cluster.ts';
+import { Club } from './group.fixture.ts';
+import { holder } from './prefix.fixture.ts';
 
 const hasValue = (message: Message): boolean => JSON.stringify(message).includes('"value"');
-
-/** Each tab shows one list. */
-class Club extends Cluster {
-  readonly keeper: Host;
-  readonly lists = new Map<Host, PrefixWatcher>();
-
-  constructor(size: number, setup: Setup = {}) {
-    super(1, { syncedBy: 'keeper', join: 'auto', ...setup });
-    this.keeper = this.world.addKeptNode(keeperZone);
-    this.restart(this.keeper);
-    this.lists.set(this.host(0), holder(this, this.host(0)));
-    while (this.lists.size < size) this.enter();
-    this.wait(15_000);
-  }
-
-  enter(): Host {
-    const tab = this.join();
-    this.lists.set(tab, holder(this, tab));
-    return tab;
-  }
-
-  get tabs(): Host[] {
-    return [...this.lists.keys()].filter(({ lives }) => lives);
-  }
-
-  get last(): Host {
-    return must(this.tabs.at(-1), 'a tab');
-  }
-
-  linksOf({ id }: Host): number {
-    return this.world.network.linksOf(id).length;
-  }
-
-  allShow(item: string, withinMs: number): void {
-    this.until(
-      () => this.tabs.every((tab) => this.lists.get(tab)?.items.includes(item)),
-      `all to show ${item}`,
-      withinMs,
-    );
-  }
-
-  /** The messages between the tab and other nodes since then. */
-  trafficOf({ id }: Host, since: number) {
-    return this.arrived.filter(({ at, from, to }) => at >= since && from !== to && [from, to].includes(id));
-  }
-}
 
 test('[GROUP-1] [GROUP-2] [GROUP-6] twenty tabs reach each other by the keeper and at most three further links each', () => {
   const club = new Club(20);
@@ -179,9 +133,9 @@ test('[GROUP-5] plain keys take one hop, and their links close when they are no 
   expect(club.linksOf(club.last)).toBe(2);
 });
 
-test('[GROUP-5] a tab that watches a plain key sees a cut within seconds', () => {
+test('[GROUP-5] a tab that has read a plain key sees a cut within seconds', () => {
   const club = new Club(4);
-  club.watch(club.last, 'cart');
+  club.get(club.last, 'cart');
   club.wait(30_000);
   club.cut([club.last], [club.host(0)]);
   club.wait(4000);

@@ -83,7 +83,7 @@ test.each([0, 10_000])('[NET-19] [MEM-3] a request finds a cut within seconds, a
 test('[NET-19] two tabs that use plain keys notice a cut within seconds, and the keeper learns it from them', () => {
   const room = new PhoneRoom();
   room.restart(room.laptop);
-  room.watch(room.laptop, 'cart');
+  room.get(room.laptop, 'cart');
   room.wait(30_000);
   room.isolate(room.phone);
   room.wait(4000);

@@ -87,7 +87,7 @@ export class RingNode {
   }
 
   #input(input: Input): void {
-    const { detector, membership, directLinks } = this.#parts;
+    const { detector, directLinks } = this.#parts;
     switch (input.type) {
       case 'opened':
         this.#parts.env.disk.isClosed = false;
@@ -127,9 +127,7 @@ export class RingNode {
       case 'presence':
         return this.#parts.presence.setOwn(input.own);
       case 'hidden':
-        membership.announce(input.hidden);
-        if (!input.hidden) this.#parts.rest.stir();
-        return this.#reactions.mayEnd();
+        return this.#reactions.visibilityChanged(input.hidden);
       case 'wake':
         if (input.isLast) this.#reactions.closing();
         return this.#reactions.wallIs(input.wall);
@@ -140,7 +138,9 @@ export class RingNode {
 
   #request(id: number, request: ClientRequest, pace: Pace): void {
     const { gets, heldPuts, inspections, listings, watches, membership } = this.#parts;
-    if (request.kind === 'get' || request.kind === 'put') this.#parts.groupLinks.used(request.key);
+    // Each watch begins with a get, which is not worth a link.
+    if (request.kind === 'put' || (request.kind === 'get' && !watches.has(request.key)))
+      this.#parts.groupLinks.used(request.key);
     switch (request.kind) {
       case 'get':
         if (request.search || !this.#parts.env.storing.hasOwners(request.key))
@@ -401,6 +401,11 @@ export class RingNode {
   /** Whether some entries of the storage are not loaded yet ([STO-7]). */
   get isReading(): boolean {
     return this.#parts.env.inventory.isReading;
+  }
+
+  /** Whether the link to the keeper may be on its way ([KEEP-16]). */
+  get expectsKeeper(): boolean {
+    return this.#parts.group.expectsHub;
   }
 
   /** Whether the held prefixes are still being compared with the peers. */

@@ -45,6 +45,7 @@ export class Reactions {
   late(ms: number): void {
     this.#parts.env.timers.postponeAnswers(ms);
     this.#parts.detector.postpone(ms);
+    this.#parts.groupLinks.postpone(ms);
   }
 
   /**
@@ -163,6 +164,7 @@ export class Reactions {
     this.#parts.reapedSync.offer();
     for (const peer of peers) {
       this.#parts.puts.peerUsable(peer);
+      this.#parts.gets.peerUsable(peer);
       hints.deliver(peer);
       sync.due(peer);
     }
@@ -225,6 +227,7 @@ export class Reactions {
     this.#parts.listedPeers.owesAnswer();
     this.#groupMayHaveChanged(list.closed);
     this.#linksMayHaveChanged();
+    this.#parts.watches.groupChanged();
     this.#parts.prefixWatches.update();
   }
 
@@ -460,7 +463,6 @@ export class Reactions {
     const { rest, detector, relayedLinks, relayRole, links, relay, topics } = this.#parts;
     if (rest.tick()) this.#beat();
     const suspects = detector.tick();
-    for (const key of this.#parts.watches.keys()) this.#parts.groupLinks.used(key);
     this.#groupMayHaveChanged();
     for (const peer of suspects) this.#peerSuspected(peer);
     this.#parts.hubRole.tellAll();
@@ -587,6 +589,16 @@ export class Reactions {
     const partners = handOff.partners();
     const isDue = (peer: NodeId) => !env.rest.defers(peer) || (env.group.has(peer) && handOff.awaits(peer));
     for (const peer of env.reach.reached()) if (partners.has(peer) && isDue(peer)) sync.due(peer);
+  }
+
+  visibilityChanged(isHidden: boolean): void {
+    const { membership, groupLinks, rest } = this.#parts;
+    membership.announce(isHidden);
+    if (isHidden) groupLinks.pageHidden();
+    else rest.stir();
+    // The hub must hear of a new rank in this step, which may be the last.
+    this.#groupMayHaveChanged();
+    this.mayEnd();
   }
 
   /** The page may be frozen or closed without another step. */

@@ -5,6 +5,6 @@ test('[EDGE-6] a node without a document captures no events, which some versions
   const listen = vi.fn();
   vi.stubGlobal('addEventListener', listen);
   onTestFinished(() => void vi.unstubAllGlobals());
-  followPage(new AbortController().signal, { left() {}, restored() {}, online() {}, woke() {} });
+  followPage(new AbortController().signal, { left() {}, frozen() {}, restored() {}, online() {}, woke() {} });
   expect(new Set(listen.mock.calls.map(([, , { capture }]) => capture))).toEqual(new Set([false]));
 });

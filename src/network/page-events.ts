@@ -3,7 +3,9 @@
 interface PageEvents {
   /** The page closes, or enters the back/forward cache. */
   left(): void;
-  /** The page is back from that cache. */
+  /** The browser stops the page's tasks. Only Chromium reports that. */
+  frozen(): void;
+  /** The page is back from that cache, or is no longer frozen. One return may cause two calls. */
   restored(): void;
   online(): void;
   /** The page may have been frozen until now, or the device has gone from one network to another. */
@@ -24,7 +26,11 @@ export function followPage(signal: AbortSignal, events: PageEvents): void {
   on('visibilitychange', () => {
     if (!globalThis.document?.hidden) events.woke();
   });
-  on('resume', events.woke);
+  on('freeze', events.frozen);
+  on('resume', () => {
+    events.woke();
+    events.restored();
+  });
   // A phone that goes from Wi-Fi to a mobile network stays online. Only Chromium reports that, among its estimates of the speed.
   const { connection }: { connection?: EventTarget & { type?: string } } = Object(globalThis.navigator);
   let type = connection?.type;

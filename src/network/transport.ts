@@ -114,12 +114,19 @@ export class LinkTransport implements SecretTransport {
     this.#running = { gate, handlers, signals };
     this.#links.start(this.#linkHostOf(this.#running));
     this.#startSocketLinks(this.#running);
+    const leave = (): void => {
+      handlers.ending?.();
+      this.#leaveRoom();
+    };
     followPage(this.#stopped.signal, {
-      left: () => {
-        handlers.ending?.();
-        this.#leaveRoom();
+      left: leave,
+      frozen: () => {
+        // Without a keeper, the links may be the only way back into the room ([NET-24]).
+        if (this.hasKeeperLink) leave();
       },
-      restored: () => this.#joinRoom(gate.self),
+      restored: () => {
+        if (!this.#rendezvous.isInRoom) this.#joinRoom(gate.self);
+      },
       online: () => {
         this.#dialer.redial();
         for (const link of this.#links.all) link.check();

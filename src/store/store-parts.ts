@@ -101,6 +101,8 @@ export class StoreParts {
       unsynced: keys,
       isReadOnly,
       times: () => this.node.env.times,
+      expectsKeeper: () => this.node.expectsKeeper && globalThis.navigator?.onLine !== false,
+      holds: (key) => this.node.env.holds.covers(key),
       copying: (fetchesChunk) => {
         this.driver.startNow();
         return fetchesChunk ? this.otherTabs?.borrowing : this.otherTabs?.copying;

@@ -57,11 +57,11 @@ export class Tab extends Program {
     this.atEnd(() => line.listeners.delete(follow));
   }
 
-  /** The page is hidden, and stops at once. */
-  override freeze(): void {
+  /** The page is hidden, and stops at once. Only Chromium announces that with the event `freeze`. */
+  override freeze({ isAnnounced = true } = {}): void {
     if (this.state !== 'running') return;
     this.#hide(true);
-    this.#tell('freeze');
+    if (isAnnounced) this.#tell('freeze');
     super.freeze();
   }
 

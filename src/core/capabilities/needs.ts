@@ -50,6 +50,8 @@ export interface SharedParts {
     readonly hub: NodeId | undefined;
     readonly isHub: boolean;
     readonly reachesHub: boolean;
+    readonly expectsHub: boolean;
+    readonly hasOutsiders: boolean;
     readonly inPlaceOfHub: readonly NodeId[];
     readonly isOn: boolean;
     has(peer: NodeId): boolean;

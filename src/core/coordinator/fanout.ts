@@ -7,6 +7,7 @@ import type { Facts } from '../capabilities/facts.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Hinted } from '../message.ts';
+import { keepersOf, keptNodesOf } from '../ring/kept.ts';
 import type { Preference } from '../ring/preference.ts';
 
 /** A node that a request asks. */
@@ -197,6 +198,10 @@ export function readersOf(env: Needs<'placement' | 'reach' | 'inventory' | 'hold
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;
 }
+
+/** The nodes that a get asks beside R owners in a room with a keeper: any of them may have made a receipt say `kept` ([KEEP-14]). */
+export const keptReadersOf = ({ ring, reach }: Needs<'reach'>): readonly NodeId[] =>
+  keepersOf(ring).length === 0 ? [] : keptNodesOf(ring).filter((node) => reach.isUsable(node));
 
 /** The node that commits strictly in mode one-strict ([STO-9]): one of the N, if possible outside this node's zone (P§6.1). */
 export function strictTarget({ ring, self }: Facts, { targets }: Fanout): NodeId | undefined {

@@ -16,6 +16,7 @@ import type { KeyedState } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import { Answers } from './answers.ts';
 import type { Asked } from './bulk.ts';
+import { keptReadersOf } from './fanout.ts';
 import { type Gets, outcomeOf } from './get.ts';
 import { readRepair } from './read-repair.ts';
 import type { Writer } from './writer.ts';
@@ -66,7 +67,10 @@ export class GetPages implements CallOwner {
     if (page.size > 0) this.#send(page, asked.length);
   }
 
-  /** R owners, this node first ([GET-11]). Undefined if there are too few, or if other nodes may have the key as well ([GET-9]). */
+  /**
+   * R owners, this node first ([GET-11]), and the keeper ([KEEP-14]). Undefined if there are too few, or if other nodes may have the key
+   * as well ([GET-9]).
+   */
   #readersOf({ key, r }: GetRequest): readonly NodeId[] | undefined {
     const env = this.#env;
     const { self, ring } = env;
@@ -77,8 +81,10 @@ export class GetPages implements CallOwner {
     const isReady = (node: NodeId): boolean => env.reach.isUsableDirectly(node) && !this.#gets.latencies.isLate(node);
     const owners = primaries.slice(0, ring.n).filter(isReady);
     const needed = Math.min(r || ring.r, env.reach.copies);
-    if (owners.length < needed) return undefined;
-    return owners.sort((a, b) => Number(b === self) - Number(a === self)).slice(0, needed);
+    const kept = r > 0 ? [] : keptReadersOf(env);
+    if (owners.length < needed || !kept.every((node) => env.reach.isDirect(node))) return undefined;
+    const rank = (node: NodeId): number => (node === self || kept.includes(node) ? 0 : 1);
+    return [...new Set([...owners.sort((a, b) => rank(a) - rank(b)).slice(0, needed), ...kept])];
   }
 
   #send(page: Page, keys: number): void {

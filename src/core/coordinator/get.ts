@@ -6,9 +6,9 @@
  *                ├ an owner may lack data: the other owners and the old owners are asked
  *                └ the answers lack what the session has seen: the whole preference list is asked
  *
- * The invariant: a client gets one reply. It says `met` only if R answers count, and they have all that the session has seen. A kept
- * node makes up for missing answers only when no further answer is to come ([KEEP-3]). answers.ts merges the answers.
- * Scenarios: sim/scenarios/gets.test.ts.
+ * The invariant: a client gets one reply. It says `met` only if R answers count, and they have all that the session has seen. A get
+ * also waits for the keeper ([KEEP-14]). A kept node makes up only for owners that are absent or silent ([KEEP-3], [KEEP-15]).
+ * answers.ts merges the answers. Scenarios: sim/scenarios/gets.test.ts, sim/scenarios/locked-phones.test.ts.
  */
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import type { Answer, CallOwner } from '../calls.ts';
@@ -19,7 +19,7 @@ import type { Replica } from '../replica/replica.ts';
 import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
 import { contextOf, nothing, sizeOf, wholeOf } from '../version/state.ts';
 import { Answers, countsTowardsR } from './answers.ts';
-import { type Fanout, readersOf, type Target } from './fanout.ts';
+import { type Fanout, keptReadersOf, readersOf, type Target } from './fanout.ts';
 import { type HedgeBudget, PeerLatencies } from './hedging.ts';
 import type { Loads } from './loads.ts';
 import { readRepair } from './read-repair.ts';
@@ -28,6 +28,9 @@ import type { Writer } from './writer.ts';
 type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'lines' | 'holds'>;
 
 type Quorum = GetOutcome['quorum'];
+
+/** The keeper answers for a silent owner after the longer of these times: multiples of `hedgeAfter`, and of the owner's round trip. */
+const SILENCE = { hedges: 2, roundTrips: 3 };
 
 interface Get {
   readonly id: number;
@@ -43,8 +46,11 @@ interface Get {
   readonly needed: number;
   /** Whether the client has named R. Then a kept node does not stand for absent owners. */
   readonly isExplicit: boolean;
-  /** Whether a kept node that has the partition has answered ([KEEP-3]). */
-  hasKeptAnswer: boolean;
+  readonly begunAt: number;
+  /** The kept nodes that must answer or fail before the reply ([KEEP-14]). */
+  readonly kept: NodeId[];
+  /** When a kept node that has the partition has answered ([KEEP-3]). */
+  keptAnswerAt: number | undefined;
   /** How many answers count towards R. */
   counted: number;
   /** How many more would count, but come from kept nodes that are not among the N owners. */
@@ -86,7 +92,9 @@ export class Gets implements CallOwner {
     const fanout = readersOf(env, key);
     // Only R of the N nodes are asked at first. The others are kept as spares.
     const beyondN = env.placement.keptBeyondN(key);
-    fanout.spare(needed, (target) => this.#rank(target, beyondN));
+    const kept = r > 0 ? [] : [...keptReadersOf(env)];
+    fanout.spare(needed, (target) => this.#rank(target, beyondN, kept));
+    for (const node of kept) fanout.add({ node, primary: true, hintFor: [] });
     const get: Get = {
       id: env.calls.begin('get'),
       client,
@@ -97,7 +105,9 @@ export class Gets implements CallOwner {
       answers: new Answers(session),
       needed,
       isExplicit: r > 0,
-      hasKeptAnswer: false,
+      begunAt: env.now - spentMs,
+      kept,
+      keptAnswerAt: undefined,
       counted: 0,
       countedBeyondN: 0,
       stage: 'asking',
@@ -113,7 +123,9 @@ export class Gets implements CallOwner {
   }
 
   /** The order in which nodes are asked: this node if it is an owner, the other owners, fallback nodes, and last the late nodes ([GET-11]). */
-  #rank({ node, primary }: Target, beyondN: readonly NodeId[]): number {
+  #rank({ node, primary }: Target, beyondN: readonly NodeId[], kept: readonly NodeId[]): number {
+    // A kept node is asked in any case. As one of the R, it saves a message, and otherwise it must take no owner's place.
+    if (kept.includes(node)) return beyondN.includes(node) ? 4 : 0;
     if (this.latencies.isLate(node)) return 3;
     if (!primary || beyondN.includes(node)) return 2;
     return node === this.#env.self ? 0 : 1;
@@ -155,8 +167,19 @@ export class Gets implements CallOwner {
       if (this.#env.placement.keptBeyondN(get.key).includes(from)) get.countedBeyondN += 1;
       else get.counted += 1;
     }
-    if (this.#env.placement.isKept(from) && answer.settled && !answer.lost) get.hasKeptAnswer = true;
+    if (this.#env.placement.isKept(from) && answer.settled && !answer.lost) get.keptAnswerAt ??= now;
     this.#settle(get);
+  }
+
+  /** A keeper that comes within reach is asked by the gets that have no reply yet. */
+  peerUsable(node: NodeId): void {
+    if (!keptReadersOf(this.#env).includes(node)) return;
+    for (const get of this.#gets.values()) {
+      if (get.stage !== 'asking' || get.isExplicit || get.answers.found.has(node)) continue;
+      get.kept.push(node);
+      get.fanout.add({ node, primary: true, hintFor: [] });
+      for (const target of get.fanout.again(node)) this.#ask(get, target);
+    }
   }
 
   suspected(peer: NodeId, id: number): void {
@@ -180,7 +203,14 @@ export class Gets implements CallOwner {
     const get = this.#gets.get(id);
     if (get?.stage !== 'asking') return;
     const { now, out } = this.#env;
+    // The spares come first, whatever the budget says: one of them may have a put that the keeper has missed.
+    const giveUpAt = this.#giveUpAt(get);
+    if (giveUpAt !== undefined && !this.#askSpares(get) && now >= giveUpAt) {
+      out.mark('keeper-stood-in');
+      return this.#conclude(get, this.#quorumAtEnd(get));
+    }
     for (const { node } of get.fanout.waiting) {
+      if (get.kept.includes(node) && get.needed <= get.counted) continue;
       const waitedMs = now - (get.askedAt.get(node) ?? now);
       if (waitedMs < this.latencies.patience([node])) continue;
       this.latencies.missed(node);
@@ -195,10 +225,37 @@ export class Gets implements CallOwner {
     this.#hedgeLater(get);
   }
 
-  #hedgeLater({ id, fanout }: Get, gatheredMs = 0): void {
+  #hedgeLater(get: Get, gatheredMs = 0): void {
+    const { id, fanout } = get;
     const { timers, now } = this.#env;
     const waiting = fanout.waiting.flatMap(({ node, isFormer }) => (isFormer ? [] : [node]));
-    timers.at(now + gatheredMs + this.latencies.patience(waiting), { kind: 'hedge', of: 'get', id });
+    const lateAt = now + gatheredMs + this.latencies.patience(waiting);
+    const giveUpAt = this.#giveUpAt(get) ?? lateAt;
+    timers.at(giveUpAt > now ? Math.min(lateAt, giveUpAt) : lateAt, { kind: 'hedge', of: 'get', id });
+  }
+
+  /**
+   * When the keeper's answer becomes enough ([KEEP-15]). Undefined unless the get waits only for silent nodes: an owner that answers
+   * other requests is merely busy, and the quorum needs it.
+   */
+  #giveUpAt(get: Get): number | undefined {
+    const { now, times, reach } = this.#env;
+    const { kept, keptAnswerAt, begunAt, askedAt, answers, fanout } = get;
+    if (kept.length === 0 || keptAnswerAt === undefined || this.#awaitsKeeper(get) || !answers.coversSession)
+      return undefined;
+    const isSilent = ({ node }: Target): boolean =>
+      reach.silentMs(node) >= Math.min(times.hedgeAfter, now - (askedAt.get(node) ?? now));
+    if (!fanout.waiting.every(isSilent)) return undefined;
+    return Math.max(
+      begunAt + SILENCE.hedges * times.hedgeAfter,
+      ...fanout.waiting.map(({ node }) => begunAt + SILENCE.roundTrips * reach.roundTripTo(node)),
+      // Whatever has delayed the keeper's answer has also delayed the questions that it relays.
+      keptAnswerAt + times.hedgeAfter,
+    );
+  }
+
+  #awaitsKeeper({ kept, fanout }: Get): boolean {
+    return kept.length > 0 && fanout.waiting.some(({ node }) => kept.includes(node));
   }
 
   /** Takes the next step after each answer or failure. */
@@ -210,7 +267,7 @@ export class Gets implements CallOwner {
     }
     const { coversSession } = get.answers;
     const isMet = get.counted >= get.needed && !this.#awaitsOwners(get) && coversSession;
-    if (isMet) return this.#conclude(get, this.#quorumIfEnough(get));
+    if (isMet && !this.#awaitsKeeper(get)) return this.#conclude(get, this.#quorumIfEnough(get));
     if (isWaiting) return;
     // All nodes that were asked have answered or failed, and that is not enough.
     if (this.#askSpares(get)) return;
@@ -226,7 +283,9 @@ export class Gets implements CallOwner {
   /** The owners' answers do not suffice, and no more will come. Only a kept node can still meet the quorum ([KEEP-3]). */
   #quorumAtEnd(get: Get): Quorum {
     const isEnough = !get.isExplicit || get.counted + get.countedBeyondN >= get.needed;
-    return get.hasKeptAnswer && isEnough && get.answers.coversSession ? this.#quorumIfEnough(get) : 'under';
+    return get.keptAnswerAt !== undefined && isEnough && get.answers.coversSession
+      ? this.#quorumIfEnough(get)
+      : 'under';
   }
 
   /** Whether the get must wait though R answers count, since the key may be on its way to new owners ([GET-9]). */

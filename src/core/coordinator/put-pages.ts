@@ -76,7 +76,18 @@ export class PutPages implements CallOwner {
     if (counted.length < needed || !primaries.every((node) => env.reach.isUsableDirectly(node))) return undefined;
     const kept = primaries.filter((node) => env.placement.isKept(node));
     const write = this.#puts.begin(client, request);
-    return { client, key, write, preference, needed, counted, kept, isReplied: false, alone: undefined };
+    return {
+      client,
+      key,
+      write,
+      preference,
+      needed,
+      counted,
+      kept,
+      isExplicit: w > 0,
+      isReplied: false,
+      alone: undefined,
+    };
   }
 
   #send(puts: readonly PagedPut[]): void {

@@ -46,6 +46,8 @@ interface Put {
   readonly toldNews: Set<NodeId>;
   readonly fanout: Fanout;
   readonly tally: Tally;
+  /** Whether the client has named W. */
+  readonly isExplicit: boolean;
   /** The target asked for the one strict commit, in mode one-strict. */
   readonly strictAt: NodeId | undefined;
   /** Whether the nodes may gather this put with others, until it is late ([BATCH-2]). */
@@ -62,7 +64,7 @@ interface Put {
 }
 
 /** A put that a page has brought to all its owners ([PAGE-2]). */
-export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isReplied'> {
+export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isReplied' | 'isExplicit'> {
   /** As it was when the page left. */
   readonly preference: Preference;
   /** W. */
@@ -127,6 +129,7 @@ export class Puts implements CallOwner {
       toldNews: new Set(),
       fanout,
       tally: new Tally(needed),
+      isExplicit: w > 0,
       strictAt: strictTarget(env, fanout),
       // A value that fills a frame gains nothing by waiting.
       mayWait: mayWait && sizeOf(write.live) < env.limits.frameBytes,
@@ -154,7 +157,10 @@ export class Puts implements CallOwner {
    * Goes on with a put whose page was split. It sends nothing, and sets no timer: the page passes on its answers and deadlines.
    * `acks`: the nodes that have committed their share of the page, and whether strictly. Returns the id of the put.
    */
-  takeOver({ client, key, write, isReplied, preference, needed }: SentPut, acks: ReadonlyMap<NodeId, boolean>): number {
+  takeOver(
+    { client, key, write, isReplied, isExplicit, preference, needed }: SentPut,
+    acks: ReadonlyMap<NodeId, boolean>,
+  ): number {
     const env = this.#env;
     const fanout = new Fanout(preference, (node) => preference.primaries.includes(node) || env.reach.isUsable(node));
     const tally = new Tally(needed);
@@ -171,6 +177,7 @@ export class Puts implements CallOwner {
       toldNews: new Set(),
       fanout,
       tally,
+      isExplicit,
       strictAt: undefined,
       mayWait: false,
       isReplied,
@@ -294,6 +301,7 @@ export class Puts implements CallOwner {
     put.isLate = true;
     if (put.tally.met) return this.#settle(put);
     let missing = put.tally.needed - put.tally.acks.length;
+    if (this.#standIn(put)) missing -= 1;
     for (const { node } of put.fanout.waiting) {
       if (missing <= 0 || this.#budget.isSpent) break;
       const fallback = put.fanout.late(node);
@@ -306,6 +314,22 @@ export class Puts implements CallOwner {
     this.#hedgeLater(put);
     // The wait for the link to a kept node may be over.
     this.#settle(put);
+  }
+
+  /**
+   * If the hub has the write and an owner is silent, this node keeps the hint: the next fallback node may be a locked phone too
+   * ([KEEP-15]). Returns whether it does.
+   */
+  #standIn(put: Put): boolean {
+    const { self, options, leaves, times, group, reach } = this.#env;
+    const { fanout, tally, isExplicit } = put;
+    if (isExplicit || leaves || options.join === 'visit' || !tally.acks.some((node) => node === group.hub))
+      return false;
+    const silent = fanout.waiting.find(({ node }) => reach.silentMs(node) >= times.hedgeAfter);
+    const own =
+      silent && fanout.add({ node: self, primary: false, hintFor: silent.primary ? [silent.node] : silent.hintFor });
+    if (own) this.#ship(put, [own]);
+    return own !== undefined;
   }
 
   /** The delay grows with the value: further copies of a long one would slow down all of them. */
@@ -365,11 +389,11 @@ export class Puts implements CallOwner {
     else this.#end(put);
   }
 
-  /** Whether this tab has just opened, and its link to a kept node may still be on its way ([KEEP-13]). */
+  /** Whether this tab has just opened or resumed, and its link to a kept node may still be on its way ([KEEP-13]). */
   #expectsKeptNode({ fanout }: Put): boolean {
-    const { ring, times } = this.#env;
+    const { ring, times, group } = this.#env;
     const { visitMs } = this.#env.clocks;
-    return visitMs < times.suspectAfter && keptNodesOf(ring).some((node) => !fanout.asks(node));
+    return (visitMs < times.suspectAfter || group.expectsHub) && keptNodesOf(ring).some((node) => !fanout.asks(node));
   }
 
   /** A kept node that comes within reach gets the puts that have no receipt yet. */

@@ -7,9 +7,9 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { GetOutcome } from '../client-requests.ts';
 import type { NodeId } from '../ids.ts';
 import { countsTowardsR, type Finding } from './answers.ts';
-import { readersOf } from './fanout.ts';
+import { keptReadersOf, readersOf } from './fanout.ts';
 
-type Env = Needs<'placement' | 'reach' | 'inventory' | 'holds'>;
+type Env = Needs<'placement' | 'reach' | 'inventory' | 'holds' | 'group'>;
 
 /** The nodes from which a watch hears. */
 export interface WatchSources {
@@ -23,6 +23,7 @@ export interface WatchSources {
 
 /** `met` if a get with these answers would be. */
 export function quorumOf(env: Env, key: string, sources: WatchSources): GetOutcome['quorum'] {
+  if (keptReadersOf(env).some((node) => sources.leases.includes(node) && !sources.told.has(node))) return 'under';
   const isMiss = [...sources.told.values()].every(({ seen }) => seen.length === 0);
   if (hasKeptAnswer(env, key, sources) && !(isMiss && env.reach.mayBeApart)) return 'met';
   if (isMiss) return haveAllAgreed(env, key, sources) ? 'met' : 'under';
@@ -46,10 +47,10 @@ export function haveAllAgreed(env: Env, key: string, { leases, told, home }: Wat
     const mustBeSettled = primaries.includes(node) || node === home?.node;
     return finding !== undefined && (finding.settled || !mustBeSettled);
   };
-  // The home stands for the owners that it reaches.
+  // The home or the hub stands for the owners that it reaches.
   const owners = primaries
     .slice(0, env.ring.n)
-    .filter((node) => (home ? env.reach.isUsable(node) : leases.includes(node)));
+    .filter((node) => (home || env.group.bringsKeysOf(node) ? env.reach.isUsable(node) : leases.includes(node)));
   return !env.reach.mayBeApart && owners.length >= neededBy(env) && leases.every(lacksNothing);
 }
 

@@ -6,6 +6,7 @@
  *
  * Clients see the merge of the states that the replicas have sent. Each renewal names the last state from that replica, and a
  * replica with another state sends it. The invariant: lost messages never make a watcher miss the final state.
+ * In a group, one lease at the hub replaces those at other devices ([WATCH-8]).
  * A visitor in a crowd has its lease at its first gateway instead. This *home* watches the key for it (crowd/topics.ts).
  * Scenarios: sim/scenarios/watch.test.ts.
  */
@@ -22,7 +23,7 @@ import { readersOf } from './fanout.ts';
 import type { Loads } from './loads.ts';
 import { haveAllAgreed, quorumOf } from './watch-quorum.ts';
 
-type Env = Needs<'out' | 'timers' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'rest' | 'holds'>;
+type Env = Needs<'out' | 'timers' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'rest' | 'holds' | 'group'>;
 
 /** The merged state of a watched key, with the values that could be loaded. */
 export interface WatchedState {
@@ -87,8 +88,8 @@ export class Watches {
     this.#env.out.reply(client, watch.reply);
   }
 
-  keys(): Iterable<string> {
-    return this.#watches.keys();
+  has(key: string): boolean {
+    return this.#watches.has(key);
   }
 
   unwatch(client: number): void {
@@ -158,6 +159,23 @@ export class Watches {
     for (const [key, watch] of this.#watches) this.#lease(key, watch);
   }
 
+  /** The hub has sent a list. Renews only the watches that need other leases now. */
+  groupChanged(): void {
+    for (const [key, watch] of this.#watches) this.#follow(key, watch);
+  }
+
+  #follow(key: string, watch: Watch): void {
+    if (watch.home === undefined && this.#readersOf(key, watch).join() !== watch.leases.join()) this.#lease(key, watch);
+  }
+
+  /** The nodes that a get could ask, without those whose writes the hub brings. */
+  #readersOf(key: string, { told }: Watch): NodeId[] {
+    const { group } = this.#env;
+    const readers = readersOf(this.#env, key).targets.map(({ node }) => node);
+    const isHubEnough = group.hub !== undefined && told.get(group.hub)?.settled !== false && !group.hasOutsiders;
+    return isHubEnough ? readers.filter((node) => !group.bringsKeysOf(node)) : readers;
+  }
+
   /** The timer: renews the leases, and sets itself again while there are watches. */
   tick(): void {
     this.#ticking = this.#watches.size > 0;
@@ -186,6 +204,7 @@ export class Watches {
     if (state === undefined) return;
     watch.told.set(from, { ...state, settled, ...(lost && { lost }) });
     watch.isQuiet = false;
+    if (from === this.#env.group.hub) this.#follow(key, watch);
     this.#show(key, watch);
   }
 
@@ -242,14 +261,15 @@ export class Watches {
   }
 
   #lease(key: string, watch: Watch): void {
-    const { out, self, rest } = this.#env;
+    const { out, self, rest, group } = this.#env;
     const { home } = this.#env.reach;
     const { primaries } = this.#env.placement.preferenceOf(key);
-    const readers = readersOf(this.#env, key).targets.map(({ node }) => node);
+    const readers = this.#readersOf(key, watch);
     const direct = home === undefined ? readers : readers.filter((node) => node === self);
     watch.leases = home === undefined ? direct : [home, ...direct];
     // The state of an absent owner is kept, since the owner comes back with it. The state of any other node ends with its lease.
-    const stays = (node: NodeId) => watch.leases.includes(node) || (home === undefined && primaries.includes(node));
+    const stays = (node: NodeId) =>
+      watch.leases.includes(node) || (home === undefined && primaries.includes(node) && !group.has(node));
     const gone = [...watch.told.keys()].filter((node) => !stays(node));
     if (watch.home?.node !== home) {
       if (watch.home) {
@@ -266,7 +286,7 @@ export class Watches {
       if (said.settled && !watch.leases.includes(node)) watch.told.set(node, { ...said, settled: false });
     for (const node of direct) {
       const said = watch.told.get(node);
-      if (said?.settled && rest.defers(node)) continue;
+      if (said && (said.settled || rest.isAsleep(node)) && rest.defers(node)) continue;
       const told = said && { of: nameOf(said), settled: said.settled };
       out.send(node, { type: 'watch', key, ...(told && { told }), lease: this.#leaseAt(node) });
     }

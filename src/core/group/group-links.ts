@@ -51,7 +51,16 @@ export class GroupLinks {
     this.#doubtedAt = this.#env.now;
   }
 
-  /** A client reads, writes or watches the key. */
+  /** This node stood still for so many ms, in which it could not call the hub. */
+  postpone(ms: number): void {
+    if (this.#hubAt !== undefined) this.#hubAt = Math.min(this.#env.now, this.#hubAt + ms);
+  }
+
+  pageHidden(): void {
+    this.#standby.stepBack(this.#group.tabs);
+  }
+
+  /** A client reads or writes the key. */
   used(key: string): void {
     const { now, storing } = this.#env;
     if (storing.isPlain(key)) this.#usedAt = now;
@@ -85,9 +94,12 @@ export class GroupLinks {
 
   /** Returns the listed tabs whose direct link is in use. */
   update(): ReadonlySet<NodeId> {
-    const { now, self, reach } = this.#env;
+    const { now, self, ring, reach } = this.#env;
     const { hub, tabs } = this.#group;
     this.#hubAt ??= now;
+    const isSilent = (keeper: NodeId): boolean => reach.isDirect(keeper) && !reach.isUsable(keeper);
+    this.#group.expectsHub =
+      hub === undefined && now < this.#hubAt + WAIT.hub && this.isSparse && !keepersOf(ring).some(isSilent);
     if (hub !== undefined) {
       this.#hubAt = now;
       this.#standby.update(tabs);

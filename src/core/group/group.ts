@@ -31,6 +31,8 @@ export class Group {
   readonly #env: Needs<'reach'>;
   #list: List | undefined;
   hub: NodeId | undefined;
+  /** Whether the link to the hub may be on its way: this tab has just opened, has resumed, or has lost its socket. */
+  expectsHub = false;
   /** The other tabs of the group. Each change makes a new map. */
   tabs = none;
   /** The listed tabs whose direct link is in use. These are pinged, and gossip, as outside of a group ([GROUP-5]). */
@@ -55,6 +57,12 @@ export class Group {
   get reachesHub(): boolean {
     const { ring, reach } = this.#env;
     return keepersOf(ring).some((keeper) => reach.isUsable(keeper) && reach.knowsDirectly(keeper, 'groups'));
+  }
+
+  /** Whether this tab reaches a node that the hub does not list. The writes of that node may bypass the hub ([GROUP-9]). */
+  get hasOutsiders(): boolean {
+    const { reach } = this.#env;
+    return reach.linked().some((peer) => !this.includes(peer) && reach.isUsable(peer));
   }
 
   isKeeper(node: NodeId): boolean {

@@ -24,6 +24,9 @@ const OWN_FAULT = 6;
 
 const byRank = (a: ListedTab, b: ListedTab): number => (a.rank ?? 0) - (b.rank ?? 0) || (a.node < b.node ? -1 : 1);
 
+const rankAfter = (tabs: Tabs): number =>
+  Math.max(0, ...[...tabs.values()].map(({ rank = 0 }) => Math.min(rank + 1, Number.MAX_SAFE_INTEGER)));
+
 /** By tab, its neighbours in the tree. */
 function neighboursIn(tabs: Iterable<ListedTab>): Map<NodeId, NodeId[]> {
   const neighbours = new Map<NodeId, NodeId[]>();
@@ -82,16 +85,18 @@ export class Standby {
     return [this.#parent, this.#attempt?.node].filter((node) => node !== undefined);
   }
 
+  /** A hidden page may stop without a further event, and its links would stay open. As the latest tab, it loses its children ([GROUP-10]). */
+  stepBack(tabs: Tabs): void {
+    if ([...tabs.values()].some(({ parent }) => parent === this.#env.self)) this.#rank = rankAfter(tabs);
+  }
+
   update(tabs: Tabs): void {
     const { now, reach } = this.#env;
     if (this.#rank === undefined) {
-      this.#rank = Math.max(
-        0,
-        ...[...tabs.values()].map(({ rank = 0 }) => Math.min(rank + 1, Number.MAX_SAFE_INTEGER)),
-      );
+      this.#rank = rankAfter(tabs);
       this.#pausedUntil = now + FIRST_PAUSE_MS;
     }
-    for (const node of this.#failed.keys()) if (!tabs.has(node)) this.#failed.delete(node);
+    for (const node of this.#failed.keys()) if (!tabs.has(node)) this.#excuse(node);
     const own = this.#own;
     const earlier = [...tabs.values()].filter((tab) => tab.rank !== undefined && byRank(tab, own) < 0).sort(byRank);
     const open = earlier.map(({ node }) => node).filter((node) => reach.isDirect(node));
@@ -114,7 +119,8 @@ export class Standby {
     const linked = neighboursIn(tabs.values());
     this.#attempt = undefined;
     if (attempt) return this.#giveUp(attempt.node, linked.has(attempt.node));
-    const cost = (node: NodeId): number => 2 * (this.#failed.get(node) ?? 0) + (linked.has(node) ? 0 : 1);
+    const cost = (node: NodeId): number =>
+      2 * (this.#failed.get(node) ?? 0) + (tabs.get(node)?.hidden ? 2 : 0) + (linked.has(node) ? 0 : 1);
     const free = freePlaces(earlier, tabs).sort((a, b) => cost(a) - cost(b));
     // The first attempt may be with a tab that has just come, and has no link yet.
     const first = this.#failures === 0 ? free[Math.min(ahead, free.length - 1)] : undefined;
@@ -141,6 +147,14 @@ export class Standby {
     this.#failed.set(node, (this.#failed.get(node) ?? 0) + 1);
     this.#failures += hasOtherLinks ? OWN_FAULT : 1;
     this.#pausedUntil = this.#env.now + backoff(PAUSE, this.#failures);
+  }
+
+  /** The tab has gone, which may be why the attempt has failed. If no other has failed, the next one needs no pause. */
+  #excuse(node: NodeId): void {
+    this.#failed.delete(node);
+    if (this.#failed.size > 0) return;
+    this.#failures = 0;
+    this.#pausedUntil = 0;
   }
 
   /** For each tab that the tree reaches, the neighbour on the way to it. */

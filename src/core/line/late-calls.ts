@@ -22,11 +22,14 @@ export function postponeCall({ env, lines, detector }: Parts, timer: CallTimer):
   const wait = { id, dueAt, isAck: of === 'put' || of === 'put-page' };
   // A busy link has more time before its peer is suspected. A hedge does not wait for that.
   const delivers = (peer: NodeId): boolean => kind === 'end' || detector.silentMs(peer) < env.times.suspectAfter;
-  const wakes = (peer: NodeId): boolean => env.now < Math.min(dueAt, env.rest.asleepUntil(peer)) + WAKING_MS;
   const awaited = env.calls.awaited(id);
   // A put that the hub passes on has spent its time on the line to the hub.
   const { hub } = env.group;
   const carriers = hub !== undefined && awaited.some((peer) => env.group.has(peer)) ? [hub, ...awaited] : awaited;
+  // Once the hub has answered, the tabs behind it need only their usual time.
+  const wakingMs =
+    hub === undefined || awaited.includes(hub) || env.rest.isAsleep(hub) ? WAKING_MS : env.times.hedgeAfter;
+  const wakes = (peer: NodeId): boolean => env.now < Math.min(dueAt, env.rest.asleepUntil(peer)) + wakingMs;
   const isPostponed = carriers.some((peer) => wakes(peer) || (delivers(peer) && !lines.isOverdue(peer, wait)));
   if (isPostponed) env.timers.at(env.now + LOOK_MS, { ...timer, dueAt });
   return isPostponed;

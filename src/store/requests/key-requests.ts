@@ -39,6 +39,9 @@ interface Parts {
   readonly isReadOnly: boolean;
   /** Those of the ring. */
   times(): Times;
+  /** Whether the link to the keeper may be on its way. The node expects it only for a moment. */
+  expectsKeeper(): boolean;
+  holds(key: string): boolean;
   /** Set while the node takes keys from the database of a frozen tab ([ID-11]). `fetchesChunk`: the get may bring a second copy ([ID-13]). */
   copying(fetchesChunk?: boolean): Promise<unknown> | undefined;
 }
@@ -51,8 +54,14 @@ export class KeyRequests {
   readonly #unsynced: UnsyncedKeys;
   readonly #isReadOnly: boolean;
   readonly #copying: Parts['copying'];
+  readonly #expectsKeeper: Parts['expectsKeeper'];
+  readonly #holds: Parts['holds'];
+  /** Set while requests wait for the link to the keeper. */
+  #linking: Promise<void> | undefined;
 
-  constructor({ driver, cipher, times, unsynced, isReadOnly, copying }: Parts) {
+  constructor({ driver, cipher, times, unsynced, isReadOnly, copying, expectsKeeper, holds }: Parts) {
+    this.#expectsKeeper = expectsKeeper;
+    this.#holds = holds;
     this.#copying = copying;
     this.#isReadOnly = isReadOnly;
     this.#unsynced = unsynced;
@@ -68,9 +77,32 @@ export class KeyRequests {
   /** Calls `came` with the length of the values. */
   async get<T>(key: string, options: Options, codec: Codec<T>, came?: (bytes: number) => void): Promise<Versions<T>> {
     checkKey(key);
-    const outcome = await this.read(key, options);
+    const outcome = await this.#readWithKeeper(key, options);
     came?.(outcome.siblings.reduce((sum, { value }) => sum + value.length, 0));
     return versionsOf(key, outcome, codec, this.#cipher);
+  }
+
+  /** Reads again if the keeper's link was missing ([KEEP-16]). A page that wakes may learn only during the read that its socket is dead. */
+  async #readWithKeeper(key: string, options: Options): Promise<GetOutcome> {
+    const outcome = await this.read(key, options);
+    const hasOwnQuorum = Boolean(options.r) && outcome.quorum === 'met';
+    if (hasOwnQuorum || options.search || !this.#awaitsKeeper(key)) return outcome;
+    await this.#keeperLink(options.signal);
+    return this.read(key, options);
+  }
+
+  /** A held key is on this tab's disk, and its edits never wait for a link. */
+  #awaitsKeeper(key: string): boolean {
+    return this.#expectsKeeper() && !this.#holds(key);
+  }
+
+  #keeperLink(signal: AbortSignal | undefined): Promise<void> {
+    this.#linking ??= this.#driver
+      .until(() => !this.#expectsKeeper(), this.#times().requestTimeout)
+      .finally(() => {
+        this.#linking = undefined;
+      });
+    return abortable(this.#linking, signal);
   }
 
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
@@ -107,7 +139,10 @@ export class KeyRequests {
       ...copied,
       ...(isLocal && { isLocal }),
     } as const;
-    const replied = this.#unsynced.during(key, () => this.#driver.request(request, signal, undefined, isBulk));
+    const send = () => this.#driver.request(request, signal, undefined, isBulk);
+    // The core waits for the keeper alone ([KEEP-13]). A larger W also needs the tabs behind it.
+    const needsTabs = request.w > 2 && this.#awaitsKeeper(key);
+    const replied = this.#unsynced.during(key, needsTabs ? () => this.#keeperLink(signal).then(send) : send);
     const { outcome } = expectReply(await replied, 'put');
     if (!outcome.ok && outcome.error === 'storage' && this.#driver.alarms().some(({ code }) => code === 'storage-full'))
       throw new StorageError(noSpace, { reason: 'full' });
@@ -140,7 +175,7 @@ export class KeyRequests {
     const seen = this.session.seen(key);
     const isBlind = ({ quorum, context, unread = context }: GetOutcome): boolean =>
       quorum === 'under' && unread.seen.length === 0 && seen.seen.length === 0;
-    let outcome = await this.read(key, { signal });
+    let outcome = await this.#readWithKeeper(key, { signal });
     if (isBlind(outcome)) {
       await this.waitForFirstLinks(signal);
       outcome = await this.read(key, { signal });
@@ -152,9 +187,10 @@ export class KeyRequests {
     return contextOf(key, { ...outcome, context: outcome.unread ?? outcome.context }, seen);
   }
 
-  /** A returning member opens before it has links. Requests that need other nodes wait for those links. */
+  /** A returning member opens before it has links, and a frozen page resumes without them. Requests that need other nodes wait for those links. */
   async waitForFirstLinks(signal: AbortSignal | undefined): Promise<void> {
     await abortable(Promise.resolve(this.#copying()), signal, this.#driver.closed);
+    if (this.#expectsKeeper()) await this.#keeperLink(signal);
     return this.#driver.introducedWithin(this.#times().requestTimeout, signal);
   }
 }
