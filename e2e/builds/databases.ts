@@ -15,6 +15,7 @@ export async function readDatabases(prefix: string): Promise<RecordedNode[]> {
     if (value instanceof Uint8Array) return btoa(Array.from(value, (byte) => String.fromCharCode(byte)).join(''));
     if (value instanceof Map) return [...value].map(([name, bytes]) => [name, base64(bytes)]);
     const { values, ...entry } = Object(value);
+    if (entry.bytes instanceof Uint8Array) return { ...entry, bytes: base64(entry.bytes) };
     return values instanceof Map ? { ...entry, values: base64(values) } : value;
   };
   const part = (key: IDBValidKey) => (typeof key === 'number' ? key : String(key));
@@ -42,7 +43,11 @@ export async function writeDatabases([prefix, nodes]: readonly [string, readonly
     const { values, ...entry } = Object(value);
     return values ? { ...entry, values: new Map(values.map(([name, text]: string[]) => [name, bytes(text)])) } : value;
   };
-  const written: Record<string, (value: unknown) => unknown> = { values: bytes, entries: entry };
+  const meta = (value: unknown) => {
+    const pack = Object(value);
+    return typeof pack.bytes === 'string' ? { ...pack, bytes: bytes(pack.bytes) } : value;
+  };
+  const written: Record<string, (value: unknown) => unknown> = { values: bytes, entries: entry, meta };
   for (const { node, version, stores } of nodes) {
     await new Promise<void>((resolve, reject) => {
       const request = indexedDB.open(prefix + node, version);

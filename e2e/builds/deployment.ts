@@ -13,11 +13,16 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The last build of protocol 9. */
 export const ofProtocol9 = 'tabring-336c95d3';
 export const ofProtocol11 = 'tabring-1.2.0';
+export const ofProtocol12 = 'tabring-1.3.0';
 
-export type ServerBuild = typeof ofProtocol9 | typeof ofProtocol11 | 'this';
+export type ServerBuild = typeof ofProtocol9 | typeof ofProtocol11 | typeof ofProtocol12 | 'this';
 export type PageBuild = ServerBuild | 'tabring-1.0.0';
 
 export interface Deployment extends AsyncDisposable {
+  /** The folder of the pages. */
+  readonly site: string;
+  /** Runs the command `tabring`. Resolves with its output and exit code. */
+  run(build: ServerBuild, ...args: readonly string[]): Promise<string>;
   /** An empty folder for a keeper. */
   newFolder(): Promise<string>;
   /** Without `rooms`, the server has no keeper. With `after`, it stops that server and takes its address. */
@@ -38,14 +43,18 @@ export async function prepareDeployment(node: string): Promise<Deployment> {
     'tabring-1.0.0': await recorded('tabring-1.0.0'),
     [ofProtocol9]: await recorded(ofProtocol9),
     [ofProtocol11]: await recorded(ofProtocol11),
+    [ofProtocol12]: await recorded(ofProtocol12),
     this: await bundleLibrary(root, [withFilesAndYjs]),
   } satisfies Record<PageBuild, string>);
   await writeFile(join(site, 'index.html'), '<!doctype html><title>Builds</title>');
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
   const commandOf = (build: string): string => join(folder, build === 'this' ? 'cli/main.js' : `${build}.js`);
-  for (const build of [ofProtocol9, ofProtocol11]) await writeFile(commandOf(build), await recorded(`${build}.cli`));
+  for (const build of [ofProtocol9, ofProtocol11, ofProtocol12])
+    await writeFile(commandOf(build), await recorded(`${build}.cli`));
   buildCli(join(folder, 'cli'));
   return {
+    site,
+    run: (build, ...args) => new Tabring(node, commandOf(build)).run(...args),
     newFolder: () => mkdtemp(join(folder, 'rooms-')),
     async serve(build, { rooms, after, environment } = {}) {
       await after?.stop('SIGTERM');

@@ -32,7 +32,11 @@ export async function inStep(one: Page, other: Page): Promise<void> {
   await expect(async () => expect(await shownIn(one)()).toEqual(await shownIn(other)())).toPass({ timeout: 60_000 });
 }
 
-export async function restored(ring: TabRing, server: { readonly url: string }, device: Device): Promise<Page> {
+export async function restored(
+  ring: TabRing,
+  server: { readonly url: string },
+  device: Pick<Device, 'databases' | 'localStorage'>,
+): Promise<Page> {
   const page = await (await ring.newContext()).newPage();
   await page.goto(server.url);
   await page.evaluate(writeDatabases, ['', device.databases] as const);

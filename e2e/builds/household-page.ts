@@ -46,21 +46,24 @@ export async function openHousehold(page: Page, address: string): Promise<string
   return startHousehold(page);
 }
 
-/** The same in a page that has loaded the library. */
-export function startHousehold(page: Tab): Promise<string> {
-  return page.evaluate(async (names) => {
-    const whole = library as typeof library & typeof FilesEntry & typeof YjsEntry & { Y: typeof Y };
-    const invitation = whole.pageInvitation('household');
-    globalThis.tabring = await whole.openStore({ ...invitation, codec: whole.json(), keep: true });
-    const providers = names.map((name) => [name, new whole.TabringProvider(tabring, name, new whole.Y.Doc())]);
-    globalThis.household = {
-      cards: await whole.openCollection<Card>(tabring, 'card/'),
-      files: whole.openFiles(tabring),
-      notes: Object.fromEntries(providers),
-      sync: whole.openSync(tabring),
-    };
-    return whole.formatInvitation(invitation);
-  }, noteNames);
+/** The same in a page that has loaded the library. With `newRoom`, it opens an empty room of that name. */
+export function startHousehold(page: Tab, newRoom?: string): Promise<string> {
+  return page.evaluate(
+    async ([names, newRoom]) => {
+      const whole = library as typeof library & typeof FilesEntry & typeof YjsEntry & { Y: typeof Y };
+      const invitation = newRoom ? whole.createInvitation(newRoom) : whole.pageInvitation('household');
+      globalThis.tabring = await whole.openStore({ ...invitation, codec: whole.json(), keep: true });
+      const providers = names.map((name) => [name, new whole.TabringProvider(tabring, name, new whole.Y.Doc())]);
+      globalThis.household = {
+        cards: await whole.openCollection<Card>(tabring, 'card/'),
+        files: whole.openFiles(tabring),
+        notes: Object.fromEntries(providers),
+        sync: whole.openSync(tabring),
+      };
+      return whole.formatInvitation(invitation);
+    },
+    [noteNames, newRoom] as const,
+  );
 }
 
 export const shownIn = (page: Tab) => (): Promise<Shown> =>
@@ -107,6 +110,18 @@ export const write = (page: Tab, name: NoteName, text: string, at?: number): Pro
     },
     [name, text, at] as const,
   );
+
+export const invitationIn = (page: Tab): Promise<string> => page.evaluate(() => location.hash);
+
+/** Adds a card with a file, a line of text, a tag and a like. */
+export async function edit(page: Tab, name: string): Promise<void> {
+  await attach(page, name, 2000 + name.length);
+  await write(page, 'recipes', `${name}\n`);
+  await page.evaluate(async (name) => {
+    await household.cards.add('tea', 'tags', name);
+    await household.cards.increment('tea', 'likes');
+  }, name);
+}
 
 export const exportedBy = (page: Tab): Promise<string> =>
   page.evaluate(async () => {

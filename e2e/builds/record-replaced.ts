@@ -5,31 +5,19 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { brotliCompressSync } from 'node:zlib';
-import { chromium, type Page } from '@playwright/test';
+import { chromium } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { lightLaunchOptions } from '../support/launch.ts';
 import { ofProtocol11, prepareDeployment } from './deployment.ts';
 import { expect, inStep, leave, newDevice } from './devices.ts';
 import { filesIn } from './family.ts';
 import { type ReplacedRoom, replacedRoomFile, replacements } from './household.ts';
-import { attach, exportedBy, isReplacedIn, openHousehold, shownIn, write } from './household-page.ts';
+import { edit, exportedBy, invitationIn, isReplacedIn, openHousehold, shownIn, write } from './household-page.ts';
 import { addressOf } from './served.ts';
 
 const node = findNewerNode();
 if (node === undefined) throw new Error(withoutNewerNode);
 await using deployment = await prepareDeployment(node);
-
-const invitationIn = (page: Page): Promise<string> => page.evaluate(() => location.hash);
-
-/** Adds a card with a file, a line of text, a tag and a like. */
-async function edit(page: Page, name: string): Promise<void> {
-  await attach(page, name, 2000 + name.length);
-  await write(page, 'recipes', `${name}\n`);
-  await page.evaluate(async (name) => {
-    await household.cards.add('tea', 'tags', name);
-    await household.cards.increment('tea', 'likes');
-  }, name);
-}
 
 for (const how of replacements) {
   await using browser = await chromium.launch(lightLaunchOptions);

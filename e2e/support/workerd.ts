@@ -37,6 +37,8 @@ export interface WorkerdOptions {
   readonly variables?: Readonly<Record<string, unknown>>;
   /** The folder of the page. */
   readonly assets?: string;
+  /** Code that runs before the main module. */
+  readonly prelude?: string;
 }
 
 const sourceOf = (entry: string): string =>
@@ -131,6 +133,9 @@ function counted(Original) {
         usage.rowsWritten += cursor.rowsWritten;
         return { toArray: () => rows };
       };
+      // A prelude may shift Date.now, but workerd schedules alarms by the real clock.
+      const setAlarm = state.storage.setAlarm.bind(state.storage);
+      state.storage.setAlarm = (time) => setAlarm(time - Date.now() + new Date().getTime());
       super(state, environment);
       usage.constructions += 1;
     }
@@ -234,11 +239,16 @@ export class Workerd {
     const { main = sourceOf(options.hasKeeper ? 'cloudflare/keeper' : 'cloudflare') } = options;
     await this.kill();
     for (const binding of Object.keys(classes)) await mkdir(join(folder, binding), { recursive: true });
-    await writeFile(join(folder, 'worker.js'), await bundle(main, folder));
+    await writeFile(join(folder, 'worker.js'), (options.prelude ?? '') + (await bundle(main, folder)));
     await writeFile(join(folder, 'wrapper.js'), wrapper(Object.values(classes), options.losesAnswers));
     await writeFile(join(folder, 'assets.js'), assetsWorker);
     await writeFile(join(folder, 'config.capnp'), configOf(folder, options));
     await this.run();
+  }
+
+  /** The objects' storage is in a subfolder for each binding. */
+  get folder(): string {
+    return this.#folder;
   }
 
   get log(): string {

@@ -18,6 +18,8 @@ const entries = {
   node: './node',
   inspector: './inspector',
   cloudflare: './cloudflare',
+  cloudflareKeeper: './cloudflare/keeper',
+  server: './server',
   files: './files',
   filesReact: './files/react',
   filesLit: './files/lit',
@@ -38,7 +40,14 @@ const unnoticed = [
   /^lit\.StoreController\..*followed\.options\.signaling may be (?:false|SignalingFunction)$/,
 ];
 
-for (const build of ['tabring-12d161e', 'tabring-4fdff1c', 'tabring-1.0.0', 'tabring-336c95d3', 'tabring-1.2.0']) {
+for (const build of [
+  'tabring-12d161e',
+  'tabring-4fdff1c',
+  'tabring-1.0.0',
+  'tabring-336c95d3',
+  'tabring-1.2.0',
+  'tabring-1.3.0',
+]) {
   test(`a program written against ${build} still compiles`, async () => {
     const installed = join(project(), 'node_modules/tabring');
     const { exports } = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
@@ -54,7 +63,7 @@ test('programs of earlier builds compile and run', async () => {
   const folder = join(project(), 'earlier');
   const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
   await run(folder, process.execPath, compiler, '--outDir', 'compiled');
-  for (const build of ['12d161e', '4fdff1c', '336c95d3'])
+  for (const build of ['12d161e', '4fdff1c', '336c95d3', '1.2.0', '1.3.0'])
     expect(await run(folder, process.execPath, `compiled/of-${build}.js`), build).toBe('as before\n');
 });
 
