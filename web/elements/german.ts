@@ -23,6 +23,7 @@ export const german: Record<TextName, string> = {
   shutOutUnknown:
     'Ob die anderen Geräte ausgesperrt sind, ist noch unbekannt. Dieses Gerät versucht es weiter. Melde dich darum nicht ab.',
   setAsideNotice: 'Einige Daten der alten Einladung sind nur auf diesem Gerät.',
+  branchedNotice: 'Dieser Raum hat sich in zwei Kopien geteilt. Manche Änderungen sind vielleicht nur in der anderen.',
   serverFull: 'Der Server hat keinen Platz mehr für diesen Raum. Gib etwas frei oder wende dich an den Betreiber.',
   serverRefuses: 'Der Server speichert diesen Raum nicht. Wende dich an den Betreiber.',
   deviceFull:
@@ -171,7 +172,22 @@ export const german: Record<TextName, string> = {
   restoreMissing: 'Fehlen',
   restoreChanged: 'Geändert',
   restorePresent: 'Noch da',
-  restoreNote: 'Was du zurückholst, kommt für alle zurück. Später Hinzugefügtes bleibt.',
+  restoreNote: 'Was du zurückholst, kommt für alle zurück. Alles andere bleibt, wie es ist.',
+  restoreReplaces:
+    'Nimmst du die Änderungen zurück, wird jeder ausgewählte Eintrag oder Text durch den Stand der Sicherung ersetzt.',
+  restoreEverything: 'Alles auswählen',
+  restoreChosen: '{count} von {total} ausgewählt',
+  restoreSearch: 'Suchen',
+  restoreMore: 'Und {count} weitere. Du findest sie über die Suche.',
+  restoreIsMissing: 'fehlt',
+  restoreIsChanged: 'geändert',
+  restoreOtherRoom: 'Diese Sicherung stammt aus einem anderen Raum.',
+  restoreUnknownRoom: 'Diese Sicherung stammt vielleicht aus einem anderen Raum.',
+  restoreRoomName: 'Sie wurde in „{name}“ gespeichert.',
+  restoreSeenByAll: 'Alle Mitglieder dieses Raums sehen, was du zurückholst.',
+  restoreIncomplete:
+    'Diese Sicherung ist unvollständig: Das Ende der Datei fehlt. Kopiere oder speichere sie noch einmal, wenn du kannst.',
+  restoredChoice: 'Deine Auswahl ist wiederhergestellt.',
   restoreNothing: 'Der Raum hat alles, was in dieser Sicherung steht.',
   restoreStale:
     'Dieses Gerät ist vielleicht nicht auf dem neuesten Stand. Falls später etwas fehlt, öffne die Sicherung noch einmal.',

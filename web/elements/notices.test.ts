@@ -9,6 +9,7 @@ test.each<[Partial<SyncState>, string[]]>([
   [{ replaced: true, reach: 'offline' }, ['serious', 'paste']],
   [{ revoking: true, server: 'login' }, ['serious', 'logIn', 'invite', 'backup']],
   [{ keeper: 'full' }, ['serious', 'space']],
+  [{ branched: true }, ['card', 'branches']],
   [{ reach: 'offline' }, ['line']],
   [{ movedTo }, ['card', 'openMoved']],
   [{ movedTo, saved: 'devices', keeper: 'none' }, ['card', 'backup', 'openMoved']],

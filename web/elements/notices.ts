@@ -28,6 +28,7 @@ const looks: Record<Exclude<Problem, 'moved' | 'needsLogin'>, Look> = {
   serverFull: ['serious', 'space'],
   serverRefuses: ['serious', 'backup'],
   notLetIn: ['card', 'tryAgain'],
+  branchedNotice: ['card', 'branches'],
   setAsideNotice: ['card', 'setAside'],
   deviceFull: ['card', 'backup'],
   otherTabFrozen: ['card'],

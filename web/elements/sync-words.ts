@@ -37,6 +37,7 @@ export function problemOf(state: SyncState, alarms: readonly AlarmCode[]) {
   if (state.waiting) return 'waiting';
   if (state.keeper === 'full') return 'serverFull';
   if (state.keeper === 'refused') return 'serverRefuses';
+  if (state.branched) return 'branchedNotice';
   if (state.setAside) return 'setAsideNotice';
   return has('storage-nearfull') ? 'deviceFull' : undefined;
 }
