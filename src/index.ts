@@ -100,15 +100,16 @@ export type {
   FetchDayOptions,
   FetchedDay,
   RestoreCounts,
+  RestoreEntry,
   RestoreOptions,
   RestoreProblem,
   RestoreReport,
 } from './restore/api.ts';
 export { fetchDay, listDays } from './restore/days.ts';
+export { type ImportOptions, importRoom, type LineOutcome } from './restore/import-room.ts';
 export { restoreRoom } from './restore/restore-room.ts';
 export type { LineEffect } from './room-file/changes.ts';
 export { exportRoom, type RoomExport } from './room-file/export-room.ts';
-export { type ImportOptions, importRoom, type LineOutcome } from './room-file/import-room.ts';
 export type { FileSource } from './room-file/lines.ts';
 export { OtherFileError } from './room-file/other-file.ts';
 export { timerClock } from './runtime/timer-clock.ts';

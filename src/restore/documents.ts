@@ -1,41 +1,97 @@
-/** Restores a Yjs document ([BACK-4]). A program without Yjs can do that only if the room has no later update of it. */
+/** Restores Yjs documents, each as a whole ([BACK-4]). A program without Yjs can do that only if the room has no later update ([BACK-5]). */
+import type { Store } from '../api/api.ts';
 import { isAmong } from '../room-file/changes.ts';
-import { documentProblems, hasContent, hasLaterUpdates } from '../room-file/saved-documents.ts';
-import { type DocumentValues, documentNameOf, documentTools } from '../store/extensions/document-tools.ts';
-import { attempt, type Run, read } from './run.ts';
+import type { ParsedLine } from '../room-file/parse.ts';
+import {
+  allDocuments,
+  Documents,
+  type DocumentValues,
+  documentOf,
+  documentTools,
+} from '../store/extensions/document-tools.ts';
+import { shortened } from './labels.ts';
+import { type Comparison, Unrestorable } from './run.ts';
 
-export async function restoreDocument(run: Run, prefix: string, saved: DocumentValues): Promise<void> {
-  if (!hasContent(saved)) return;
-  const thing = { kind: 'document', name: documentNameOf(prefix) } as const;
-  const { documents, problems } = run.report;
-  const report = (reason: keyof typeof documentProblems) =>
-    problems.push({ ...thing, reason, message: documentProblems[reason] });
-  await attempt(run, thing, async () => {
-    const tools = documentTools();
-    if (tools) {
-      const { lackedUpdates, wasDeleted, wasChanged, isWhole } = await tools.restore(prefix, saved, run);
-      const isMissing = lackedUpdates || wasDeleted;
-      if (isMissing) documents.missing += 1;
-      if (wasChanged) documents.changed += 1;
-      if (!isWhole) report('damaged');
-      else if (!isMissing && !wasChanged) documents.present += 1;
-    } else if (await hasLaterUpdates(run.store, prefix, saved, run.signal)) {
-      report('needs-yjs');
-    } else {
-      documents[(await addLacking(run, saved)) ? 'missing' : 'present'] += 1;
-    }
-  });
+const damaged = () => new Unrestorable('damaged', 'the backup lacks a part of this document: open another backup');
+const needsYjs =
+  "a document that was edited since comes back only with Yjs: import 'tabring/yjs', or for the command, run `npm install yjs`";
+
+const hasUpdates = (key: string): boolean => !/\/(deleted|restored)-[\d-]+$/.test(key);
+
+export interface DocumentTarget {
+  /** The test double of an import has none of these. */
+  readonly store: Partial<Pick<Store<unknown>, 'bytes' | 'view' | 'closed' | 'keys' | 'getCopy'>>;
+  readonly signal: AbortSignal | undefined;
+  /** Stores a value beside the key's others. */
+  readonly add: Store<unknown>['bytes']['put'];
 }
 
-/** Resolves with whether the room lacked a value. */
-async function addLacking(run: Run, saved: DocumentValues): Promise<boolean> {
-  const { store, signal, dryRun } = run;
-  let hasLacked = false;
-  for (const [key, values] of saved) {
-    const { values: present = [] } = await read(run, key);
-    const lacking = values.filter((value) => !isAmong([value], present));
-    hasLacked ||= lacking.length > 0;
-    if (!dryRun) await Promise.all(lacking.map((value) => store.bytes.put(key, value, { signal })));
+/** The documents of a backup. */
+export class SavedDocuments {
+  readonly all = new Documents();
+  /** The prefixes of those that have lost a line. The rest of their updates may show a text that never existed. */
+  readonly #damaged = new Set<string | undefined>();
+  #lastKey = '';
+
+  /** Takes each line of the backup. Returns whether it is a usable line of a document. */
+  take(parsed: ParsedLine): boolean {
+    // The keys are in order, so a line without a key may belong to the document before it.
+    this.#lastKey = parsed.key ?? parsed.likelyKey ?? this.#lastKey;
+    if ('problem' in parsed) this.#damaged.add(documentOf(this.#lastKey));
+    if (parsed.isLast) this.#lastKey = '';
+    return 'content' in parsed && this.all.take(parsed.content.key, parsed.content.values);
   }
-  return hasLacked;
+
+  /** Undefined for the remains of a deleted document. Throws an Unrestorable. */
+  async compare(prefix: string, target: DocumentTarget): Promise<Comparison | undefined> {
+    const saved = this.all.get(prefix);
+    if (saved === undefined || ![...saved.keys()].some(hasUpdates)) return undefined;
+    if (this.#damaged.has(prefix)) throw damaged();
+    const present = await valuesInRoom(prefix, saved, target);
+    const [tools, bytes, node] = [documentTools(), target.store.bytes, target.store.view?.().self.id];
+    if (!tools || !bytes || node === undefined) return compareWithoutYjs(saved, present, target);
+    const { state, isWhole, content, words, write } = tools.compare(prefix, saved, present);
+    // The room itself could not read some updates. What it showed then may fill a gap, but replaces nothing.
+    if (!isWhole && state !== 'missing') throw damaged();
+    return {
+      state,
+      content,
+      shown: { excerpt: shortened(words) },
+      flaw: isWhole ? undefined : damaged(),
+      write: () => write({ ...bytes, put: target.add }, node),
+    };
+  }
+}
+
+function compareWithoutYjs(saved: DocumentValues, present: DocumentValues, { add }: DocumentTarget): Comparison {
+  const onlyIn = (one: DocumentValues, other: DocumentValues) =>
+    [...one].flatMap(([key, values]) =>
+      values
+        .filter((value) => hasUpdates(key) && !isAmong([value], other.get(key) ?? []))
+        .map((value) => ({ key, value })),
+    );
+  if (onlyIn(present, saved).length > 0) throw new Unrestorable('needs-yjs', needsYjs);
+  const lacking = onlyIn(saved, present);
+  return {
+    state: lacking.length > 0 ? 'missing' : 'present',
+    content: lacking.map(({ value }) => new TextDecoder().decode(value)).join(' '),
+    async write() {
+      for (const { key, value } of lacking) await add(key, value);
+    },
+  };
+}
+
+async function valuesInRoom(prefix: string, saved: DocumentValues, { store, signal }: DocumentTarget) {
+  const [stored, options] = [new Map<string, Uint8Array[]>(), signal && { signal }];
+  if (store.bytes === undefined || documentTools() === undefined) {
+    for await (const key of store.keys?.({ prefix, ...options }) ?? saved.keys())
+      stored.set(key, (await store.getCopy?.(key, options))?.values ?? []);
+    return stored;
+  }
+  const watch = store.bytes.watchPrefix(prefix, { hold: true, within: allDocuments, ...options });
+  for await (const { changes, status } of watch) {
+    for (const [key, { values }] of changes) stored.set(key, values);
+    if (status !== 'loading') return new Map([...stored].filter(([, values]) => values.length > 0));
+  }
+  throw signal?.reason ?? store.closed?.reason;
 }

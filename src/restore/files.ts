@@ -2,12 +2,15 @@
  * Restores the files of `tabring/files` under their old ids ([BACK-3]). The invariant: nothing of a file is written before the backup has
  * given all its chunks with the right hashes. An export has the chunks of a file in a row, so only those of one file wait.
  */
+import type { Search } from '../core/client-requests.ts';
 import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../core/file-keys.ts';
-import { utf8Of } from '../core/utf8.ts';
+import { nothing } from '../core/version/state.ts';
 import { type FileRecord, hashOf, standingRecord } from '../room-file/imported-files.ts';
 import type { KeyLine } from '../room-file/record.ts';
+import { decodeToken } from '../wire/token.ts';
 import type { DistantChunks } from './day-content.ts';
-import { attempt, type Run, read } from './run.ts';
+import { chunksIn, restoredChunk, restoredManifest } from './file-writes.ts';
+import { type Run, read, restoreThing, Unrestorable } from './run.ts';
 
 interface SavedFile {
   record: FileRecord;
@@ -15,12 +18,18 @@ interface SavedFile {
   readonly chunks: Map<string, Blob>;
 }
 
-const chunksIn = ({ state, chunks }: FileRecord): { sha256: string; context: string }[] | undefined =>
-  state === 'whole' && Array.isArray(chunks) ? chunks.map(Object) : undefined;
+const isWhole = ({ record, chunks }: SavedFile) => chunksIn(record)?.every(({ sha256 }) => chunks.has(sha256));
 
-const thingOf = (id: string, { name }: FileRecord) => ({ kind: 'file', name: String(name || id) }) as const;
+function addChunks({ chunks }: SavedFile, values: readonly Uint8Array[]): void {
+  for (const value of values) chunks.set(hashOf(value), new Blob([value as Uint8Array<ArrayBuffer>]));
+}
+
+const damaged = () =>
+  new Unrestorable('damaged', 'the backup lacks a part of this file: open another backup, or add the file again');
 
 export class RestoredFiles {
+  /** The keys of the backup's files, by the random end of their ids. */
+  readonly keys = new Map<string, string>();
   readonly #run: Run;
   readonly #waiting = new Map<string, SavedFile>();
   readonly #done = new Set<string>();
@@ -30,60 +39,43 @@ export class RestoredFiles {
     this.#run = run;
   }
 
-  async take({ key, values }: Pick<KeyLine, 'key' | 'values'>): Promise<void> {
+  async take({ key, values }: KeyLine): Promise<void> {
     const id = fileOf(key);
     // The mark of an unused file stays behind, so that the file gets its whole time again.
     if (id === undefined || id.includes('/') || this.#done.has(id)) return;
+    this.keys.set(id.slice(id.lastIndexOf('.')), allRecords + id);
+    if (this.#run.chosen?.has(allRecords + id) === false) return;
     const file: SavedFile = this.#waiting.get(id) ?? { record: {}, chunks: new Map() };
     this.#waiting.set(id, file);
-    if (!isChunk(key)) file.record = standingRecord(values);
-    else for (const value of values) file.chunks.set(hashOf(value), new Blob([value as Uint8Array<ArrayBuffer>]));
-    if (!chunksIn(file.record)?.every(({ sha256 }) => file.chunks.has(sha256))) return;
+    if (isChunk(key)) addChunks(file, values);
+    else file.record = standingRecord(values);
+    if (isWhole(file)) await this.#restore(id, file);
+  }
+
+  /** Deals with the files whose chunks have not come. Yields the number of chunks that each needs from a day. A dry run fetches none. */
+  async *end(distant: DistantChunks | undefined): AsyncGenerator<number> {
+    for (const [id, file] of this.#waiting)
+      if (file.record.state !== 'deleted' && file.record.state !== 'uploading') yield this.#restore(id, file, distant);
+  }
+
+  async #restore(id: string, file: SavedFile, distant?: DistantChunks): Promise<number> {
     this.#waiting.delete(id);
     this.#done.add(id);
-    await this.#unlessPresent(id, file, async () => {
-      if (!this.#run.dryRun) await this.#write(id, file);
-      this.#run.report.files.missing += 1;
+    let toFetch: string[] = [];
+    const write = async (): Promise<void> => {
+      for (const key of toFetch) addChunks(file, (await distant?.fetch(key, this.#run.signal)) ?? []);
+      if (!isWhole(file)) throw damaged();
+      await this.#write(id, file);
+    };
+    const thing = { kind: 'file', key: allRecords + id, name: String(file.record.name || id) } as const;
+    await restoreThing(this.#run, thing, async () => {
+      if (await this.#isPresent(id)) return { state: 'present', write };
+      const keys = isWhole(file) ? [] : chunksIn(file.record)?.map((_, index) => chunkKey(id, index));
+      if (!keys?.every((key) => distant?.has(key))) throw damaged();
+      toFetch = keys;
+      return { state: 'missing', write };
     });
-  }
-
-  /** Ends a backup whose lines had no chunks. Yields 1 for each chunk of a file that the room lacks. A dry run fetches none. */
-  async *fetchLacking(distant: DistantChunks): AsyncGenerator<number> {
-    const { dryRun, signal, report } = this.#run;
-    for (const [id, file] of [...this.#waiting]) {
-      const keys = chunksIn(file.record)?.map((_, index) => chunkKey(id, index));
-      if (!keys?.every((key) => distant.has(key))) continue;
-      let isLacking = false;
-      await this.#unlessPresent(id, file, () => {
-        isLacking = true;
-      });
-      if (!isLacking || dryRun) this.#waiting.delete(id);
-      if (!isLacking) continue;
-      if (dryRun) report.files.missing += 1;
-      for (const key of keys) {
-        if (!dryRun) await this.take({ key, values: [...(await distant.fetch(key, signal))] });
-        yield 1;
-      }
-    }
-    await this.end();
-  }
-
-  /** Reports the files that neither the backup nor the room has whole. */
-  async end(): Promise<void> {
-    const message = 'the backup lacks a part of this file: open another backup, or add the file again';
-    for (const [id, file] of this.#waiting) {
-      if (file.record.state === 'deleted' || file.record.state === 'uploading') continue;
-      await this.#unlessPresent(id, file, () =>
-        this.#run.report.problems.push({ ...thingOf(id, file.record), reason: 'damaged', message }),
-      );
-    }
-  }
-
-  #unlessPresent(id: string, { record }: SavedFile, work: () => unknown): Promise<void> {
-    return attempt(this.#run, thingOf(id, record), async () => {
-      if (await this.#isPresent(id)) this.#run.report.files.present += 1;
-      else await work();
-    });
+    return toFetch.length;
   }
 
   /** Fetches no chunk. */
@@ -106,18 +98,26 @@ export class RestoredFiles {
   /** The manifest comes first, since tabs free the chunks of a deleted file. It comes again at the end, with the contexts of the chunks. */
   async #write(id: string, file: SavedFile): Promise<void> {
     const { store, port, signal } = this.#run;
+    const record = await this.#read(allRecords + id, 'everywhere');
     const chunks = (chunksIn(file.record) ?? []).map(({ sha256 }) => ({ sha256, context: '' }));
     const writeManifest = (context: string) => {
-      const manifest = JSON.stringify({ ...file.record, chunks, restoredBy: store.view().self.id });
-      return store.bytes.put(allRecords + id, utf8Of(manifest), { context, signal });
+      const manifest = restoredManifest({ ...file.record, chunks }, record, store.view().self.id);
+      return store.bytes.put(allRecords + id, manifest, { context, signal });
     };
-    const announced = await writeManifest((await read(this.#run, allRecords + id)).context);
+    const announced = await writeManifest(record.token);
+    // Other nodes may know that the dots of an earlier restore were deleted.
+    const search = standingRecord(record.values ?? []).restoredAs === undefined ? 'here' : 'everywhere';
     for (const [index, chunk] of chunks.entries()) {
       const key = chunkKey(id, index);
       const bytes = new Uint8Array((await file.chunks.get(chunk.sha256)?.arrayBuffer()) ?? new ArrayBuffer(0));
-      const { context } = await read(this.#run, key, 'here');
-      chunk.context = (await port.putLocally(key, bytes, context, signal)).context;
+      const state = restoredChunk(key, bytes, await this.#read(key, search), record, file.record);
+      chunk.context = (await port.putCopyLocally(key, bytes, state, signal)).context;
     }
     await writeManifest(announced.context);
+  }
+
+  async #read(key: string, search: Search) {
+    const { values, context: token } = await read(this.#run, key, search);
+    return { values, token, context: decodeToken(token, key) ?? nothing };
   }
 }

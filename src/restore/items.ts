@@ -1,71 +1,65 @@
-/**
- * Restores the items of collections, and plain keys ([BACK-2]). The invariant: each gets a new write, also if the room has it. So no
- * deletion that an absent device has made before removes it.
- */
+/** Restores the items of collections, and plain keys ([BACK-2]). The invariant: an item gets all fields of the backup and no other, or stays. */
 import { roomKeys } from '../api/room-keys.ts';
-import type { Edit } from '../collection/editing/edit.ts';
 import { ItemWriter } from '../collection/editing/item-writer.ts';
-import { fieldsOf, type Item, isSet } from '../collection/item/item.ts';
-import { isSeedText, readItem } from '../collection/item/item-format.ts';
-import { isMarker, tombstone } from '../collection/item/markers.ts';
-import { canonicalOf, fieldOf, isSameJson } from '../collection/json.ts';
+import { isSeedText, readFields } from '../collection/item/item-format.ts';
+import { minVersionId, tombstone } from '../collection/item/markers.ts';
+import { isSameJson } from '../collection/json.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { isAmong } from '../room-file/changes.ts';
 import type { KeyLine } from '../room-file/record.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { checkValue } from '../store/validation.ts';
 import type { RestoreCounts } from './api.ts';
-import { type Run, read, write } from './run.ts';
+import { titleOf } from './labels.ts';
+import { type Run, read, restoreThing } from './run.ts';
 
-type Values = readonly Uint8Array[];
+type Values = Uint8Array[];
 
 const textsOf = (values: Values): string[] => values.map((value) => new TextDecoder().decode(value));
 
-export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Promise<void> {
-  saved.forEach(checkValue);
-  const { values: present, context } = await read(run, key);
-  if (key.startsWith(roomKeys)) {
-    // A room keeps the name that it has ([NAME-2]).
-    if (present?.length === 0) await write(run, key, saved, context);
-    return;
-  }
-  const texts = textsOf(saved);
-  if (texts.some(isMarker) && readItem(texts) === undefined) {
-    // A marker keeps a deleted seed away, or an outdated page. It replaces nothing that a user has written.
-    if (present && textsOf(present).every(isSeedText)) await write(run, key, saved, context);
-    return;
-  }
-  const [found, values] = present ? compare(key, saved, present) : (['changed', saved] as const);
-  await write(run, key, found === 'changed' && run.keepChanges ? (present ?? []) : values, context);
-  run.report.items[found] += 1;
-}
+const isDeleted = (texts: readonly string[]): boolean => texts.includes(tombstone) && readFields(texts) === undefined;
 
-function compare(key: string, saved: Values, present: Values): [found: keyof RestoreCounts, wanted: Values] {
+/** An old `minVersion` would lock out the pages of an application that was rolled back. */
+export const isMinVersion = (key: string): boolean => key.endsWith(minVersionId);
+
+/** `values`: those that must replace the present ones. `present` is undefined if the key cannot be read. */
+export function compareItem(
+  key: string,
+  saved: Values,
+  present: Values | undefined,
+): { state: keyof RestoreCounts; values: Values } {
+  if (present === undefined) return { state: 'changed', values: saved };
+  if (isAmong(saved, present) && isAmong(present, saved)) return { state: 'present', values: present };
   const [savedTexts, texts] = [textsOf(saved), textsOf(present)];
-  const isDeleted = texts.includes(tombstone) && readItem(texts) === undefined;
-  if (!isDeleted && isAmong(saved, present)) return ['present', present];
   // With its old metadata, the item merges with the edits of absent devices as if it had never been deleted.
-  if (isDeleted || texts.every(isSeedText)) return ['missing', saved];
-  const [before, now] = [readItem(savedTexts), readItem(texts)];
+  if (isDeleted(texts) || texts.every(isSeedText)) return { state: 'missing', values: saved };
+  const [fields, before] = [readFields(savedTexts), readFields(texts)];
   const isOfCollection = [...savedTexts, ...texts].some((text) => text.includes('"$tabring":{'));
-  if (!before || !now || !isOfCollection) return ['changed', saved];
-  const edits = editsBack(before, now);
-  if (edits.length === 0) return ['present', present];
+  if (!fields || !before || !isOfCollection) return { state: 'changed', values: saved };
+  if (isSameJson(fields, before)) return { state: 'present', values: present };
   // The old metadata would lose in each merge with a sibling that has seen the change.
-  const { text, errors } = new ItemWriter(key, randomId()).write(texts, edits, Date.now());
-  if (text === undefined || errors.size > 0) throw errors.values().next().value;
-  return ['changed', [utf8Of(text)]];
+  const { text, errors } = new ItemWriter(key, randomId()).write(texts, [{ kind: 'set', fields, before }], Date.now());
+  if (text === undefined) throw errors.get(0);
+  return { state: 'changed', values: [utf8Of(text)] };
 }
 
-/** Fields that were added since stay, and so do the new elements of a set. */
-function editsBack(before: Item, now: Item): Edit[] {
-  const fields = fieldsOf(now);
-  return Object.entries(fieldsOf(before)).flatMap(([field, saved]): Edit[] => {
-    const present = fieldOf(fields, field);
-    if (isSameJson(saved, present)) return [];
-    if (!Array.isArray(saved) || !Array.isArray(present) || !isSet(now.fields.get(field) ?? []))
-      return [{ kind: 'patch', fields: { [field]: saved } }];
-    const elements = new Set(present.map((element) => canonicalOf(element)));
-    return saved.flatMap((value, at) => (elements.has(canonicalOf(value)) ? [] : [{ kind: 'add', field, value, at }]));
+export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Promise<void> {
+  if (isMinVersion(key)) return;
+  const { store, signal, dryRun, report } = run;
+  // A room that has lost its own name gets it back with any choice, as after a move to another server.
+  const isOwnName = key.startsWith(roomKeys) && report.room.isOther === false;
+  await restoreThing(isOwnName ? { ...run, chosen: undefined } : run, { kind: 'item', key, name: key }, async () => {
+    saved.forEach(checkValue);
+    const { values: present, context } = await read(run, key);
+    const put = (values: Values) => Promise.all(values.map((each) => store.bytes.put(key, each, { context, signal })));
+    const texts = textsOf(saved);
+    if (key.startsWith(roomKeys) || isDeleted(texts)) {
+      // The room's name ([NAME-2]) and the tombstone of a seed are no items, and replace nothing.
+      if (present?.length === 0 && !dryRun) await put(saved);
+      return undefined;
+    }
+    const { state, values } = compareItem(key, saved, present);
+    const name = titleOf(readFields(texts) ?? {}) ?? key;
+    return { state, shown: { name }, content: [key, ...texts].join(' '), write: () => put(values) };
   });
 }

@@ -20,6 +20,7 @@ import {
   exportRoom,
   importRoom,
   openCollection,
+  openRoomName,
   openSync,
   type RestoreOptions,
   restoreRoom,
@@ -84,7 +85,7 @@ test.each([true, false])(
     await within(
       Promise.all([ben.cards.delete('tea'), ben.cards.set('rum', { title: 'rum' }), ben.files.delete(file)]),
     );
-    await ben.write(' And rum.');
+    await ben.write('');
     await pass(10_000);
     await close(ben);
 
@@ -103,40 +104,47 @@ test.each([true, false])(
     for (const phone of phones) {
       expect(await digestAt(phone, file)).toBe(await digestOf(photo(1.1)));
       expect(await restore(phone, backup)).toMatchObject({ items: there, files: there, documents: there });
-      expect(phone.shown()).toEqual([{ tea: { title: 'tea' }, rum: { title: 'rum' } }, 'Buy tea. And rum.']);
+      expect(phone.shown()).toEqual([{ tea: { title: 'tea' }, rum: { title: 'rum' } }, 'Buy tea.']);
     }
     await within(ada.files.delete(file));
     await until(() => phones.every(({ disk }) => chunksOn(disk).length === 0));
   },
 );
 
-test('[BACK-2] changed fields go back for good, beside later additions and the edits of an absent phone', async () => {
-  const { hub, a, b } = await room(2);
-  const ada = await pageOf(a);
-  await pageOf(b);
-  await within(ada.cards.set('tea', { title: 'tea', tags: ['hot'], likes: 1 }));
-  await within(ada.cards.set('rum', { title: 'rum' }));
-  const backup = await backupOf(ada);
-  const { patch, add, remove } = ada.cards;
-  await within(
-    Promise.all([patch('tea', { title: '', done: true }), add('tea', 'tags', 'new'), remove('tea', 'tags', 'hot')]),
-  );
-  await pass(1000);
-  await close(b);
-  const ben = await pageOf(await device(new MemoryHub(), b.disk));
-  await within(Promise.all([ben.cards.increment('tea', 'likes', 1), ben.cards.delete('rum')]));
-  await close(ben);
+const ways = {
+  restoreRoom: restore,
+  importRoom: ({ store }: Device, lines: string[]) => all(importRoom(store, lines, { restore: true })),
+};
 
-  expect((await restore(ada, backup, { keepChanges: true })).items).toEqual({ missing: 0, changed: 1, present: 1 });
-  expect(ada.cards.get('tea')?.title).toBe('');
-  await restore(ada, backup);
-  await within(openSync((await pageOf(await device(hub, b.disk))).store).whenSynced());
-  await pass(1000);
-  expect(ada.shown()[0]).toEqual({
-    tea: { title: 'tea', tags: ['hot', 'new'], likes: 2, done: true },
-    rum: { title: 'rum' },
-  });
-});
+test.each(Object.entries(ways))(
+  '[BACK-2] [FILE-5] %s sets an item back for good, beside the edits of an absent phone',
+  async (_, way) => {
+    const { hub, a, b } = await room(2);
+    const ada = await pageOf(a);
+    await pageOf(b);
+    await within(ada.cards.set('tea', { title: 'tea', tags: ['hot'], likes: 1 }));
+    await within(ada.cards.set('rum', { title: 'rum' }));
+    const backup = await backupOf(ada);
+    const { patch, add, remove } = ada.cards;
+    await within(
+      Promise.all([patch('tea', { title: '', done: true }), add('tea', 'tags', 'new'), remove('tea', 'tags', 'hot')]),
+    );
+    await pass(1000);
+    await close(b);
+    const ben = await pageOf(await device(new MemoryHub(), b.disk));
+    await within(Promise.all([ben.cards.increment('tea', 'likes', 1), ben.cards.delete('rum')]));
+    await close(ben);
+
+    expect((await restore(ada, backup, { keepChanges: true })).items).toEqual({ missing: 0, changed: 1, present: 1 });
+    expect(ada.cards.get('tea')?.title).toBe('');
+    await way(ada, backup);
+    await within(openSync((await pageOf(await device(hub, b.disk))).store).whenSynced());
+    await pass(1000);
+    expect(ada.shown()[0]).toEqual({
+      tea: { title: 'tea', tags: ['hot'], likes: 2 },
+    });
+  },
+);
 
 test('[BACK-2] plain keys and seeded items come back, and a deleted line deletes nothing', async () => {
   const ada = await alone();
@@ -153,7 +161,7 @@ test('[BACK-2] plain keys and seeded items come back, and a deleted line deletes
 });
 
 test('[BACK-1] a restore that is cut off before any of its puts is completed by the next one', async () => {
-  for (let cut = 0; cut < 5; cut++) {
+  for (let cut = 0; cut < 4; cut++) {
     const ada = await alone();
     const file = await within(ada.files.put(photo(0.01)));
     await within(ada.cards.set('tea', { title: 'tea' }));
@@ -203,7 +211,7 @@ test('[BACK-1] the report names all that does not come back', async () => {
   const [ada, other] = [await alone(), await alone()];
   const file = await within(ada.files.put(photo(1.1)));
   await within(ada.cards.set('tea', { title: 'tea' }));
-  const lines = (await backupOf(ada)).filter((line) => !line.includes('/0001"'));
+  const lines = (await backupOf(ada)).filter((line) => !line.includes('/0000"'));
   const damaged = [
     '{"key":"card/rum","error":"away"}',
     '{"key":"","value":1}',
@@ -221,6 +229,95 @@ test('[BACK-1] the report names all that does not come back', async () => {
   expect([other.shown(), await reasonOf(other.files.get(file))]).toEqual([ada.shown(), 'unreachable']);
   await expect(restore(other, ['a,b\n1,2'])).rejects.toMatchObject({ name: 'OtherFileError' });
   await expect(restore(other, lines, { dryrun: true } as never)).rejects.toThrow('"dryrun"');
+});
+
+test.each(Object.entries(ways))('[BACK-2] %s leaves `minVersion` alone', async (_, way) => {
+  const ada = await alone();
+  await way(ada, ['{"key":"card/$tabring.minVersion","value":["$tabring","minVersion",2]}']);
+  expect(await all(ada.store.keys())).toEqual([]);
+});
+
+test.each(Object.entries(ways))(
+  '[BACK-3] [BACK-7] %s of another backup on an offline phone duplicates nothing',
+  async (_, way) => {
+    const { hub, a, b } = await room(2);
+    const [ada] = [await pageOf(a), await pageOf(b)];
+    const file = await within(a.files.put(photo(0.1)));
+    const backups: string[][] = [];
+    for (const words of ['Take 5 mg.', 'Take 2 mg.', ''])
+      backups.push(await ada.write(words).then(() => backupOf(ada)));
+    await within(a.files.delete(file));
+    await pass(10_000);
+    await close(b);
+    const offline = await device(new MemoryHub(), b.disk);
+    await way(offline, backups[0] ?? []);
+    await close(offline);
+    await restore(ada, backups[1] ?? []);
+    const ben = await pageOf(await device(hub, b.disk));
+    await pass(20_000);
+    expect([`${ada.text}`, `${ben.text}`]).toEqual([expect.stringMatching(/^Take [52] mg.$/), `${ada.text}`]);
+    const [chunk = ''] = chunksOn(a.disk);
+    expect((await within(a.store.getCopy(chunk))).values).toHaveLength(1);
+    expect(await digestAt(ben, file)).toBe(await digestOf(photo(0.1)));
+  },
+);
+
+test('[BACK-8] the preview names each thing, and a chosen card brings its photo and nothing else', async () => {
+  const ada = await alone();
+  const [tea, rum] = await within(Promise.all([ada.files.put(photo(0.01)), ada.files.put(photo(0.02))]));
+  const cards = { 1: { title: 'tea', photo: tea }, 2: { title: 'rum', photo: rum }, 3: { title: 'oil' } };
+  for (const [id, card] of Object.entries(cards)) await within(ada.cards.set(id, card));
+  await ada.write('Take 5 mg.');
+  const backup = await backupOf(ada);
+  await within(
+    Promise.all([ada.cards.delete('1'), ada.cards.delete('2'), ada.files.delete(tea), ada.files.delete(rum)]),
+  );
+  await ada.write('Take 2 mg.');
+  const { entries } = await restore(ada, backup, { dryRun: true });
+  expect(entries.map(({ name, state, excerpt }) => `${excerpt ?? name} ${state}`)).toEqual([
+    ...['tea', 'rum', 'receipt.jpg', 'receipt.jpg'].map((name) => `${name} missing`),
+    'Take 5 mg. changed',
+  ]);
+  const others = async () => (await backupOf(ada)).filter((line) => !line.includes(tea.id) && !line.includes('card/1'));
+  const before = await others();
+  await restore(ada, backup, { only: entries.slice(0, 1) });
+  expect([ada.cards.get('1'), await digestAt(ada, tea)]).toEqual([cards[1], await digestOf(photo(0.01))]);
+  expect(await others()).toEqual(before);
+
+  await within(ada.cards.patch('1', { title: 'green tea' }));
+  expect((await restore(ada, backup, { only: entries.slice(0, 1) })).problems).toHaveLength(1);
+  await restore(ada, backup, { keepChanges: true });
+  expect([ada.cards.get('1')?.title, `${ada.text}`]).toEqual(['green tea', 'Take 2 mg.']);
+  await expect(restore(ada, backup, { only: ['card/1'] as never })).rejects.toThrow('entries');
+});
+
+test('[BACK-9] a backup names its room, which stays the same under a new invitation', async () => {
+  const open = (secret: string) => device(new MemoryHub(), undefined, { secret });
+  const secret = createSealedSecret();
+  const ada = await open(secret);
+  await within(openRoomName(ada.store).set('Büro?'));
+  const backup = await backupOf(ada);
+  const roomAt = async (other: string, lines = backup) =>
+    (await restore(await open(other), lines, { dryRun: true })).room;
+  expect(await roomAt(secret.replace('sealed.0000', 'sealed.0001'))).toEqual({ name: 'Büro?', isOther: false });
+  expect(await roomAt(createSealedSecret())).toEqual({ name: 'Büro?', isOther: true });
+  const earlier = backup.map((line) => line.replace(/,"room":.*/, '}'));
+  expect(await roomAt(secret, earlier)).toEqual({ name: 'Büro?', isOther: undefined });
+});
+
+test('[BACK-9] a backup that is cut anywhere is incomplete, and gives no half document', async () => {
+  const { a, b } = await room(2);
+  const [ada, ben, other] = [await pageOf(a), await pageOf(b), await alone()];
+  await within(ada.cards.set('tea', { title: 'tea' }));
+  for (const page of [ada, ben]) await page.write('Buy tea.');
+  const lines = await backupOf(ada);
+  const cuts = lines.flatMap((line, at) => [0, 5, -9].map((end) => lines.slice(0, at).join('') + line.slice(0, end)));
+  for (const cut of cuts.slice(2)) {
+    expect((await restore(other, [cut])).isIncomplete).toBe(true);
+    expect((await ways.importRoom(other, [cut])).map(({ status }) => status)).toContain('rejected');
+  }
+  expect(other.shown()).toEqual([{ tea: { title: 'tea' } }, '']);
+  expect(await restore(other, lines.toReversed())).toMatchObject({ isIncomplete: false, problems: [] });
 });
 
 async function wipedNote() {

@@ -1,28 +1,30 @@
 /**
- * Brings the content of a backup back as new writes ([BACK-1]). The invariants: it deletes nothing, and each thing of the backup is
- * counted in the report or named as a problem. It keeps no state, so a restore that was cut off is simply repeated.
+ * Brings the content of a backup back as new writes ([BACK-1]). The invariants: each thing ends as it is or as in the backup,
+ * and is counted in the report or named as a problem. It keeps no state, so a restore that was cut off is simply repeated.
  */
 import type { Store } from '../api/api.ts';
 import { allFiles, isChunk } from '../core/file-keys.ts';
+import { latestName, nameKey } from '../names/stored-name.ts';
 import type { FileSource } from '../room-file/lines.ts';
 import { OtherFileError } from '../room-file/other-file.ts';
-import { type ParsedLine, parseFile } from '../room-file/parse.ts';
+import { IncompleteFileError, type ParsedLine, parseBackup } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
 import { attachmentsOf } from '../store/extensions/attachments.ts';
-import { Documents, documentNameOf, documentOf } from '../store/extensions/document-tools.ts';
+import { documentNameOf, documentOf } from '../store/extensions/document-tools.ts';
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
 import type { FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
 import { contentOf } from './day-content.ts';
-import { restoreDocument } from './documents.ts';
+import { SavedDocuments } from './documents.ts';
 import { RestoredFiles } from './files.ts';
 import { restoreItem } from './items.ts';
-import { attempt, messageOf, type Run } from './run.ts';
+import { shortened } from './labels.ts';
+import { messageOf, type Run, restoreThing } from './run.ts';
 
 const itemsAtOnce = 32;
 
 /**
  * Brings back the items, files and Yjs documents of a file of `exportRoom` or a day of `fetchDay`, into its own room or another one.
- * Later additions stay. It resolves when all writes are stored, at least on this device, and may be repeated.
+ * Things that the backup lacks stay. It resolves when all writes are stored, at least on this device, and may be repeated.
  * Show the `problems` of its report to the user.
  *
  * Rejects with an OtherFileError if the file is no export, with a ClosedError or the signal's reason, and with a TypeError for wrong
@@ -40,17 +42,35 @@ export async function restoreRoom(
     throw new TypeError(
       'restoreRoom: the second argument is no file: pass a File, a stream, or the lines of an export',
     );
-  const { dryRun = false, keepChanges = false, onProgress, signal = new AbortController().signal, ...others } = options;
+  const {
+    dryRun = false,
+    keepChanges = false,
+    only,
+    onProgress,
+    signal = new AbortController().signal,
+    ...others
+  } = options;
   const [unknown] = Object.keys(others);
   if (unknown !== undefined)
-    throw new TypeError(`restoreRoom has no option "${unknown}": use dryRun, keepChanges, onProgress or signal`);
+    throw new TypeError(`restoreRoom has no option "${unknown}": use dryRun, keepChanges, only, onProgress or signal`);
   if (typeof dryRun !== 'boolean' || typeof keepChanges !== 'boolean')
     throw new TypeError('restoreRoom: dryRun and keepChanges must be true or false');
+  const chosen = only === undefined ? undefined : chosenBy(only, keepChanges);
 
   const none = (): RestoreCounts => ({ missing: 0, changed: 0, present: 0 });
-  const wasCurrent = await isUpToDate(store, signal);
-  const report: RestoreReport = { items: none(), files: none(), documents: none(), problems: [], keys: 0, wasCurrent };
-  const steps = restoreLines({ store, port: attachments.files(), signal, dryRun, keepChanges, report }, backup);
+  const report: RestoreReport = {
+    items: none(),
+    files: none(),
+    documents: none(),
+    entries: [],
+    problems: [],
+    room: { name: undefined, isOther: undefined },
+    isIncomplete: false,
+    keys: 0,
+    wasCurrent: await isUpToDate(store, signal),
+  };
+  const run = { store, port: attachments.files(), signal, dryRun, keepChanges, chosen, report, references: new Map() };
+  const steps = restoreLines(run, backup);
   for await (const keys of dryRun ? steps : attachments.unsynced().saving.importing(steps)) {
     report.keys += keys;
     onProgress?.(report.keys);
@@ -58,29 +78,36 @@ export async function restoreRoom(
   return report;
 }
 
+function chosenBy(only: NonNullable<RestoreOptions['only']>, keepChanges: boolean): Run['chosen'] {
+  if (!Array.isArray(only) || !only.every((entry) => typeof entry?.key === 'string' && Array.isArray(entry.files)))
+    throw new TypeError(
+      "restoreRoom: only must be an array of entries: take them from the `entries` of a dry run's report",
+    );
+  const files = only.flatMap(({ state, files }) => (keepChanges && state === 'changed' ? [] : files));
+  return new Map([
+    ...files.map((key) => [key, 'missing'] as const),
+    ...only.map(({ key, state }) => [key, state] as const),
+  ]);
+}
+
 /** Yields the number of keys that each step has dealt with. */
 async function* restoreLines(run: Run, backup: FileSource | FetchedDay): AsyncGenerator<number> {
-  const [files, documents, items] = [new RestoredFiles(run), new Documents(), new Map<string, KeyLine>()];
+  const { store, signal, report } = run;
+  const [files, documents, items] = [new RestoredFiles(run), new SavedDocuments(), new Map<string, KeyLine>()];
   const restoreItems = async (): Promise<number> => {
     const lines = [...items.values()];
     items.clear();
-    await Promise.all(
-      lines.map((line) => attempt(run, { kind: 'item', name: line.key }, () => restoreItem(run, line))),
-    );
+    await Promise.all(lines.map((line) => restoreItem(run, line)));
     return lines.length;
   };
   const day = contentOf(backup);
-  for await (const parsed of day?.lines ?? parseFile(backup as FileSource)) {
-    run.signal.throwIfAborted();
-    if ('problem' in parsed) {
-      if (parsed.problem instanceof OtherFileError) throw parsed.problem;
-      // A file that lacks a chunk is reported by its name.
-      if (!isChunk(parsed.key ?? ''))
-        run.report.problems.push({ ...thingOf(parsed), reason: 'damaged', message: messageOf(parsed.problem) });
-      continue;
-    }
+  for await (const parsed of day?.lines ?? parseBackup(backup as FileSource)) {
+    signal.throwIfAborted();
+    noteRoom(run, parsed);
+    if (documents.take(parsed)) continue;
+    if ('problem' in parsed) noteDamage(run, parsed);
+    if ('problem' in parsed || parsed.content.values.length === 0) continue;
     const line = parsed.content;
-    if (line.values.length === 0 || documents.take(line.key, line.values)) continue;
     if (line.key.startsWith(allFiles)) {
       if (items.size > 0) yield restoreItems();
       await files.take(line);
@@ -90,13 +117,34 @@ async function* restoreLines(run: Run, backup: FileSource | FetchedDay): AsyncGe
     }
   }
   yield restoreItems();
-  if (!day) await files.end();
-  for (const [prefix, saved] of documents) {
-    await restoreDocument(run, prefix, saved);
-    yield saved.size;
+  const add = (key: string, value: Uint8Array) => store.bytes.put(key, value, { signal });
+  for (const [key, { size }] of documents.all) {
+    const compare = () => documents.compare(key, { store, signal, add });
+    await restoreThing(run, { kind: 'document', key, name: documentNameOf(key) }, compare);
+    yield size;
   }
-  // They take longest, and the visit may be short.
-  if (day) yield* files.fetchLacking(day.chunks);
+  // The files of a day take longest, and the visit may be short.
+  yield* files.end(day?.chunks);
+  for (const [entry, ends] of run.references)
+    entry.files = [...new Set(ends)].flatMap((end) => files.keys.get(end) ?? []);
+  report.entries.sort((one, other) => (one.key < other.key ? -1 : 1));
+}
+
+function noteRoom({ store, report: { room } }: Run, parsed: ParsedLine): void {
+  if (parsed.key === nameKey && 'content' in parsed) room.name ??= latestName(parsed.content.values)[0] || undefined;
+  if (parsed.room === undefined || room.isOther) return;
+  const own = attachmentsOf(store)?.room?.();
+  if (typeof parsed.room.name === 'string') room.name = shortened(parsed.room.name);
+  room.isOther = parsed.room.id === own?.id ? false : own?.isLasting || undefined;
+}
+
+function noteDamage({ report, chosen }: Run, parsed: ParsedLine & { problem: unknown }): void {
+  const { key, problem } = parsed;
+  if (problem instanceof OtherFileError) throw problem;
+  report.isIncomplete ||= problem instanceof IncompleteFileError;
+  // A file that lacks a chunk is reported by its name.
+  if (key !== undefined && (isChunk(key) || chosen?.has(documentOf(key) ?? key) === false)) return;
+  report.problems.push({ ...thingOf(parsed), reason: 'damaged', message: messageOf(problem) });
 }
 
 function thingOf({ key, line }: ParsedLine): Pick<RestoreProblem, 'kind' | 'name'> {

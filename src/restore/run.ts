@@ -1,10 +1,10 @@
-/** The shared state of one restore. */
+/** The shared state of one call of `restoreRoom`, and the one place that decides whether a thing is written ([BACK-8]). */
 import type { Store } from '../api/api.ts';
 import type { Context } from '../api/request-options.ts';
 import type { Search } from '../core/client-requests.ts';
 import { isClosedError, isHalfReadError } from '../room-file/store-errors.ts';
 import type { FilePort } from '../store/extensions/file-port.ts';
-import type { RestoreProblem, RestoreReport } from './api.ts';
+import type { RestoreCounts, RestoreEntry, RestoreProblem, RestoreReport } from './api.ts';
 
 export interface Run {
   readonly store: Store<unknown>;
@@ -12,22 +12,63 @@ export interface Run {
   readonly signal: AbortSignal;
   readonly dryRun: boolean;
   readonly keepChanges: boolean;
+  /** By key, the state in which the user has seen each chosen thing. Undefined if the user has chosen everything. */
+  readonly chosen: ReadonlyMap<string, RestoreEntry['state']> | undefined;
   readonly report: RestoreReport;
+  /** The hex numbers in each entry of the report, which may be the ends of files' ids. */
+  readonly references: Map<RestoreEntry, string[]>;
+}
+
+/** How an item, a file or a document of the backup compares with the room. */
+export interface Comparison {
+  readonly state: keyof RestoreCounts;
+  readonly shown?: Partial<Pick<RestoreEntry, 'name' | 'excerpt'>>;
+  /** The backup's content as text. */
+  readonly content?: string;
+  /** Set if only a part can come back. */
+  readonly flaw?: Unrestorable | undefined;
+  /** Makes the thing as it is in the backup. */
+  write(): Promise<unknown>;
+}
+
+export class Unrestorable extends TypeError {
+  readonly reason: RestoreProblem['reason'];
+
+  constructor(reason: RestoreProblem['reason'], message: string) {
+    super(message);
+    this.reason = reason;
+  }
 }
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** A failure of the work goes into the report, and stops nothing else. */
-export async function attempt(
-  { signal, report }: Run,
-  thing: Pick<RestoreProblem, 'kind' | 'name'>,
-  work: () => Promise<void>,
+/** Compares one thing, and writes it if the user wants that. A failure goes into the report, and stops nothing else. */
+export async function restoreThing(
+  { signal, dryRun, keepChanges, chosen, report, references }: Run,
+  { kind, key, name }: Pick<RestoreEntry, 'kind' | 'key' | 'name'>,
+  compare: () => Promise<Comparison | undefined>,
 ): Promise<void> {
+  if (chosen && !chosen.has(key)) return;
   try {
-    await work();
+    const found = await compare();
+    if (found === undefined) return;
+    const { state, shown, content = '', flaw } = found;
+    const replaces = state === 'changed' && !keepChanges;
+    if (replaces && chosen?.get(key) === 'missing')
+      throw new Error('it was edited since the preview: open the backup again');
+    if (!dryRun && (replaces || state === 'missing')) await found.write();
+    report[`${kind}s`][state] += 1;
+    if (state !== 'present') {
+      const entry: RestoreEntry = { kind, key, name, state, files: [], ...shown };
+      report.entries.push(entry);
+      references.set(entry, content.match(/\.[\da-f]{24}/g) ?? []);
+    }
+    if (flaw) throw flaw;
   } catch (error) {
-    if (signal.aborted || isClosedError(error)) throw error;
-    report.problems.push({ ...thing, reason: 'failed', message: messageOf(error) });
+    // An outage of the keeper ends the restore of an earlier day.
+    if (signal.aborted || isClosedError(error) || Object(error).code === 'keep') throw error;
+    const reason = error instanceof Unrestorable ? error.reason : 'failed';
+    report.problems.push({ kind, name, reason, message: messageOf(error) });
   }
 }
 
@@ -43,14 +84,4 @@ export async function read(
     if (!isHalfReadError(error)) throw error;
     return { values: undefined, context: error.context };
   }
-}
-
-/** Writes the values as siblings, in the place of all that the context has seen. */
-export async function write(
-  { store, signal, dryRun }: Run,
-  key: string,
-  values: readonly Uint8Array[],
-  context: Context,
-): Promise<void> {
-  if (!dryRun) await Promise.all(values.map((value) => store.bytes.put(key, value, { context, signal })));
 }

@@ -7,7 +7,7 @@ import type { KeyCopy } from '../api/request-options.ts';
 import { isChunk } from '../core/file-keys.ts';
 import { compareDots, type Dot } from '../core/ids.ts';
 import { covers, includes, joinSeen, type Seen, seenOf } from '../core/version/seen.ts';
-import { type KeyContext, merge, versionAt } from '../core/version/state.ts';
+import { type KeyContext, merge, nothing, versionAt } from '../core/version/state.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { encodeToken } from '../wire/token.ts';
 import { checksumOf, type KeyLine, nameOf } from './record.ts';
@@ -37,6 +37,8 @@ export interface Change {
   readonly copy: KeyCopy;
 }
 
+type Content = Pick<KeyLine, 'key' | 'values'>;
+
 interface State {
   readonly context: KeyContext;
   readonly values: Uint8Array[];
@@ -52,23 +54,28 @@ export function mergeLine(line: KeyLine, present: Present): Change {
   return { effect, copy: copyOf(line.key, state) };
 }
 
-/** The keys of `tabring/yjs` that gather updates. Later edits build on each of their values. */
-const documentSlot = /^yjs\/[^/]+\/\d+$/;
-
-/** The values of the line replace all that the room and the line have seen. In a Yjs document, they replace nothing ([FILE-5]). */
-export function restoreLine(line: KeyLine, present: Present): Change {
+/** The values of the line replace all that the room and the line have seen ([FILE-5]). */
+export function replaceKey(line: Omit<KeyLine, 'isUntouched'>, present: Present): Change {
   if (haveSameValues(line, present) && present.context.seen.length > 0) return unchanged(line, present);
-  const onlyAdds = documentSlot.test(line.key) && present.context.live.length > 0;
-  if (onlyAdds && present.values && isAmong(line.values, present.values))
-    return { ...unchanged(line, present), effect: 'newer' };
   // A node that is away may remember any name that could be derived, so the name is random.
   const writer = nameOf(randomId());
   const versions = line.values.map((value, at): Version => ({ dot: [writer, at + 1], value }));
-  const replaced = onlyAdds ? [] : joinSeen(present.context.seen, line.history.seen);
+  const replaced = joinSeen(present.context.seen, line.history.seen);
   // A deletion has a name too, so that there is something to store for a key that nobody has seen.
-  const state = writeOf(joinSeen(replaced, seenOf([[writer, 1]], 0)), versions);
-  return { effect: effectOf(present.context, state.context) ?? 'same', copy: copyOf(line.key, state) };
+  return changeTo(line.key, writeOf(joinSeen(replaced, seenOf([[writer, 1]], 0)), versions), present);
 }
+
+/** The key keeps its values. If it has none to repeat, the receipt is that of a deletion which replaces nothing. */
+export function leaveKey(line: Content, present: Present): Change {
+  const { context, values } = present.values ? present : { context: nothing, values: [] };
+  const { copy } = replaceKey({ key: line.key, values: values ?? [], history: nothing }, { context, values });
+  return { effect: haveSameValues(line, present) ? 'same' : 'newer', copy };
+}
+
+export const changeTo = (key: string, state: State, present: Present): Change => ({
+  effect: effectOf(present.context, state.context) ?? 'same',
+  copy: copyOf(key, state),
+});
 
 /** Undefined if the merge leaves the versions as they are. */
 function effectOf(present: KeyContext, arriving: KeyContext): LineEffect | undefined {
@@ -79,7 +86,7 @@ function effectOf(present: KeyContext, arriving: KeyContext): LineEffect | undef
   return live.every(({ dot }) => versionAt(arriving.live, dot)) ? 'replaced' : 'sibling';
 }
 
-function unchanged({ key, values }: KeyLine, present: Present): Change {
+function unchanged({ key, values }: Content, present: Present): Change {
   return { effect: 'same', copy: copyOf(key, { context: present.context, values: present.values ?? values }) };
 }
 
@@ -89,7 +96,7 @@ export function isAmong(values: readonly Uint8Array[], others: readonly Uint8Arr
 }
 
 /** In any order of siblings, and of the members of objects. */
-function haveSameValues({ key, values }: KeyLine, { values: others }: Present): boolean {
+export function haveSameValues({ key, values }: Content, { values: others }: Present): boolean {
   if (others?.length !== values.length) return false;
   const isSameAt = (value: Uint8Array, at: number): boolean => {
     const other = others[at];

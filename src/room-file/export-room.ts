@@ -5,8 +5,10 @@
 import type { NodeId, Store } from '../api/api.ts';
 import type { KeyListing, KeysOptions } from '../api/request-options.ts';
 import { withRoomKeys } from '../api/room-keys.ts';
+import { latestName, nameKey } from '../names/stored-name.ts';
+import { attachmentsOf } from '../store/extensions/attachments.ts';
 import { ExportedFiles } from './exported-files.ts';
-import { lineOf, textOf } from './record.ts';
+import { lineOf, textOf, withMembers } from './record.ts';
 import { isClosedError } from './store-errors.ts';
 
 /** The result of `exportRoom`: iterate it for the lines of the file. */
@@ -65,38 +67,48 @@ export function exportRoom<T>(
   }
 
   async function* lines(): AsyncGenerator<string, undefined> {
-    count = 0;
     failed = 0;
     const files = new ExportedFiles();
     const underWay: Promise<string | undefined>[] = [];
-    const next = async () => {
-      const line = await underWay.shift();
-      if (line !== undefined) count += 1;
-      return line;
-    };
     for await (const key of keys) {
       const line = lineFor(key, files);
       // The caller may have left, and not await this line.
       line.catch(() => undefined);
       underWay.push(line);
       while (underWay.length >= Math.max(4, Math.min(atOnce, bytesAtOnce / longest))) {
-        const line = await next();
+        const line = await underWay.shift();
         if (line !== undefined) yield line;
       }
     }
     while (underWay.length > 0) {
-      const line = await next();
+      const line = await underWay.shift();
       if (line !== undefined) yield line;
     }
     for (const chunk of files.missing(prefix)) {
-      count += 1;
       failed += 1;
       yield textOf(chunk);
     }
   }
 
+  /** The first line names the room, and the last one says that the file ends there ([BACK-9]). A test double has no room. */
+  async function* framedLines(): AsyncGenerator<string, undefined> {
+    count = 0;
+    const identity = attachmentsOf(store)?.room?.();
+    let held: string | undefined;
+    for await (const line of lines()) {
+      if (held !== undefined) yield held;
+      count += 1;
+      held = line;
+      if (count > 1 || identity === undefined) continue;
+      const stored = await store.getCopy(nameKey, signal && { signal }).catch(() => undefined);
+      const name = latestName(stored?.values ?? [])[0] || identity.room.replace(/^~/, '');
+      held = withMembers(line, { room: { name, id: identity.id } });
+    }
+    if (held !== undefined) yield identity ? withMembers(held, { last: true }) : held;
+  }
+
   return {
-    [Symbol.asyncIterator]: lines,
+    [Symbol.asyncIterator]: framedLines,
     get keys() {
       return count;
     },

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Store } from '../api/api.ts';
 import { utf8Of } from '../core/utf8.ts';
+import { type ImportOptions, importRoom } from '../restore/import-room.ts';
 import { type CartItems, ring, within } from '../store/store.fixture.ts';
 import { exportRoom } from './export-room.ts';
-import { type ImportOptions, importRoom } from './import-room.ts';
 import type { FileSource } from './lines.ts';
 
 type Room = Store<CartItems>;
@@ -163,16 +163,17 @@ describe('a backup', () => {
 });
 
 describe('a file of an earlier build', () => {
-  const withoutQuestionMarks = (file: string): unknown[] =>
+  const keysIn = (file: string): unknown[] =>
     file
       .trimEnd()
       .split('\n')
-      .map((line) => JSON.parse(line.replace(/\.\d"\}$/, '"}')));
+      .map((line) => JSON.parse(line))
+      .map(({ room: _, last: __, ...record }) => ({ ...record, history: record.history.replace(/\.\d$/, '') }));
 
   test('[FILE-2] makes the same room, with the same versions', async () => {
     const room = await newRoom();
     await take(room, recorded('room'));
-    expect(withoutQuestionMarks(await fileOf(room))).toEqual(withoutQuestionMarks(recorded('room')));
+    expect(keysIn(await fileOf(room))).toEqual(keysIn(recorded('room')));
   });
 
   test('[FILE-2] does not repeat an edit that this build has imported', async () => {

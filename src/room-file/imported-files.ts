@@ -11,6 +11,7 @@ export interface FileRecord {
   readonly name?: unknown;
   readonly chunks?: unknown;
   readonly restoredBy?: unknown;
+  readonly restoredAs?: unknown;
 }
 
 export const hashOf = (bytes: Uint8Array): string => bytesToHex(sha256(bytes));

@@ -14,6 +14,11 @@ export type ParsedLine = {
   /** The line where the record begins, from 1. */
   readonly line: number;
   readonly key: string | undefined;
+  /** The key with which a record begins that is no JSON. */
+  readonly likelyKey?: string | undefined;
+  /** Set on the first and on the last line of an export ([BACK-9]). */
+  readonly room?: { readonly name?: unknown; readonly id?: unknown };
+  readonly isLast?: true;
 } & ({ readonly content: KeyLine } | { readonly problem: unknown });
 
 /** If this many records come before the first one with a key, the file is something else, and the rest is not read. */
@@ -40,6 +45,23 @@ export async function* parseFile(source: FileSource): AsyncGenerator<ParsedLine>
   }
   if (first === undefined || heldBack === undefined || heldBack.length === 0) return;
   yield { line: first.line, key: undefined, problem: otherFileError(first.text ?? '') };
+}
+
+export class IncompleteFileError extends SyntaxError {}
+
+/** Like `parseFile`, with a further problem if an export in the file lacks its end. */
+export async function* parseBackup(source: FileSource): AsyncGenerator<ParsedLine> {
+  // A tool may have sorted the lines, or joined several exports.
+  let unended = 0;
+  let last: ParsedLine | undefined;
+  for await (last of parseFile(source)) {
+    unended += Number(last.room !== undefined) - Number(last.isLast === true);
+    yield last;
+  }
+  // The file of an earlier version shows a cut only by its broken last line.
+  if (last === undefined || (unended <= 0 && last.likelyKey === undefined)) return;
+  const problem = new IncompleteFileError('the backup is incomplete, since its end is missing: copy or save it again');
+  yield { line: last.line + 1, key: undefined, problem };
 }
 
 /** A record of a room, though it may be damaged, or in the quotes of a shell. */
@@ -72,16 +94,18 @@ function parseRecords(line: number, text: string): ParsedLine[] {
   try {
     data = parseJson(text);
   } catch (problem) {
-    return [{ line, key: undefined, problem }];
+    return [{ line, key: undefined, likelyKey: /^\{\s*"key":\s*"([^"\\]*)"/.exec(text)?.[1], problem }];
   }
   const hasLostCharacters = text.includes('\uFFFD');
   const hasQuestionMarks = text.includes('?');
   const records: unknown[] = Array.isArray(data) ? data : [data];
   return records.map((record) => {
     const key = isRecord(record) && typeof record.key === 'string' ? record.key : undefined;
+    const { room, last } = Object(record);
+    const place = { line, key, ...(typeof room?.id === 'string' && { room }), ...(last === true && { isLast: last }) };
     try {
       const content = keyLineOf(record);
-      if (content.isUntouched) return { line, key, content };
+      if (content.isUntouched) return { ...place, content };
       if (hasLostCharacters)
         throw new TypeError('some of its characters were lost when the file was saved: save it as UTF-8');
       if (hasQuestionMarks && hasGainedQuestionMarks(record)) {
@@ -89,9 +113,9 @@ function parseRecords(line: number, text: string): ParsedLine[] {
           'some of its characters have become "?": name the original file instead of piping it, or write a "?" of your own as \\u003f',
         );
       }
-      return { line, key, content };
+      return { ...place, content };
     } catch (problem) {
-      return { line, key, problem };
+      return { ...place, problem };
     }
   });
 }

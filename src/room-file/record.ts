@@ -6,6 +6,8 @@
  *   {"key":"list","siblings":[{"value":["tea"]},{"text":"no JSON"},{"base64":"AP8="}],"history":"…"}
  *   {"key":"gone","deleted":true,"history":"…"}
  *
+ * The first line of an export also has `"room":{"name":"Flat","id":"…"}`, and the last one `"last":true` ([BACK-9]).
+ *
  * A history has up to three parts, with dots between them: the context of the key, a checksum of the values, and, if the line has
  * characters that a shell may turn into question marks, the number of its real question marks.
  */
@@ -96,6 +98,12 @@ export function lineOf(key: string, { values, context }: KeyCopy): string {
   return textOf({ ...record, history: history.join('.') });
 }
 
+/** Adds members to a line. They are ASCII without question marks, so the history of the line stays true. */
+export const withMembers = (line: string, members: object): string =>
+  `${line.slice(0, -2)},${JSON.stringify(members)
+    .slice(1)
+    .replace(/[?\u007f-\uffff]/g, escaped)}\n`;
+
 /** The content of one line of a file. */
 export interface KeyLine {
   readonly key: string;
@@ -138,6 +146,6 @@ export function keyLineOf(record: unknown): KeyLine {
 export function hasGainedQuestionMarks(record: unknown): boolean {
   if (!isRecord(record)) return false;
   const { questionMarks } = historyIn(record);
-  const text = textOf(record);
+  const text = textOf({ ...record, room: undefined });
   return questionMarks !== undefined && isAscii(text) && questionMarksIn(text) > Number(questionMarks);
 }

@@ -4,9 +4,9 @@ import type { KeyCopy } from '../api/request-options.ts';
 import { dotName } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { type KeyContext, type KeyState, merge, nothing } from '../core/version/state.ts';
+import { importRoom } from '../restore/import-room.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
 import { exportRoom } from './export-room.ts';
-import { importRoom } from './import-room.ts';
 
 type Held = KeyState<{ dot: readonly [string, number]; value: Uint8Array }>;
 

@@ -81,7 +81,7 @@ test('[YJS-14] a deletion takes the edits that build on it, frees the name, and 
   };
   await within(restore());
   await within(b.close());
-  for (const _ of [1, 2]) expect(await textOn(disks[1] ?? nobody())).toBe('tearum');
+  for (const _ of [1, 2]) expect(await textOn(disks[1] ?? nobody())).toBe('tea');
 });
 
 test('[YJS-12] [HOLD-11] [YJS-8] 200 open documents cost as much at rest as one, and leave the application its budgets', async () => {

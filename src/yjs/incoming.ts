@@ -1,6 +1,7 @@
 /** Brings the changes of the log into the document. */
-import { type Doc, transact } from 'yjs';
+import { type Doc, type Transaction, transact } from 'yjs';
 import type { Batches } from './batches.ts';
+import { dropSurplusCopies } from './concurrent-restores.ts';
 import { extentOf } from './extent.ts';
 import { applyAll } from './merge.ts';
 import { seedUpdate } from './seed.ts';
@@ -22,8 +23,14 @@ export class Incoming {
   take(added: News['added']): void {
     // These updates may complete changes of another provider, which then look like changes from the store.
     this.#batches.offerPending();
+    const apply = (transaction: Transaction): void => {
+      this.#apply(added);
+      // Each reader makes these deletions by itself. Like a seed, they are stored with the next edit.
+      const dropped = dropSurplusCopies(transaction);
+      if (dropped) this.#batches.unkept([dropped]);
+    };
     try {
-      if (added.length > 0) transact(this.#doc, () => this.#apply(added), this.#origin, false);
+      if (added.length > 0) transact(this.#doc, apply, this.#origin, false);
     } catch (error) {
       // An observer of the application has thrown. The document has the updates.
       this.#report(error);

@@ -1,6 +1,6 @@
 /** Importing this module lets restores and `freeUnusedFiles` read documents. package.json lists it and its importers in `sideEffects`. */
 import { provideDocumentTools } from '../store/extensions/document-tools.ts';
-import { restoreDocument } from './restore-document.ts';
+import { compareDocument } from './restore-document.ts';
 import { contentOf } from './stored-document.ts';
 
-provideDocumentTools({ restore: restoreDocument, contentOf });
+provideDocumentTools({ compare: compareDocument, contentOf });

@@ -149,7 +149,7 @@ test('[YJS-4] an update of 3 MB reaches the other tabs of a sealed room, and out
   expect((await editorOf(other)).read() === ada.read()).toBe(true);
 });
 
-test('[FILE-5] a restore keeps later text, and brings a deleted document back', async () => {
+test('[FILE-5] a restore replaces an edited document, and brings a deleted one back', async () => {
   const { a } = await ring(1);
   const visit = async (typed = ''): Promise<string> => {
     const { type, read, provider } = await editorOf(a);
@@ -164,10 +164,10 @@ test('[FILE-5] a restore keeps later text, and brings a deleted document back', 
   };
   await visit('tea');
   const file = (await within(all(exportRoom(a)))).join('');
-  const text = await visit(' with milk and honey');
-  for (const effect of ['sibling', 'newer']) {
-    expect(await within(all(importRoom(a, file, { restore: true })))).toMatchObject([{ effect }]);
-    expect(await visit()).toBe(text);
+  await visit(' with milk and honey');
+  for (const effect of ['replaced', 'same']) {
+    expect((await within(all(importRoom(a, file, { restore: true })))).at(0)).toMatchObject({ effect });
+    expect(await visit()).toBe('tea');
   }
   for (const key of await within(all(a.keys()))) await within(a.delete(key));
   expect(await within(all(importRoom(a, file, { restore: true })))).toMatchObject([{ effect: 'added' }]);

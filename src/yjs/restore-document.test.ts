@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import type { DocumentRestore, DocumentValues } from '../store/extensions/document-tools.ts';
-import { restoreDocument } from './restore-document.ts';
+import type { DocumentValues } from '../store/extensions/document-tools.ts';
+import { compareDocument } from './restore-document.ts';
 import { docOf, logOf } from './stored-document.ts';
 
 const prefix = 'yjs/note/';
@@ -22,20 +22,31 @@ class Room {
   /** Returns a backup. */
   edit(change: (text: Y.Text, doc: Y.Doc) => unknown): DocumentValues {
     const doc = this.doc();
-    doc.clientID = doc.store.clients.size + 1;
+    doc.clientID = ++clients;
     doc.on('updateV2', (update) => this.put(`${prefix}1`, update));
     change(doc.getText(), doc);
     return new Map(this.keys);
   }
 
-  restore(backup: DocumentValues, keepChanges = false) {
-    const watchPrefix = () => [
-      { status: 'live', changes: Array.from(this.keys, ([key, values]) => [key, { values }]) },
-    ];
-    const store = { bytes: { put: this.put, watchPrefix }, view: () => ({ self: { id: 'ada' } }) };
-    return restoreDocument(prefix, backup, { store, keepChanges } as unknown as DocumentRestore);
+  /** Resolves with the state that the document had. */
+  async restore(backup: DocumentValues) {
+    const { state, write } = compareDocument(prefix, backup, new Map(this.keys));
+    if (state !== 'present') await write({ put: this.put } as never, 'ada');
+    return state;
+  }
+
+  async meet(other: Room): Promise<void> {
+    for (const [key, values] of other.keys) for (const value of values) await this.put(key, value);
   }
 }
+
+let clients = 0;
+
+const correct = (old: string, by: string) => (text: Y.Text) => {
+  const at = `${text}`.indexOf(old);
+  text.delete(at, old.length);
+  text.insert(at, by);
+};
 
 const wipe = (text: Y.Text) => text.delete(0, text.length);
 
@@ -59,66 +70,134 @@ test('[BACK-4] formats, embeds, XML and nested types come back after each wipe, 
   const before = shown();
   for (const _ of [1, 2]) {
     room.edit((text, doc) => [wipe(text), doc.getXmlFragment('xml').delete(0), doc.getMap('map').clear()]);
-    for (const wasDeleted of [true, false]) {
-      expect(await room.restore(backup)).toMatchObject({ wasDeleted, wasChanged: false, isWhole: true });
+    for (const state of ['missing', 'present']) {
+      expect(await room.restore(backup)).toBe(state);
       expect(shown()).toEqual(before);
     }
   }
 });
 
-test('[BACK-4] a replaced value of a map goes back unless changes are kept, and later keys stay', async () => {
-  const room = new Room();
-  const backup = room.edit((_, doc) => doc.getMap('map').set('title', 'tea'));
-  room.edit((_, doc) => [doc.getMap('map').set('title', 'rum'), doc.getMap('map').set('done', true)]);
-  for (const title of ['rum', 'tea']) {
-    expect(await room.restore(backup, title === 'rum')).toMatchObject({ wasChanged: true });
-    expect(room.doc().getMap('map').toJSON()).toEqual({ title, done: true });
-  }
-});
-
-test('[BACK-4] a passage that was moved, or whose deletion was undone, does not come twice', async () => {
-  const [room, passage] = [new Room(), 'Buy two pounds of tea. '];
-  const backup = room.edit((text) => text.insert(0, `${passage}Rum. Milk.`));
-  room.edit((text) => [text.delete(0, passage.length), text.delete(5, 5), text.insert(5, `Oil. ${passage}`)]);
-  await room.restore(backup);
-  expect(room.text()).toBe(`Rum. Milk.Oil. ${passage}`);
-});
-
-test('[BACK-4] two devices that restore the same apart get the text once', async () => {
+test.each([
+  ['paragraph', 'missing'],
+  ['image', 'changed'],
+])('[BACK-4] a document with only an empty %s is %s', async (name, state) => {
   const room = new Room();
   const backup = room.edit((text) => text.insert(0, 'tea'));
+  const element = new Y.XmlElement(name);
+  element.setAttribute('id', '1');
+  room.edit((text, doc) => [correct('tea', '\n')(text), doc.getXmlFragment('xml').push([element])]);
+  expect(await room.restore(backup)).toBe(state);
+  expect([room.text(), room.doc().getXmlFragment('xml').length]).toEqual(['tea', 0]);
+});
+
+test('[BACK-4] the correction of an offline device keeps its place in a replaced document', async () => {
+  const room = new Room();
+  const backup = room.edit((text) => text.insert(0, 'Take 5 mg on Monday.'));
+  const phone = new Room(room.edit(correct('5', '2')));
+  phone.edit(correct('Monday', 'Friday'));
+  expect(await room.restore(backup)).toBe('changed');
+  await room.meet(phone);
+  expect(room.text()).toBe('Take 5 mg on Friday.');
+});
+
+test('[BACK-7] two devices that restore the same apart get the text once, with the edits of both', async () => {
+  const room = new Room();
+  const backup = room.edit((text) => text.insert(0, 'Take 5 mg on Monday.'));
   const other = new Room(room.edit(wipe));
   await Promise.all([room.restore(backup), other.restore(backup)]);
-  for (const [key, values] of other.keys) for (const value of values) await room.put(key, value);
-  expect(room.text()).toBe('tea');
+  room.edit(correct('5', '2'));
+  other.edit(correct('Monday', 'Friday'));
+  await room.meet(other);
+  expect(room.text()).toBe('Take 2 mg on Friday.');
+});
+
+test('[BACK-7] no copy goes that a user has edited', async () => {
+  const room = new Room();
+  const [one, two] = [room.edit((text) => text.insert(0, '(5 mg)')), room.edit(correct('5', '2'))];
+  const other = new Room(room.edit(wipe));
+  await Promise.all([room.restore(one), other.restore(two)]);
+  room.edit(correct('mg', 'ml'));
+  other.edit(correct('mg', 'drops'));
+  await room.meet(other);
+  expect(['(5 ml)(2 drops)', '(2 drops)(5 ml)']).toContain(room.text());
 });
 
 test('[BACK-4] a long document that was deleted comes back', async () => {
   const long = 'tea '.repeat(70_000);
   const backup = new Room().edit((text) => text.insert(0, long));
   const room = new Room(new Map([[`${prefix}deleted-1`, [new Uint8Array()]]]));
-  expect(await room.restore(backup)).toMatchObject({ lackedUpdates: true });
+  expect(await room.restore(backup)).toBe('missing');
   expect(room.text() === long).toBe(true);
 });
 
-test('[BACK-4] after any edits and restores, a text has the characters of the backup and the later ones, each once', async () => {
-  const step = fc.tuple(fc.constantFrom('insert', 'delete', 'restore'), fc.nat(30), fc.integer({ min: 1, max: 6 }));
-  const property = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 20 }), async (steps) => {
-    const [room, backups] = [new Room(), [] as Room[]];
-    let code = 0x4e00;
-    for (const [kind, at, length] of steps) {
-      backups.push(new Room(room.keys));
-      const [before, backup = room] = [room.text(), backups[at % backups.length]];
-      const index = at % (before.length + 1);
-      const fresh = String.fromCharCode(...Array.from({ length }, () => code++));
-      if (kind === 'insert') room.edit((text) => text.insert(index, fresh));
-      if (kind === 'delete') room.edit((text) => text.delete(index, Math.min(length, before.length - index)));
-      if (kind !== 'restore') continue;
-      await room.restore(backup.keys);
-      const [now, saved] = [[...room.text()], backup.text()];
-      expect(now.toSorted()).toEqual([...new Set(before + saved)].sort());
-      for (const part of [before, saved]) expect(now.filter((each) => part.includes(each)).join('')).toBe(part);
+type Change = (text: Y.Text, at: number, length: number, doc: Y.Doc) => unknown;
+
+const ofText: Change[] = [
+  (text, at, length) => text.insert(at, `${clients}`.padEnd(length, 'x')),
+  (text, at, length) => text.insert(at, 'i'.repeat(length), { italic: true }),
+  (text, at, length) => text.delete(at, Math.min(length, text.length - at)),
+  (text, at, length) => text.format(at, Math.min(length, text.length - at), { bold: length % 2 === 0 || null }),
+  wipe,
+];
+const ofMap: Change[] = [
+  (_, at, length, doc) => doc.getMap('map').set(`${length % 2}`, Y.Array.from([at, length])),
+  (_, at, length, doc) =>
+    doc
+      .getMap<Y.Array<number>>('map')
+      .get(`${length % 2}`)
+      ?.insert(1, [at]),
+  (_, __, length, doc) => doc.getMap('map').delete(`${length % 2}`),
+];
+
+/** Each edit returns a backup. */
+const editsOf = (changes: Change[]) =>
+  fc.array(
+    fc.tuple(fc.constantFrom(...changes), fc.nat(30), fc.integer({ min: 1, max: 6 })).map(
+      ([change, at, length]) =>
+        (room: Room) =>
+          room.edit((text, doc) => change(text, at % (text.length + 1), length, doc)),
+    ),
+    { minLength: 6, maxLength: 12 },
+  );
+
+function shownBy(keys: DocumentValues | undefined) {
+  const doc = new Room(keys).doc();
+  const runs: { insert: string; attributes?: object }[] = doc.getText().toDelta();
+  return [
+    runs.flatMap(({ insert, attributes }) => [...insert].map((each) => [each, attributes])),
+    doc.getMap('map').toJSON(),
+  ];
+}
+
+const hasText = (backup: DocumentValues): boolean => new Room(backup).text() !== '';
+
+test('[BACK-4] after any edits and restores, a restore gives exactly the backup, and a second one writes nothing', async () => {
+  const property = fc.asyncProperty(editsOf([...ofText, ...ofMap]), fc.nat(), async (edits, pick) => {
+    const room = new Room();
+    const backups = [new Room().edit((text) => text.insert(0, 'of another room'))];
+    for (const [at, edit] of edits.entries()) {
+      backups.push(edit(room));
+      const backup = backups[pick % backups.length];
+      if (at % 3 !== 2 || !backup || !hasText(backup)) continue;
+      await room.restore(backup);
+      expect(shownBy(room.keys)).toEqual(shownBy(backup));
+      expect(await room.restore(backup)).toBe('present');
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: 130 });
+  await fc.assert(property, { seed: 1, numRuns: 100 });
+});
+
+test('[BACK-7] two devices that restore any two backups apart end with one of them', async () => {
+  const property = fc.asyncProperty(editsOf(ofText), fc.nat(), fc.nat(), async (edits, ...picks) => {
+    const room = new Room();
+    const backups = [room.edit((text) => text.insert(0, 'Take 5 mg.')), ...edits.map((edit) => edit(room))].filter(
+      hasText,
+    );
+    const [one = room.keys, two = room.keys] = picks.map((pick) => backups[pick % backups.length]);
+    const other = new Room(room.keys);
+    await Promise.all([room.restore(one), other.restore(two)]);
+    await room.meet(other);
+    expect([shownBy(one), shownBy(two)]).toContainEqual(shownBy(room.keys));
+  });
+  await fc.assert(property, { seed: 1, numRuns: 100 });
 });

@@ -2,9 +2,10 @@
 import { Doc, getState } from 'yjs';
 import type { ByteStore } from '../index.ts';
 import type { DocumentValues } from '../store/extensions/document-tools.ts';
+import { dropSurplusCopies } from './concurrent-restores.ts';
 import { rangesOf } from './extent.ts';
 import { applyAll } from './merge.ts';
-import { textOf } from './shown-content.ts';
+import { jsonOf } from './shown-content.ts';
 import { type Entry, UpdateLog } from './update-log.ts';
 
 const refuse = (): never => {
@@ -29,6 +30,7 @@ export function docOf(...logs: UpdateLog[]): Doc {
     }
   };
   for (const log of logs) apply(log.entries().flatMap(({ updates }) => updates));
+  doc.transact(dropSurplusCopies);
   return doc;
 }
 
@@ -46,5 +48,5 @@ export function isWhole(doc: Doc, log: UpdateLog): boolean {
 export function contentOf(prefix: string, stored: DocumentValues): string | undefined {
   const log = logOf(prefix, stored);
   const doc = docOf(log);
-  return isWhole(doc, log) ? Array.from(doc.share, ([name, type]) => `${name} ${textOf(type)}`).join(' ') : undefined;
+  return isWhole(doc, log) ? jsonOf(doc) : undefined;
 }

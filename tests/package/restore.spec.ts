@@ -59,7 +59,7 @@ async function expectBoard(page: Page, cards: number, photos = 1): Promise<void>
   await expect(badgeOf(page).locator('output')).toHaveText('Saved on the server', slow);
 }
 
-test('[BACK-6] [BLOB-16] one phone wipes a board and frees its photo, and another one brings all back', async ({
+test('[BACK-6] [BACK-8] [BACK-9] [BLOB-16] one phone wipes a board and frees its photo, and another one brings all back', async ({
   ring,
 }) => {
   test.setTimeout(300_000);
@@ -105,6 +105,15 @@ test('[BACK-6] [BLOB-16] one phone wipes a board and frees its photo, and anothe
     await openBackup(ada.page, Buffer.concat([backup, Buffer.from('{"key":"<b>","error":"away"}')]));
     await expect(ada.dialog.getByRole('row')).toHaveText(['Missing', 'Items1', 'Files1', 'Texts1'], slow);
     expect(await misfitsOf(ada.page)).toEqual([]);
+    await expect(ada.dialog).not.toContainText('another room');
+    await ada.dialog.getByLabel('Select all').uncheck();
+    await ada.dialog.getByLabel(/tea missing · receipt\.jpg/).check();
+    await press(ada.page, 'Bring back what is missing');
+    await expect(ada.dialog.getByRole('row')).toHaveText(['Brought back', 'Items1', 'Files1'], slow);
+    await expect(ada.page.locator('blockquote')).toBeEmpty();
+    await openBackup(ada.page, backup.subarray(0, backup.indexOf('\n')));
+    await expect(ada.dialog).toContainText('This backup is incomplete', slow);
+    await openBackup(ada.page, Buffer.concat([backup, Buffer.from('{"key":"<b>","error":"away"}')]));
     await press(ada.page, 'Bring back what is missing');
     await expect(ada.dialog).toContainText(/Only a part.*<b>: /s, slow);
     await press(ada.page, 'Close');
@@ -120,6 +129,9 @@ test('[BACK-6] [BLOB-16] one phone wipes a board and frees its photo, and anothe
     await showNote(ada.page);
     expect(ada.page.url()).not.toBe(link);
     await expectBoard(ada.page, 1);
+    await press(ada.page, 'Delete');
+    await openBackup(ada.page, backup);
+    await expect(ada.dialog).toContainText(/is from another room.*All members/s, slow);
   });
 });
 

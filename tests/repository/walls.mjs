@@ -119,7 +119,18 @@ export const walls = {
   },
   'src/store/extensions': {
     is: 'the functions that a store shares with collections, files, documents and elements, beside its public methods',
-    imports: [core, 'src/api', 'src/async', 'src/runtime', 'src/sealed', 'src/signaling', 'src/sync', store],
+    imports: [
+      core,
+      'src/api',
+      'src/async',
+      'src/runtime',
+      'src/sealed',
+      'src/secret',
+      'src/signaling',
+      'src/sync',
+      'src/wire/base64-url.ts',
+      store,
+    ],
   },
   'src/sync': {
     is: '`openSync`: whether the writes of this device are saved elsewhere, from what the core knows',
@@ -291,7 +302,7 @@ export const walls = {
     tests: ['@msgpack/msgpack'],
   },
   'src/restore': {
-    is: 'brings the items, files and documents of a backup back, as new writes',
+    is: 'brings a backup into a room: an import merges it, and a restore makes new writes',
     imports: [
       'src/api',
       'src/core',
@@ -302,7 +313,9 @@ export const walls = {
       'src/core/version',
       'src/store/extensions/{attachments,day-port,document-tools,file-port,up-to-date}.ts',
       'src/store/validation.ts',
-      'src/wire/{base64-url,day-messages}.ts',
+      'src/store/requests/{bulk-requests,keyed-queue}.ts',
+      'src/names/stored-name.ts',
+      'src/wire/{base64-url,day-messages,token}.ts',
       hashes,
     ],
     tests: [
@@ -322,13 +335,12 @@ export const walls = {
       'src/core',
       'src/core/version',
       'src/runtime/random-id.ts',
-      'src/store/extensions/{attachments,document-tools}.ts',
-      'src/store/requests/{bulk-requests,keyed-queue}.ts',
-      'src/store/validation.ts',
+      'src/store/extensions/attachments.ts',
+      'src/names/stored-name.ts',
       hashes,
       'src/wire/token.ts',
     ],
-    tests: ['src/runtime/admission.ts', 'src/store/store.fixture.ts', 'node:fs'],
+    tests: ['src/restore/import-room.ts', 'src/runtime/admission.ts', 'src/store/store.fixture.ts', 'node:fs'],
   },
   'src/collection': {
     is: 'live collections of items, above the public store',

@@ -8,6 +8,7 @@ import {
   formatInvitation,
   openStore,
   type RestoreCounts,
+  type RestoreOptions,
   type RestoreProblem,
   type RestoreReport,
   restoreRoom,
@@ -15,6 +16,7 @@ import {
 } from '../../src/index.ts';
 import { chooseFile } from './choose-file.ts';
 import type { TextName } from './english.ts';
+import { Picker } from './restore-picker.ts';
 import type { Menu, View } from './view.ts';
 import type { Words } from './words.ts';
 
@@ -62,7 +64,11 @@ export async function showPreview(
   menu.show(note(backup, 'restoreReading'));
   try {
     const report = await restoreRoom(store, backup.open(menu.progress), { dryRun: true, signal });
-    menu.show(report.keys + report.problems.length > 0 ? preview(store, backup, report) : note(backup, 'backupEmpty'));
+    menu.show(
+      report.keys + report.problems.length > 0
+        ? preview(store, backup, report, new Picker(report.entries))
+        : note(backup, 'backupEmpty'),
+    );
   } catch (error) {
     if (Object(error).name !== 'OtherFileError') throw error;
     menu.show(note(backup, 'noBackup'));
@@ -72,34 +78,50 @@ export async function showPreview(
 const sumOf = (report: RestoreReport, found: keyof RestoreCounts): number =>
   allKinds.reduce((sum, kind) => sum + report[kind][found], 0);
 
-const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport): View => ({
+const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport, picker: Picker): View => ({
   title: backup.title,
   content(menu) {
     const { button, words, options } = menu;
     const { say } = words;
     // It takes no signal: a tap beside the dialog must not leave half a room.
-    const restore = (target: Store<unknown>, keepChanges = false) => {
+    const restore = (target: Store<unknown>, choice: RestoreOptions = {}) => {
       menu.show(note(backup, 'restoring'));
       menu.progress(0);
       const onProgress = (keys: number): void => menu.progress(keys / Math.max(1, report.keys));
-      return restoreRoom(target, backup.open(), { keepChanges, onProgress });
+      return restoreRoom(target, backup.open(), { ...choice, onProgress });
     };
-    const here = (keepChanges: boolean) => async () =>
-      menu.show(result(backup, await restore(store, keepChanges), keepChanges));
-    const [isMissing, isChanged] = [sumOf(report, 'missing') > 0, sumOf(report, 'changed') > 0];
-    const hasAll = !isMissing && !isChanged && report.problems.length === 0;
+    const only = picker.chosen;
+    const here = (keepChanges: boolean) => async () => {
+      const done = await restore(store, { keepChanges, only });
+      // A user who has chosen everything also expects the things that the preview could not offer.
+      const all = [...(picker.hasAll ? report.problems : []), ...done.problems];
+      const problems = [...new Map(all.map((problem) => [problem.kind + problem.name, problem])).values()];
+      menu.show(result(backup, { ...done, problems }, { keepChanges, isChoice: !picker.hasAll }));
+    };
+    const [isMissing, isChanged] = ['missing', 'changed'].map((wanted) => only.some(({ state }) => state === wanted));
+    const hasAll = report.entries.length + report.problems.length === 0;
     const mayWrite = !options?.readOnly;
     return [
+      backup.title === 'openBackup' && report.entries.length > 0 && origin(report, words),
       html`<p>${say('restoreCompared', { name: backup.name })}</p>`,
       table(report, words, { missing: 'restoreMissing', changed: 'restoreChanged', present: 'restorePresent' }),
-      html`<p>${say(hasAll ? 'restoreNothing' : 'restoreNote')}</p>`,
       warnings(report, words),
-      mayWrite && isMissing && button(say('restoreDeleted'), here(true), 'primary'),
+      report.entries.length > 0 && picker.render(menu),
+      html`<p>${say(hasAll ? 'restoreNothing' : 'restoreNote')} ${isChanged ? say('restoreReplaces') : nothing}</p>`,
+      mayWrite &&
+        sumOf(report, 'missing') > 0 &&
+        button(say('restoreDeleted'), isMissing ? here(true) : undefined, report.room.isOther ? 'danger' : 'primary'),
       mayWrite && isChanged && button(say(isMissing ? 'restoreAll' : 'restoreChanges'), here(false), 'danger'),
       options && button(say('restoreAsNew'), () => fillNewRoom(menu, backup, restore)),
     ].map((part) => part || nothing);
   },
 });
+
+function origin({ room: { name, isOther } }: RestoreReport, { say }: Words) {
+  if (isOther === false) return nothing;
+  const named = name === undefined ? nothing : say('restoreRoomName', { name });
+  return html`<p class="warning">${say(isOther ? 'restoreOtherRoom' : 'restoreUnknownRoom')} ${named} ${say('restoreSeenByAll')}</p>`;
+}
 
 /** The page enters the room only when this device has all of it. The keeper gets it then. */
 async function fillNewRoom(
@@ -119,13 +141,20 @@ async function fillNewRoom(
   const link = formatInvitation(invitation, location.href);
   const enter = () => menu.reload(() => history.replaceState(history.state, '', link));
   if (report.problems.length === 0) await enter();
-  else menu.show(result(backup, report, false, enter));
+  else menu.show(result(backup, report, { enter }));
 }
 
-const result = ({ title }: Backup, report: RestoreReport, keepChanges: boolean, enter?: () => unknown): View => ({
+interface Ending {
+  readonly keepChanges?: boolean;
+  /** Whether the user has left out a part of the backup. */
+  readonly isChoice?: boolean;
+  readonly enter?: () => unknown;
+}
+
+const result = ({ title }: Backup, report: RestoreReport, { keepChanges, isChoice, enter }: Ending): View => ({
   title,
   content: ({ words, button }) =>
-    html`<p>${words.say(report.problems.length === 0 ? 'restored' : 'restoredPartly')}</p>
+    html`<p>${words.say(report.problems.length > 0 ? 'restoredPartly' : isChoice ? 'restoredChoice' : 'restored')}</p>
       ${table(report, words, { missing: 'restoreReturned', changed: keepChanges ? 'restoreKept' : 'restoreReverted' })}
       ${warnings(report, words)}
       ${enter ? button(words.say('join'), enter, 'primary') : nothing}`,
@@ -145,7 +174,7 @@ function table(report: RestoreReport, words: Words, titles: Partial<Record<keyof
   </table>`;
 }
 
-function warnings({ problems, wasCurrent }: RestoreReport, { say, number }: Words) {
+function warnings({ problems, wasCurrent, isIncomplete }: RestoreReport, { say, number }: Words) {
   const entry = ({ kind, name, reason, message }: RestoreProblem) =>
     html`<li><bdi>${kind === 'line' ? say('restoreLine', { name }) : name}</bdi>: ${say(reasons[reason], { message })}</li>`;
   const list = html`<div class="warning">
@@ -154,6 +183,7 @@ function warnings({ problems, wasCurrent }: RestoreReport, { say, number }: Word
   </div>`;
   return [
     wasCurrent ? nothing : html`<p part="notice">${say('restoreStale')}</p>`,
+    isIncomplete ? html`<p class="warning">${say('restoreIncomplete')}</p>` : nothing,
     problems.length > 0 ? list : nothing,
   ];
 }

@@ -123,7 +123,7 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
     await this.updateComplete;
     const dialog = this.renderRoot.querySelector('dialog');
     if (this.isConnected && !dialog?.open) dialog?.showModal();
-    const field = this.renderRoot.querySelector<HTMLElement>('input, textarea:not([readonly])');
+    const field = this.renderRoot.querySelector<HTMLElement>('input:not(.picker *), textarea:not([readonly])');
     (field ?? this.renderRoot.querySelector('h2'))?.focus();
   }
 

@@ -7,6 +7,7 @@ import { UnsyncedKeys } from '../../sync/unsynced-keys.ts';
 import { borrowing } from '../watches/lent-values.ts';
 import type { DayPort } from './day-port.ts';
 import type { FilePort } from './file-port.ts';
+import type { RoomIdentity } from './room-identity.ts';
 
 /** The key under which a store has its attachments. A copy of the store, such as a component's, has the same ones. */
 export const attachments: unique symbol = Symbol.for('tabring.attachments');
@@ -24,6 +25,8 @@ export interface Attachments {
   storeId(): string;
   /** The id of the node. Unlike `view()`, it lets the node wait for the page's first paint ([STO-40]). */
   self(): string;
+  /** `openStore` sets it. */
+  room?: () => RoomIdentity;
   /** Resolves when such a node has started. Undefined if the node does not wait. */
   starting(): Promise<void> | undefined;
   /** Whether the database is closed or refuses work. One that is only slow is not failing. */

@@ -1,32 +1,25 @@
 /** The work on Yjs documents that restores and files need. `tabring/yjs` provides it when it loads, so that no other entry needs Yjs. */
-import type { Receipt, Store } from '../../api/api.ts';
+import type { Store } from '../../api/api.ts';
 
 export const allDocuments = 'yjs/';
 
 /** The values of one document, by key. */
 export type DocumentValues = ReadonlyMap<string, Uint8Array[]>;
 
-export interface DocumentRestore {
-  readonly store: Pick<Store<unknown>, 'bytes' | 'view' | 'closed'>;
-  readonly dryRun: boolean;
-  readonly keepChanges: boolean;
-  readonly signal: AbortSignal | undefined;
-}
-
-export interface RestoredDocument {
-  /** Whether the room lacked updates of the backup. */
-  readonly lackedUpdates: boolean;
-  /** Whether content of the backup was deleted since, and whether a value in a map was replaced. */
-  readonly wasDeleted: boolean;
-  readonly wasChanged: boolean;
+export interface DocumentComparison {
+  /** 'missing': the room's document is empty or deleted. */
+  readonly state: 'missing' | 'changed' | 'present';
   /** Whether all updates of the backup could be read. */
   readonly isWhole: boolean;
-  /** That of the last write. */
-  readonly receipt: Receipt | undefined;
+  /** All texts and values that the backup shows, and its texts alone. */
+  readonly content: string;
+  readonly words: string;
+  /** Stores an update after which the document shows just what the backup shows. */
+  write(store: Store<unknown>['bytes'], node: string): Promise<void>;
 }
 
 interface DocumentTools {
-  restore(prefix: string, saved: DocumentValues, how: DocumentRestore): Promise<RestoredDocument>;
+  compare(prefix: string, saved: DocumentValues, present: DocumentValues): DocumentComparison;
   /** All texts and values that the document shows. Undefined if some of its updates cannot be read. */
   contentOf(prefix: string, values: DocumentValues): string | undefined;
 }

@@ -5,6 +5,8 @@ import type { KeeperLink, TransportPort } from '../../api/ports.ts';
 import type { Context } from '../../api/request-options.ts';
 import type { Search } from '../../core/client-requests.ts';
 import type { RingNode } from '../../core/node.ts';
+import { copiedWrites } from '../../core/version/copy.ts';
+import type { KeyContext } from '../../core/version/state.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import { expectReply } from '../requests/answers.ts';
 import type { KeyRequests } from '../requests/key-requests.ts';
@@ -18,6 +20,8 @@ export interface FilePort extends Pick<RingNode, 'chunks' | 'unsentOf' | 'isAske
     context: Context | undefined,
     signal: AbortSignal,
   ): Promise<Receipt>;
+  /** Like `putLocally`, for a value that has its dot already: the only live one of `state`. */
+  putCopyLocally(key: string, value: Uint8Array, state: KeyContext, signal: AbortSignal): Promise<Receipt>;
   /** [GET-17] */
   search(key: string, search: Search, signal: AbortSignal): Promise<Versions<Uint8Array>>;
   /** For each node within reach, its first 1,000 keys of the prefix that have a value. */
@@ -38,6 +42,8 @@ export const createFilePort = (
 ): FilePort => ({
   putLocally: (key, value, context, signal) =>
     requests.write(key, value ?? new Uint8Array(), value === undefined, { context, signal, isLocal: true }),
+  putCopyLocally: (key, value, state, signal) =>
+    requests.write(key, value, false, { signal, isLocal: true }, copiedWrites(state)[0]),
   search: (key, search, signal) => requests.get(key, { search, signal }, raw),
   async keysByNode(prefix, signal) {
     const { listed } = expectReply(await driver.request({ kind: 'keys', prefix, after: '' }, signal), 'keys');

@@ -6,18 +6,18 @@
 import type { Receipt, Store } from '../api/api.ts';
 import type { RequestOptions } from '../api/request-options.ts';
 import { nothing } from '../core/version/state.ts';
+import { type LineEffect, mergeLine, type Present } from '../room-file/changes.ts';
+import { ImportedFiles } from '../room-file/imported-files.ts';
+import type { FileSource } from '../room-file/lines.ts';
+import { type ParsedLine, parseBackup, parseFile } from '../room-file/parse.ts';
+import type { KeyLine } from '../room-file/record.ts';
+import { isClosedError, isHalfReadError } from '../room-file/store-errors.ts';
 import { attachmentsOf } from '../store/extensions/attachments.ts';
 import { type BulkRequest, outcomesOf } from '../store/requests/bulk-requests.ts';
 import { KeyedQueue } from '../store/requests/keyed-queue.ts';
 import { checkValue } from '../store/validation.ts';
 import { decodeToken } from '../wire/token.ts';
-import { type LineEffect, mergeLine, type Present, restoreLine } from './changes.ts';
-import { ImportedFiles } from './imported-files.ts';
-import type { FileSource } from './lines.ts';
-import { type ParsedLine, parseFile } from './parse.ts';
-import type { KeyLine } from './record.ts';
-import { ImportedDocuments } from './saved-documents.ts';
-import { isClosedError, isHalfReadError } from './store-errors.ts';
+import { RestoredLines } from './restored-lines.ts';
 
 /** The options of `importRoom`. */
 export interface ImportOptions extends RequestOptions {
@@ -54,7 +54,7 @@ const againMs = 100;
  * Merges an exported file into a room, and yields the outcome of each line. Newer versions in the room stay, as with `putCopy`, unless
  * `restore` is set. A damaged line does not stop the others. A file of another kind has one outcome, with an OtherFileError. Leaving
  * the loop ends the import. At the end, each file of `tabring/files` that cannot be opened has a further, rejected outcome. With
- * `restore`, a Yjs document has a further outcome if its deleted text comes back, and a rejected one if that needs `tabring/yjs`.
+ * `restore`, so has an incomplete backup, and the outcomes of Yjs documents come last.
  */
 export function importRoom<T>(
   store: Target<T>,
@@ -89,18 +89,29 @@ async function* importLines<T>(
   // If files were joined, a key has several lines. Each of them is judged after the one before.
   const turns = new KeyedQueue(Number.POSITIVE_INFINITY);
   const files = new ImportedFiles(async (key) => (await read(store, key, options.signal)).values ?? []);
-  const documents = new ImportedDocuments(store, dryRun, options.signal);
+  const restored = new RestoredLines({
+    store,
+    dryRun,
+    signal: options.signal,
+    read: (key) => read(store, key, options.signal),
+    write: (key, copy) => store.putCopy(key, copy, ofWrites),
+  });
+
+  /** A damaged line without a key stays, since it may be one of those that are asked for. */
+  async function* lines(): AsyncGenerator<ParsedLine> {
+    for await (const parsed of restore ? parseBackup(file) : parseFile(file))
+      if ((parsed.key?.startsWith(prefix) ?? true) && !(restore && restored.holdsBack(parsed))) yield parsed;
+  }
 
   async function apply(at: number, line: KeyLine, signal: AbortSignal, came: (bytes: number) => void): Promise<Done> {
     // A dry run names the values that a put would refuse, too.
     line.values.forEach(checkValue);
     const present = await read(store, line.key, signal);
     came(Math.max(sizeOf(line.values), sizeOf(present.values ?? [])));
-    const { effect, copy } = restore ? restoreLine(line, present) : mergeLine(line, present);
+    const { effect, copy } = restore ? await restored.changeOf(line, present) : mergeLine(line, present);
     const receipt = dryRun ? undefined : await store.putCopy(line.key, copy, { ...ofWrites, signal });
     const staying = ['same', 'newer', 'sibling'].includes(effect) ? (present.values ?? []) : [];
     files.took(at, line.key, effect === 'same' || effect === 'newer' ? staying : [...staying, ...line.values]);
-    if (restore) documents.took(at, line, effect);
     return { effect, receipt };
   }
 
@@ -115,7 +126,7 @@ async function* importLines<T>(
     },
   });
 
-  const outcomes = outcomesOf(withPrefix(parseFile(file), prefix), {
+  const outcomes = outcomesOf(lines(), {
     signals: [options.signal],
     requests: { isBusy: false, room: () => new Promise((resolve) => setTimeout(resolve, againMs)) },
     answerBytes: 1_048_576,
@@ -132,15 +143,10 @@ async function* importLines<T>(
     }
   }
   for await (const file of files.unreadable()) yield { ...file, status: 'rejected' };
-  yield* documents.restore();
+  yield* restored.documents();
 }
 
 const sizeOf = (values: readonly Uint8Array[]): number => values.reduce((sum, { length }) => sum + length, 0);
-
-/** A damaged line without a key stays, since it may be one of those that are asked for. */
-async function* withPrefix(lines: AsyncIterable<ParsedLine>, prefix: string): AsyncGenerator<ParsedLine> {
-  for await (const parsed of lines) if (parsed.key?.startsWith(prefix) ?? true) yield parsed;
-}
 
 async function read<T>(store: Target<T>, key: string, signal: AbortSignal | undefined): Promise<Present> {
   if (store.getCopy === undefined) return { context: nothing, values: [] };
