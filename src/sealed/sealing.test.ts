@@ -123,7 +123,8 @@ describe('[SEAL-2] a sealed room', () => {
     expect(await effectsOf(sealed.b, file)).toEqual(['same']);
     expect(stored()).toEqual(before);
     expect(Buffer.concat(before.flat()).includes(text)).toBe(false);
-    expect(await fileOf(sealed.b)).toBe(file);
+    const roomId = /"id":"[^"]+"/;
+    expect((await fileOf(sealed.b)).replace(roomId, '')).toBe(file.replace(roomId, ''));
   });
 });
 

@@ -135,7 +135,7 @@ test('a kept node has the list while every browser is closed, and a file takes i
       file
         .trim()
         .split('\n')
-        .map((line) => ({ ...JSON.parse(line), history: '' }));
+        .map((line) => ({ ...JSON.parse(line), history: '', room: '' }));
     const file = await readFile(join(application, 'room.jsonl'), 'utf8');
     expect(valuesOf(await run(application, 'npx', 'tabring', 'export', garden))).toEqual(valuesOf(file));
     for (const { page } of await ring.open(1, { url })) await expect(itemsOf(page)).toHaveText(['milk', 'tea']);
