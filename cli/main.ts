@@ -28,7 +28,8 @@ const commands: Readonly<Record<string, { readonly does: string; readonly load: 
   },
   status: { does: 'says what the kept nodes hold', load: () => import('./status.ts') },
   backup: { does: 'copies the rooms of "tabring serve --keep" while it runs', load: () => import('./backup.ts') },
-  restore: { does: 'brings such rooms back', load: () => import('./restore.ts') },
+  restore: { does: 'merges such a backup with the rooms', load: () => import('./restore.ts') },
+  invitation: { does: 'recovers the lost invitation of such a room', load: () => import('./invitation.ts') },
   move: { does: 'moves such rooms to another keeper', load: () => import('./move.ts') },
   forget: { does: 'deletes a room that "tabring serve --keep" has', load: () => import('./forget.ts') },
 };

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createSecret } from '../secret/keys.ts';
-import { createSealedSecret, keeperSecretOf } from '../secret/sealed-secret.ts';
+import { createSealedSecret, keeperSecretOf, withNextEpoch } from '../secret/sealed-secret.ts';
 import { createInvitation, formatInvitation, InvitationError } from './invitation.ts';
 import { Keyring } from './keyring.ts';
 import { type PageInvitationOptions, pageInvitation, pageLink } from './page-invitation.ts';
@@ -61,6 +61,14 @@ test.each([
   const before = new Map(items);
   expect(() => visit(hash)).toThrow(InvitationError);
   expect(items).toEqual(before);
+});
+
+test('[KEEP-36] a recovery link turns an earlier invitation of this browser into the current one', () => {
+  const { room, secret = '' } = visit('');
+  visit('', { newRoom: true });
+  const current = withNextEpoch(withNextEpoch(secret));
+  expect(visit(formatInvitation({ room, secret: keeperSecretOf(current) })).secret).toBe(current);
+  expect(pageLink('board')).toContain(current);
 });
 
 test('[INV-2] a damaged link of a known room opens that room', () => {

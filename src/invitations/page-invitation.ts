@@ -2,6 +2,7 @@
  * The room of a page, by its address ([INV-2]). The invariants: a reload leads to the same room with its newest secret, and the page
  * writes into no room that is less protected than it has asked for ([INV-5]).
  */
+import { withAdmission } from '../secret/rotation.ts';
 import { isKeeperSecret, isSealed } from '../secret/sealed-secret.ts';
 import { noteFailure } from '../store/extensions/failed-opening.ts';
 import { checksumIn } from './checksum.ts';
@@ -41,7 +42,8 @@ function protectionOf({ secret }: RoomOfLink): (typeof protections)[number] {
   return isSealed(secret) ? 'sealed' : 'secret';
 }
 
-const ofKeeper = "this link is for the room's keeper, and cannot read the room: ask a member for the invitation";
+const ofKeeper =
+  "this link is for the room's keeper, and cannot read the room: open it in a browser that has had the room, or ask a member for the invitation";
 
 /**
  * Returns the options of `openStore` for the room in this page's address. Without one, the page returns to the last room of this browser,
@@ -97,12 +99,20 @@ function writableBy({ sealed, atLeast = sealed ? 'sealed' : 'open' }: PageInvita
   return (room: RoomOfLink): boolean => protections.indexOf(protectionOf(room)) >= protections.indexOf(atLeast);
 }
 
+/** A keeper's secret has the room's epoch, and each earlier invitation has its root ([KEEP-36]). */
+function recovered(keyring: Keyring, { room, secret: admission = '' }: RoomOfLink): RoomOfLink {
+  for (const known of keyring.all()) {
+    const secret = known.room === room && withAdmission(known.secret ?? '', admission);
+    if (secret && !isKeeperSecret(secret)) return { room, secret };
+  }
+  throw new InvitationError('cut', ofKeeper);
+}
+
 /** Undefined if the hash is the page's own, such as `#settings`. */
 function inAddress(keyring: Keyring, isOpening = false): RoomOfLink | undefined {
   try {
     const room = readInvitation(location.hash);
-    if (isKeeperSecret(room.secret)) throw new InvitationError('cut', ofKeeper);
-    return room;
+    return isKeeperSecret(room.secret) ? recovered(keyring, room) : room;
   } catch (error) {
     const namesNoRoom = error instanceof InvitationError && ['no-link', 'nameless'].includes(error.reason);
     if (namesNoRoom && !/^#\/r(\/|$)/.test(location.hash)) return undefined;

@@ -562,7 +562,15 @@ export const walls = {
   },
   'src/sqlite': {
     is: "a node's storage in SQLite, and a keeper's earlier days, for any host",
-    imports: ['src/api', 'src/core', 'src/core/version', 'src/runtime', 'src/wire'],
+    imports: [
+      'src/api',
+      'src/core',
+      'src/core/replica/reaped-set.ts',
+      'src/core/version',
+      'src/runtime',
+      'src/store/extensions/document-tools.ts',
+      'src/wire',
+    ],
   },
   'src/keeper': {
     is: 'the room logic of the keeper, for any host',
@@ -1009,7 +1017,7 @@ export const walls = {
       'src/api/ice-servers.ts',
       'src/core/ring/kept.ts',
       'src/runtime/random-id.ts',
-      'src/secret/sealed-secret.ts',
+      'src/secret/{keys,rotation,sealed-secret}.ts',
       'signaling-server',
       'signaling-server/stun/settings.ts',
       'src/index.ts',

@@ -1,0 +1,60 @@
+/** `tabring invitation`: lets members back into a kept room whose newest invitation is lost ([KEEP-36]). */
+import { formatInvitation, readInvitation } from '../src/invitations/invitation.ts';
+import { isClosed } from '../src/invitations/invitation-url.ts';
+import { isSecret } from '../src/secret/keys.ts';
+import { withAdmission } from '../src/secret/rotation.ts';
+import { isSealed, rootOf } from '../src/secret/sealed-secret.ts';
+import { readArguments, UsageError, unusedArgument } from './arguments.ts';
+import { damagedRecord, KeeperFolder } from './keeper/folder.ts';
+import { listingOf, roomNamed } from './keeper/listing.ts';
+import { dataFolder } from './kept-status.ts';
+
+export const help = `Usage: tabring invitation ROOM [--page URL] [--data DIR]
+       tabring invitation RECOVERY_LINK --old LINK
+
+The first form prints a recovery link for a room of "tabring serve --keep", for when the newest invitation
+is lost. A member opens it in a browser that has had the room. Revoked invitations stay revoked.
+
+The second form is for a member of a sealed room without such a browser, on the member's own machine.
+It prints the current invitation, and contacts no server. It also takes secrets in place of the links.
+
+  --page URL   the URL of the application, with which the link begins
+  --data DIR   the folder that "tabring serve --keep" was given
+  --old LINK   any earlier invitation of the room`;
+
+export async function run(args: readonly string[]): Promise<void> {
+  const options = { page: { type: 'string' }, data: { type: 'string' }, old: { type: 'string' } } as const;
+  const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
+  const [given, second] = positionals;
+  if (given === undefined)
+    throw new UsageError('name the room, as "tabring status" prints it, or give a recovery link and --old');
+  if (second !== undefined) throw unusedArgument(second, 'this command takes one room, or one link in quotes');
+  if (values.old === undefined) printRecoveryLink(new KeeperFolder(dataFolder(values.data)), given, values.page);
+  else console.log(renewed(values.old, given, values.page));
+}
+
+function printRecoveryLink(folder: KeeperFolder, name: string, page: string | undefined): void {
+  if (!folder.exists) throw new Error(`no server has kept rooms in ${folder.path}: name the right folder with --data`);
+  const { id } = roomNamed(name, listingOf(folder).rooms);
+  const record = folder.record(id) ?? folder.spareRecord(id);
+  if (record === undefined) throw new Error(damagedRecord(folder.recordPath(id)));
+  if (record.secret === undefined) throw new Error('this room has no secret: everybody who knows its name can open it');
+  // An application that passes the secret to `openStore` itself may use a name that no link can have.
+  console.log(isClosed(record.room) ? formatInvitation(record, page) : record.secret);
+  const effect = isSealed(record.secret)
+    ? 'turns any old invitation into the current one, also on a lost phone'
+    : 'is the current invitation';
+  console.error(`This ${effect}. Give it only to a member whom you know.`);
+}
+
+function renewed(old: string, recovery: string, page = /https?:[^\s#]+/.exec(old)?.[0]): string {
+  const [earlier = '', admission = ''] = [old, recovery].map((text) =>
+    isSecret(text) ? text : readInvitation(text).secret,
+  );
+  const secret = withAdmission(earlier, admission);
+  if (!secret || (isSealed(secret) && rootOf(secret) === undefined))
+    throw new Error(
+      'these two do not belong together: give the recovery link first, and an invitation of the same room after --old',
+    );
+  return isSecret(old) ? secret : formatInvitation({ ...readInvitation(old), secret }, page);
+}
