@@ -1,18 +1,20 @@
 /** `tabring backup`: copies the rooms of `tabring serve --keep`, whether or not that server runs ([KEEP-30]). */
+import { doubtOf } from '../src/keeper/same-room.ts';
 import { backupArguments } from './backup-arguments.ts';
-import { backUpRoom } from './keeper/backup-room.ts';
+import { backUpRoom, lacksDataOf } from './keeper/backup-room.ts';
 import type { KeeperFolder } from './keeper/folder.ts';
 import { type ListedRoom, listingOf, roomNamed } from './keeper/listing.ts';
 import { adviceOn, unfinishedMove } from './keeper/moving.ts';
 import { discard, replacementsIn } from './keeper/replacements.ts';
+import { RoomFinder } from './keeper/room-finder.ts';
 import { Share } from './keeper/share.ts';
 import { counted, fileError, formatted, printable, progress, reportFailure } from './output.ts';
 
 export const help = `Usage: tabring backup FOLDER [--room ROOM] [--data DIR]
 
 Copies the rooms of "tabring serve --keep" into FOLDER, and verifies them. The server may be running.
-If FOLDER has an earlier backup, only changed rooms are copied. Exits with 1 if a room fails, which then
-keeps its earlier backup. A backup has the secrets that the keeper has.
+If FOLDER has an earlier backup, only changed rooms are copied, and a copy with data that its room lacks
+stays. Exits with 1 if a room fails, which then keeps its earlier backup. A backup has the keeper's secrets.
 
   --room ROOM  only this room: the id or the name that "tabring status" prints
   --data DIR   the folder that "tabring serve --keep" was given`;
@@ -33,11 +35,36 @@ export async function run(args: readonly string[]): Promise<void> {
   } finally {
     unlock();
   }
-  const kept = folder.records();
-  const gone = [...backup.records().keys()].filter((id) => !kept.has(id));
-  if (room === undefined && gone.length > 0)
+  if (room === undefined) reportOthers(folder, backup);
+}
+
+const restoreCommand = (folder: KeeperFolder, backup: KeeperFolder, id: string): string =>
+  `"tabring restore ${backup.path} --room ${id} --data ${folder.path}"`;
+
+/** The backup's rooms whose ids the keeper lacks. They were forgotten or lost, and devices may have brought a lost one back. */
+function reportOthers(folder: KeeperFolder, backup: KeeperFolder): void {
+  const kept = new Set(folder.ids());
+  const others = backup.ids().filter((id) => !kept.has(id));
+  if (others.length === 0) return;
+  const [rooms, gone] = [new RoomFinder(folder), [] as string[]];
+  for (const id of others) {
+    const record = backup.record(id);
+    const [heir] = record ? rooms.find(record).same : [];
+    if (record === undefined || heir === undefined) gone.push(id);
+    else if (
+      lacksDataOf(
+        backup.databasePath(heir),
+        backup.databasePath(id),
+        doubtOf(record, rooms.records.get(heir) ?? record),
+      )
+    )
+      console.log(
+        printable(`${heir} lacks data of its earlier backup ${id}: ${restoreCommand(folder, backup, id)} adds it`),
+      );
+  }
+  if (gone.length > 0)
     console.log(
-      `The backup also has ${counted(gone.length, 'room')} that the keeper lacks. "tabring forget ID --data ${backup.path}" deletes one: ${gone.join(' ')}`,
+      `The backup also has ${counted(gone.length, 'room')} that the keeper lacks, and may have the only copy. ${restoreCommand(folder, backup, 'ID')} brings one back: ${gone.join(' ')}`,
     );
 }
 
@@ -63,8 +90,14 @@ async function backUp(folder: KeeperFolder, backup: KeeperFolder, rooms: readonl
     try {
       const { isCopied, aside } = await backUpRoom(folder, backup, id);
       counts[isCopied ? 'copied' : 'unchanged'] += 1;
-      if (aside !== undefined)
-        console.log(printable(`${id} may lack data of its previous backup, which stays in ${aside}`));
+      if (aside?.cause === 'damaged')
+        console.log(printable(`The previous backup of ${id} is damaged, and stays in ${aside.files.path}`));
+      else if (aside !== undefined)
+        console.log(
+          printable(
+            `${id} lacks data of its previous backup, which stays in ${aside.files.path}: ${restoreCommand(folder, backup, id)} adds it`,
+          ),
+        );
     } catch (error) {
       // The room was forgotten meanwhile.
       if (folder.exists && !folder.records().has(id)) continue;

@@ -1,59 +1,97 @@
-/** `tabring restore`: brings the rooms of a backup to `tabring serve --keep`, whether or not that server runs ([KEEP-31]). */
+/** `tabring restore`: merges the rooms of a backup with those of `tabring serve --keep`, whether or not that server runs ([KEEP-31]). */
 import { existsSync } from 'node:fs';
+import { isSameRoom } from '../src/keeper/same-room.ts';
+import { backupDays } from '../src/node/sqlite-day-copies.ts';
 import { backupArguments } from './backup-arguments.ts';
+import type { KeeperFolder } from './keeper/folder.ts';
 import { listingOf, roomNamed } from './keeper/listing.ts';
-import { pathAt, type Replacement } from './keeper/replacements.ts';
-import { Restoring } from './keeper/restoring.ts';
-import { Share } from './keeper/share.ts';
+import { discard, type Replacement, replacementsIn } from './keeper/replacements.ts';
+import { type Copy, Restoring } from './keeper/restoring.ts';
+import { labelOfRoom, Share } from './keeper/share.ts';
 import { counted, printable, reportFailure } from './output.ts';
 
 export const help = `Usage: tabring restore FOLDER [--room ROOM] [--data DIR]
 
-Verifies the rooms of the backup in FOLDER, and gives them to "tabring serve --keep". The server may be
-running. The files that they replace go to the subfolder "aside", and other rooms stay. A room keeps its
-newest secret. Devices then bring all their later changes, also deletes. Exits with 1 if a room fails.
+Verifies the rooms of the backup in FOLDER, and merges them with those of "tabring serve --keep". The
+server may be running. A room keeps its later writes and deletes, and its newest secret, so you can
+restore several backups in any order. Exits with 1 if a room fails.
 
   --room ROOM  only this room: the id or the name that "tabring status --data FOLDER" prints
   --data DIR   the folder that "tabring serve --keep" was given, or a new one`;
 
-/** A running server installs this many rooms in one step, during which its other rooms wait. */
+/** A running server merges this many rooms at a time. */
 const roomsAtOnce = 20;
 
 export async function run(args: readonly string[]): Promise<void> {
   const { folder, backup, room } = backupArguments(args);
   if (!backup.exists) throw new Error(`${backup.path} has no backup: name the folder that "tabring backup" was given`);
-  const { rooms } = listingOf(backup);
-  // If the backup has one room under two ids, the last used one comes last, and stays.
-  const asked = room === undefined ? rooms.toReversed() : [roomNamed(room, rooms)];
+  const asked = copiesIn(backup, room);
   using restoring = new Restoring(folder);
   const share = new Share(folder);
   if (room === undefined && folder.records().size === 0 && share.labels().isAll) share.copyFrom(new Share(backup));
   else share.addReplaced(new Share(backup).replaced());
   const labels = share.labels();
-  const chosen = asked.filter(({ label }) => label === undefined || labels.has(label));
+  const chosen = asked.filter(({ record }) => record === undefined || labels.has(labelOfRoom(record)));
   const others = `this keeper has only the labels ${labels.text}`;
   if (room !== undefined && chosen.length === 0)
     throw new Error(`${others}: restore the room to the keeper of its label`);
   if (chosen.length < asked.length)
     console.log(`Left out ${counted(asked.length - chosen.length, 'room')}, since ${others}`);
-  let restored = 0;
-  for (let from = 0; from < chosen.length; from += roomsAtOnce) {
-    const submitted: Replacement[] = [];
-    for (const { id } of chosen.slice(from, from + roomsAtOnce)) {
-      try {
-        submitted.push(await restoring.submit(backup, id));
-      } catch (error) {
-        reportFailure(`${id} is not restored, and stays as it was`, error);
-      }
+  const [restored, before] = [new Set<string>(), new Set(folder.ids())];
+  for (let from = 0; from < chosen.length; from += roomsAtOnce)
+    for (const id of await restoreAll(restoring, chosen.slice(from, from + roomsAtOnce))) {
+      if (!restored.has(id)) console.log(`${id} is restored`);
+      restored.add(id);
     }
-    await restoring.untilInstalled();
-    for (const each of submitted) {
-      const aside = pathAt(folder, 'aside', each);
-      console.log(
-        printable(`${each.id} is restored${existsSync(aside) ? `; its previous files are in ${aside}` : ''}`),
-      );
+  console.log(printable(`Restored ${counted(restored.size, 'room')} in ${folder.path}`));
+  if ([...restored].some((id) => before.has(id)))
+    console.log(
+      `Later changes stay, also deletes. If a room has any that should be undone, a member chooses "Go back to an earlier day" in the room's menu within ${backupDays} days.`,
+    );
+}
+
+/** Resolves with the keeper's ids of the rooms that are merged. */
+async function restoreAll(restoring: Restoring, copies: readonly Copy[]): Promise<string[]> {
+  const submitted: Replacement[] = [];
+  for (const copy of copies) {
+    try {
+      submitted.push(...(await restoring.submit(copy)));
+    } catch (error) {
+      reportFailure(`${copy.id} is not restored from ${copy.files.path}`, error);
     }
-    restored += submitted.length;
   }
-  console.log(printable(`Restored ${counted(restored, 'room')} in ${folder.path}`));
+  await restoring.untilMerged();
+  const failed = submitted.filter(({ files }) => existsSync(files.path));
+  for (const each of failed) {
+    discard(each);
+    reportFailure(
+      `${each.id} is not restored, and stays as it was`,
+      "the merge has failed. A running server's log says why",
+    );
+  }
+  return submitted.filter((each) => !failed.includes(each)).map(({ id }) => id);
+}
+
+/** With the copies that "tabring backup" has set aside. The newest secrets come first, so that no room opens to a revoked one meanwhile. */
+function copiesIn(backup: KeeperFolder, room: string | undefined): Copy[] {
+  const { rooms } = listingOf(backup);
+  const aside = replacementsIn(backup, 'aside').filter(
+    ({ cause }) => cause === 'replaced' && backup.report === undefined,
+  );
+  const copies = [...rooms.map(({ id }) => ({ id, files: backup })), ...aside]
+    .map(({ id, files }) => ({ id, files, record: files.record(id) ?? files.spareRecord(id) }))
+    .sort((a, b) => (b.record?.former?.length ?? 0) - (a.record?.former?.length ?? 0));
+  if (room === undefined) return copies;
+  // A backup may have one room under several ids.
+  const isNamed = ({ id, record }: Copy) => id === room || record?.room.normalize() === room.normalize();
+  const first = copies.find(isNamed);
+  const same = copies.filter(
+    ({ id, record }) => id === first?.id || (record && first?.record && isSameRoom(record, first.record)),
+  );
+  // This throws if the name is unknown or ambiguous.
+  roomNamed(
+    room,
+    rooms.filter(({ id }) => id === first?.id || !same.some((copy) => copy.id === id)),
+  );
+  return same;
 }

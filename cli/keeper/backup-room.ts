@@ -1,22 +1,27 @@
 /**
  * Brings the backup of one room up to date ([KEEP-30]). A backup has the layout of a keeper's folder.
  * The invariant: at each moment, it has the room's previous database or the new one, and a record that is no older.
+ * A previous copy with data that the room lacks is set aside first ([KEEP-35]).
  */
-import { createHash } from 'node:crypto';
+
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import { withSqlite } from '../../src/node/sqlite.ts';
-import { sizeOf, stampOf } from '../../src/node/sqlite-check.ts';
+import { join } from 'node:path';
+import { continues, lineageIn } from '../../src/keeper/same-room.ts';
+import { digestOf, withSqlite } from '../../src/node/sqlite.ts';
+import { damageOf, sizeOf, stampOf } from '../../src/node/sqlite-check.ts';
 import { snapshot } from '../../src/node/sqlite-snapshot.ts';
+import { lacksOf } from '../../src/secret/lineage.ts';
 import { hasDays } from '../../src/sqlite/days.ts';
+import { hasNews } from '../../src/sqlite/replicas.ts';
 import { type BackupNote, noteOf, sha256Of } from './backup-note.ts';
-import { flushFile, move, writeWhole } from './durable.ts';
-import type { KeeperFolder } from './folder.ts';
-import { discard, newReplacement } from './replacements.ts';
+import { flushFile, makeFolder, move, writeWhole } from './durable.ts';
+import { KeeperFolder } from './folder.ts';
+import { discard, newReplacement, pathAt, type Replacement } from './replacements.ts';
 
 interface Outcome {
   readonly isCopied: boolean;
-  /** The folder with the previous backup, if the keeper's file was restored, healed or begun anew since. */
-  readonly aside?: string | undefined;
+  /** The previous backup, if it is damaged or has data that the room lacks. */
+  readonly aside?: Replacement | undefined;
 }
 
 /** The caller has the backup's lock. */
@@ -25,19 +30,23 @@ export async function backUpRoom(folder: KeeperFolder, backup: KeeperFolder, id:
   const found = noteOf(backup, id);
   const note = found?.sha256 === (await sha256Of(target)) ? found : undefined;
   const isUnopened = folder.record(id)?.keys === 0 && sizeOf(source) === 0;
+  const hasOlderRecord = isBehind(folder, backup, id);
   if (isUnopened && !existsSync(target)) writeWhole(target, '');
-  if (isUnopened || note?.stamp === stampOf(source)) {
-    copyRecord(folder, backup, id);
+  if (isUnopened || (note?.stamp === stampOf(source) && !hasOlderRecord)) {
+    if (!hasOlderRecord) copyRecord(folder, backup, id);
     return { isCopied: false };
   }
   const draft = newReplacement(backup, 'drafts', id, 'replaced');
   try {
     const copy = draft.files.databasePath(id);
     const stamp = await snapshot(source, copy);
-    const [before, after] = [summaryOf(target), summaryOf(copy)];
-    const aside = sizeOf(target) > 0 && before?.origin !== after?.origin ? copyAside(backup, id) : undefined;
+    const isDamaged =
+      note === undefined && sizeOf(target) > 0 && (found !== undefined || damageOf(target) !== undefined);
+    const isCopied = note === undefined || contentOf(target) !== contentOf(copy);
+    const mustStay = isDamaged || hasOlderRecord || (isCopied && lacksDataOf(copy, target));
+    const aside =
+      mustStay && existsSync(target) ? copyAside(backup, id, isDamaged ? 'damaged' : 'replaced') : undefined;
     copyRecord(folder, backup, id);
-    const isCopied = note === undefined || after === undefined || before?.content !== after.content;
     if (isCopied) {
       flushFile(copy);
       for (const path of [backup.notePath(id), `${target}-wal`, `${target}-shm`]) rmSync(path, { force: true });
@@ -58,30 +67,48 @@ function copyRecord(folder: KeeperFolder, backup: KeeperFolder, id: string): voi
   if (!existsSync(target) || !bytes.equals(readFileSync(target))) writeWhole(target, bytes);
 }
 
-function copyAside(backup: KeeperFolder, id: string): string {
-  const { files } = newReplacement(backup, 'aside', id, 'replaced');
-  copyFileSync(backup.databasePath(id), files.databasePath(id));
-  flushFile(files.databasePath(id));
-  if (backup.record(id) !== undefined) copyRecord(backup, files, id);
-  return files.path;
+/** Whether the backup knows a secret or a revocation that the keeper does not. */
+function isBehind(folder: KeeperFolder, backup: KeeperFolder, id: string): boolean {
+  const [kept, previous] = [folder.record(id), backup.record(id)];
+  if (kept === undefined || previous === undefined) return false;
+  return kept.secret === previous.secret ? lacksOf(lineageIn(kept), lineageIn(previous)) : !continues(kept, previous);
 }
 
-/** Digests of a database; undefined if it cannot be read. A visit without a write changes neither. */
-function summaryOf(path: string): { readonly origin: string; readonly content: string } | undefined {
-  const origin = "select * from meta where name in ('storeId', 'renewed')";
-  // An entry names its values, which never change.
-  const content = `${origin} or name like 'reaped %' union all select hex(key), entry from entries`;
+function copyAside(backup: KeeperFolder, id: string, cause: Replacement['cause']): Replacement {
+  const draft = newReplacement(backup, 'drafts', id, cause);
+  copyFileSync(backup.databasePath(id), draft.files.databasePath(id));
+  flushFile(draft.files.databasePath(id));
+  if (backup.record(id) !== undefined) copyRecord(backup, draft.files, id);
+  const files = new KeeperFolder(pathAt(backup, 'aside', draft));
+  makeFolder(join(backup.path, 'aside'));
+  move(draft.files.path, files.path);
+  return { ...draft, files };
+}
+
+const readOnly = { readOnly: true };
+
+/** Both are paths of copies. If they cannot be compared, the previous one counts as needed. */
+export function lacksDataOf(room: string, previous: string, until?: number): boolean {
+  if (sizeOf(previous) === 0) return false;
   try {
-    return withSqlite(path, { readOnly: true }, (sqlite) => {
-      const digestOf = (sql: string): string => {
-        const hash = createHash('sha256');
-        for (const row of sqlite.prepare(`${sql} order by 1`).all()) hash.update(JSON.stringify(row));
-        return hash.digest('hex');
-      };
-      const days = hasDays(sqlite) ? digestOf('select id from days') : '';
-      return { origin: digestOf(origin), content: digestOf(content) + days };
-    });
+    return withSqlite(previous, readOnly, (copy) =>
+      withSqlite(room, readOnly, (own) => hasNews(copy, own, Date.now(), until)),
+    );
   } catch {
-    return undefined;
+    return true;
+  }
+}
+
+/** A digest that a visit without a write does not change. A file that cannot be read equals no other. */
+function contentOf(path: string): string {
+  // An entry names its values, which never change.
+  const sql =
+    "select * from meta where name = 'storeId' or name like 'reaped %' union all select hex(key), entry from entries";
+  try {
+    return withSqlite(path, readOnly, (sqlite) =>
+      digestOf(sqlite, hasDays(sqlite) ? `${sql} union all select id, term from days` : sql),
+    );
+  } catch {
+    return path;
   }
 }

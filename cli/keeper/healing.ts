@@ -7,7 +7,7 @@ import { counted, messageOf } from '../output.ts';
 import type { KeeperFolder } from './folder.ts';
 import { discard, newReplacement, pathAt, renew, replacementsIn, submit } from './replacements.ts';
 
-type Log = (id: string, line: string) => void;
+export type Log = (id: string, line: string) => void;
 
 /** A file of this size is checked on another thread ([SLEEP-7]). For a smaller one, the start of that thread would take longer. */
 const largeBytes = 8_000_000;

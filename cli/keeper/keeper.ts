@@ -28,7 +28,7 @@ import { diskProblem, roomsProblem } from './health.ts';
 import { createKeyPair, nativesOfKeeper } from './natives.ts';
 import { OwnLabels } from './own-labels.ts';
 import { Patrol } from './patrol.ts';
-import { asideBytes, install, replacementsIn } from './replacements.ts';
+import { adopt, asideBytes, replacementsIn } from './replacements.ts';
 import { RoomFiles } from './room-files.ts';
 import type { KeeperSettings } from './settings.ts';
 import { Trials } from './trials.ts';
@@ -292,7 +292,7 @@ export class Keeper implements KeeperPort {
       for (const room of this.#watched()) room.saveIfDue();
       this.#patrol.step((room) => this.#lookAfter(room));
       for (const id of this.#folder.toForget()) this.#forget(id);
-      for (const { id } of replacementsIn(this.#folder, 'incoming')) void this.#rooms.get(id)?.restore();
+      for (const { id } of replacementsIn(this.#folder, 'incoming')) this.#rooms.get(id)?.restore();
       this.#admission.sweep();
       this.#labels.follow(() => this.#load());
       this.#report(false);
@@ -314,14 +314,13 @@ export class Keeper implements KeeperPort {
       if (this.#rooms.has(id) || this.#deleting.has(id)) continue;
       const kept = this.#folder.record(id);
       if (kept && !this.#labels.takes(kept)) continue;
-      install(this.#folder, id, kept);
-      const record = this.#folder.record(id);
+      const record = adopt(this.#folder, id);
       if (record === undefined || !this.#labels.takes(record)) continue;
       this.#damaged.delete(id);
-      const { name } = this.#add(id, record);
+      const room = this.#add(id, record);
+      room.restore();
       // Its tabs join again, which opens the room.
-      this.#server?.disconnect(name);
-      log(id, 'is restored');
+      this.#server?.disconnect(room.name);
     }
   }
 

@@ -1,15 +1,32 @@
 /**
- * Makes one file of a room and its twins, without what came under a revoked secret ([SEC-26]).
- * The invariant: it only reads their files, and submits a replacement. The room's own file is set aside when that is installed.
+ * Makes one file of a room and its twins or its backups, without what came under a revoked secret ([SEC-26], [KEEP-31]).
+ * The invariant: it changes no key in their files, and submits a replacement. The room's own file is set aside when that is installed.
  */
 
 import { dirname, join } from 'node:path';
+import type { RoomRecord } from '../../src/keeper/record.ts';
 import type { StoredRoom } from '../../src/keeper/room-disk.ts';
+import { doubtOf, joinRecords } from '../../src/keeper/same-room.ts';
+import { withSqlite } from '../../src/node/sqlite.ts';
 import { sizeOf } from '../../src/node/sqlite-check.ts';
+import { snapshotBeforeMerge } from '../../src/node/sqlite-day-copies.ts';
 import { lastUseOf, mergeFiles, type Source } from '../../src/node/sqlite-merge.ts';
-import { namesIn } from './durable.ts';
+import { prepareTables } from '../../src/node/sqlite-tables.ts';
+import { messageOf } from '../output.ts';
+import { sha256Of } from './backup-note.ts';
+import { move, namesIn } from './durable.ts';
 import type { KeeperFolder } from './folder.ts';
-import { discard, newReplacement, pathAt, type Replacement, renew, replacementsIn, submit } from './replacements.ts';
+import { Healing, type Log } from './healing.ts';
+import {
+  discard,
+  install,
+  newReplacement,
+  pathAt,
+  type Replacement,
+  renew,
+  replacementsIn,
+  submit,
+} from './replacements.ts';
 
 /** Any member can cause a merge, and each earlier file may be a last copy. So a merge waits while they take this many times a room's space. */
 const asideMax = 3;
@@ -20,6 +37,10 @@ function bytesOf({ id, files }: Replacement): number {
   return namesIn(rooms).reduce((sum, name) => sum + sizeOf(join(rooms, name)), 0);
 }
 
+function sourceAt(path: string, doubtedSince = Number.POSITIVE_INFINITY): Source[] {
+  return sizeOf(path) === 0 ? [] : [{ path, until: lastUseOf(path) >= doubtedSince ? doubtedSince : undefined }];
+}
+
 /** Resolves with a line for the log; with undefined if the room's file can stay. Rejects if it must wait, or with the system's error. */
 export async function mergeRooms(
   folder: KeeperFolder,
@@ -27,11 +48,7 @@ export async function mergeRooms(
   twins: readonly StoredRoom[],
   roomBytes: number,
 ): Promise<string | undefined> {
-  const sources = [room, ...twins].flatMap(({ id, record: { doubtedSince } }): Source[] => {
-    const path = folder.databasePath(id);
-    if (sizeOf(path) === 0) return [];
-    return [{ path, until: doubtedSince !== undefined && lastUseOf(path) >= doubtedSince ? doubtedSince : undefined }];
-  });
+  const sources = [room, ...twins].flatMap(({ id, record }) => sourceAt(folder.databasePath(id), record.doubtedSince));
   const isDoubted = sources.some(({ until }) => until !== undefined);
   if (!isDoubted && twins.length === 0) return undefined;
 
@@ -50,4 +67,42 @@ export async function mergeRooms(
     ? 'was open to an invitation that is revoked, and leaves out the changes of that time. If data is missing that only the keeper had, run "tabring restore" again'
     : 'was kept twice, and is one room again';
   return `${what}. Its earlier file goes to ${pathAt(folder, 'aside', draft)}`;
+}
+
+/** The room must be closed. If the merge fails, the room stays as it is, and its backups return to "drafts", where the command sees them. */
+export async function mergeBackups(folder: KeeperFolder, id: string, kept: RoomRecord, log: Log): Promise<void> {
+  const waiting = replacementsIn(folder, 'incoming').filter((each) => each.id === id && each.cause === 'backup');
+  if (waiting.length === 0) return;
+  try {
+    const backups = waiting.map(({ files }) => ({ path: files.databasePath(id), record: files.record(id) ?? kept }));
+    const newest = backups.map(({ record }) => record).reduce(joinRecords, kept);
+    const own = (await readyOwnFile(folder, id, kept, log))
+      ? sourceAt(folder.databasePath(id), doubtOf(kept, newest))
+      : [];
+    const others = backups.flatMap(({ path, record }) => sourceAt(path, doubtOf(record, newest)));
+    snapshotBeforeMerge(
+      own[0]?.path,
+      others.map(({ path }) => path),
+    );
+    const draft = newReplacement(folder, 'drafts', id, 'replaced');
+    await mergeFiles([...own, ...others], draft.files.databasePath(id));
+    draft.files.save(id, { ...newest, doubtedSince: undefined, keys: renew(draft) });
+    submit(folder, draft);
+    for (const each of waiting) discard(each);
+  } catch (error) {
+    log(id, `cannot be merged with its backup: ${messageOf(error)}`);
+    for (const each of waiting) move(each.files.path, pathAt(folder, 'drafts', each));
+  } finally {
+    for (const each of replacementsIn(folder, 'drafts')) if (each.id === id && each.cause === 'replaced') discard(each);
+  }
+}
+
+/** Checks and heals the room's file. Resolves with false if there is none that the system can read. */
+async function readyOwnFile(folder: KeeperFolder, id: string, record: RoomRecord, log: Log): Promise<boolean> {
+  const path = folder.databasePath(id);
+  if (sizeOf(path) === 0 || !(await sha256Of(path).catch(() => undefined))) return false;
+  await new Healing(folder, id, log).check(record);
+  install(folder, id, record);
+  withSqlite(path, {}, (sqlite) => prepareTables(sqlite, path));
+  return true;
 }

@@ -1,8 +1,9 @@
 /**
- * Puts another database in the place of a room's: one from a backup, a merged one, or what a damaged one still had ([KEEP-31], [KEEP-33]).
+ * Puts another database in the place of a room's: a merged one, or what a damaged one still had ([KEEP-31], [KEEP-33]).
  *
  *   drafts/ID.TIME-CAUSE     is being written, and counts for nothing
- *   incoming/ID.TIME-CAUSE   is whole. The holder of the folder's lock installs it before the room opens again
+ *   incoming/ID.TIME-CAUSE   is whole. The holder of the folder's lock installs it before the room opens again.
+ *                            With the cause "backup", it waits to be merged with the room instead (merging.ts)
  *   aside/ID.TIME-CAUSE      has the files that it has replaced
  *
  * Each of these has the layout of a keeper's folder, so "tabring restore" reads what was set aside.
@@ -11,7 +12,7 @@
 import { chmodSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { RoomRecord } from '../../src/keeper/record.ts';
-import { newerRecord } from '../../src/keeper/same-room.ts';
+import { continues } from '../../src/keeper/same-room.ts';
 import { withSqlite } from '../../src/node/sqlite.ts';
 import { sizeOf } from '../../src/node/sqlite-check.ts';
 import { measureDays } from '../../src/node/sqlite-day-copies.ts';
@@ -19,7 +20,7 @@ import { flushFile, flushFolder, makeFolder, move, namesIn, writeWhole } from '.
 import { KeeperFolder } from './folder.ts';
 
 type Stage = 'drafts' | 'incoming' | 'aside';
-const causes = ['damaged', 'merged', 'replaced'] as const;
+const causes = ['backup', 'damaged', 'merged', 'replaced'] as const;
 type Cause = (typeof causes)[number];
 
 export interface Replacement {
@@ -64,7 +65,7 @@ export const discard = ({ files }: Replacement): void => rmSync(files.path, { re
 
 /**
  * Readies a draft's database, and returns the number of its keys. Without the keeper's runs, each device asks about all its keys
- * ([SYNC-12]). The note `renewed` tells a backup that this file may lack data of its predecessor.
+ * ([SYNC-12]).
  */
 export function renew({ id, files }: Replacement): number {
   const path = files.databasePath(id);
@@ -72,7 +73,6 @@ export function renew({ id, files }: Replacement): number {
     measureDays(sqlite);
     sqlite.exec(`
       update meta set value = json_remove(value, '$.runs') where name = 'alive';
-      insert or replace into meta values ('renewed', hex(randomblob(8)));
       pragma journal_mode = wal;`);
     return Number(Object(sqlite.prepare('select count(*) as keys from entries').get()).keys);
   });
@@ -98,7 +98,7 @@ export function install(
   saved?: (record: RoomRecord) => void,
 ): void {
   let record = kept;
-  const waiting = replacementsIn(folder, 'incoming').filter((each) => each.id === id);
+  const waiting = replacementsIn(folder, 'incoming').filter((each) => each.id === id && each.cause !== 'backup');
   // A restore that has come during a healing goes last, and stays.
   for (const incoming of waiting.sort((a, b) => a.cause.localeCompare(b.cause))) {
     const database = incoming.files.databasePath(id);
@@ -108,13 +108,28 @@ export function install(
     }
     const restored = incoming.files.record(id);
     if (restored !== undefined) {
-      // With the time of its backup, the room could expire at once.
-      record = { ...newerRecord(record ?? restored, restored), usedAt: Date.now(), keys: restored.keys };
+      // The room may have got a new secret during the merge. With the time of its backup, the room could expire at once.
+      record = {
+        ...(record && !continues(restored, record) ? record : restored),
+        usedAt: Date.now(),
+        keys: restored.keys,
+      };
       folder.save(id, record);
       saved?.(record);
     }
     discard(incoming);
   }
+}
+
+/** Returns the record of a closed room for which files have come. If the folder lacks it, the room gets that of its backup. */
+export function adopt(folder: KeeperFolder, id: string): RoomRecord | undefined {
+  const own = () => folder.record(id) ?? folder.spareRecord(id);
+  install(folder, id, own());
+  const backedUp = replacementsIn(folder, 'incoming')
+    .find((each) => each.id === id)
+    ?.files.record(id);
+  if (own() === undefined && backedUp !== undefined) folder.save(id, { ...backedUp, usedAt: Date.now(), keys: 0 });
+  return own();
 }
 
 /** Keeps what a room has set aside under the id of the room that it has merged with. `withFile`: its own database goes there too. */
@@ -130,8 +145,8 @@ export function bequeath(folder: KeeperFolder, id: string, heir: string, withFil
 function setAside(folder: KeeperFolder, id: string, aside: KeeperFolder): void {
   const [record, database] = [folder.recordPath(id), folder.databasePath(id)];
   const ends = ['', '-wal', '-journal'].filter((end) => existsSync(database + end));
-  if (existsSync(record) || ends.length > 0) makeFolder(dirname(aside.databasePath(id)));
-  if (existsSync(record)) writeWhole(aside.recordPath(id), readFileSync(record));
+  if (ends.length > 0 || aside.path.endsWith('-damaged')) makeFolder(dirname(aside.databasePath(id)));
+  if (aside.exists && existsSync(record)) writeWhole(aside.recordPath(id), readFileSync(record));
   for (const end of ends) move(database + end, aside.databasePath(id) + end);
   for (const path of [`${database}-shm`, folder.notePath(id)]) rmSync(path, { force: true });
 }

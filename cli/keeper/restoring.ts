@@ -1,32 +1,48 @@
 /** Hands rooms of a backup to a keeper's folder, whose server may run ([KEEP-31]). The invariant: it submits only whole, sound rooms. */
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { RoomRecord } from '../../src/keeper/record.ts';
-import { namesOf } from '../../src/keeper/same-room.ts';
+import { newRoomId, type RoomRecord } from '../../src/keeper/record.ts';
+import { joinRecords } from '../../src/keeper/same-room.ts';
 import { withSqlite } from '../../src/node/sqlite.ts';
 import { sizeOf } from '../../src/node/sqlite-check.ts';
-import { copyDays } from '../../src/node/sqlite-day-copies.ts';
 import { snapshot } from '../../src/node/sqlite-snapshot.ts';
 import { hasKnownTables, prepareTables } from '../../src/node/sqlite-tables.ts';
+import { printable } from '../output.ts';
 import { noteOf, sha256Of } from './backup-note.ts';
 import { makeFolder } from './durable.ts';
 import type { KeeperFolder } from './folder.ts';
 import { handOver } from './hand-over.ts';
-import { discard, install, newReplacement, type Replacement, renew, replacementsIn, submit } from './replacements.ts';
+import { mergeBackups } from './merging.ts';
+import {
+  adopt,
+  discard,
+  install,
+  newReplacement,
+  type Replacement,
+  renew,
+  replacementsIn,
+  submit,
+} from './replacements.ts';
+import { RoomFinder } from './room-finder.ts';
 
-/** How long a running server gets to install what was submitted, in ms. */
-const patienceMs = 60_000;
+/** How long a running server gets for the next room, in ms. */
+const patienceMs = 120_000;
 const lookMs = 100;
 
-const recordIn = (folder: KeeperFolder, id: string): RoomRecord | undefined =>
-  folder.record(id) ?? folder.spareRecord(id);
+/** The files of one room in a backup. */
+export interface Copy {
+  readonly id: string;
+  readonly files: KeeperFolder;
+  readonly record: RoomRecord | undefined;
+}
+
+const log = (id: string, line: string): void => console.log(printable(`${id}: ${line}`));
 
 export class Restoring implements Disposable {
   readonly #folder: KeeperFolder;
   readonly #unlock: () => void;
-  /** The keeper's ids by the names of their rooms. After a loss, devices have a room kept again under another id. */
-  readonly #ids = new Map<string, string>();
+  readonly #rooms: RoomFinder;
 
   constructor(folder: KeeperFolder) {
     const unlock = folder.lock(0, 'restore.lock');
@@ -35,69 +51,73 @@ export class Restoring implements Disposable {
     this.#unlock = unlock;
     this.#folder = folder;
     for (const stage of ['drafts', 'incoming']) makeFolder(join(folder.path, stage));
-    for (const draft of replacementsIn(folder, 'drafts')) if (draft.cause === 'replaced') discard(draft);
+    for (const draft of replacementsIn(folder, 'drafts')) if (draft.cause === 'backup') discard(draft);
     handOver(folder);
-    for (const [id, record] of folder.records()) this.#learn(id, record ?? folder.spareRecord(id));
+    this.#rooms = new RoomFinder(folder);
   }
 
   [Symbol.dispose](): void {
     this.#unlock();
   }
 
-  #learn(id: string, record: RoomRecord | undefined): void {
-    for (const name of record === undefined ? [] : namesOf(record)) this.#ids.set(name, id);
-  }
-
   /** Rejects, with the room unchanged, if the backup is damaged or the disk refuses. */
-  async submit(backup: KeeperFolder, idInBackup: string): Promise<Replacement> {
-    const own = recordIn(this.#folder, idInBackup);
-    const record = recordIn(backup, idInBackup) ?? own;
-    if (record === undefined) throw new Error(`${backup.recordPath(idInBackup)} is damaged or missing`);
-    const [id = idInBackup] = own === undefined ? namesOf(record).flatMap((name) => this.#ids.get(name) ?? []) : [];
-    const draft = newReplacement(this.#folder, 'drafts', id, 'replaced');
+  async submit(copy: Copy): Promise<Replacement[]> {
+    const { records } = this.#rooms;
+    const record = copy.record ?? records.get(copy.id);
+    if (record === undefined) throw new Error(`${copy.files.recordPath(copy.id)} is damaged or missing`);
+    const { same, branches } = this.#rooms.find(record);
+    const ids = same.length > 0 ? same : [branches.includes(copy.id) ? newRoomId() : copy.id];
+    if (same.length === 0 && branches.length > 0)
+      log(
+        ids.join(),
+        `stays apart from ${branches.join(' and ')}: each has replaced the same invitation by a different one`,
+      );
+    const drafts = ids.map((id) => newReplacement(this.#folder, 'drafts', id, 'backup'));
     try {
-      await copyDatabase(backup, idInBackup, record, draft.files.databasePath(id));
-      await carryDays(this.#folder.databasePath(id), draft.files.databasePath(id));
-      draft.files.save(id, { ...record, keys: renew(draft) });
-      handOver(this.#folder, draft.files.path);
-      submit(this.#folder, draft);
-      this.#learn(id, record);
-      return draft;
-    } finally {
-      discard(draft);
+      for (const draft of drafts) {
+        await copyDatabase(copy.files, copy.id, record, draft.files.databasePath(draft.id));
+        draft.files.save(draft.id, { ...record, keys: renew(draft) });
+        handOver(this.#folder, draft.files.path);
+      }
+    } catch (error) {
+      for (const draft of drafts) discard(draft);
+      throw error;
     }
+    for (const draft of drafts) {
+      submit(this.#folder, draft);
+      this.#rooms.set(draft.id, joinRecords(records.get(draft.id) ?? record, record));
+    }
+    return drafts;
   }
 
-  /** The holder of the folder's lock installs the rooms: the server, or else this process. */
-  async untilInstalled(): Promise<void> {
+  /** The holder of the folder's lock merges the rooms: the server, or else this process. A draft that exists again afterwards has failed. */
+  async untilMerged(): Promise<void> {
     const folder = this.#folder;
-    for (let waitedMs = 0; replacementsIn(folder, 'incoming').length > 0; waitedMs += lookMs) {
+    const waiting = () => new Set(replacementsIn(folder, 'incoming').map(({ id }) => id));
+    for (let waitedMs = 0; waiting().size > 0; ) {
       if (waitedMs >= patienceMs)
         throw new Error(
           `the server has not taken the rooms that wait in ${join(folder.path, 'incoming')}: see its log. If it is of an earlier version, stop it and restore again`,
         );
-      const unlock = folder.lock(0);
-      if (unlock === undefined) {
-        await wait(lookMs);
-        continue;
-      }
-      try {
-        for (const { id } of replacementsIn(folder, 'incoming')) install(folder, id, recordIn(folder, id));
-      } finally {
-        handOver(folder);
-        unlock();
-      }
+      const [ids, unlock] = [waiting(), folder.lock(0)];
+      if (unlock !== undefined) await this.#merge(ids).finally(unlock);
+      await wait(lookMs);
+      waitedMs = waiting().size < ids.size ? 0 : waitedMs + lookMs;
     }
   }
-}
 
-/** The room may have later days than its backup ([DAY-5]). If its file cannot be copied, they go aside with it. */
-async function carryDays(source: string, target: string): Promise<void> {
-  if (sizeOf(source) === 0) return;
-  const copy = `${target}.copy-of-room`;
-  const stamp = await snapshot(source, copy).catch(() => undefined);
-  if (stamp !== undefined) withSqlite(target, {}, (sqlite) => copyDays(sqlite, copy));
-  rmSync(copy, { force: true });
+  async #merge(ids: Iterable<string>): Promise<void> {
+    const folder = this.#folder;
+    try {
+      for (const id of ids) {
+        const record = adopt(folder, id);
+        if (record !== undefined) await mergeBackups(folder, id, record, log);
+        install(folder, id, record);
+      }
+    } finally {
+      handOver(folder);
+    }
+  }
 }
 
 async function copyDatabase(backup: KeeperFolder, id: string, { keys }: RoomRecord, target: string): Promise<void> {

@@ -4,21 +4,23 @@ import type { RoomDisk, StorageEvents, StoredRoom } from '../../src/keeper/room-
 import { sqliteOfNode, withSqlite } from '../../src/node/sqlite.ts';
 import { damageOf, sizeOf } from '../../src/node/sqlite-check.ts';
 import { SqliteStorage } from '../../src/node/sqlite-storage.ts';
-import { hasKnownTables, isBlankFile } from '../../src/node/sqlite-tables.ts';
+import { hasKnownTables, isBlankFile, rollBack } from '../../src/node/sqlite-tables.ts';
 import type { Sqlite } from '../../src/sqlite/sqlite.ts';
 import type { KeeperFolder } from './folder.ts';
-import { Healing } from './healing.ts';
-import { mergeRooms } from './merging.ts';
+import { Healing, type Log } from './healing.ts';
+import { mergeBackups, mergeRooms } from './merging.ts';
 import { bequeath, install } from './replacements.ts';
 
 export class RoomFiles implements RoomDisk {
   readonly #folder: KeeperFolder;
   readonly #id: string;
+  readonly #log: Log;
   readonly #healing: Healing;
 
-  constructor(folder: KeeperFolder, id: string, log: (id: string, line: string) => void) {
+  constructor(folder: KeeperFolder, id: string, log: Log) {
     this.#folder = folder;
     this.#id = id;
+    this.#log = log;
     this.#healing = new Healing(folder, id, log);
   }
 
@@ -38,16 +40,27 @@ export class RoomFiles implements RoomDisk {
     return new SqliteStorage(this.#path, sqliteOfNode(), maxBytes, events);
   }
 
-  change(isChecked: boolean, work: (sqlite: Sqlite) => void): void {
+  change<T>(isChecked: boolean, work: (sqlite: Sqlite) => T): T | undefined {
     const path = this.#path;
-    if (sizeOf(path) === 0) return;
+    if (sizeOf(path) === 0) return undefined;
     // The log of an unchecked file may be that of another one.
-    if (!isChecked && sizeOf(`${path}-wal`) > 0 && damageOf(path) !== undefined) return;
-    withSqlite(path, {}, (sqlite) => {
-      sqlite.exec('pragma secure_delete = on; begin');
-      if (hasKnownTables(sqlite)) work(sqlite);
-      sqlite.exec('commit');
+    if (!isChecked && sizeOf(`${path}-wal`) > 0 && damageOf(path) !== undefined) return undefined;
+    return withSqlite(path, {}, (sqlite) => {
+      try {
+        sqlite.exec('pragma secure_delete = on; begin');
+        const result = hasKnownTables(sqlite) ? work(sqlite) : undefined;
+        sqlite.exec('commit');
+        return result;
+      } finally {
+        // Beside an open node, the log would keep its space, also after a failure.
+        rollBack(sqlite);
+        sqlite.exec('pragma wal_checkpoint(truncate)');
+      }
     });
+  }
+
+  mergeBackups(record: RoomRecord): Promise<void> {
+    return mergeBackups(this.#folder, this.#id, record, this.#log);
   }
 
   merge(room: StoredRoom, twins: readonly StoredRoom[], roomBytes: number): Promise<string | undefined> {

@@ -76,6 +76,7 @@ export class KeeperRoom {
   #ended: Promise<void> = Promise.resolve();
   /** The runs that have not. */
   #unended = 0;
+  #isRestoring = false;
   /** False once the database was found to have data. */
   #mayBeBlank = true;
   #failure: { readonly message: string; readonly at: number } | undefined;
@@ -184,12 +185,22 @@ export class KeeperRoom {
     this.#run = undefined;
   }
 
-  /** Closes the node, and installs the files of "tabring restore" ([KEEP-31]). Tabs that arrive meanwhile wait. */
-  restore(): Promise<void> {
-    this.#ended = this.close()
-      .then(() => this.#install())
-      .catch((error: unknown) => this.#failed(`cannot be restored: ${messageOf(error)}`));
-    return this.#ended;
+  /** Closes the node, and merges the backups of "tabring restore" ([KEEP-31]). Tabs that arrive meanwhile wait. */
+  restore(): void {
+    if (this.#isRestoring) return;
+    this.#isRestoring = true;
+    this.#unended += 1;
+    this.#ended = this.close().then(async () => {
+      try {
+        this.#install();
+        await this.#disk.mergeBackups?.(this.record);
+        this.#install();
+      } catch (error) {
+        this.#failed(`cannot be restored: ${messageOf(error)}`);
+      }
+      this.#isRestoring = false;
+      this.#unended -= 1;
+    });
   }
 
   #install(): void {

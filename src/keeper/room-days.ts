@@ -1,7 +1,8 @@
 /** The earlier days of one room: the work on them beside the node's writes ([DAY-1] to [DAY-5]). */
 
 import { answerOf } from '../sqlite/day-answers.ts';
-import { beginDay, type DayRules, expireDays, hasDays, isDayDue } from '../sqlite/days.ts';
+import { expireDays, freeDayValues } from '../sqlite/day-expiry.ts';
+import { beginDay, type DayRules, hasDays, isDayDue } from '../sqlite/days.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import { attachmentsOf } from '../store/extensions/attachments.ts';
 import { type DayAnswer, type DayQuestion, parseDayQuestion } from '../wire/day-messages.ts';
@@ -10,12 +11,12 @@ import type { RoomDisk } from './room-disk.ts';
 
 /** In ms, between two looks for days that are too old. */
 const sweepMs = 3_600_000;
+/** The most values that one transaction of a sweep deletes. */
+const valuesAtOnce = 4096;
 
 export interface DayHost {
   /** The value of `--keep-days`. Without it, no day begins, and those that a room has run out. */
   readonly days?: number | undefined;
-  /** As in DayRules. Default: the time at which the room is made. */
-  readonly loadedAt?: number;
   readonly clock: { jumpedAt(): number | undefined };
 }
 
@@ -24,7 +25,7 @@ export class RoomDays {
   readonly #host: DayHost;
   readonly #roomBytes: () => number;
   readonly #log: (line: string) => void;
-  #loadedAt: number;
+  #restoredAt = 0;
   #sweptAt = Number.NEGATIVE_INFINITY;
   /** Whether the last sweep has found days in the file, or one may have begun since; undefined before the first. */
   #hasDays: boolean | undefined;
@@ -33,7 +34,6 @@ export class RoomDays {
   constructor(disk: RoomDisk, host: DayHost, roomBytes: () => number, log: (line: string) => void) {
     this.#disk = disk;
     this.#host = host;
-    this.#loadedAt = host.loadedAt ?? Date.now();
     this.#roomBytes = roomBytes;
     this.#log = log;
   }
@@ -45,16 +45,14 @@ export class RoomDays {
 
   /** For a change of the room, as of now; undefined if no day is to begin. */
   rules(): DayRules | undefined {
-    const { days, clock } = this.#host;
+    const { days } = this.#host;
     if (days) this.#hasDays = true;
-    return days
-      ? { days, roomBytes: this.#roomBytes(), loadedAt: this.#loadedAt, jumpedAt: clock.jumpedAt() }
-      : undefined;
+    return days ? { days, roomBytes: this.#roomBytes(), restoredAt: this.#restoredAt } : undefined;
   }
 
   /** The room has got another file. */
   replaced(): void {
-    this.#loadedAt = Date.now();
+    this.#restoredAt = Date.now();
     this.#sweptAt = Number.NEGATIVE_INFINITY;
     this.#hasDays = undefined;
   }
@@ -65,6 +63,7 @@ export class RoomDays {
     port?.listen((peer, text) => {
       const question = parseDayQuestion(text);
       if (question === undefined || isRevoked() || !storage.isOpen) return;
+      if (question.restores) this.#restoredAt = Date.now();
       port.send(peer, { type: 'days', id: question.id, ...this.#answer(storage, question) });
     });
   }
@@ -80,8 +79,9 @@ export class RoomDays {
 
   /** A merge is a change too. The room must be closed. Throws SQLite's error. */
   beforeMerge(): void {
+    this.#restoredAt = Date.now();
     const [rules, now] = [this.rules(), Date.now()];
-    if (rules) this.#disk.change(true, (sqlite) => isDayDue(sqlite, rules, now) && beginDay(sqlite, rules, now));
+    if (rules) this.#disk.change(true, (sqlite) => isDayDue(sqlite, rules, now) && beginDay(sqlite, rules.days, now));
   }
 
   get isSweepDue(): boolean {
@@ -90,7 +90,7 @@ export class RoomDays {
 
   /** The room's file is checked, and its node is about to open. The first tab's welcome must say whether there are days. */
   beforeOpening(): void {
-    if (this.#hasDays === undefined) this.sweep(true);
+    if (!this.#host.days && this.#hasDays === undefined) this.sweep(true);
   }
 
   /** Deletes old days, also of a room that no tab changes. */
@@ -102,8 +102,22 @@ export class RoomDays {
         this.#hasDays = hasDays(sqlite);
         expireDays(sqlite, days, Date.now(), clock.jumpedAt());
       });
+      if (this.#hasDays) this.#freeValues(isChecked);
     } catch (error) {
       if (days !== undefined || this.#hasDays) this.#failed(`its old days cannot be deleted: ${messageOf(error)}`);
+    }
+  }
+
+  /** SQLite's log needs more space than a transaction frees. So on a nearly full disk, the steps begin small. */
+  #freeValues(isChecked: boolean): void {
+    for (let most = valuesAtOnce, hasMore = true; hasMore; ) {
+      try {
+        hasMore = this.#disk.change(isChecked, (sqlite) => freeDayValues(sqlite, this.#host.days, most)) === true;
+        most = Math.min(2 * most, valuesAtOnce);
+      } catch (error) {
+        if (most === 1) throw error;
+        most = 1;
+      }
     }
   }
 

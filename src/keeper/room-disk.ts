@@ -22,7 +22,7 @@ export interface RoomDisk {
   /** For one opening of the node. */
   storage(maxBytes: number, events: StorageEvents): SqlStorage;
   /** One transaction beside the node, if the room has a database. `isChecked`: the database is known to be sound. */
-  change(isChecked: boolean, work: (sqlite: Sqlite) => void): void;
+  change<T>(isChecked: boolean, work: (sqlite: Sqlite) => T): T | undefined;
   /** Takes over the twins, and leaves out what came under a revoked secret ([SEC-26]). Resolves with a line for the log, if any. */
   merge(room: StoredRoom, twins: readonly StoredRoom[], roomBytes: number): Promise<string | undefined>;
 
@@ -32,6 +32,8 @@ export interface RoomDisk {
   isBlank?(): boolean;
   /** Looks for damage before the node opens, and prepares a replacement. */
   check?(record: RoomRecord): Promise<void>;
+  /** Merges the backups that wait with the closed room, and prepares a replacement. */
+  mergeBackups?(record: RoomRecord): Promise<void>;
   /** Installs the replacements that wait. `saved` gets each record that replaces this one. */
   install?(record: RoomRecord, saved: (record: RoomRecord) => void): void;
   closed?(isSound: boolean): void;

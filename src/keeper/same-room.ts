@@ -37,11 +37,18 @@ export const lineageIn = ({ former = [], revokedAt = {} }: RoomRecord): Lineage 
   revokedAt,
 });
 
-/** Two records that share one of these are of one room, whatever their ids. */
-export const namesOf = (record: RoomRecord): string[] => [
+/** Names the record's present secret, and then its earlier ones. */
+export const namesOf = (record: RoomRecord): [string, ...string[]] => [
   keyOf(record) ?? `open ${nameAtServer(record)}`,
   ...keysIn(lineageIn(record)),
 ];
+
+/** Whether `later` has the secret of `earlier`, or one that has replaced it. */
+export const continues = (later: RoomRecord, earlier: RoomRecord): boolean =>
+  namesOf(later).includes(namesOf(earlier)[0]);
+
+/** Whatever their ids. Two branches of one secret are two rooms, since a lost phone may have made either ([SEC-27]). */
+export const isSameRoom = (a: RoomRecord, b: RoomRecord): boolean => continues(a, b) || continues(b, a);
 
 export function withSecret(record: RoomRecord, secret: string, lineage: Lineage): RoomRecord {
   const names = new Map(record.former?.map(({ name, lineage: key }) => [unmarked(key), name]));
@@ -51,12 +58,15 @@ export function withSecret(record: RoomRecord, secret: string, lineage: Lineage)
   return { ...record, secret, former, revokedAt };
 }
 
-/** The keeper's record stays, unless that of the backup has replaced its secret, or has the same secret with more of its past. */
-export function newerRecord(kept: RoomRecord, restored: RoomRecord): RoomRecord {
-  const [own, other] = [keysIn(lineageIn(kept)), keysIn(lineageIn(restored))];
-  const key = keyOf(restored) ?? '';
-  // The backup may be of a keeper that had missed the revocation.
-  if (own.includes(key)) return { ...kept, doubtedSince: kept.revokedAt?.[key] };
-  const knowsMore = kept.secret === restored.secret && other.length > own.length;
-  return knowsMore || other.includes(keyOf(kept) ?? '') ? restored : kept;
+/** The record of a room that is merged with a backup. It has the newer secret. A lost phone may have added to the lineage of the older one. */
+export function joinRecords(kept: RoomRecord, restored: RoomRecord): RoomRecord {
+  const { secret, former, revokedAt } = restored;
+  if (secret === undefined || former === undefined || !continues(restored, kept)) return kept;
+  if (secret !== kept.secret) return { ...kept, secret, former, revokedAt };
+  const named = { ...kept, former: [...(kept.former ?? []), ...former] };
+  return withSecret(named, secret, joinLineages(lineageIn(kept), lineageIn(restored)));
 }
+
+/** The wall time in ms since which a revoked secret has admitted to the file of `record`, as far as `newest` knows ([SEC-26]). */
+export const doubtOf = (record: RoomRecord, newest: RoomRecord): number =>
+  Math.min(record.doubtedSince ?? Infinity, newest.revokedAt?.[keyOf(record) ?? ''] ?? Infinity);

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import type { Sqlite } from '../sqlite/sqlite.ts';
 import { isDamage, withSqlite } from './sqlite.ts';
-import { alteredValues, alteredValuesSql } from './sqlite-sums.ts';
+import { alteredSql, hasAlteredValue } from './sqlite-sums.ts';
 import { hasKnownTables } from './sqlite-tables.ts';
 
 export const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
@@ -41,20 +41,18 @@ const unsoundRecords = `
 /** The checks of `damageIn`, as the text of a thread: a bundle of the keeper has no file for it. Any error ends it with the code 1. */
 const checkInThread = `
   const builtIn = process.getBuiltinModule;
-  const { path, readOnly, queries } = builtIn('node:worker_threads').workerData;
+  const { path, readOnly, queries, alteredSql } = builtIn('node:worker_threads').workerData;
   const sqlite = new (builtIn('node:sqlite').DatabaseSync)(path, { readOnly });
-  sqlite.function('crc32', (bytes) => builtIn('node:zlib').crc32(bytes));
+  sqlite.function('crc32', (bytes) => builtIn('node:zlib').crc32(bytes ?? ''));
+  const hasTable = sqlite.prepare('select 1 from sqlite_schema where name = ?');
+  for (const [table, sql] of Object.entries(alteredSql)) if (hasTable.get(table)) queries.push(sql);
   process.exitCode = Number(queries.some((sql) => sqlite.prepare(sql).get()));
   sqlite.close();`;
 
 /** Reads the file on another thread. After false, `damageOf` says whether and how it is damaged. */
 export function isSurelySound(path: string): Promise<boolean> {
-  const queries = [
-    "select 1 from pragma_integrity_check() where integrity_check != 'ok'",
-    unsoundRecords,
-    alteredValuesSql,
-  ];
-  const workerData = { path, readOnly: sizeOf(`${path}-wal`) > 0, queries };
+  const queries = ["select 1 from pragma_integrity_check() where integrity_check != 'ok'", unsoundRecords];
+  const workerData = { path, readOnly: sizeOf(`${path}-wal`) > 0, queries, alteredSql };
   return new Promise<boolean>((resolve) => {
     new Worker(checkInThread, { eval: true, execArgv: ['--no-warnings'], workerData })
       .on('error', () => undefined)
@@ -67,5 +65,5 @@ function damageIn(sqlite: Sqlite): string | undefined {
   const verdict = String(Object(sqlite.prepare('pragma integrity_check(1)').get()).integrity_check);
   if (verdict !== 'ok') return verdict.split('\n').at(-1);
   if (sqlite.prepare(unsoundRecords).get() !== undefined) return 'a record is unreadable, or lacks its value';
-  return alteredValues(sqlite).length > 0 ? 'a value differs from its checksum' : undefined;
+  return hasAlteredValue(sqlite) ? 'a value differs from its checksum' : undefined;
 }

@@ -54,8 +54,8 @@ export function damageTests(): void {
       saved.push(await savedOf(Buffer.from(whole).fill(0, at, at + page)));
     expect(saved[0]).toBe(80);
     expect(saved.filter((keys) => keys < 40)).toHaveLength(2);
-    // The entries take three pages. A page of values has at most 8.
-    expect(saved.filter((keys) => keys < 72)).toHaveLength(2 + 3);
+    // The entries take four pages. A page of values has at most 8.
+    expect(saved.filter((keys) => keys < 72)).toHaveLength(2 + 4);
   });
 
   test('[SLEEP-7] the check on another thread finds a changed value, a zeroed page and a foreign file', async () => {
@@ -82,17 +82,6 @@ export function damageTests(): void {
     expect(await savedOf(Buffer.from('no database'))).toBe(0);
   });
 
-  test('[KEEP-33] a file of an earlier build gives the keys on both sides of the damage', async () => {
-    withSqlite(path, {}, (sqlite) =>
-      sqlite.exec(`
-        alter table bytes rename to later;
-        create table bytes (key blob, dot text, bytes blob, primary key (key, dot)) without rowid;
-        insert into bytes select * from later; drop table later; vacuum`),
-    );
-    const bytes = readFileSync(path);
-    expect(await savedOf(bytes.fill(0, bytes.length - 5 * page, bytes.length - 4 * page))).toBeGreaterThan(68);
-  });
-
   test('[KEEP-33] a file beside the log of a later one is saved whole', async () => {
     const backup = readFileSync(path);
     await (await written(80, 80)).close();
@@ -104,10 +93,11 @@ export function damageTests(): void {
     expect(await savedOf(backup)).toBe(80);
   });
 
-  test('[KEEP-33] a read that meets damage tells the host', async () => {
+  test.each(['page', 'byte'])('[KEEP-33] a read that meets a damaged %s tells the host', async (unit) => {
     const bytes = readFileSync(path);
-    const start = Math.floor(bytes.lastIndexOf(Buffer.alloc(500, 40)) / page) * page;
-    writeFileSync(path, bytes.fill(0, start, start + page));
+    const length = unit === 'page' ? page : 1;
+    const start = Math.floor(bytes.lastIndexOf(Buffer.alloc(500, 40)) / length) * length;
+    writeFileSync(path, bytes.fill(0, start, start + length));
     const storage = await written(0, 0);
     damaged.mockClear();
     await expect(storage.read({ id: 0, key: 'key 40', dots: [dot], withEntry: false })).rejects.toThrow('is damaged');

@@ -6,7 +6,9 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Write } from '../core/storage.ts';
 import { answerOf } from '../sqlite/day-answers.ts';
-import { beginDay, expireDays } from '../sqlite/days.ts';
+import { expireDays, freeDayValues, hasOfferedDays } from '../sqlite/day-expiry.ts';
+import { beginDay } from '../sqlite/days.ts';
+import { hasNews, reapedSetOf } from '../sqlite/replicas.ts';
 import type { Sqlite } from '../sqlite/sqlite.ts';
 import type { DayQuestion } from '../wire/day-messages.ts';
 import { sqliteOfNode, withSqlite } from './sqlite.ts';
@@ -35,11 +37,18 @@ function writeOf(key: string, n: number, text?: string): Write {
 
 const setDay = (day: number): void => void vi.setSystemTime((20_000 + day) * 86_400_000);
 
+const sweep = (path: string, days?: number, jumpedAt?: number): void =>
+  withSqlite(path, {}, (sqlite) => {
+    sqlite.exec('pragma secure_delete = on');
+    expireDays(sqlite, days, Date.now(), jumpedAt);
+    for (let hasMore = true; hasMore; ) hasMore = freeDayValues(sqlite, days, 3);
+  });
+
 /** Resolves with the bytes that count for the room's limit. */
-async function write(path: string, writes: Write[], days = 5, loadedAt = 0, jumpedAt = 0): Promise<number> {
+async function write(path: string, writes: Write[], days = 5, restoredAt = 0): Promise<number> {
   const guardian = {
     damaged: vi.fn(),
-    dayRules: () => (days > 0 ? { days, roomBytes, loadedAt, jumpedAt } : undefined),
+    dayRules: () => (days > 0 ? { days, roomBytes, restoredAt } : undefined),
   };
   const storage = new SqliteStorage(path, sqliteOfNode(), roomBytes, guardian);
   try {
@@ -84,38 +93,71 @@ export function dayTests(): void {
     rmSync(folder, { recursive: true });
   });
 
-  test('[DAY-1] each day is the room before the first change of a date, or before a delete after growth', async () => {
+  test('[DAY-1] each snapshot is a state that the room had, and each state that has lasted a minute has one', async () => {
     const step = fc.record({
-      later: fc.constantFrom(0, 0, 1, 1, 3),
+      laterMs: fc.constantFrom(1000, 1000, 60_000, 60_000, 86_400_000, 6 * 86_400_000),
       key: fc.constantFrom('a', 'a\0b', 'ä', '\x01'.repeat(1024)),
-      length: fc.constantFrom(undefined, 0, 1, 36_000, 40_000),
+      length: fc.constantFrom(undefined, 0, 1, 5, 40_000),
     });
-    const property = fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 12 }), async (steps) => {
+    const property = fc.asyncProperty(fc.array(step, { minLength: 14, maxLength: 14 }), async (steps) => {
       const [file, room, counts] = [newPath(), new Map<string, string>(), new Map<string, number>()];
-      const days = [] as [date: number, texts: Record<string, string>][];
-      let today = 0;
-      for (const { later, key, length } of steps) {
-        today += later;
-        setDay(today);
-        const isDeletion = (room.get(key)?.length ?? -1) >= 2 * (length ?? 0);
-        const [date, last = {}] = days.at(-1) ?? [];
-        if (date !== today || (isDeletion && room.size > Object.keys(last).length))
-          days.push([today, Object.fromEntries(room)]);
+      const states = new Map<number, Record<string, string>>();
+      for (const { laterMs, key, length } of steps) {
+        vi.setSystemTime(Date.now() + laterMs);
+        const before = Object.fromEntries(room);
+        states.set(Date.now(), before);
         const n = (counts.get(key) ?? 0) + 1;
         const text = length === undefined ? undefined : ''.padEnd(length, `${n}abcdef`);
         counts.set(key, n);
+        sweep(file, 5);
         await write(file, [writeOf(key, n, text)]);
+        if (laterMs >= 60_000 && room.size > 0) expect(daysIn(file)?.[0]).toEqual(before);
+        withSqlite(file, {}, (sqlite) => {
+          for (const { id, at, bytes } of answerOf(sqlite, question).days ?? []) {
+            const [texts, { total }] = [textsOf(sqlite, id), answerOf(sqlite, { ...question, day: id })];
+            expect([texts, total]).toEqual([states.get(at), { values: Object.keys(texts).length, bytes }]);
+          }
+        });
         if (text === undefined) room.delete(key);
         else room.set(key, text);
       }
-      const kept = days.filter(([day, texts]) => day > today - 5 && Object.keys(texts).length > 0);
-      expect(daysIn(file)).toEqual(kept.map(([, texts]) => texts).reverse());
     });
     await fc.assert(property, { seed: 1, numRuns: 8 });
   });
 
+  test('[DAY-1] a restore does not wait for the minute, and a flood of deletes makes few snapshots', async () => {
+    await write(path, [writeOf('a', 1, 'tea')]);
+    await write(path, [writeOf('a', 2, 'rum')]);
+    vi.setSystemTime(Date.now() + 1000);
+    await write(path, [writeOf('a', 3, 'tea')], 5, Date.now());
+    expect(daysIn(path)).toEqual([{ a: 'rum' }]);
+    for (let n = 1; n < 20; n++) await write(path, [writeOf('job', n, n % 2 ? 'to do' : undefined)]);
+    expect(daysIn(path)).toHaveLength(4);
+  });
+
+  test('[DAY-8] a snapshot reads and writes only what has changed, also after all others have expired', async () => {
+    await write(
+      path,
+      Array.from({ length: 200 }, (_, at) => writeOf(`${at}`, 1, 'tea')),
+    );
+    setDay(1);
+    await write(path, [writeOf('7', 2, 'rum')]);
+    setDay(9);
+    sweep(path, 5);
+    withSqlite(path, {}, (sqlite) => {
+      expect(hasOfferedDays(sqlite)).toBe(false);
+      const read = vi.fn(() => 1);
+      Object(sqlite).function('read', { varargs: true }, read);
+      sqlite.exec('create temp view bytes as select rowid, * from main.bytes where read(key)');
+      beginDay(sqlite, 5, Date.now());
+      expect(read.mock.calls.length).toSatisfy((rows: number) => rows > 0 && rows < 20);
+      expect(Object(sqlite.prepare('select total_changes() as rows').get()).rows).toBeLessThan(6);
+    });
+    expect(daysIn(path)?.map((texts) => [Object.keys(texts).length, texts[7]])).toEqual([[200, 'rum']]);
+  });
+
   test('[DAY-1] a day has empty values, also those that an earlier build has stored without a row', async () => {
-    await write(path, [writeOf('old', 1, '')]);
+    await write(path, [writeOf('old', 1, '')], 0);
     withSqlite(path, {}, (sqlite) => sqlite.exec('delete from bytes'));
     await write(path, [writeOf('new', 1, '')]);
     expect(damageOf(path)).toBeUndefined();
@@ -137,13 +179,13 @@ export function dayTests(): void {
     setDay(1);
     const removal: Write = { kind: 'key', key: 'b', entry: undefined, values: [], drop: [] };
     await write(path, [writeOf('a', 1, 'under the same dot'), removal]);
-    for (let n = 1; n < 20; n++) {
-      setDay(1 + n / 4);
-      // The server starts anew each time.
+    for (let n = 1; n < 40; n++) {
+      setDay(1 + n / 8);
+      sweep(path, 5);
       await write(path, [writeOf('junk', n, 'x'.repeat(250_000))], 5, Date.now());
     }
     expect(daysIn(path)?.at(-1)).toEqual({ a: 'tea', b: 'rum' });
-    expect(sizeOf(path)).toBeLessThan((5 + 4) * roomBytes);
+    expect(sizeOf(path)).toBeLessThan((2 * 5 + 3) * roomBytes);
     await expect(write(path, [writeOf('more', 1, 'x'.repeat(50_000))])).rejects.toMatchObject({ kind: 'full' });
   });
 
@@ -157,6 +199,7 @@ export function dayTests(): void {
     expect(await write(path, [writeOf('photo', 2)])).toBeLessThan(40_000);
     expect(sizeOf(path)).toBeLessThan(size + 10_000);
     setDay(8);
+    sweep(path, 5);
     expect(await write(path, [writeOf('a', 4)])).toBeGreaterThan(20_000);
     expect(readFileSync(path).includes('pixel')).toBe(false);
   });
@@ -174,10 +217,10 @@ export function dayTests(): void {
     await write(path, [writeOf('a', 1, 'tea')]);
     withSqlite(path, {}, (sqlite) => {
       sqlite.exec('begin');
-      for (let n = 0; n < 110; n++) beginDay(sqlite, { days: 5, roomBytes, loadedAt: 0, jumpedAt: 0 }, Date.now());
+      for (let n = 0; n < 700; n++) beginDay(sqlite, 5, Date.now());
       const { days = [], next } = answerOf(sqlite, question);
       const all = days.concat(answerOf(sqlite, { ...question, from: next }).days ?? []);
-      expect(new Set(all.map(({ id }) => id)).size).toBe(110);
+      expect(new Set(all.map(({ id }) => id)).size).toBe(700);
     });
   });
 
@@ -185,24 +228,24 @@ export function dayTests(): void {
     ['when their time is over', undefined, 6],
     ['at once with 0 days', 0, 1],
   ])('[DAY-3] without the option, days stay whole, and go %s', async (_, days, today) => {
-    const sweep = (days?: number) => withSqlite(path, {}, (sqlite) => expireDays(sqlite, days, Date.now()));
     await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum')]);
     setDay(1);
     await write(path, [writeOf('a', 2)]);
     await write(path, [writeOf('b', 2), writeOf('c', 1, 'green tea')], 0);
     await write(path, [writeOf('c', 2)], 0);
     await new SqliteStorage(path, sqliteOfNode(), roomBytes, { damaged: vi.fn() }).destroy();
-    sweep();
+    sweep(path);
     expect([daysIn(path), readFileSync(path).includes('green tea')]).toEqual([[{ a: 'tea', b: 'rum' }], false]);
     setDay(today);
-    sweep(days);
+    sweep(path, days);
     expect(daysIn(path)).toEqual([]);
   });
 
   test('[DAY-7] a clock that jumps again and again leaves a bounded number of days', async () => {
     for (let n = 1; n <= 10; n++) {
       setDay(100 * n);
-      await write(path, [writeOf('a', n, `${n}`)], 5, 0, Date.now());
+      await write(path, [writeOf('a', n, `${n}`)]);
+      sweep(path, 5, Date.now());
     }
     expect(
       daysIn(path)
@@ -222,6 +265,51 @@ export function dayTests(): void {
     await salvage(path, target);
     const keys = withSqlite(target, {}, (sqlite) => sqlite.prepare('select cast(key as text) as key from bytes').all());
     expect([damageOf(target), keys]).toEqual([undefined, [{ key: 'b' }]]);
+  });
+
+  test.each(['green tea', 'white rum'])(
+    '[KEEP-33] a changed byte of %s is damage, also after a merge, and a backup repairs it',
+    async (text) => {
+      const [merged, saved, repaired] = [newPath(), newPath(), newPath()];
+      await write(path, [writeOf('a', 1, 'green tea'), writeOf('b', 1, 'white rum')]);
+      await write(path, [writeOf('a', 2)]);
+      await mergeFiles([{ path }], merged);
+      for (const file of [path, merged]) {
+        const [damaged, bytes] = [newPath(), readFileSync(file)];
+        bytes.write('X', bytes.indexOf(text));
+        writeFileSync(damaged, bytes);
+        expect(damageOf(damaged)).toMatch('checksum');
+        if (file === path) await salvage(damaged, saved);
+      }
+      expect(JSON.stringify(daysIn(saved))).toMatch('lost');
+      await mergeFiles([{ path: saved }, { path }], repaired);
+      expect(daysIn(repaired)).toEqual([{ a: 'green tea', b: 'white rum' }]);
+    },
+  );
+
+  test('[KEEP-31] [KEEP-35] a delete that only the reaped set remembers holds against an old backup', async () => {
+    const [backup, empty] = [newPath(), newPath()];
+    const isNews = (copy: string, room: string) =>
+      withSqlite(copy, {}, (a) => withSqlite(room, {}, (b) => hasNews(a, b, Date.now())));
+    await write(backup, [writeOf('a', 1, 'tea')], 0);
+    for (const file of [path, empty]) await write(file, [], 0);
+    withSqlite(path, {}, (sqlite) => {
+      const reaped = reapedSetOf(sqlite);
+      reaped.add(reaped.lacking('a', [[actor, 0, [1, 2]]], 0));
+      reaped.save(true);
+    });
+    expect([isNews(backup, path), isNews(path, backup), isNews(backup, empty)]).toEqual([false, true, true]);
+    for (const paths of [
+      [path, backup],
+      [backup, path],
+    ]) {
+      const merged = newPath();
+      await mergeFiles(
+        paths.map((path) => ({ path })),
+        merged,
+      );
+      expect(withSqlite(merged, {}, (sqlite) => sqlite.prepare('select * from bytes').all())).toEqual([]);
+    }
   });
 
   test('[DAY-5] a merge keeps the days of each file apart, also if it is repeated', async () => {
@@ -251,6 +339,6 @@ export function dayTests(): void {
       saved.push(daysIn(target));
     }
     const harmed = saved.filter((days) => JSON.stringify(days) !== '[{"a":"tea","b":"rum"}]');
-    expect(harmed).toEqual([[{ a: 'tea', b: 'lost' }], [], [{}]]);
+    expect(harmed).toEqual([[], [{ a: 'tea', b: 'lost' }], [], [{}]]);
   });
 }

@@ -1,11 +1,13 @@
-/** Merges the files of a keeper's room, each with the versions that it had at a given time ([SEC-26]). */
+/** Merges the files of a keeper's room as replicas merge, each with the versions that it had at a given time ([SEC-26]). */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { dotName } from '../core/ids.ts';
 import { versionAt } from '../core/version/state.ts';
-import { entryIn, lastUseIn, mergedEntry } from '../sqlite/arrivals.ts';
-import type { Sqlite } from '../sqlite/sqlite.ts';
+import { entryIn, lastUseIn, mergedEntry, withState } from '../sqlite/arrivals.ts';
+import { reapedSetOf, soundShardsIn } from '../sqlite/replicas.ts';
+import { keyIn, type Sqlite } from '../sqlite/sqlite.ts';
 import { sqliteOfNode, withSqlite } from './sqlite.ts';
 import { copyDays } from './sqlite-day-copies.ts';
+import { addSums } from './sqlite-sums.ts';
 import { prepareTables } from './sqlite-tables.ts';
 
 /** The wall time in ms at which the file's node last ran. */
@@ -26,20 +28,25 @@ export async function mergeFiles(sources: readonly Source[], target: string): Pr
   const node = sources.find(({ until }) => until === undefined);
   try {
     prepareTables(sqlite, target);
+    const reaped = reapedSetOf(sqlite);
+    for (const { path, until } of sources)
+      if (until === undefined) reaped.add(withSqlite(path, {}, soundShardsIn).flatMap(({ records }) => records));
     for (const source of sources) {
       sqlite.prepare('attach ? as source').run(source.path);
       sqlite.exec('begin');
       if (source === node) sqlite.exec('insert into main.meta select * from source.meta');
-      await mergeEntries(sqlite, source.until ?? Number.POSITIVE_INFINITY);
+      await mergeEntries(sqlite, source.until ?? Number.POSITIVE_INFINITY, reaped);
       sqlite.exec('commit; detach source');
     }
     for (const { path } of sources) copyDays(sqlite, path);
+    reaped.save(true);
+    addSums(sqlite);
   } finally {
     sqlite.close();
   }
 }
 
-async function mergeEntries(sqlite: Sqlite, until: number): Promise<void> {
+async function mergeEntries(sqlite: Sqlite, until: number, reaped: ReturnType<typeof reapedSetOf>): Promise<void> {
   const read = sqlite.prepare('select entry from main.entries where key = ?');
   const write = sqlite.prepare('insert or replace into main.entries values (?, ?)');
   const copy = sqlite.prepare('insert or ignore into main.bytes select * from source.bytes where key = ? and dot = ?');
@@ -48,7 +55,9 @@ async function mergeEntries(sqlite: Sqlite, until: number): Promise<void> {
     if (at % keysAtOnce === 0) await nextTurn();
     const { key } = Object(row);
     const own = entryIn(read.get(key));
-    const entry = mergedEntry(own, entryIn(row), until);
+    const merged = mergedEntry(own, entryIn(row), until);
+    // An old backup has versions whose replacement only the reaped set remembers.
+    const entry = merged && withState(merged, reaped.applyTo(keyIn(row), merged, merged.live, 0));
     if (entry === undefined) continue;
     const { live } = entry;
     write.run(key, JSON.stringify(entry));

@@ -6,14 +6,15 @@ import { copyFile, open, readFile, rm } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { dotName } from '../core/ids.ts';
 import { salvagedEntry } from '../runtime/damaged-records.ts';
-import { createDaysSql, dayColumns, dropDays, takeValuesSql } from '../sqlite/days.ts';
+import { entryIn, withState } from '../sqlite/arrivals.ts';
+import { createDaysSql, dropDays, salvagedMark, takeValuesSql } from '../sqlite/days.ts';
 import { numberOf, type Sqlite } from '../sqlite/sqlite.ts';
 import { isDamage, sqliteOfNode, withSqlite } from './sqlite.ts';
 import { damageOf, sizeOf } from './sqlite-check.ts';
-import { alteredValues } from './sqlite-sums.ts';
+import { addSums, alteredSql, provideCrc32 } from './sqlite-sums.ts';
 import { prepareTables } from './sqlite-tables.ts';
 
-const columns = { meta: ['name', 'value'], entries: ['key', 'entry'], bytes: ['key', 'dot', 'bytes'] };
+const tables = ['meta', 'entries', 'bytes', 'days', 'day_values', 'day_sums'];
 
 /** Other work of the process gets a turn after this many rows. */
 const rowsAtOnce = 100;
@@ -24,22 +25,15 @@ const header = { magic: 'SQLite format 3\0', pageCountAt: 28, pageBytes: 4096 };
 
 /** Writes a sound file to `target`. Rejects with the system's error, as on a full disk. */
 export async function salvage(damaged: string, target: string): Promise<void> {
-  const firstPageAfter = async (create: (sqlite: Sqlite) => void): Promise<Buffer> => {
-    withSqlite(target, {}, create);
-    return (await readFile(target)).subarray(0, header.pageBytes);
-  };
-  const firstPage = await firstPageAfter((sqlite) => prepareTables(sqlite, target));
-  const firstPageWithDays = await firstPageAfter((sqlite) => sqlite.exec(createDaysSql));
+  withSqlite(target, {}, (sqlite) => prepareTables(sqlite, target));
+  const firstPage = (await readFile(target)).subarray(0, header.pageBytes);
   const copy = `${target}.damaged`;
   const sqlite = sqliteOfNode()(target);
   try {
-    sqlite.exec('pragma journal_mode = memory; begin');
+    sqlite.exec(`pragma journal_mode = memory; begin; ${createDaysSql}`);
     if (sizeOf(damaged) > 0) {
-      const isGuessed = await copyReadable(damaged, copy, firstPage);
-      await copyRows(copy, sqlite, columns);
-      // The days come second, since their first page may not fit a file that had none.
-      if (isGuessed) await copyReadable(damaged, copy, firstPageWithDays);
-      await copyRows(copy, sqlite, dayColumns);
+      await copyReadable(damaged, copy, firstPage);
+      await copyRows(copy, sqlite);
     }
     await dropUnsound(sqlite);
     if (numberOf(sqlite, 'select count(*) from days') === 0) dropDays(sqlite);
@@ -50,27 +44,27 @@ export async function salvage(damaged: string, target: string): Promise<void> {
   }
 }
 
-/** Resolves with whether the copy has got `firstPage`. */
-async function copyReadable(damaged: string, copy: string, firstPage: Buffer): Promise<boolean> {
-  for (const end of ['-wal', '-shm']) await rm(copy + end, { force: true });
+async function copyReadable(damaged: string, copy: string, firstPage: Buffer): Promise<void> {
   await copyFile(damaged, copy);
   // If the file is sound by itself, the log is that of another file: a backup was copied over a crashed folder.
-  if (damageOf(copy) === undefined) return false;
+  if (damageOf(copy) === undefined) return;
   if (sizeOf(`${damaged}-wal`) > 0) await copyFile(`${damaged}-wal`, `${copy}-wal`);
   await using file = await open(copy, 'r+');
   const { buffer } = await file.read(Buffer.alloc(header.magic.length), { position: 0 });
   // The first page says where the tables begin, which is the same in each new file.
-  const isGuessed = buffer.toString() !== header.magic;
-  if (isGuessed) await file.write(firstPage, 0, firstPage.length, 0);
+  if (buffer.toString() !== header.magic) await file.write(firstPage, 0, firstPage.length, 0);
   // SQLite refuses a file that is shorter than its count of pages. Without a count, it takes the size.
   await file.write(Buffer.alloc(4), 0, 4, header.pageCountAt);
-  return isGuessed;
 }
 
-async function copyRows(path: string, target: Sqlite, tables: Readonly<Record<string, string[]>>): Promise<void> {
+async function copyRows(path: string, target: Sqlite): Promise<void> {
   const source = sqliteOfNode()(path, { readOnly: true });
   try {
-    for (const [table, names] of Object.entries(tables)) {
+    for (const table of tables) {
+      const names = target
+        .prepare('select name from pragma_table_info(?)')
+        .all(table)
+        .map((row) => Object(row).name);
       const insert = target.prepare(`insert or ignore into ${table} values (${names.map(() => '?')})`);
       await inTurns(readableRows(source, table), (row) => insert.run(...names.map((name) => bindable(row[name]))));
     }
@@ -105,14 +99,10 @@ function attempt<T>(read: () => T): T | typeof unreadable {
   }
 }
 
-function readableRows(source: Sqlite, table: string): Iterable<unknown> {
-  const layout = attempt(() => source.prepare('select wr from pragma_table_list where name = ?').get(table));
-  if (layout === unreadable || layout === undefined) return [];
-  return Object(layout).wr ? fromBothEnds(source, table) : byRowid(source, table);
-}
-
 /** Steps over damaged pages, in strides that grow by a hundredth. */
-function* byRowid(source: Sqlite, table: string): Generator<unknown> {
+function* readableRows(source: Sqlite, table: string): Generator<unknown> {
+  const found = attempt(() => source.prepare('select 1 from pragma_table_list where name = ? and not wr').get(table));
+  if (found === unreadable || found === undefined) return;
   const next = source.prepare(`select rowid, * from ${table} where rowid >= ? order by rowid limit 1`);
   for (let from = 0, failures = 0; from < rowidMax; ) {
     const row = attempt(() => next.get(from));
@@ -126,37 +116,27 @@ function* byRowid(source: Sqlite, table: string): Generator<unknown> {
   }
 }
 
-/** The tables of earlier builds have no rowid. */
-function* fromBothEnds(source: Sqlite, table: string): Generator<unknown> {
-  for (const order of ['asc', 'desc']) {
-    const at = source.prepare(`select * from ${table} order by 1 ${order} limit 1 offset ?`);
-    for (let offset = 0; ; offset++) {
-      const row = attempt(() => at.get(offset));
-      if (row === undefined) return;
-      if (row === unreadable) break;
-      yield row;
-    }
-  }
-}
-
 async function dropUnsound(sqlite: Sqlite): Promise<void> {
+  provideCrc32(sqlite);
   sqlite.exec(`
     delete from meta where name in ('history', 'alive') and not json_valid(value);
-    delete from entries where entry is null or not json_valid(entry);`);
-  const drop = sqlite.prepare('delete from bytes where key = ? and dot = ?');
-  for (const { key, dot } of alteredValues(sqlite)) drop.run(key, dot);
+    delete from entries where entry is null or not json_valid(entry);
+    delete from bytes where (key, dot) in (${alteredSql.entries});
+    update day_values set bytes = null where (key, dot) in (${alteredSql.day_sums});
+    update days set id = rtrim(id, '${salvagedMark}') || '${salvagedMark}';`);
   const value = sqlite.prepare('select 1 from bytes where key = ? and dot = ? and length(bytes) = ?');
   const replace = sqlite.prepare('update entries set entry = ? where key = ?');
   const remove = sqlite.prepare('delete from entries where key = ?');
   await inTurns(sqlite.prepare('select key, entry from entries').all(), ({ key, entry }) => {
-    const stored = JSON.parse(String(entry));
+    const stored = entryIn({ entry });
     // An empty value may have no row.
     const saved = salvagedEntry(
       stored,
       ({ dot, size }) => size === 0 || value.get(key, dotName(dot), size) !== undefined,
     );
-    return saved === undefined ? remove.run(key) : replace.run(JSON.stringify({ ...saved, sums: stored.sums }), key);
+    return stored && saved ? replace.run(JSON.stringify(withState(stored, saved)), key) : remove.run(key);
   });
   sqlite.exec(`${takeValuesSql} key in (select key from bytes except select key from entries)`);
   sqlite.exec('delete from bytes where not exists (select 1 from entries where entries.key = bytes.key)');
+  addSums(sqlite);
 }

@@ -6,7 +6,7 @@ import { type DayRules, hasDays } from '../sqlite/days.ts';
 import type { Sqlite, Statement } from '../sqlite/sqlite.ts';
 import { type Connection, type Disk, notOpen, SqlStorage } from '../sqlite/storage.ts';
 import { isDamage, mayLackSpace, type OpenSqlite, withSqlite } from './sqlite.ts';
-import { sumsOf } from './sqlite-sums.ts';
+import { sumOf } from './sqlite-sums.ts';
 import { prepareTables, rollBack } from './sqlite-tables.ts';
 
 /** Milliseconds that another process gets to close the file, as when a service is started again. */
@@ -34,7 +34,7 @@ export class SqliteStorage extends SqlStorage {
 function diskAt(path: string, openSqlite: OpenSqlite, guardian: Guardian | undefined): Disk {
   return {
     name: path,
-    keeper: guardian && { dayRules: () => guardian.dayRules?.(), sumsOf },
+    keeper: guardian && { dayRules: () => guardian.dayRules?.(), sumOf },
     connect: () => connect(path, openSqlite, guardian !== undefined),
     afterTurn: (commit) => void setImmediate(commit),
     failureOf(error) {

@@ -1,36 +1,32 @@
 /**
- * Checksums of a keeper's long values ([KEEP-33]). Such a value has pages of its own, whose content SQLite's check does not cover.
- * The sums stand in an entry's JSON, by dot, where earlier builds ignore them. A value without a sum counts as sound.
+ * Checksums of a keeper's values, whose bytes SQLite's own check does not cover ([KEEP-33]). The sums are in an entry's JSON, by dot, where
+ * earlier builds ignore them. Values that only snapshots have use the table day_sums. A value without a sum counts as sound.
  */
-import { dotName } from '../core/ids.ts';
-import type { Write } from '../core/storage.ts';
-import type { Sqlite } from '../sqlite/sqlite.ts';
+import { hasDays } from '../sqlite/days.ts';
+import { isInSchema, type Sqlite } from '../sqlite/sqlite.ts';
 
-/** A shorter value fits into a page of its table, also with the longest key. */
-const longBytes = 2900;
+export const sumOf = (value: Uint8Array | null): number => process.getBuiltinModule('node:zlib').crc32(value ?? '');
 
-const sumOf = (value: Uint8Array): number => process.getBuiltinModule('node:zlib').crc32(value);
+/** By the table with the sums: the keys and dots of the values that differ from them. All entries must be valid JSON. */
+export const alteredSql = {
+  entries: `select b.key, b.dot from entries e, json_each(e.entry, '$.sums') s
+    cross join bytes b on b.key = e.key and b.dot = s.key where crc32(cast(b.bytes as blob)) is not s.value`,
+  day_sums: `select key, dot from day_values v where v.bytes is not null
+    and not (select max(sum is crc32(cast(v.bytes as blob))) from day_sums s where s.key = v.key and s.dot = v.dot)`,
+};
 
-/** The sums for the entry of a write. `before`: the JSON of those that the key has. */
-export function sumsOf({ entry, values }: Extract<Write, { kind: 'key' }>, before: string | undefined) {
-  const long = entry?.live.filter(({ size }) => size >= longBytes).map(({ dot }) => dotName(dot)) ?? [];
-  if (long.length === 0) return undefined;
-  const known: Record<string, number> = Object(JSON.parse(before ?? '{}'));
-  for (const [dot, value] of values) if (long.includes(dotName(dot))) known[dotName(dot)] = sumOf(value);
-  return Object.fromEntries(long.map((dot) => [dot, known[dot]]));
+export const provideCrc32 = (sqlite: Sqlite): void => Object(sqlite).function('crc32', sumOf);
+
+export function hasAlteredValue(sqlite: Sqlite): boolean {
+  provideCrc32(sqlite);
+  return Object.entries(alteredSql).some(([table, sql]) => isInSchema(sqlite, table) && sqlite.prepare(sql).get());
 }
 
-/** Has a row if `alteredValues` has one. The connection needs the function `crc32`. */
-export const alteredValuesSql = `select 1 from entries e, json_each(e.entry, '$.sums') s
-  join bytes b on b.key = e.key and b.dot = s.key where crc32(cast(b.bytes as blob)) is not s.value`;
-
-/** The values that no longer have their sums. All entries must be valid JSON. */
-export function alteredValues(sqlite: Sqlite): { readonly key: unknown; readonly dot: unknown }[] {
-  const sums = "select e.key, s.key as dot, s.value as sum from entries e, json_each(e.entry, '$.sums') s";
-  const read = sqlite.prepare('select cast(bytes as blob) as bytes from bytes where key = ? and dot = ?');
-  const rows = sqlite.prepare(sums).all().map(Object);
-  return rows.filter(({ key, dot, sum }) => {
-    const { bytes } = Object(read.get(key, dot));
-    return bytes && sumOf(bytes) !== sum;
-  });
+/** For a new file whose values come from checked ones. */
+export function addSums(sqlite: Sqlite): void {
+  provideCrc32(sqlite);
+  sqlite.exec(`update entries as e set entry = json_set(entry, '$.sums',
+    json((select json_group_object(dot, crc32(bytes)) from bytes where key = e.key)))`);
+  if (hasDays(sqlite))
+    sqlite.exec('insert or ignore into day_sums select key, dot, crc32(bytes) from day_values where bytes is not null');
 }

@@ -1,5 +1,6 @@
 /** SQLite as Node.js has it. Earlier versions have none, and tell their users so. */
 
+import { createHash } from 'node:crypto';
 import { UnsupportedError } from '../api/errors.ts';
 import type { Sqlite } from '../sqlite/sqlite.ts';
 
@@ -27,6 +28,13 @@ export function withSqlite<T>(path: string, options: SqliteOptions, use: (sqlite
   } finally {
     sqlite.close();
   }
+}
+
+/** Of the rows of a query, in the order of their first column. */
+export function digestOf(sqlite: Sqlite, sql: string): string {
+  const hash = createHash('sha256');
+  for (const row of sqlite.prepare(`${sql} order by 1`).all()) hash.update(JSON.stringify(row));
+  return hash.digest('hex');
 }
 
 /** The upper bits have more detail than is needed. */

@@ -13,7 +13,7 @@ const againMs = 5000;
 const patienceMs = 45_000;
 const answerMs = 500;
 
-type Question = Pick<DayQuestion, 'day' | 'key' | 'from'>;
+type Question = Pick<DayQuestion, 'day' | 'key' | 'from' | 'restores'>;
 
 const silent = 'the keeper of this room does not answer: try again when this tab is online';
 const gone = 'the keeper no longer has this day: choose another one';

@@ -2,6 +2,7 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import type { Store } from '../api/api.ts';
 import type { RequestOptions } from '../api/request-options.ts';
+import { abortable } from '../async/abortable.ts';
 import { isChunk } from '../core/file-keys.ts';
 import { nothing } from '../core/version/state.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
@@ -38,6 +39,17 @@ export async function listDays(
   const days = new Map<string, EarlierDay>();
   for await (const page of reader.pages({}, signal)) for (const day of page.days ?? []) days.set(day.id, day);
   return [...days.values()];
+}
+
+/** In ms. */
+const announceMs = 5000;
+
+/** Has the keeper take a snapshot before the room's next change ([DAY-1]). Never rejects: a restore also works without a keeper. */
+export async function announceRestore(store: Pick<Store<unknown>, 'closed'>, signal?: AbortSignal): Promise<void> {
+  const attachments = attachmentsOf(Object(store));
+  if (attachments?.files().keeper()?.nodeWithDays?.() === undefined) return;
+  const answers = new DayReader(attachments, store.closed).pages({ restores: true }, AbortSignal.timeout(announceMs));
+  await abortable(answers.next(), signal).catch(() => undefined);
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { Entry } from '../core/storage.ts';
 import { includes } from '../core/version/seen.ts';
-import { type KeyState, merge, nothing, onlyVersions, versionAt } from '../core/version/state.ts';
+import { type KeyState, lacks, merge, nothing, onlyVersions, versionAt } from '../core/version/state.ts';
 import { soundEntry } from '../wire/stored.ts';
 import { numberOf, type Sqlite } from './sqlite.ts';
 
@@ -65,9 +65,21 @@ export function mergedEntry(
   other: DatedEntry | undefined,
   until: number,
 ): DatedEntry | undefined {
-  const { seen, live } = merge(own ?? nothing, other ? stateBefore(until, other) : nothing);
+  const merged = merge(own ?? nothing, other ? stateBefore(until, other) : nothing);
+  const { seen, live } = merged;
   if (seen.length === 0) return undefined;
-  const changed = Math.max(own?.changed ?? 0, other?.changed ?? 0);
-  const arrived = live.map((version) => arrivalIn(own, version) ?? arrivalIn(other, version) ?? 0);
+  // The earliest times count, so that the order of merges does not matter.
+  const sides = [own, other].filter((side) => side !== undefined);
+  const latest = Math.max(...sides.map(({ changed = 0 }) => changed));
+  const changed = Math.min(...sides.map((side) => (lacks(side, merged) ? latest : (side.changed ?? 0))));
+  const arrived = live.map((version) => Math.min(...sides.flatMap((side) => arrivalIn(side, version) ?? [])));
   return { seen, live, hintFor: [], changed, arrived };
 }
+
+/** The entry with another state, which has no further versions. */
+export const withState = (entry: DatedEntry, { seen, live }: KeyState): DatedEntry => ({
+  ...entry,
+  seen,
+  live,
+  arrived: live.map((version) => arrivalIn(entry, version) ?? 0),
+});

@@ -3,7 +3,7 @@
 import { allChunks, isChunk } from '../core/file-keys.ts';
 import { jsonBytes, utf8Of } from '../core/utf8.ts';
 import { toBase64Url } from '../wire/base64-url.ts';
-import { answerBytes, type DayAnswer, type DayPiece, type DayQuestion, daysPerAnswer } from '../wire/day-messages.ts';
+import { answerBytes, type DayAnswer, type DayPiece, type DayQuestion } from '../wire/day-messages.ts';
 import { hasDays, isInDaySql, ofRoomSql } from './days.ts';
 import { keyIn, type Sqlite } from './sqlite.ts';
 
@@ -11,8 +11,9 @@ const sizeSql = `ifnull(length(v.bytes), (select length(b.bytes) ${ofRoomSql()})
 const ofDaySql = (number: number): string => `from day_values v where ${isInDaySql(String(number))}`;
 
 export function answerOf(sqlite: Sqlite, question: DayQuestion): DayAnswer {
-  if (question.day === undefined) return hasDays(sqlite) ? listOf(sqlite, question.from?.offset ?? 0) : { days: [] };
-  const day = hasDays(sqlite) && sqlite.prepare('select number, count from days where id = ?').get(question.day);
+  if (question.day === undefined) return hasDays(sqlite) ? listOf(sqlite, question) : { days: [] };
+  const day =
+    hasDays(sqlite) && sqlite.prepare('select number, count from days where id = ? and term > 0').get(question.day);
   if (!day) return { refusal: 'gone' };
   const { number, count } = Object(day);
   const page = pageOf(sqlite, number, question);
@@ -23,8 +24,15 @@ export function answerOf(sqlite: Sqlite, question: DayQuestion): DayAnswer {
   return { ...page, total: { values: count, bytes } };
 }
 
-function listOf(sqlite: Sqlite, offset: number): DayAnswer {
-  const sql = 'select id, at, size as bytes from days where count > 0 order by at desc, number desc limit ? offset ?';
+const withinBounds = (bytes: number): number => Math.max(answerBytes.least, Math.min(bytes, answerBytes.most));
+
+/** The most that one element of the list takes. */
+const listedBytes = 80;
+
+function listOf(sqlite: Sqlite, { from, bytes }: DayQuestion): DayAnswer {
+  const [offset, daysPerAnswer] = [from?.offset ?? 0, Math.floor(withinBounds(bytes) / listedBytes)];
+  const sql =
+    'select id, at, size as bytes from days where count > 0 and term > 0 order by at desc, number desc limit ? offset ?';
   const days = sqlite.prepare(sql).all(daysPerAnswer, offset).map(Object);
   return days.length < daysPerAnswer ? { days } : { days, next: { key: '', dot: '', offset: offset + days.length } };
 }
@@ -36,7 +44,7 @@ function pageOf(sqlite: Sqlite, number: number, { key: only, from, bytes }: DayQ
     from day_values v where rowid = ?`);
   const pieces: DayPiece[] = [];
   let { key, dot, offset } = from ?? { key: only ?? '', dot: '', offset: 0 };
-  let left = Math.max(answerBytes.least, Math.min(bytes, answerBytes.most));
+  let left = withinBounds(bytes);
   for (; ; offset = 0) {
     const row = Object(following.get(key, dot, Math.min(pieces.length, 1)));
     if (row.key === undefined) return { pieces };

@@ -1,73 +1,90 @@
 /**
- * The earlier days of a kept room, in its own SQLite file ([DAY-1]). A *day* is the room as it was before a change, such as the first of a date.
+ * The snapshots of a kept room, in its own database ([DAY-1]). The API calls them *earlier days*. docs/decisions/snapshots.md has the reasons.
  *
- *   days         number           → id, wall time in ms, the count and bytes of its values, and for how many days it stays
- *   day_values   key, dot, since  → the value is in the days `since` to `until`, or in all later ones. `bytes` is null while the room has it
+ *   days         number           → id, wall time in ms, the count and bytes of its values, and for how many days it stays (0: not offered)
+ *   day_values   key, dot, since  → the value is in the snapshots `since` to `until`, or in all later ones. `bytes` is null while the room has it
+ *   day_sums     key, dot         → the checksum of a value that has left the room, on a host that makes checksums
  *
- * The invariant: only its age ends a day. Each has at most what the room had, and only one a date is made at any cost in disk ([DAY-3]).
- * Numbers order the days, since the clock may go back. The tables exist only while there are days. Callers make the transactions.
+ * The invariant: while the index `day_values_ended` exists, the values that the last snapshot lacks have the highest rowids of `bytes`.
+ * So a snapshot reads only what has changed. Numbers order the snapshots, since the clock may go back. Callers make the transactions.
  */
 
+import { allRecords } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
 import type { Write } from '../core/storage.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { randomId } from '../runtime/random-id.ts';
-import type { Sqlite } from './sqlite.ts';
-import { numberOf, usedBytesOf } from './sqlite.ts';
+import { allDocuments } from '../store/extensions/document-tools.ts';
+import { isInSchema, numberOf, type Sqlite, usedBytesOf } from './sqlite.ts';
 
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
-/** If a room has grown by more than this factor since its last day, a deletion begins a further one. Not if the date has so many already. */
-const grown = { factor: 1.25, daysOfDate: 24 };
+const minuteMs = 60_000;
+export const dayMs = 86_400_000;
+/** A change of this kind gets a snapshot, unless the last minute has this many. */
+const perMinute = { edit: 1, delete: 5, restore: 10 };
 
 export interface DayRules {
-  /** A day ends after this many. */
+  /** A snapshot expires after this many days. */
   readonly days: number;
   readonly roomBytes: number;
-  /** Wall time in ms of the server's start or the room's restore. Devices may then repeat a deletion, so a further day begins ([DAY-5]). */
-  readonly loadedAt: number;
-  /** Wall time in ms of the clock's last jump. */
-  readonly jumpedAt: number | undefined;
+  /** Wall time in ms at which the last restore or merge has begun. */
+  readonly restoredAt: number;
 }
 
-export const dayColumns = {
-  days: ['number', 'id', 'at', 'count', 'size', 'term'],
-  day_values: ['key', 'dot', 'since', 'until', 'bytes'],
-};
+const createSumsSql = 'create table if not exists main.day_sums (key blob, dot text, sum int, unique (key, dot, sum))';
 
 /** The checks keep foreign rows out when a damaged file is saved. */
 export const createDaysSql = `
   create table if not exists main.days (number int primary key, id text, at int, count int, size int, term int,
     check (typeof(number) = 'integer' and typeof(id) = 'text' and at + count + size + term is not null));
   create table if not exists main.day_values (key blob, dot text, since int, until int, bytes blob, primary key (key, dot, since),
-    check (typeof(key) = 'blob' and typeof(dot) = 'text' and typeof(since) = 'integer'));`;
+    check (typeof(key) = 'blob' and typeof(dot) = 'text' and typeof(since) = 'integer'));
+  ${createSumsSql};`;
 
 /** For a row `v` of day_values. */
-export const isInDaySql = (number: string): string => `${number} between v.since and ifnull(v.until, ${number})`;
+export const isInDaySql = (number: string): string => `${number} between v.since and ifnull(v.until, 1e15)`;
 export const ofRoomSql = (schema = 'main'): string => `from ${schema}.bytes b where b.key = v.key and b.dot = v.dot`;
 
-const lastDay = '(select max(number) from main.days)';
+export const lastDay = '(select max(number) from main.days)';
+/** For a row `b` of bytes. */
+export const isListed = 'exists (select 1 from day_values v where v.key = b.key and v.dot = b.dot and until is null)';
+
+/** The values that have come since the last snapshot, and those that have gone. Both need the index. */
+const added = `from bytes b where rowid > ifnull((select rowid from bytes b where ${isListed} order by rowid desc limit 1), 0)`;
+const ended = `from day_values where until = ${lastDay}`;
+
+/** To delete text or a file adds a value, which is no reason for a second snapshot in the middle of a wipe. */
+const isNoTraceOfDelete = [allDocuments, allRecords]
+  .map((prefix) => `cast(key as text) not glob '${prefix}*'`)
+  .join(' and ');
+
+/** Ends the id of a snapshot from a damaged file. A whole copy of that snapshot replaces it. */
+export const salvagedMark = '!';
 
 /** Takes the bytes of values that are about to leave the room. A condition follows. */
 export const takeValuesSql = `update day_values as v
   set bytes = (select b.bytes ${ofRoomSql()}), until = ifnull(until, ${lastDay}) where v.bytes is null and`;
 
-export const hasDays = (sqlite: Sqlite, schema = 'main'): boolean =>
-  numberOf(sqlite, `select count(*) from ${schema}.sqlite_schema where name = 'days'`) > 0;
+export const hasDays = (sqlite: Sqlite, schema = 'main'): boolean => isInSchema(sqlite, 'days', schema);
+
+const counterSql = (name: string): string =>
+  `ifnull((select cast(value as integer) from meta where name = '${name}'), 0)`;
 
 /** The part of the file that does not count for the room's limit. */
-export const dayBytesSql = "ifnull((select cast(value as integer) from meta where name = 'dayBytes'), 0)";
+export const dayBytesSql = counterSql('dayBytes');
 
-/** No page belongs to two tables, so the file's growth is that of the days. */
-function counting(sqlite: Sqlite, work: () => void): void {
+/** No page belongs to two tables, so the file's growth is that of the snapshots. `dateBytes` is their growth on the last one's date. */
+export function counting(sqlite: Sqlite, work: () => void): void {
   const before = usedBytesOf(sqlite);
   work();
   const growth = usedBytesOf(sqlite) - before;
-  if (growth !== 0) sqlite.exec(`insert or replace into meta values ('dayBytes', ${dayBytesSql} + ${growth})`);
+  const add = (name: string) => sqlite.exec(`replace into meta values ('${name}', ${counterSql(name)} + ${growth})`);
+  if (growth !== 0) add('dayBytes');
+  if (growth > 0) add('dateBytes');
 }
 
 export function dropDays(sqlite: Sqlite): void {
-  sqlite.exec("drop table if exists day_values; drop table if exists days; delete from meta where name = 'dayBytes'");
+  for (const table of ['day_values', 'day_sums', 'days']) sqlite.exec(`drop table if exists ${table}`);
+  sqlite.exec("delete from meta where name in ('dayBytes', 'dateBytes')");
 }
 
 /** A write that brings or removes a value. */
@@ -77,28 +94,45 @@ export const isChange = (write: Write): write is Extract<Write, { kind: 'key' }>
     write.values.length + write.drop.length > 0 ||
     write.entry.live.some(({ size }) => size === 0));
 
-/** A deleted file or seed leaves a short marker, which may be sealed. So each write counts that leaves its key at most half of its bytes. */
-function hasDeletion(sqlite: Sqlite, writes: readonly Write[]): boolean {
-  const halves = sqlite.prepare('select sum(length(bytes)) >= 2 * ? as halves from bytes where key = ?');
-  return writes.filter(isChange).some(({ key, entry }) => {
-    const left = entry?.live.reduce((sum, { size }) => sum + size, 0) ?? 0;
-    return Object(halves.get(left, utf8Of(key))).halves;
+/** In UTC. */
+export const dateOf = (at: number): number => Math.floor(at / dayMs);
+
+/** The time of the n-th last snapshot; 0 if there is none. */
+const timeOf = (sqlite: Sqlite, n: number): number =>
+  numberOf(sqlite, `select at from days order by number desc limit 1 offset ${n - 1}`) || 0;
+
+/** Whether these writes need a snapshot first. */
+export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: readonly Write[] = []): boolean {
+  const lastAt = hasDays(sqlite) ? timeOf(sqlite, 1) : 0;
+  if (dateOf(lastAt) !== dateOf(now)) return true;
+  if (numberOf(sqlite, `select ${counterSql('dateBytes')}`) >= rules.roomBytes) return false;
+  const allows = (most: number): boolean => Math.abs(now - timeOf(sqlite, most)) >= minuteMs;
+  const hasAny = (values: string): boolean =>
+    !isInSchema(sqlite, 'day_values_ended') || numberOf(sqlite, `select exists (select 1 ${values})`) > 0;
+  const isRestore = lastAt < rules.restoredAt && rules.restoredAt <= now;
+  if (allows(isRestore ? perMinute.restore : perMinute.edit)) return hasAny(added) || hasAny(ended);
+  const isDelete = writes.filter(isChange).some(({ entry }) => entry?.live.length === 0);
+  return isDelete && allows(perMinute.delete) && hasAny(`${added} and ${isNoTraceOfDelete}`);
+}
+
+/** Takes a snapshot of the room as it is, which stays for `term` days. That copies no value. */
+export function beginDay(sqlite: Sqlite, term: number, at: number, id = randomId()): void {
+  counting(sqlite, () => {
+    const { number, count, size } = isInSchema(sqlite, 'day_values_ended') ? listAdded(sqlite) : listAll(sqlite);
+    if (dateOf(timeOf(sqlite, 1)) !== dateOf(at)) sqlite.exec("delete from meta where name = 'dateBytes'");
+    sqlite.prepare('insert into days values (?, ?, ?, ?, ?, ?)').run(number, id, at, count, size, term);
   });
 }
 
-/** Whether a new day must begin before these writes. Dates are those of UTC. */
-export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: readonly Write[] = []): boolean {
-  if (!hasDays(sqlite)) return true;
-  const { at, count } = Object(sqlite.prepare(`select at, count from days where number = ${lastDay}`).get());
-  const date = Math.floor(now / dayMs);
-  if (Math.floor(at / dayMs) !== date) return true;
-  const isWanted =
-    Math.abs(now - at) >= hourMs ||
-    (at < rules.loadedAt && rules.loadedAt <= now) ||
-    (hasDeletion(sqlite, writes) &&
-      numberOf(sqlite, 'select count(*) from bytes') > count * grown.factor &&
-      numberOf(sqlite, `select count(*) from days where at / ${dayMs} = ${date}`) < grown.daysOfDate);
-  return isWanted && numberOf(sqlite, `select ${dayBytesSql}`) < rules.roomBytes;
+type Totals = Readonly<Record<'number' | 'count' | 'size', number>>;
+
+function listAdded(sqlite: Sqlite): Totals {
+  const change = (sum: string): string => `(select ${sum} ${added}) - (select ${sum} ${ended})`;
+  const sql = `select number + 1 as number, count + ${change('count(*)')} as count, size + ${change('total(length(bytes))')} as size
+    from days where number = ${lastDay}`;
+  const totals: Totals = Object(sqlite.prepare(sql).get());
+  sqlite.exec(`insert into day_values select key, dot, ${totals.number}, null, null ${added}`);
+  return totals;
 }
 
 /** Earlier builds have stored no row for an empty value. */
@@ -106,60 +140,38 @@ const addEmptyValuesSql = `insert or ignore into bytes
   select e.key, (v.value ->> '$.dot[0]') || ':' || (v.value ->> '$.dot[1]'), x'' from entries e, json_each(e.entry, '$.live') v
   where instr(e.entry, '"size":0') and json_valid(e.entry) and v.value ->> 'size' = 0`;
 
-/** Makes a day of the room as it is. That copies no value. */
-export function beginDay(sqlite: Sqlite, { days, jumpedAt }: DayRules, now: number): void {
-  sqlite.exec(addEmptyValuesSql);
-  counting(sqlite, () => {
-    sqlite.exec(createDaysSql);
-    const taken = `select ${lastDay} as n union all select max(since, ifnull(until, since)) from day_values`;
-    const number = numberOf(sqlite, `select max(n) from (${taken})`) + 1;
-    // Damage or an earlier build may have removed values unnoticed.
-    sqlite.exec(`
-      update day_values as v set until = ${number - 1} where until is null and not exists (select 1 ${ofRoomSql()});
-      insert or ignore into day_values select key, dot, ${number}, null, null from bytes b
-        where not exists (select 1 from day_values v where v.key = b.key and v.dot = b.dot and until is null);`);
-    sqlite
-      .prepare(`insert into days select ${number}, ?, ?, count(*), total(length(bytes)), ? from bytes`)
-      .run(randomId(), now, days);
-  });
-  expireDays(sqlite, days, now, jumpedAt);
+/** For the first snapshot that this build takes in a file. Damage or an earlier build may have removed values unnoticed. */
+function listAll(sqlite: Sqlite): Totals {
+  sqlite.exec(createDaysSql + addEmptyValuesSql);
+  const taken = `select ${lastDay} as n union all select max(since, ifnull(until, since)) from day_values`;
+  const number = numberOf(sqlite, `select max(n) from (${taken})`) + 1;
+  sqlite.exec(`
+    update day_values as v set until = ${number - 1} where until is null and not exists (select 1 ${ofRoomSql()});
+    insert or ignore into day_values select key, dot, ${number}, null, null from bytes b where not ${isListed};`);
+  // A file whose migration has failed has no rowids ([HOST-13]).
+  if (numberOf(sqlite, "select sql not like '%without rowid%' from sqlite_schema where name = 'bytes'"))
+    sqlite.exec('create index day_values_ended on day_values (until) where until is not null');
+  const totals = sqlite.prepare('select count(*) as count, total(length(bytes)) as size from bytes').get();
+  return { ...Object(totals), number };
 }
 
 /** Runs before these writes, in their transaction. */
 export function keepForDays(sqlite: Sqlite, writes: readonly Write[]): void {
-  const ofKey = sqlite.prepare(`${takeValuesSql} key = ?`);
-  const ofDot = sqlite.prepare(
-    `${takeValuesSql} key = ? and dot = ? and exists (select 1 ${ofRoomSql()} and b.bytes is not ?)`,
+  const shared = sqlite.prepare(
+    `select b.dot from bytes b where b.key = ? and exists (select 1 from day_values v where v.key = b.key and v.dot = b.dot and v.bytes is null)`,
   );
-  counting(sqlite, () => {
-    for (const { key, entry, values, drop } of writes.filter(isChange)) {
-      const name = utf8Of(key);
-      if (entry === undefined) ofKey.run(name);
-      for (const dot of drop) ofDot.run(name, dotName(dot), null);
-      // A faulty node may use a dot twice ([VER-19]).
-      for (const [dot, value] of values) ofDot.run(name, dotName(dot), value);
-    }
+  const leaving = writes.filter(isChange).flatMap(({ key, entry, values, drop }) => {
+    // A faulty node may use a dot twice ([VER-19]).
+    const dots = new Set([...drop, ...values.map(([dot]) => dot)].map(dotName));
+    const rows = shared.all(utf8Of(key)).map(Object);
+    return rows.flatMap(({ dot }) => (entry === undefined || dots.has(dot) ? [[utf8Of(key), dot]] : []));
   });
-}
-
-/**
- * Deletes the days that are too old. Without `days`, they keep their term. A day whose age is in doubt, since the clock has jumped or was
- * ahead, also ends when the days of enough other dates have followed it ([DAY-7]).
- */
-export function expireDays(sqlite: Sqlite, days: number | undefined, now: number, jumpedAt = 0): void {
-  if (!hasDays(sqlite)) return;
-  if (days) counting(sqlite, () => sqlite.exec(`update days set term = ${days} where term != ${days}`));
-  const oldest = `${now} - term * ${dayMs}`;
-  const laterDates = `select count(distinct later.at / ${dayMs}) from days later
-    where later.number > days.number and later.at / ${dayMs} != days.at / ${dayMs}`;
-  const isOld = `max(at, ${jumpedAt}) <= ${oldest} or ((at <= ${oldest} or at > ${now + dayMs}) and (${laterDates}) > term)`;
-  if (days === 0 || numberOf(sqlite, `select count(*) from days where not (${isOld})`) === 0) {
-    dropDays(sqlite);
-  } else if (numberOf(sqlite, `select count(*) from days where ${isOld}`) > 0) {
-    counting(sqlite, () =>
-      sqlite.exec(`
-        delete from days where ${isOld};
-        delete from day_values as v where not exists (select 1 from days where ${isInDaySql('number')});`),
-    );
-  }
+  if (leaving.length === 0) return;
+  counting(sqlite, () => {
+    sqlite.exec(createSumsSql);
+    const take = sqlite.prepare(`${takeValuesSql} key = ? and dot = ?`);
+    const takeSum = sqlite.prepare(`insert or ignore into day_sums
+      select e.key, s.key, s.value from entries e, json_each(e.entry, '$.sums') s where e.key = ? and s.key = ?`);
+    for (const value of leaving) for (const statement of [take, takeSum]) statement.run(...value);
+  });
 }

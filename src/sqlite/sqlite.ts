@@ -39,6 +39,10 @@ export const usedBytesSql = `select (page_count - freelist_count) * page_size
 export const numberOf = (sqlite: Sqlite, sql: string): number =>
   Number(Object.values(Object(sqlite.prepare(sql).get()))[0]);
 
+/** Whether the database has a table or an index with this name. */
+export const isInSchema = (sqlite: Sqlite, name: string, schema = 'main'): boolean =>
+  numberOf(sqlite, `select exists (select 1 from ${schema}.sqlite_schema where name = '${name}')`) > 0;
+
 export const usedBytesOf = (sqlite: Sqlite): number => sqlite.databaseSize ?? numberOf(sqlite, usedBytesSql);
 
 /** A key may begin with a byte order mark. */

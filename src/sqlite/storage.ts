@@ -56,8 +56,8 @@ export interface Disk {
 interface KeeperDisk {
   /** Undefined unless the database is to get further earlier days. */
   dayRules(): DayRules | undefined;
-  /** The checksums for the entry of a write. `before`: the JSON of those that the key has. */
-  sumsOf?(write: KeyWrite, before: string | undefined): unknown;
+  /** The checksum of a value, on a host whose disk may alter it. */
+  sumOf?(value: Uint8Array): number;
 }
 
 export class SqlStorage implements StoragePort {
@@ -95,12 +95,13 @@ export class SqlStorage implements StoragePort {
         const text = this.note(name);
         return text === undefined ? [] : [[name, JSON.parse(text)]];
       });
+      const reaped = shardsIn(connection.sqlite);
       return {
         storeId: this.#noteOnce('storeId', randomId),
         epoch,
         history: [],
         ...Object.fromEntries(known),
-        ...readShards(connection),
+        ...(reaped.length > 0 && { reaped }),
         entries: value,
         ...(!done && value.length === keysAtOnce && { rest: later(rest) }),
       };
@@ -171,11 +172,16 @@ export class SqlStorage implements StoragePort {
     return this.#try((connection) => {
       const name = utf8Of(key);
       const value = prepared(connection, 'select bytes from bytes where key = ? and dot = ?');
-      const row = withEntry ? prepared(connection, 'select entry from entries where key = ?').get(name) : undefined;
-      return {
-        entry: row === undefined ? undefined : JSON.parse(Reflect.get(Object(row), 'entry')),
-        values: dots.map((dot) => Reflect.get(Object(value.get(name, dotName(dot))), 'bytes')),
-      };
+      const sumOf = this.#disk.keeper?.sumOf;
+      const row =
+        withEntry || sumOf ? prepared(connection, 'select entry from entries where key = ?').get(name) : undefined;
+      const entry = row === undefined ? undefined : JSON.parse(Object(row).entry);
+      const values = dots.map(dotName).map((dot) => {
+        const [{ bytes }, sum] = [Object(value.get(name, dot)), entry?.sums?.[dot]];
+        if (sumOf && bytes && sum !== undefined && sumOf(bytes) !== sum) throw alteredValue();
+        return bytes;
+      });
+      return { entry: withEntry ? entry : undefined, values };
     });
   }
 
@@ -237,7 +243,7 @@ export class SqlStorage implements StoragePort {
   #prepareDays(connection: Connection, writes: readonly Write[]): boolean {
     const [{ sqlite }, rules, now] = [connection, this.#disk.keeper?.dayRules(), Date.now()];
     if (rules === undefined) return hasDays(sqlite);
-    if (isDayDue(sqlite, rules, now, writes)) connection.transact(false, () => beginDay(sqlite, rules, now));
+    if (isDayDue(sqlite, rules, now, writes)) connection.transact(false, () => beginDay(sqlite, rules.days, now));
     return true;
   }
 
@@ -315,19 +321,25 @@ const put = (connection: Connection, name: string, value: string): void =>
   void prepared(connection, 'insert or replace into meta values (?, ?)').run(name, value);
 
 /** A damaged shard is left out: every member has a copy. */
-function readShards(connection: Connection): Pick<Stored, 'reaped'> {
-  const rows = prepared(connection, "select value from meta where name like 'reaped %' and json_valid(value)").all();
-  return rows.length > 0 ? { reaped: rows.map((row) => JSON.parse(Object(row).value)) } : {};
+export function shardsIn(sqlite: Sqlite): ReapedShard[] {
+  const rows = sqlite.prepare("select value from meta where name like 'reaped %' and json_valid(value)").all();
+  return rows.map((row) => JSON.parse(Object(row).value));
 }
 
-/** Only the keeper needs the times ([SEC-26]) and the sums. */
-function dated(connection: Connection, write: Write, { sumsOf }: KeeperDisk): Write {
+/** Only the keeper needs the times ([SEC-26]) and the checksums ([KEEP-33]). */
+function dated(connection: Connection, write: Write, { sumOf }: KeeperDisk): Write {
   if (write.kind !== 'key' || write.entry === undefined) return write;
   const sql = "select entry, iif(json_valid(entry), entry -> 'sums', null) as sums from entries where key = ?";
   const row = prepared(connection, sql).get(utf8Of(write.key));
-  const entry = { ...withArrivals(write.entry, row), sums: sumsOf?.(write, Object(row).sums) };
+  const known = Object(JSON.parse(Object(row).sums ?? '{}'));
+  for (const [dot, value] of write.values) known[dotName(dot)] = sumOf?.(value);
+  const sums = sumOf && Object.fromEntries(write.entry.live.map(({ dot }) => [dotName(dot), known[dotName(dot)]]));
+  const entry = { ...withArrivals(write.entry, row), sums };
   return { ...write, entry };
 }
+
+/** With the code of SQLITE_CORRUPT. */
+const alteredValue = (): Error => Object.assign(new Error('a value differs from its checksum'), { errcode: 11 });
 
 function apply(connection: Connection, write: Write): void {
   if (write.kind === 'epoch') put(connection, write.kind, String(write.epoch));

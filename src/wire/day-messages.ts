@@ -7,7 +7,6 @@ import * as v from '../schema/valibot.ts';
 
 /** The bounds of a question's `bytes`. An answer may be longer by two keys, and a payload has at most 64 KiB. */
 export const answerBytes = { least: 4000, most: 48_000 };
-export const daysPerAnswer = 100;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -21,6 +20,8 @@ const question = v.object({
   day: v.optional(v.string()),
   key: v.optional(v.string()),
   from: v.optional(place),
+  /** The tab is about to restore, so the next change needs a snapshot ([DAY-1]). Earlier builds ignore it. */
+  restores: v.optional(v.boolean()),
   bytes: count,
 });
 

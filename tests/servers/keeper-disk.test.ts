@@ -8,6 +8,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import {
+  createSealedSecret,
   createSecret,
   fetchDay,
   json,
@@ -55,6 +56,12 @@ async function save(tab: Store<unknown>, ...keys: string[]): Promise<void> {
 async function visit(server: Served, room: string, ...keys: string[]): Promise<void> {
   await using tab = await openTab(server, room);
   await save(tab, ...keys);
+}
+
+async function remove(server: Served, key: string): Promise<void> {
+  await using tab = await openTab(server);
+  await tab.delete(key, { context: (await tab.get(key)).context });
+  await tab.keep();
 }
 
 const filesIn = (folder: string, end: string): string[] =>
@@ -114,15 +121,11 @@ describe('backups', { timeout: 180_000 }, () => {
   });
 
   test('[DAY-3] [DAY-5] earlier days outlast a restore and a move, and go with a forgotten room', async () => {
-    const serveDays = () => tabring.serve(['--keep', data, '--keep-days', '7']);
-    {
-      await using first = await serveDays();
-      await visit(first, 'kitchen', 'tea');
-      await run('backup', backup);
-      await visit(first, 'kitchen', 'rum');
-    }
-    await using second = await serveDays();
-    await visit(second, 'kitchen', 'gin');
+    await using second = await tabring.serve(['--keep', data, '--keep-days', '7']);
+    await visit(second, 'kitchen', 'tea');
+    await run('backup', backup);
+    await visit(second, 'kitchen', 'rum');
+    await remove(second, 'rum');
     for (const command of ['restore', 'backup']) expect(await run(command, backup)).toMatch(/exit 0$/);
     expect(await run('forget', 'kitchen')).toMatch(/exit 0$/);
     expect([filesIn(data, ''), asideIn(data)]).toEqual([[], []]);
@@ -134,7 +137,7 @@ describe('backups', { timeout: 180_000 }, () => {
     expect(keysIn(data)).toEqual(['rum', 'tea']);
   });
 
-  test('[KEEP-31] [KEEP-32] [SYNC-12] a restore keeps a newer secret and the replaced file, and an open tab refills the room', async () => {
+  test('[KEEP-31] [KEEP-32] [SYNC-12] a restore keeps a newer secret and the replaced file, and the later writes', async () => {
     await using server = await serve();
     await using before = await openTab(server, 'kitchen', createSecret());
     await save(before, 'early');
@@ -153,7 +156,7 @@ describe('backups', { timeout: 180_000 }, () => {
     // The same room has another id at another keeper.
     for (const path of filesIn(backup, '')) fs.renameSync(path, path.replace(/\w{16}(?=\.\w+$)/, '0'.repeat(16)));
 
-    expect(await run('restore', backup)).toMatch(/its previous files are in.*exit 0$/s);
+    expect(await run('restore', backup)).toMatch(/Restored 1 room.*exit 0$/s);
     await expect.poll(() => [doubted.has('late'), sync.snapshot().saved], patience).toEqual([true, 'server']);
     expect(records()).toEqual(revoked);
     for (const folder of [data, ...asideIn(data)]) expect(keysIn(folder)).toEqual(['early', 'late']);
@@ -162,7 +165,63 @@ describe('backups', { timeout: 180_000 }, () => {
     const [newer = ''] = asideIn(data);
     data = join(root, 'other');
     for (const folder of [backup, newer, backup]) expect(await run('restore', folder)).toMatch(/exit 0$/);
-    expect(records()).toEqual([{ ...revoked[0], doubtedSince: expect.any(Number) }]);
+    expect([records(), keysIn(data)]).toEqual([revoked, ['early', 'late']]);
+  });
+
+  test('[DAY-5] a restore keeps a later delete, and a member can undo that without --keep-days', async () => {
+    await using server = await serve();
+    await visit(server, 'kitchen', 'tea');
+    await run('backup', backup);
+    await remove(server, 'tea');
+    for (const _ of [1, 2]) expect(await run('restore', backup)).toMatch(/Go back to an earlier day.*exit 0$/s);
+    expect(keysIn(data)).toEqual([]);
+    await using tab = await openTab(server);
+    const days = await listDays(tab);
+    for (const day of days) await restoreRoom(tab, await fetchDay(tab, day));
+    await tab.keep();
+    expect([days.length, keysIn(data)]).toEqual([1, ['tea']]);
+  });
+
+  test('[KEEP-32] [KEEP-35] [KEEP-36] a backup outlasts an older disk, and its restore shuts the lost phone out again', async () => {
+    const [image, old] = [join(root, 'image'), createSealedSecret()];
+    const saveWith = async (server: Served, secret: string, key: string) => {
+      await using tab = await openTab(server, '~kitchen', secret);
+      await save(tab, key);
+    };
+    const revoke = async (server: Served) => {
+      await using tab = await openTab(server, '~kitchen', old);
+      return await revokeInvitation(tab);
+    };
+    await using first = await serve();
+    await saveWith(first, old, 'early');
+    await run('backup', image);
+    const current = await revoke(first);
+    await saveWith(first, current, 'late');
+    await run('backup', backup);
+    await first.stop('SIGTERM');
+
+    copy(image, data);
+    await using second = await serve();
+    await saveWith(second, old, 'poison');
+    expect(await run('backup', backup)).toMatch(/lacks data of its previous backup.*tabring restore.*exit 0$/s);
+    expect(await run('restore', backup, '--room', '~kitchen')).toMatch(/Restored 1 room.*exit 0$/s);
+    expect(keysIn(data)).toEqual(['early', 'late']);
+    const [link = ''] = (await run('invitation', '~kitchen')).split('\n');
+    expect(link).not.toContain(old.slice(-43));
+    expect(await run('invitation', link, '--old', old)).toBe(`${current}\nexit 0`);
+    expect(await run('invitation', link, '--old', createSealedSecret())).toMatch(/do not belong together.*exit 1$/s);
+    await second.stop('SIGTERM');
+
+    // The lost phone revokes too, and must not get the later data by that.
+    copy(image, data);
+    await using third = await serve();
+    await revoke(third);
+    expect(await run('restore', backup)).toMatch(/stays apart.*exit 0$/s);
+    expect(
+      filesIn(data, '.sqlite')
+        .map((path) => fs.readFileSync(path).includes('late'))
+        .sort(),
+    ).toEqual([false, true]);
   });
 
   test('[KEEP-30] [KEEP-31] a kill at any step leaves the room and the previous backup whole', async () => {
@@ -187,15 +246,14 @@ describe('backups', { timeout: 180_000 }, () => {
     expect([step > 3, keysIn(trial)]).toEqual([true, present]);
 
     for (step = 1; step < 30; step++) {
-      copy(data, trial);
-      if (!isKilled(step, 'restore', backup, '--data', trial)) break;
+      copy(backup, trial);
+      if (!isKilled(step, 'restore', data, '--data', trial)) break;
       await using next = await tabring.serve(['--keep', trial]);
       await expect.poll(() => fs.readdirSync(join(trial, 'incoming')), patience).toEqual([]);
       await next.stop('SIGTERM');
-      if (step === 1) expect(keysIn(trial)).toEqual(present);
-      else expect([trial, ...asideIn(trial)].map(keysIn)).toEqual([old, present]);
+      expect(keysIn(trial)).toEqual(step === 1 ? old : present);
     }
-    expect([step > 5, keysIn(trial)]).toEqual([true, old]);
+    expect([step > 5, keysIn(trial)]).toEqual([true, present]);
   });
 
   test('[KEEP-30] [KEEP-31] damage passes neither into a backup nor out of it', async () => {
@@ -206,16 +264,18 @@ describe('backups', { timeout: 180_000 }, () => {
     const bytes = fs.readFileSync(databaseIn(backup));
     bytes.write('X', bytes.lastIndexOf('item 50  '));
     fs.writeFileSync(databaseIn(backup), bytes);
-    expect(await run('restore', backup)).toMatch(/stays as it was.*is damaged.*exit 1$/s);
+    expect(await run('restore', backup)).toMatch(/is not restored.*is damaged.*exit 1$/s);
     expect(await run('backup', backup)).toMatch(/1 copied.*exit 0$/s);
 
     zeroPageWith(databaseIn(data), 'item 50');
     expect(await run('backup', backup)).toMatch(/1 failed.*is damaged.*exit 1$/s);
     await using second = await serve();
     await visit(second, 'kitchen');
-    expect(await run('backup', backup)).toMatch(/may lack data of its previous backup.*exit 0$/s);
-    expect(asideIn(backup).map(keysIn)).toEqual([many]);
+    expect(await run('backup', backup)).toMatch(/lacks data of its previous backup.*exit 0$/s);
+    expect(await run('restore', backup)).toMatch(/exit 0$/);
+    expect(keysIn(data)).toEqual(many);
 
+    for (const aside of asideIn(backup)) fs.rmSync(aside, { recursive: true });
     for (const record of filesIn(backup, '.room')) fs.rmSync(record);
     data = join(root, 'other');
     expect(await run('restore', backup)).toMatch(/is damaged or missing.*exit 1$/s);

@@ -17,7 +17,7 @@ export async function showDays(menu: Menu, store: Store<unknown>, signal: AbortS
       html`<p>${menu.words.say(days.length > 0 ? 'chooseDay' : 'noEarlierDay')}</p>`,
       dayList(menu, store, days.slice(0, shownAtOnce)),
       days.length > shownAtOnce
-        ? html`<details><summary>${menu.words.say('olderDays')}</summary>${dayList(menu, store, days.slice(shownAtOnce))}</details>`
+        ? html`<details><summary>${menu.words.say('olderDays')}</summary>${dateList(menu, store, days.slice(shownAtOnce))}</details>`
         : nothing,
     ]),
   );
@@ -26,9 +26,26 @@ export async function showDays(menu: Menu, store: Store<unknown>, signal: AbortS
 const dayList = (menu: Menu, store: Store<unknown>, days: readonly EarlierDay[]) =>
   html`<div class="group">${days.map((day) => dayButton(menu, store, day))}</div>`;
 
+/** A busy room has hundreds of snapshots on one date, so each date has its own view. */
+function dateList(menu: Menu, store: Store<unknown>, days: readonly EarlierDay[]) {
+  const dateOf = ({ at }: EarlierDay): string => new Date(at).toDateString();
+  const dates = [...new Map(days.map((day) => [dateOf(day), day.at]))];
+  const show = (date: string) =>
+    menu.show(
+      view((menu) =>
+        dayList(
+          menu,
+          store,
+          days.filter((day) => dateOf(day) === date),
+        ),
+      ),
+    );
+  return html`<div class="group">${dates.map(([date, at]) => menu.button(menu.words.day(at), async () => show(date)))}</div>`;
+}
+
 function dayButton(menu: Menu, store: Store<unknown>, day: EarlierDay) {
   const { words } = menu;
-  const name = words.say('dayName', { time: words.dayAndTime(day.at) });
+  const name = words.say('dayName', { time: words.dayAndTime(day.at, 'medium') });
   return menu.button(html`<span>${name} <small>${words.bytes(day.bytes)}</small></span>`, async (signal) => {
     menu.show(view(() => html`<p>${words.say('fetchingDay', { name })}</p>`));
     const fetched = await fetchDay(store, day, { signal, onProgress: menu.progress });

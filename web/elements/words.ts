@@ -28,8 +28,12 @@ export class Words {
     return size.toLocaleString(this.#locale, { style: 'unit', unit, maximumFractionDigits: 1 });
   };
 
-  dayAndTime(moment: number): string {
-    return new Date(moment).toLocaleString(this.#locale, { dateStyle: 'medium', timeStyle: 'short' });
+  day(moment: number): string {
+    return new Date(moment).toLocaleDateString(this.#locale, { dateStyle: 'full' });
+  }
+
+  dayAndTime(moment: number, timeStyle: 'short' | 'medium' = 'short'): string {
+    return new Date(moment).toLocaleString(this.#locale, { dateStyle: 'medium', timeStyle });
   }
 
   timeOrDay(moment: number): string {

@@ -9,7 +9,7 @@ import { messageOf } from '../../../src/keeper/message-of.ts';
 import type { RoomRecord } from '../../../src/keeper/record.ts';
 import type { RoomDisk, StorageEvents, StoredRoom } from '../../../src/keeper/room-disk.ts';
 import { lastUseIn } from '../../../src/sqlite/arrivals.ts';
-import { hasDays } from '../../../src/sqlite/days.ts';
+import { hasOfferedDays } from '../../../src/sqlite/day-expiry.ts';
 import { fileVersion, numberOf, type Sqlite, tables } from '../../../src/sqlite/sqlite.ts';
 import { type Disk, SqlStorage } from '../../../src/sqlite/storage.ts';
 import type { Listing } from './calls.ts';
@@ -65,7 +65,7 @@ export class ObjectDisk implements RoomDisk {
   }
 
   get hasDays(): boolean {
-    return hasDays(this.#sqlite);
+    return hasOfferedDays(this.#sqlite);
   }
 
   /** Whether there are values beside the room's present ones. */
@@ -115,8 +115,8 @@ export class ObjectDisk implements RoomDisk {
     return new SqlStorage(disk, maxBytes);
   }
 
-  change(_isChecked: boolean, work: (sqlite: Sqlite) => void): void {
-    this.#sqlite.transact(() => work(this.#sqlite));
+  change<T>(_isChecked: boolean, work: (sqlite: Sqlite) => T): T {
+    return this.#sqlite.transact(() => work(this.#sqlite));
   }
 
   /** The object of the label merges twins, since each has an object of its own. */

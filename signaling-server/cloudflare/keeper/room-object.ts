@@ -81,8 +81,7 @@ export class RoomObject implements RoomCalls {
       roomBytes,
       days,
       idleMs,
-      // Hibernation is no restart, and Cloudflare sets the clock.
-      loadedAt: 0,
+      // Cloudflare sets the clock.
       clock: { jumpedAt: () => undefined },
       diskOf: () => disk,
       server: () => this.#signaling,

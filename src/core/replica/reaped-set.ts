@@ -67,14 +67,14 @@ class Shard {
 }
 
 export class ReapedSet {
-  readonly #out: Outbox;
+  readonly #out: Pick<Outbox, 'writeReaped'>;
   readonly #shards: readonly Shard[];
   /** The shards that each write under way carries. */
   readonly #writes = new Map<number, readonly ReapedShard[]>();
   #oldestFirst: Seen | undefined;
 
   /** `most`: the number of records above which the oldest ones go. */
-  constructor(out: Outbox, most: number) {
+  constructor(out: Pick<Outbox, 'writeReaped'>, most: number) {
     this.#out = out;
     this.#shards = Array.from({ length: REAPED_SHARDS }, () => new Shard(Math.ceil(most / REAPED_SHARDS)));
   }
