@@ -8,7 +8,7 @@ await runSubcommand('sim', {
   mutants: ['sim/mutants/main.ts', 'plants bugs, which the checkers and tests must notice'],
   control: ['sim/mutants/control.ts', 'last-write-wins in place of the merge, which must lose writes'],
   steps: ['sim/experiments/steps/main.ts', 'the longest step of each kind of background work'],
-  week: ['sim/experiments/week/main.ts', 'days in the room of a shop, for docs/WEEK.md'],
+  week: ['sim/histories/shop/main.ts', 'days in the room of a shop, for docs/WEEK.md'],
   hall: ['sim/experiments/hall/main.ts', 'rooms of up to 1,000 tabs, for docs/SCALE.md'],
   scale: ['sim/experiments/scale/main.ts', 'rings of up to 1,000 members, for docs/SCALE.md'],
   paper: ['sim/experiments/paper/main.ts', 'the figures of the Dynamo paper, for docs/PAPER.md'],

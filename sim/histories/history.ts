@@ -11,8 +11,12 @@ import { playRescues } from './rescues.ts';
 import type { Task } from './task.ts';
 import type { World } from './world.ts';
 
-/** The probabilities by which one room differs from another. */
-type Habits = Readonly<Record<'meeting' | 'secondTab' | 'offline' | 'mishap' | 'cutOff' | 'interlude', number>>;
+/** How one room differs from another. The plain numbers are probabilities. */
+export interface Habits
+  extends Readonly<Record<'meeting' | 'secondTab' | 'offline' | 'mishap' | 'cutOff' | 'interlude', number>> {
+  readonly longVisitMs: number;
+  readonly actions: typeof actions;
+}
 
 export const drawsKeeper = (seed: number): boolean => seed % 3 !== 0;
 
@@ -31,6 +35,8 @@ export async function playHistory(world: World, { seed, devices: givenDevices, r
     mishap: oneOf(random, 0, 0.2, 0.5),
     cutOff: oneOf(random, 0, 0.1, 0.2),
     interlude: oneOf(random, 0.2, 0.5, 0.8),
+    longVisitMs: 25_000,
+    actions,
   };
   for (let left = devices; left > 0; left--) addPhone(scene);
   await world.found(world.devices[0]);
@@ -51,7 +57,7 @@ export async function playHistory(world: World, { seed, devices: givenDevices, r
   await reunion(world);
 }
 
-function addPhone({ world, random }: Scene): void {
+export function addPhone({ world, random }: Scene): void {
   const up = oneOf(random, 0.5, 1, 2, 5);
   const speed = { up, down: up * random.int(2, 8), roundTripMs: random.int(20, 200) };
   const { line } = world.addDevice(speed, oneOf(random, 2, 10, 25));
@@ -65,7 +71,7 @@ async function playHost(scene: Scene, most: number): Promise<void> {
   }
 }
 
-async function playOccasion(scene: Scene, habits: Habits): Promise<void> {
+export async function playOccasion(scene: Scene, habits: Habits): Promise<void> {
   const { world, random } = scene;
   let count = 1;
   while (count < world.devices.length && random.chance(habits.meeting)) count++;
@@ -80,10 +86,10 @@ async function playOccasion(scene: Scene, habits: Habits): Promise<void> {
   await Promise.all(visits);
 }
 
-async function playVisit(scene: Scene, habits: Habits, device: Device, startMs: number): Promise<void> {
+export async function playVisit(scene: Scene, habits: Habits, device: Device, startMs: number): Promise<void> {
   const { world, random } = scene;
   await sleep(startMs);
-  const lastsMs = random.int(2500, random.chance(0.15) ? 25_000 : 11_000);
+  const lastsMs = random.int(2500, random.chance(0.15) ? habits.longVisitMs : 11_000);
   const tab = world.newTab(device);
   const loading = world.load(tab);
 
@@ -93,7 +99,7 @@ async function playVisit(scene: Scene, habits: Habits, device: Device, startMs: 
     const page = await loading;
     if (!page?.isOpen) return;
     if (own.random.chance(habits.cutOff)) tab.afterSteps(someSteps(own.random, 100));
-    await playOne(actions, { ...own, page }, tab.name);
+    await playOne(habits.actions, { ...own, page }, tab.name);
   };
   const suffer = async (own: Scene): Promise<void> => {
     await sleep(oneOf(own.random, 0, own.random.int(0, 3000), own.random.int(0, lastsMs)));

@@ -4,7 +4,7 @@ import { clock } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
 
 export interface Edit {
-  readonly kind: 'title' | 'text' | 'photo' | 'delete' | 'restore';
+  readonly kind: 'title' | 'increment' | 'text' | 'photo' | 'delete' | 'restore';
   /** Such as `title7`. The written value has it, so a tab shows which edits have reached it. */
   readonly name: string;
   readonly author: Device;
@@ -39,6 +39,8 @@ export class Ledger {
   readonly moving = new Set<Device>();
   /** The lost phone, once it is shut out. */
   finder: Device | undefined;
+  /** In the order in which they were made. */
+  readonly increments: Edit[] = [];
 
   get edits(): Edit[] {
     return [...this.#edits.values()];
@@ -58,6 +60,7 @@ export class Ledger {
       holders: new Map(),
     };
     this.#edits.set(edit.name, edit);
+    if (kind === 'increment') this.increments.push(edit);
     for (const earlier of replaces.flatMap((each) => [each, ...each.restoredBy]))
       (edit.isOfFinder ? earlier.harmedBy : earlier.replacedBy).push(edit);
     for (const { restoredBy } of replaces)
@@ -88,9 +91,9 @@ export class Ledger {
     return this.moving.has(device) ? [] : this.heldBy(device, at);
   }
 
-  /** The device is lost, or its user has agreed to lose its data. */
-  forgetDevice(device: Device): void {
-    for (const { holders } of this.edits) holders.delete(device);
+  /** The device is lost, or its user has agreed to lose its data. A backup loses only what has come `since` then. */
+  forgetDevice(device: Device, since = 0): void {
+    for (const { holders } of this.edits) if ((holders.get(device) ?? 0) >= since) holders.delete(device);
   }
 
   /** A device that is shut out has made these edits. So the room owes none of them, and they excuse no loss. */

@@ -7,6 +7,8 @@ export const dayMs = 86_400_000;
 
 export interface Violation {
   readonly check: string;
+  /** In ms since the start of the run. */
+  readonly at: number;
   readonly text: string;
 }
 
@@ -47,7 +49,7 @@ export class Log {
   readonly report = (check: string, text: string): void => {
     if (this.violations.some((earlier) => earlier.check === check)) return;
     this.detail(`VIOLATION of ${check}: ${text}`);
-    this.violations.push({ check, text: `${time()}: ${text}` });
+    this.violations.push({ check, at: Math.round(clock.now), text: `${time()}: ${text}` });
     this.onViolation(check);
   };
 

@@ -7,7 +7,8 @@
  *   --from N        begin with this seed (1)
  *   --devices N     give each room so many devices; by default, a seed draws 2 to 6, and rarely up to 18
  *   --rescues       also draw new secrets, lost phones, log-outs, new server names, backups, freed files and wrong clocks
- *   --mixed         like --rescues for every fourth seed
+ *   --everyday      draw months of short visits that edit only a list, and also check what grows with a room's age
+ *   --mixed         like --rescues for every fourth seed, and like --everyday for every eighth
  *   --story TEXT    play the scripted stories with this in their title; a seed then draws only names and delays
  *   --messages      like --trace, with the messages of all nodes
  *   --workers N     use N processes (2)
@@ -26,6 +27,7 @@ const { values } = parseArgs({
     seed: { type: 'string' },
     devices: { type: 'string' },
     rescues: { type: 'boolean' },
+    everyday: { type: 'boolean' },
     mixed: { type: 'boolean' },
     story: { type: 'string' },
     trace: { type: 'boolean' },
@@ -42,9 +44,14 @@ function whole(name: string, text: string, least = 1): number {
   throw new UsageError(`--${name} must be a whole number from ${least} on, not '${text}'`);
 }
 
+function kindOf(seed: number): Pick<Task, 'rescues' | 'everyday'> {
+  const { rescues, everyday, mixed } = values;
+  return rescues || everyday || !mixed ? { rescues, everyday } : { rescues: seed % 4 === 3, everyday: seed % 8 === 2 };
+}
+
 function tasksOf(titles: readonly string[]): Task[] {
   const { seed, story: text, messages } = values;
-  const hasRescues = (each: number) => values.rescues || (values.mixed && each % 4 === 3);
+  if (values.rescues && values.everyday) throw new UsageError('--rescues or --everyday, not both');
   const from = seed === undefined ? whole('from', values.from) : whole('seed', seed);
   const length = whole('seeds', values.seeds ?? ((seed ?? text) === undefined ? '20' : '1'));
   const devices = values.devices === undefined ? undefined : whole('devices', values.devices, 2);
@@ -52,12 +59,12 @@ function tasksOf(titles: readonly string[]): Task[] {
   const stories = text === undefined ? [undefined] : titles.filter((title) => title.includes(text));
   if (stories.length === 0) throw new UsageError(`no story has '${text}' in its title`);
   return stories.flatMap((story) =>
-    Array.from({ length }, (_, at) => ({ seed: from + at, story, devices, rescues: hasRescues(from + at), trace })),
+    Array.from({ length }, (_, at) => ({ seed: from + at, story, devices, ...kindOf(from + at), trace })),
   );
 }
 
-const commandOf = ({ seed, devices, rescues, story }: Task): string =>
-  `npm run sim -- histories --seed ${seed}${devices ? ` --devices ${devices}` : ''}${rescues ? ' --rescues' : ''}${story ? ` --story "${story}"` : ''} --trace`;
+const commandOf = ({ seed, devices, rescues, everyday, story }: Task): string =>
+  `npm run sim -- histories --seed ${seed}${devices ? ` --devices ${devices}` : ''}${rescues ? ' --rescues' : ''}${everyday ? ' --everyday' : ''}${story ? ` --story "${story}"` : ''} --trace`;
 
 const totals = { seeds: 0, failedSeeds: [] as number[], processorMs: 0, counts: {} as Record<string, number> };
 

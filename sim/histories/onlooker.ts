@@ -3,7 +3,6 @@
  * - `shown-lost`: a tab shows what it has shown before, and soon what its device had when it opened.
  * - `same-list`: tabs that have been open together for a few seconds show the same list.
  */
-import { checkSameList } from '../everyday/list-checkers.ts';
 import { type Edit, flawsOf, isHarmed, type Ledger } from './ledger.ts';
 import type { Log } from './log.ts';
 import type { Page } from './page.ts';
@@ -39,6 +38,11 @@ export class Onlooker {
     this.#calmFrom = Math.max(this.#calmFrom, clock.now + ms);
   }
 
+  /** The time since the last edit, arrival or excuse. */
+  get calmMs(): number {
+    return clock.now - this.#calmFrom;
+  }
+
   look(page: Page): void {
     const { shown, tab, shownAt, editedAt } = page;
     this.excuse(editedAt - clock.now);
@@ -59,17 +63,22 @@ export class Onlooker {
 
   /** These pages can reach each other. */
   compare(pages: readonly Page[]): void {
-    if (pages.length < 2 || clock.now - this.#calmFrom < patience.equal) return;
-    const [first, ...others] = pages.map(listOf);
-    for (const other of others) if (first) checkSameList(first, other, this.#log.report);
+    const [first, ...others] = pages;
+    if (first === undefined || others.length === 0 || this.calmMs < patience.equal) return;
+    const expected = listOf(first);
+    for (const other of others) {
+      const list = listOf(other);
+      const id = [...expected.keys(), ...list.keys()].find((each) => expected.get(each) !== list.get(each));
+      if (id === undefined) continue;
+      const [one, two] = [expected, list].map((each) => each.get(id) || 'missing');
+      this.#log.report('same-list', `${id} is still ${one} on ${first.tab.name}, and ${two} on ${other.tab.name}`);
+    }
     this.#log.count('lists compared');
   }
 }
 
-function listOf(page: Page) {
-  const titlesOf = (id: string) => page.titlesOf(id).map(({ name }) => name);
-  return {
-    by: page.tab.name,
-    items: new Map([...page.items.keys()].map((id) => [id, { value: titlesOf(id).join() }])),
-  };
+function listOf(page: Page): Map<string, string> {
+  const namesOf = (edits: readonly Edit[]): string => edits.map(({ name }) => name).join();
+  const titles = new Map([...page.items.keys()].map((id) => [id, namesOf(page.titlesOf(id))]));
+  return titles.set('the count', namesOf(page.increments));
 }

@@ -26,7 +26,11 @@ export const storedAfterMs = 1000;
 interface Item {
   readonly title: string;
   readonly photo?: FileReference;
+  readonly count?: number;
 }
+
+/** Counters are items too. Each increment adds another power of two, so a count shows which increments have reached its tab. */
+const counters = { prefix: 'counter-', bits: 50 };
 
 export type PageOptions = Partial<StoreOptions<unknown>>;
 
@@ -94,8 +98,23 @@ export class Page {
     return this.tab.call(() => openSync(this.store).snapshot());
   }
 
+  /** Without the counters. */
   get items(): ReadonlyMap<string, Item> {
-    return this.tab.call(() => this.list.snapshot().items);
+    const { items } = this.tab.call(() => this.list.snapshot());
+    return new Map([...items].filter(([id]) => !id.startsWith(counters.prefix)));
+  }
+
+  /** `counter`: each count is a sum of increments that tabs have made. */
+  get increments(): Edit[] {
+    const shown: Edit[] = [];
+    for (let first = 0; first < this.#ledger.increments.length; first += counters.bits) {
+      const made = this.#ledger.increments.slice(first, first + counters.bits);
+      const count = this.tab.call(() => this.list.get(counters.prefix + first)?.count ?? 0);
+      if (count < 0 || count >= 2 ** made.length)
+        this.#log.report('counter', `${this.tab.name} counts ${count}, which is no sum of the increments`);
+      shown.push(...made.filter((_, bit) => (BigInt(count) >> BigInt(bit)) & 1n));
+    }
+    return shown;
   }
 
   /** With those that have lost a conflict. */
@@ -119,7 +138,7 @@ export class Page {
 
   get shown(): Set<Edit> {
     const titles = [...this.items.keys()].flatMap((id) => this.titlesOf(id));
-    return new Set([...titles, ...this.passages.map(({ edit }) => edit)]);
+    return new Set([...titles, ...this.increments, ...this.passages.map(({ edit }) => edit)]);
   }
 
   add(fields: Omit<Item, 'title'> = {}): Promise<Edit> {
@@ -132,6 +151,21 @@ export class Page {
 
   delete(id: string): Promise<Edit> {
     return this.#edit('delete', this.titlesOf(id), () => this.list.delete(id));
+  }
+
+  /** If the tab lacks the current counter, it seeds that first. */
+  async count(): Promise<void> {
+    const { length } = this.#ledger.increments;
+    const bit = length % counters.bits;
+    const id = counters.prefix + (length - bit);
+    if (!this.tab.call(() => this.list.get(id))) {
+      this.editedAt = clock.now;
+      await this.tab.do(() => this.list.seed(id, { title: '', count: 0 }).catch(this.#failed));
+      // Another tab may have taken the bit meanwhile.
+      if (this.isOpen && this.tab.call(() => this.list.get(id))) await this.count();
+      return;
+    }
+    await this.#edit('increment', [], () => this.list.increment(id, 'count', 2 ** bit));
   }
 
   type(length = 10): Promise<Edit> {
@@ -199,7 +233,7 @@ export class Page {
     const edit = this.#ledger.add(kind, tab.device, replaces);
     this.#log.note(`${tab.name} writes ${[edit, ...replaces].map(({ name }) => name).join(' over ')}`);
     this.#log.count(kind);
-    if (kind === 'title' || kind === 'delete') this.editedAt = clock.now;
+    if (kind === 'title' || kind === 'delete' || kind === 'increment') this.editedAt = clock.now;
     this.storesSoon(edit);
     await tab.do(async () => {
       const writing = write(edit);

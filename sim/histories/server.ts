@@ -39,10 +39,10 @@ OpenRooms.prototype.wake = function (room, address) {
 
 export class Server implements Machine {
   readonly line = new Line({ up: 1000, down: 1000, roundTripMs: 0 });
-  readonly hasKeeper: boolean;
   /** The keeper's folder. */
   readonly folder: string;
-  /** These two take effect at the next start. */
+  /** These three take effect at the next start. */
+  hasKeeper: boolean;
   readonly environment: Record<string, string> = { TABRING_KEEPER_IDLE_MS: '1000' };
   host = 'server.invalid';
   skewMs = 0;

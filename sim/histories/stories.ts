@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { eraseRoom, listRooms, pageLink, revokeInvitation } from '../../src/index.ts';
 import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
 import { dayStories } from './day-stories.ts';
+import { everydayStories } from './everyday/stories.ts';
 import { groupStories } from './group-stories.ts';
 import type { Edit } from './ledger.ts';
 import { type Page, roomName, storedAfterMs } from './page.ts';
@@ -35,6 +36,7 @@ async function interruptedUpload(world: World): Promise<void> {
 export const stories: Readonly<Record<string, Story>> = {
   ...rescueStories,
   ...dayStories,
+  ...everydayStories,
   ...groupStories,
   ...sleepStories,
 

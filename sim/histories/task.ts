@@ -1,5 +1,7 @@
 /** The requests to a worker, and its answers. */
 import type { Violation } from './log.ts';
+import type { Figures } from './shop/measure.ts';
+import type { WeekSetup } from './shop/setup.ts';
 
 export interface Task {
   readonly seed: number;
@@ -8,6 +10,9 @@ export interface Task {
   readonly devices?: number | undefined;
   /** In place of a history: measures the traffic in such a group. */
   readonly group?: { readonly devices: number; readonly hasKeeper: boolean };
+  /** In place of a history: measures days in the room of a shop. */
+  readonly shop?: WeekSetup;
+  readonly everyday?: boolean | undefined;
   readonly rescues?: boolean | undefined;
   /** The run ends when this check fails, since a broken product makes the rest slow. */
   readonly endsAt?: string;
@@ -19,6 +24,10 @@ export interface Outcome {
   readonly counts: Readonly<Record<string, number>>;
   /** For a `group`: one phone's bytes, by work. */
   readonly costs?: Readonly<Record<string, number>>;
+  /** For a `shop`. */
+  readonly figures?: Figures;
+  readonly steps: number;
+  readonly simulatedMs: number;
   readonly hash: string;
   readonly processorMs: number;
 }

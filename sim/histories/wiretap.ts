@@ -1,4 +1,4 @@
-/** Listens to the steps of all cores, for `sent-once` and for `--messages`. No other check looks below the public API. */
+/** Listens to the steps of all cores, for `--messages` and for what the public API does not show: traffic, metadata and copies. */
 import type { Dot, NodeId } from '../../src/core/ids.ts';
 import { RingNode } from '../../src/core/node.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
@@ -10,7 +10,7 @@ import { callingProgram } from './platform/program.ts';
 import { type ObservedNode, SentOnceChecker } from './sent-once.ts';
 
 /** The links and the disk of a node, as its steps show them. */
-class TappedNode implements ObservedNode {
+export class TappedNode implements ObservedNode {
   readonly program = callingProgram();
   readonly name = this.program.name;
   readonly core: RingNode;
@@ -20,6 +20,10 @@ class TappedNode implements ObservedNode {
 
   constructor(core: RingNode) {
     this.core = core;
+  }
+
+  get id(): NodeId {
+    return this.core.env.self;
   }
 
   stepped(input: Input, { writes }: Ready): void {
@@ -40,8 +44,12 @@ class TappedNode implements ObservedNode {
     return this.program.state !== 'ended' && this.#peers.has(peer);
   }
 
+  entry(key: string): Entry | undefined {
+    return this.#disk.get(key)?.entry;
+  }
+
   knows(key: string, dot: Dot): boolean {
-    return covers(this.#disk.get(key)?.entry?.seen ?? [], dot);
+    return covers(this.entry(key)?.seen ?? [], dot);
   }
 
   committedAt(key: string): number {
@@ -53,13 +61,22 @@ class TappedNode implements ObservedNode {
   }
 }
 
+export type StepListener = (node: TappedNode, input: Input, ready: Ready) => void;
+
+export interface Wiretap {
+  /** The latest run of each node, also if it has ended. */
+  readonly nodes: ReadonlyMap<NodeId, TappedNode>;
+  readonly listeners: StepListener[];
+}
+
 const { step } = RingNode.prototype;
 
 const shortened = (_: string, value: unknown): unknown =>
   value instanceof Uint8Array ? `${value.length} bytes` : value;
 
 /** Replaces the tap of the previous run. */
-export function tapCores(log: Log, tracesMessages: boolean): void {
+export function tapCores(log: Log, tracesMessages: boolean): Wiretap {
+  const listeners: StepListener[] = [];
   const nodes = new Map<NodeId, TappedNode>();
   const checker = new SentOnceChecker(nodes, log);
   const tapped = (core: RingNode, id: NodeId): TappedNode => {
@@ -77,6 +94,7 @@ export function tapCores(log: Log, tracesMessages: boolean): void {
     const node = tapped(this, self);
     node.stepped(input, ready);
     checker.stepped(self, input, ready);
+    for (const listener of listeners) listener(node, input, ready);
     if (!tracesMessages) return ready;
     const nameOf = (id: NodeId): string => nodes.get(id)?.name ?? id;
     if ('peer' in input) log.detail(`  ${node.name}: ${input.type} ${nameOf(input.peer)}`);
@@ -84,4 +102,5 @@ export function tapCores(log: Log, tracesMessages: boolean): void {
       log.detail(`  ${node.name} > ${nameOf(to)}: ${JSON.stringify(message, shortened).slice(0, 400)}`);
     return ready;
   };
+  return { nodes, listeners };
 }

@@ -5,48 +5,61 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { format } from 'node:util';
 import { defaultOptions } from '../../src/core/config.ts';
+import { playMonths } from './everyday/months.ts';
 import { groupCosts } from './group-costs.ts';
 import { drawsKeeper, playHistory } from './history.ts';
 import { Log } from './log.ts';
 import { clock } from './platform/clock.ts';
 import { seedPlatform } from './platform/globals.ts';
+import { measure } from './shop/measure.ts';
 import { stories } from './stories.ts';
+import { type Story, unkept } from './story.ts';
 import type { Outcome, Request, Task } from './task.ts';
 import { tapCores } from './wiretap.ts';
 import { World } from './world.ts';
 
-const { partitions } = defaultOptions;
+/** A run may change the defaults, for settings that `openStore` does not take. */
+const productOptions = { ...defaultOptions };
+/** The shop is never empty, so it needs more tasks than a history may take. */
+const shopTasksPerDay = 500_000_000;
 const print = console.log;
 let log = new Log();
 
+type Measurements = Pick<Outcome, 'costs' | 'figures'>;
+
+/** Undefined if the seed draws a history. */
+function storyOf({ story: title, group, shop }: Task, measured: (result: Measurements) => void): Story | undefined {
+  if (shop) return unkept(async (world) => measured({ figures: await measure(world, shop) }));
+  if (group) return { ...group, play: async (world) => measured({ costs: await groupCosts(world, group.devices) }) };
+  if (title !== undefined && !stories[title]) throw new Error(`there is no story "${title}"`);
+  return title === undefined ? undefined : stories[title];
+}
+
 async function play(task: Task): Promise<Outcome> {
-  const { seed, story: title, group, trace } = task;
+  const { seed, trace } = task;
   const before = process.cpuUsage();
-  const measured: { costs?: Record<string, number> } = {};
-  const measuring = group && {
-    hasKeeper: group.hasKeeper,
-    play: async (world: World) => {
-      measured.costs = await groupCosts(world, group.devices);
-    },
-  };
-  const story = title === undefined ? measuring : stories[title];
-  if (title !== undefined && !story) throw new Error(`there is no story "${title}"`);
+  const measured: Measurements = {};
+  const story = storyOf(task, (result) => Object.assign(measured, result));
+  const playDrawn = task.everyday ? playMonths : playHistory;
   const scratch = mkdtempSync(join(import.meta.dirname, 'run-'));
   log = new Log(trace && print);
-  // As in everyday rooms, most rings have fewer partitions, which is cheaper.
-  Object.assign(defaultOptions, { partitions: story || seed % 20 === 0 ? partitions : 16 });
+  // Most rings have fewer partitions, which is cheaper.
+  Object.assign(defaultOptions, productOptions, !story && seed % 20 !== 0 && { partitions: 16 });
   seedPlatform(seed);
-  tapCores(log, trace === 'messages');
+  const wiretap = tapCores(log, trace === 'messages');
   let world: World | undefined;
   await clock
-    .run(async () => {
-      world = new World(log, scratch, story?.hasKeeper ?? drawsKeeper(seed));
-      await world.server.start();
-      const found = new Promise<void>((resolve) => {
-        log.onViolation = (check) => check === task.endsAt && resolve();
-      });
-      await Promise.race([story ? story.play(world) : playHistory(world, task), found]);
-    })
+    .run(
+      async () => {
+        world = new World(log, wiretap, scratch, story?.hasKeeper ?? drawsKeeper(seed));
+        await world.server.start();
+        const found = new Promise<void>((resolve) => {
+          log.onViolation = (check) => check === task.endsAt && resolve();
+        });
+        await Promise.race([story ? story.play(world) : playDrawn(world, task), found]);
+      },
+      task.shop && shopTasksPerDay * Math.ceil(task.shop.days),
+    )
     .catch(log.failed);
   world?.end();
   rmSync(scratch, { recursive: true });
@@ -54,6 +67,8 @@ async function play(task: Task): Promise<Outcome> {
   return {
     violations: log.violations,
     counts: log.counts,
+    steps: clock.tasks,
+    simulatedMs: clock.now,
     hash: log.hash,
     processorMs: (user + system) / 1000,
     ...measured,

@@ -8,6 +8,7 @@ import { Device } from './platform/device.ts';
 import type { Speed } from './platform/line.ts';
 import { Tab } from './platform/tab.ts';
 import { pageOrigin, Server } from './server.ts';
+import type { Wiretap } from './wiretap.ts';
 
 export const phoneLine: Speed = { up: 1, down: 8, roundTripMs: 100 };
 
@@ -24,6 +25,7 @@ export interface Watcher {
 
 export class World {
   readonly log: Log;
+  readonly wiretap: Wiretap;
   readonly server: Server;
   readonly ledger = new Ledger();
   readonly onlooker: Onlooker;
@@ -40,8 +42,9 @@ export class World {
   #deviceCount = 0;
   #tabCount = 0;
 
-  constructor(log: Log, scratch: string, hasKeeper: boolean) {
+  constructor(log: Log, wiretap: Wiretap, scratch: string, hasKeeper: boolean) {
     this.log = log;
+    this.wiretap = wiretap;
     this.server = new Server(scratch, hasKeeper);
     this.onlooker = new Onlooker(this.ledger, log);
     setInterval(() => this.#look(), lookMs);

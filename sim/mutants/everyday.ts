@@ -17,52 +17,61 @@ const inScenarios: readonly Mutant[] = [
   },
 ];
 
-const inSeeds: readonly Mutant[] = [
+const inHistories: readonly Mutant[] = [
   {
     name: 'everyday: a list opens only when it is live',
     file: 'hold/held-view.ts',
     find: 'if (!waits)',
     replace: "if (!waits && status === 'live')",
+    inHistories: { check: 'no-list', everyday: true },
   },
   {
     name: 'everyday: equal holders list all their keys again and again',
     file: 'prefix/source.ts',
     find: 'const isEager =',
     replace: 'if (this.node !== this.#env.self) this.foreign = allBuckets; const isEager =',
-    seed: 6,
+    inHistories: { check: 'traffic', story: 'everyday: devices with equal lists send little in a long meeting' },
   },
-];
-
-/** These need rare visits, or are in the model, which the simulator imports itself. So a test runs the simulator with them. */
-const inTest: readonly Mutant[] = [
   {
     name: 'everyday: an heir leaves out the deletes of a closed tab',
     file: 'repair/inheritance.ts',
     find: 'states.map(',
     replace: 'states.filter(({ live }) => live.length > 0).map(',
+    inHistories: {
+      check: 'own-disk',
+      story: '[ID-2] everyday: edits and deletes of a second tab show in the next visit',
+    },
   },
   {
     name: 'everyday: no one-timer is ever removed',
     file: 'membership/attendance.ts',
     find: 'this.#gone = this.#findGone();',
     replace: '',
+    inHistories: {
+      check: 'members',
+      story: '[MEM-34] everyday: one-timers who each meet one regular do not pile up in its ring',
+    },
   },
   {
     name: 'everyday: a merge drops what the third device has counted',
     file: '../collection/item/counter.ts',
     find: 'const all = counters.flatMap(',
     replace: 'const all = counters.slice(0, 2).flatMap(',
+    inHistories: { check: 'shown-lost', everyday: true },
   },
   {
     name: 'everyday: a counter grows with each increment',
     file: '../collection/item/counter.ts',
     find: 'const own = shares[at];',
     replace: 'const own = shares[-1];',
+    inHistories: {
+      check: 'metadata',
+      story: '[COLL-7] [COLL-9] everyday: a counter is exact and small after 200 visits of three devices',
+    },
   },
 ];
 
 export const everyday: readonly Mutant[] = [
-  ...inSeeds.map((mutant) => ({ ...mutant, isEveryday: true })),
+  ...inHistories,
   ...inScenarios.map((mutant) => ({ ...mutant, test: 'sim/scenarios/holds.test.ts' })),
-  ...inTest.map((mutant) => ({ ...mutant, test: 'sim/run/everyday.test.ts' })),
 ];

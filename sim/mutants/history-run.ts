@@ -7,7 +7,7 @@ import type { InHistories, Mutant } from './mutant.ts';
 
 export async function huntInHistories(
   mutant: Mutant,
-  { check, story, rescues }: InHistories,
+  { check, story, rescues, everyday }: InHistories,
   most: number,
 ): Promise<HuntResult> {
   const change = anchored(mutant, coreSources());
@@ -16,7 +16,7 @@ export async function huntInHistories(
   );
   const sound = await Runner.start();
   const fails = async (runner: Runner, seed: number): Promise<boolean> =>
-    (await runner.play({ seed, story, rescues, endsAt: check })).violations.some(
+    (await runner.play({ seed, story, rescues, everyday, endsAt: check })).violations.some(
       (violation) => violation.check === check,
     );
   const seeds = [...new Set([mutant.seed ?? 1, ...Array.from({ length: story ? 1 : most }, (_, at) => at + 1)])];

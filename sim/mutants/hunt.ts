@@ -3,9 +3,7 @@
  * core has none with the same plan.
  */
 import { RingNode } from '../../src/core/node.ts';
-import { drawCalendar } from '../everyday/calendar.ts';
-import { simulateEveryday } from '../run/everyday.ts';
-import { type Outcome, simulate } from '../run/run.ts';
+import { simulate } from '../run/run.ts';
 import type { CreateCore } from '../world/host.ts';
 import { makePlan, type Plan, withLiars } from '../world/plan.ts';
 import type { Mutant, Needs } from './mutant.ts';
@@ -35,37 +33,25 @@ export function hunt(mutant: Mutant, core: CreateCore, about: Hunt, progress?: (
   for (const seed of new Set([...first, ...all])) {
     tried += 1;
     progress?.();
-    const trial = trialOf(mutant, seed, about);
-    const by = firstObjection(trial, core);
-    if (by !== undefined && isSound(trial)) return { killed: true, seeds: tried, seed, by };
+    const plan = { ...planFor(seed, about, mutant.needs), endsAtViolation: true };
+    const by = firstObjection(plan, core);
+    if (by !== undefined && isSound(plan)) return { killed: true, seeds: tried, seed, by };
   }
   return { killed: false, seeds: tried, by: '' };
 }
 
-/** One run, for any core. Equal runs have the same name. */
-interface Trial {
-  readonly name: string;
-  run(core: CreateCore): Outcome;
-}
-
-function trialOf({ isEveryday, needs }: Mutant, seed: number, about: Hunt): Trial {
-  if (isEveryday) return { name: `everyday ${seed}`, run: (core) => simulateEveryday(drawCalendar(seed), core) };
-  const plan = { ...planFor(seed, about, needs), endsAtViolation: true };
-  return { name: JSON.stringify(plan), run: (core) => simulate(plan, core) };
-}
-
 /** If a planted bug uses a name that does not exist, that is an error in its text, and no kill. */
-function firstObjection(trial: Trial, core: CreateCore): string | undefined {
-  const [violation] = trial.run(core).violations;
+function firstObjection(plan: Plan, core: CreateCore): string | undefined {
+  const [violation] = simulate(plan, core).violations;
   if (violation?.text.startsWith('ReferenceError')) throw new Error(violation.text);
   return violation?.checker;
 }
 
 const soundness = new Map<string, boolean>();
 
-function isSound(trial: Trial): boolean {
-  const { name } = trial;
-  const known = soundness.get(name) ?? firstObjection(trial, (options) => new RingNode(options)) === undefined;
+function isSound(plan: Plan): boolean {
+  const name = JSON.stringify(plan);
+  const known = soundness.get(name) ?? firstObjection(plan, (options) => new RingNode(options)) === undefined;
   soundness.set(name, known);
   return known;
 }

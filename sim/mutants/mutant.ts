@@ -16,8 +16,6 @@ export interface Mutant extends Change {
   readonly seed?: number;
   /** The settings that a plan must have for the bug to matter. */
   readonly needs?: Needs;
-  /** If true, the seeds are those of `--everyday`. */
-  readonly isEveryday?: boolean;
   /** A file with a test that shows the bug, if hardly any run of the simulator does. */
   readonly test?: string;
   /** If set, the seeds are those of `histories`. */
@@ -31,6 +29,8 @@ export interface InHistories {
   readonly story?: string;
   /** If true, the seeds are those of `--rescues`. */
   readonly rescues?: boolean;
+  /** If true, the seeds are those of `--everyday`. */
+  readonly everyday?: boolean;
 }
 
 export interface Needs {

@@ -1,16 +1,14 @@
 /** Bugs of the sync state. */
 import type { Mutant } from './mutant.ts';
 
-const inSeeds: readonly Mutant[] = [
+export const unsynced: readonly Mutant[] = [
   {
     name: 'everyday: a node that opens takes all its entries for synced',
     file: 'unsynced/unsynced.ts',
     find: 'if (this.isUnsyncedOnDisk(entry)) this.#addEntry(key, entry);',
     replace: '',
+    inHistories: { check: 'says-synced', everyday: true },
   },
-];
-
-const inTest: readonly Mutant[] = [
   {
     name: 'everyday: another tab of the device makes a write synced',
     file: 'unsynced/devices.ts',
@@ -23,6 +21,10 @@ const inTest: readonly Mutant[] = [
     file: 'unsynced/unsynced.ts',
     find: "if (before !== 'keeper')",
     replace: "if (before === 'devices')",
+    inHistories: {
+      check: 'says-synced',
+      story: '[SYNC-6] everyday: a keeper that has lost its folder gets all keys again',
+    },
   },
   {
     name: 'everyday: only an ack makes a write synced',
@@ -31,9 +33,4 @@ const inTest: readonly Mutant[] = [
     replace: 'of states.slice(0, 0)',
     test: 'sim/scenarios/unsynced.test.ts',
   },
-];
-
-export const unsynced: readonly Mutant[] = [
-  ...inSeeds.map((mutant) => ({ ...mutant, isEveryday: true })),
-  ...inTest.map((mutant) => ({ test: 'sim/run/everyday-sync.test.ts', ...mutant })),
 ];

@@ -1,61 +1,52 @@
-/** One run of an everyday room (sim/everyday). Invariant: the outcome depends only on the calendar and the core. */
-import { AcksChecker } from '../checkers/acks.ts';
-import { AdmissionChecker } from '../checkers/admission.ts';
-import { AvailableChecker } from '../checkers/available.ts';
-import { BoundsChecker } from '../checkers/bounds.ts';
-import { DropsChecker } from '../checkers/drops.ts';
-import { ForgottenChecker } from '../checkers/forgotten.ts';
-import { UnsyncedChecker } from '../checkers/unsynced.ts';
-import { ValuesChecker } from '../checkers/values.ts';
-import { VersionsChecker } from '../checkers/versions.ts';
-import { WritersChecker } from '../checkers/writers.ts';
-import type { Calendar } from '../everyday/calendar.ts';
-import { MembersChecker, MetadataChecker, TrafficChecker } from '../everyday/growth.ts';
-import { Room } from '../everyday/room.ts';
-import { Clients } from '../load/clients.ts';
-import type { CreateCore } from '../world/host.ts';
-import { World } from '../world/world.ts';
-import { Coverage } from './coverage.ts';
+/** `--everyday` plays histories (sim/histories/everyday), and reports them like the other runs. */
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { Runner } from '../histories/runner.ts';
+import type { Outcome as History, Task } from '../histories/task.ts';
+import type { Work } from './pool.ts';
+import { nodesOf, UsageError } from './replay.ts';
 import type { Outcome } from './run.ts';
-import { Story } from './story.ts';
 
-export function simulateEveryday(calendar: Calendar, create: CreateCore, trace?: (line: string) => void): Outcome {
-  const world = new World(calendar.plan, create);
-  const story = trace && new Story(world, trace);
-  if (story) world.observe(story);
-  const clients = new Clients(world);
-  world.observe(
-    new WritersChecker(world),
-    clients,
-    new Coverage(world),
-    new VersionsChecker(world),
-    new DropsChecker(world),
-    new AcksChecker(world),
-    new ForgottenChecker(world),
-    new AdmissionChecker(world),
-    new BoundsChecker(world),
-    new AvailableChecker(world, clients),
-    new ValuesChecker(world),
-    new UnsyncedChecker(world),
-    new MembersChecker(world),
-    new MetadataChecker(world),
-    new TrafficChecker(world),
-  );
-  const room = new Room(world, clients, calendar);
-  for (const occasion of calendar.occasions) if (!world.broken) world.attempt(() => room.play(occasion));
-  story?.end();
-  const operations = world.log.count;
+/** The names of faults in the totals, and their events. */
+const faultEvents = {
+  'device-lost': 'a device is replaced',
+  'device-restored': 'a device is restored',
+  'keeper-lost': 'the keeper is emptied',
+  'keeper-restored': 'the keeper is restored',
+};
+
+export async function workEveryday(workers: number, about: Work, trace?: Task['trace']): Promise<void> {
+  if (findNewerNode() === undefined) throw new UsageError(withoutNewerNode);
+  await Promise.all(Array.from({ length: workers }, () => playSeeds(about, trace)));
+}
+
+async function playSeeds({ next, done, settings, twice }: Work, trace: Task['trace']): Promise<void> {
+  const runner = await Runner.start();
+  try {
+    for (let seed = next(); seed !== undefined; seed = next()) {
+      const task = { seed, devices: nodesOf(seed, settings), everyday: true };
+      const history = await runner.play({ ...task, trace });
+      const again = twice ? (await runner.play(task)).hash === history.hash : undefined;
+      done({ outcome: outcomeOf(seed, history), again });
+    }
+  } finally {
+    await runner.close();
+  }
+}
+
+function outcomeOf(seed: number, { violations, counts, hash, steps, simulatedMs }: History): Outcome {
+  const sum = (...names: string[]): number => names.reduce((total, name) => total + (counts[name] ?? 0), 0);
+  const operations = sum('title', 'delete', 'increment');
   return {
-    seed: calendar.plan.seed,
-    events: world.steps,
-    simulatedMs: world.now,
+    seed,
+    events: steps,
+    simulatedMs,
     operations,
-    scheduled: { faults: Object.values(room.faults).reduce((sum, count) => sum + count, 0), operations },
-    faults: room.faults,
-    violations: world.violations,
-    coverage: Object.fromEntries([...world.marks].sort()),
+    scheduled: { faults: sum(...Object.values(faultEvents)), operations },
+    faults: Object.fromEntries(Object.entries(faultEvents).map(([fault, event]) => [fault, sum(event)])),
+    violations: violations.map(({ check, at, text }) => ({ checker: check, at, text })),
+    coverage: counts,
     sets: {},
-    traceHash: world.hash.hex,
+    traceHash: hash,
     settledMs: undefined,
   };
 }

@@ -18,7 +18,7 @@
  *   --crowd         let most of 12 nodes be visitors with gateways
  *   --mesh          let all or some pairs of tabs never link, beside a kept node
  *   --collections   let each tab also edit a collection; it combines with all of the above
- *   --everyday      in place of load and faults: months of short visits by --nodes devices (2 to 30, most up to 5)
+ *   --everyday      play the seeds of `histories --everyday`, with --nodes devices (2 to 30, most up to 5)
  *   --only-faults 1-3,7, --only-operations 4    run only the faults and operations of these numbers, or none
  *   --workers N     use N processes (2)
  *   --twice         run each seed twice, and compare both runs to the last step
@@ -30,6 +30,7 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
+import { workEveryday } from './everyday.ts';
 import { work } from './pool.ts';
 import {
   commandOf,
@@ -123,6 +124,7 @@ async function main(): Promise<void> {
 function run(values: Values, settings: RunSettings): Promise<Totals> | Totals {
   if (values.seed === undefined) return many(values, settings);
   const seed = whole('seed', values.seed);
+  if (settings.everyday) return oneEveryday(seed, settings, values);
   return values.shrink ? shrunk(seed, settings) : one(seed, settings, values);
 }
 
@@ -133,6 +135,17 @@ function one(seed: number, settings: RunSettings, { trace, twice }: Values): Tot
   const again = twice ? outcomeOf(seed, settings).traceHash === outcome.traceHash : undefined;
   report({ outcome, again }, settings);
   return totalsOf(outcome, nodesOf(seed, settings), again);
+}
+
+async function oneEveryday(seed: number, settings: RunSettings, { trace, twice }: Values): Promise<Totals> {
+  const seeds = [seed];
+  let totals = noTotals(0);
+  const done = (run: Done): void => {
+    report(run, settings);
+    totals = totalsOf(run.outcome, nodesOf(seed, settings), run.again);
+  };
+  await workEveryday(1, { settings, twice, next: () => seeds.pop(), done }, trace ? 'events' : undefined);
+  return totals;
 }
 
 function shrunk(seed: number, settings: RunSettings): Totals {
@@ -159,7 +172,7 @@ async function many(values: Values, settings: RunSettings): Promise<Totals> {
     progressMs,
   );
   try {
-    await work(Math.min(whole('workers', values.workers ?? '2'), seeds), {
+    await (settings.everyday ? workEveryday : work)(Math.min(whole('workers', values.workers ?? '2'), seeds), {
       settings,
       twice: values.twice,
       next: () => (begun < seeds && share() < 1 ? from + begun++ : undefined),

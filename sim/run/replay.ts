@@ -3,7 +3,7 @@
  * settings, and parsing it gives the same settings.
  */
 import { RingNode } from '../../src/core/node.ts';
-import { drawCalendar, drawnDevices } from '../everyday/calendar.ts';
+import { drawnDevices } from '../histories/everyday/size.ts';
 import type { CreateCore } from '../world/host.ts';
 import {
   allFaultKinds,
@@ -20,7 +20,6 @@ import {
   withLiars,
   withMesh,
 } from '../world/plan.ts';
-import { simulateEveryday } from './everyday.ts';
 import { type Outcome, simulate } from './run.ts';
 
 export interface RunSettings {
@@ -43,7 +42,7 @@ export interface RunSettings {
   readonly mesh?: boolean;
   /** Whether each tab also edits a collection. */
   readonly collections?: boolean;
-  /** Whether the run is months of short visits. Then `nodes` counts devices, and no other setting applies. */
+  /** Whether the run is a history, which everyday.ts plays. Then `nodes` counts devices, and no other setting applies. */
   readonly everyday?: boolean;
 }
 
@@ -57,12 +56,10 @@ export class UsageError extends Error {}
 
 export function outcomeOf(seed: number, settings: RunSettings, trace?: (line: string) => void): Outcome {
   const create: CreateCore = (options) => new RingNode(options);
-  if (settings.everyday) return simulateEveryday(drawCalendar(seed, nodesOf(seed, settings)), create, trace);
   return simulate(planOf(seed, settings), create, trace);
 }
 
 export function planOf(seed: number, settings: RunSettings): Plan {
-  if (settings.everyday) return drawCalendar(seed, nodesOf(seed, settings)).plan;
   const { events, without, onlyFaults, onlyOperations, liars, churn, crowd } = settings;
   const drawn = sometimesBulk(sometimesBusy(makePlan(seed, nodesOf(seed, settings), events, without)));
   const linked = settings.mesh ? withMesh(drawn) : drawn;

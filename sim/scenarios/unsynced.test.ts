@@ -1,4 +1,4 @@
-/** Plain keys in rings with more members than copies. `UnsyncedChecker` watches each scenario, and sim/everyday has the collections. */
+/** Plain keys in rings with more members than copies. `UnsyncedChecker` watches each scenario, and sim/histories has the collections. */
 import { expect, test } from 'vitest';
 import type { Message } from '../../src/core/message.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';

@@ -653,19 +653,27 @@ export const walls = {
     imports: [core, 'sim/world', 'sim/load/{clients,collections,collection-tab}.ts'],
     tests: [cluster],
   },
-  'sim/everyday': {
-    is: 'months of short visits by a few devices, and what their lists must show',
-    imports: [core, 'src/collection/**', 'sim/world', 'sim/load'],
-    tests: ['sim/checkers/fixture.ts'],
-  },
+  'sim/histories/everyday': { is: 'months of short visits, and what must not grow with them', imports: 'anything' },
+  'sim/histories/shop': { is: 'days in a room that is never empty, and their figures', imports: 'anything' },
   'sim/histories/platform': {
     is: 'browsers and lines on a virtual clock, which know nothing of the product',
-    imports: ['sim/world/events.ts', 'sim/world/random.ts', 'fake-indexeddb', 'ws', 'node:*'],
+    imports: ['sim/world/events.ts', 'sim/world/random.ts', 'fake-indexeddb', 'idb', 'ws', 'node:*'],
   },
   'sim/histories': { is: 'seeded and scripted histories of the whole product', imports: 'anything' },
   'sim/run': {
     is: 'runs of many seeds, and how they are reported, replayed and shrunk',
-    imports: [core, 'sim/world', 'sim/load', 'sim/faults', 'sim/checkers', 'sim/everyday', 'valibot', 'node:*'],
+    imports: [
+      core,
+      'sim/world',
+      'sim/load',
+      'sim/faults',
+      'sim/checkers',
+      'sim/histories/{runner,task}.ts',
+      'sim/histories/everyday/size.ts',
+      'scripts/newer-node.mjs',
+      'valibot',
+      'node:*',
+    ],
   },
   'sim/scenarios': {
     is: 'tests of one behaviour each, in a small ring',
@@ -687,7 +695,6 @@ export const walls = {
     imports: [
       core,
       'sim/world',
-      'sim/everyday',
       'sim/histories',
       'sim/run',
       'scripts/newer-node.mjs',
@@ -709,10 +716,6 @@ export const walls = {
   'sim/experiments/hall': {
     is: 'a room of hundreds of tabs',
     imports: [core, 'sim/world', 'sim/load', 'sim/faults', 'sim/checkers', 'sim/experiments/paper', 'node:*'],
-  },
-  'sim/experiments/week': {
-    is: 'days in a room with many short visits',
-    imports: [core, 'sim/world', 'sim/load', 'sim/checkers', 'sim/experiments/paper', 'node:*'],
   },
   web: {
     is: 'shared by the whole page: router, words, languages, animals',

@@ -3,9 +3,6 @@ import { EventHeap } from '../../world/events.ts';
 
 const realImmediate = setImmediate;
 
-/** A run with more tasks does not end. */
-const tasksMax = 20_000_000;
-
 class Clock {
   /** In ms since the start of the run. */
   now = 0;
@@ -27,8 +24,8 @@ class Clock {
     this.#realWork.push(work.catch(() => undefined));
   }
 
-  /** Begins at 0, and runs tasks until `main` settles. */
-  async run(main: () => Promise<void>): Promise<void> {
+  /** Begins at 0, and runs tasks until `main` settles. A run with more than `tasksMax` counts as endless. */
+  async run(main: () => Promise<void>, tasksMax = 20_000_000): Promise<void> {
     this.#heap = new EventHeap();
     this.now = 0;
     let hasEnded = false;

@@ -57,6 +57,9 @@ const { transaction: begin } = fake.IDBDatabase.prototype;
 fake.IDBDatabase.prototype.transaction = function (...given: Parameters<typeof begin>) {
   const transaction = outsidePrograms(() => begin.apply(this, given)) as Transaction;
   connections.get(this)?.transactions.add(transaction);
+  // fake-indexeddb keeps all finished transactions, and scans them for each new one.
+  const database: { transactions: Transaction[] } = Object(this)._rawDatabase;
+  database.transactions = database.transactions.filter(({ _state }) => _state !== 'finished');
   return transaction;
 };
 

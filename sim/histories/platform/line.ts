@@ -80,12 +80,18 @@ export class Line {
   outages = 0;
   /** Without UDP, WebRTC reaches no other machine. */
   hasUdp = true;
+  /** During a network partition, WebRTC reaches only the lines with the same island. */
+  island: object | undefined;
   #state: LineState = 'up';
 
   constructor({ up, down, roundTripMs }: Speed) {
     this.up = new Wire(up);
     this.down = new Wire(down);
     this.roundTripMs = roundTripMs;
+  }
+
+  reaches(other: Line): boolean {
+    return this.island === other.island;
   }
 
   get state(): LineState {

@@ -101,7 +101,12 @@ export class PeerConnection extends EventTarget {
 
   #toPeer(length: number, task: (peer: PeerConnection) => void): void {
     const peer = this.#peer;
+    if (peer && !this.#program.machine.line.reaches(peer.#program.machine.line)) this.#cutWith(peer);
     if (peer) this.#pipe?.send(length, () => peer.#program.step(() => peer.#isAlive && task(peer)));
+  }
+
+  #cutWith(peer: PeerConnection): void {
+    for (const end of [this, peer]) end.#pipe?.cut();
   }
 
   #check(): void {

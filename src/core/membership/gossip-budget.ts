@@ -3,7 +3,7 @@
  * told each change to all, their uplinks would carry nothing else for seconds.
  *
  * The invariant: a peer whose message was held back gets a `status` later, with which the exchange begins anew.
- * Tests: sim/run/everyday.test.ts.
+ * Tests: sim/histories/everyday/stories.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Measured, Sample } from './measure.ts';
-import { daysTable, figuresTable, thinChart } from './page.ts';
 import { figuresOf } from './summary.ts';
+import { daysTable, figuresTable, thinChart } from './tables.ts';
 import { day, hour, minute, second } from './visits.ts';
 
 const look = (at: number, about: Partial<Sample> = {}): Sample => ({

@@ -1,5 +1,5 @@
 /** The looks of some days as figures. Invariant: a figure without data is NaN, and a dash on the page. */
-import { quantile } from '../paper/stats.ts';
+import { quantile } from '../../experiments/paper/stats.ts';
 import type { Measured, Sample } from './measure.ts';
 import { day, hour } from './visits.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { quantile } from '../paper/stats.ts';
+import { quantile } from '../../experiments/paper/stats.ts';
 import { day, daysOf, hour, minute } from './visits.ts';
 
 describe('the visits of a week', () => {

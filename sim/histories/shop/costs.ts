@@ -4,11 +4,10 @@
  */
 import type { Input, Ready } from '../../../src/core/ready.ts';
 import type { RingEvent } from '../../../src/core/ring/history.ts';
-import type { Host } from '../../world/host.ts';
-import type { Observer } from '../../world/observer.ts';
 import { sizeOf } from '../../world/pipe.ts';
-import type { World } from '../../world/world.ts';
-import { replication } from './copies.ts';
+import { clock } from '../platform/clock.ts';
+import type { TappedNode } from '../wiretap.ts';
+import { replication } from './setup.ts';
 
 /** The counts since they were last taken. */
 export interface Costs {
@@ -21,7 +20,7 @@ export interface Costs {
   joins: number;
   leaves: number;
   outs: number;
-  /** For nodes that had a history: ms from the opening until they are in the ring. */
+  /** For nodes that had a history: ms from the start of the tab until they are in the ring. */
   readonly openingMs: number[];
 }
 
@@ -36,19 +35,18 @@ const nothing = (): Costs => ({
   openingMs: [],
 });
 
-export class CostMeter implements Observer {
-  readonly #world: World;
+export class CostMeter {
   readonly #seen = new Set<string>();
   /** Histories share their event objects, so most events are known without comparing names. */
   readonly #known = new WeakSet<RingEvent>();
-  readonly #openings = new Map<Host, number>();
+  readonly #openings = new WeakSet<TappedNode>();
+  /** The nodes that have opened an existing database. */
+  readonly returned = new WeakSet<TappedNode>();
   /** The nodes that have ever joined. */
   readonly members = new Set<string>();
+  /** How many nodes each one dials. */
+  readonly dialled = new WeakMap<TappedNode, number>();
   #costs = nothing();
-
-  constructor(world: World) {
-    this.#world = world;
-  }
 
   take(): Costs {
     const costs = this.#costs;
@@ -56,15 +54,12 @@ export class CostMeter implements Observer {
     return costs;
   }
 
-  started(host: Host): void {
-    if (host.disk.history.length > 0) this.#openings.set(host, this.#world.now);
-  }
-
-  stopped(host: Host): void {
-    this.#openings.delete(host);
-  }
-
-  stepped(host: Host, _input: Input, ready: Ready): void {
+  stepped(node: TappedNode, input: Input, ready: Ready): void {
+    if (input.type === 'opened' && input.opened.history.length > 0) {
+      this.#openings.add(node);
+      this.returned.add(node);
+    }
+    if (ready.dial) this.dialled.set(node, ready.dial.length);
     for (const { message } of ready.sends) {
       if (message.type === 'page') this.#costs.moved += sizeOf(message);
       if (message.type !== 'store') continue;
@@ -72,28 +67,20 @@ export class CostMeter implements Observer {
       else if (message.reason === 'hint') this.#costs.hinted += sizeOf(message);
       else this.#costs.asked += sizeOf(message);
     }
-    this.#opening(host, ready);
+    if (ready.replies.some(({ reply }) => reply.kind === 'done') && this.#openings.delete(node))
+      this.#costs.openingMs.push(clock.now - node.program.startedAt);
     const write = ready.writes?.writes.findLast(({ kind }) => kind === 'history');
-    if (write?.kind === 'history') for (const event of write.history) this.#event(host, event);
+    if (write?.kind === 'history') for (const event of write.history) this.#event(node, event);
   }
 
-  #opening(host: Host, { replies }: Ready): void {
-    // An heir opens the database only to leave.
-    if (host.leaving) this.#openings.delete(host);
-    const openedAt = this.#openings.get(host);
-    if (openedAt === undefined || !replies.some(({ reply }) => reply.kind === 'done')) return;
-    this.#openings.delete(host);
-    this.#costs.openingMs.push(this.#world.now - openedAt);
-  }
-
-  #event(host: Host, event: RingEvent): void {
+  #event({ core }: TappedNode, event: RingEvent): void {
     if (this.#known.has(event)) return;
     this.#known.add(event);
     if (event.kind !== 'join' && event.kind !== 'leave' && event.kind !== 'out') return;
     const name = event.stamp.join();
     if (this.#seen.has(name)) return;
     this.#seen.add(name);
-    const members = new Set(host.core?.view().ring.owners).size + (event.kind === 'join' ? 0 : 1);
+    const members = new Set(core.view().ring.owners).size + (event.kind === 'join' ? 0 : 1);
     this.#costs.shares += Math.min(1, replication.n / Math.max(1, members));
     if (event.kind === 'join') {
       this.#costs.joins += 1;

@@ -1,8 +1,9 @@
 /**
  * Simulates days in the room of a corner shop, with and without the mechanisms that keep such a room alive.
+ * The days are a history of the whole product, so they need a Node.js with SQLite.
  *
  *   npm run sim -- week                            seed 1, one day, and prints
- *   npm run sim -- week --seed 3 --days 30         another seed, other days
+ *   npm run sim -- week --seed 3 --days 30         another seed, other days; 0.25 is six hours
  *   npm run sim -- week --without heirs,out        any of heirs, out, visitors
  *   npm run sim -- week --days 30 --slower 3       with pings, background work, writes and reads three times as rare
  *
@@ -17,10 +18,11 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { fill } from '../paper/page.ts';
-import { type Measured, measure } from './measure.ts';
-import { daysTable, figuresTable, thinChart } from './page.ts';
-import { mechanisms } from './week.ts';
+import { fill } from '../../experiments/paper/page.ts';
+import { Runner } from '../runner.ts';
+import type { Measured } from './measure.ts';
+import { mechanisms, type WeekSetup } from './setup.ts';
+import { daysTable, figuresTable, thinChart } from './tables.ts';
 
 const page = new URL('../../../docs/WEEK.md', import.meta.url);
 const chart = new URL('../../../docs/week.svg', import.meta.url);
@@ -37,23 +39,34 @@ const { values } = parseArgs({
 });
 
 if (values.sum !== undefined) sumUp(readFileSync(values.sum, 'utf8'));
-else run(Number(values.seed), Number(values.days), values.without.split(',').filter(Boolean));
+else await run(Number(values.seed), Number(values.days), values.without.split(',').filter(Boolean));
 
-function run(seed: number, days: number, names: readonly string[]): void {
+async function run(seed: number, days: number, names: readonly string[]): Promise<void> {
   const without = mechanisms.filter((mechanism) => names.includes(mechanism));
   const slower = Number(values.slower);
-  const areWhole = [seed, days, slower].every((value) => Number.isSafeInteger(value)) && days >= 1 && slower >= 1;
-  if (!areWhole || without.length < names.length) {
-    process.stderr.write(`numbers must be whole, and --without takes only ${mechanisms.join(', ')}\n`);
+  const areWhole = [seed, slower].every((value) => Number.isSafeInteger(value)) && slower >= 1;
+  if (!areWhole || !(days > 0 && Number.isFinite(days)) || without.length < names.length) {
+    process.stderr.write(
+      `--seed and --slower must be whole, --days above 0, and --without takes only ${mechanisms.join(', ')}\n`,
+    );
     process.exitCode = 2;
     return;
   }
-  const measured = measure({ seed, days, without, slower }, (line) => process.stderr.write(`${line}\n`));
+  const measured = await measure({ seed, days, without, slower });
   for (const violation of measured.violations) process.stderr.write(`${violation}\n`);
   if (measured.violations.length > 0) process.exitCode = 1;
   process.stdout.write(
     values.json ? `${JSON.stringify(measured)}\n` : `\n${daysTable(measured)}\n\n${figuresTable([measured])}\n`,
   );
+}
+
+async function measure(shop: WeekSetup): Promise<Measured> {
+  const runner = await Runner.start();
+  const outcome = await runner.play({ seed: shop.seed, shop }).finally(() => runner.close());
+  const { figures, steps, hash, processorMs } = outcome;
+  const violations = outcome.violations.map(({ check, text }) => `${check} at ${text}`);
+  if (figures === undefined) throw new Error(`the run has failed: ${violations.join('\n')}`);
+  return { ...shop, ...figures, violations, steps, hash, seconds: Math.round(processorMs / 1000) };
 }
 
 /** The page has the first run, the same days without some mechanisms, and the longest run. */

@@ -1,6 +1,6 @@
 /** The figures as tables and charts. Invariant: the page has only measured figures. */
-import { colors, lineChart } from '../paper/chart.ts';
-import { markdown, percent } from '../paper/table.ts';
+import { colors, lineChart } from '../../experiments/paper/chart.ts';
+import { markdown, percent } from '../../experiments/paper/table.ts';
 import type { Measured } from './measure.ts';
 import { type DayFigures, figuresOf, healingOf, partsOf } from './summary.ts';
 import { day, hour, second } from './visits.ts';
