@@ -17,6 +17,7 @@ import { type BulkRequest, outcomesOf } from '../store/requests/bulk-requests.ts
 import { KeyedQueue } from '../store/requests/keyed-queue.ts';
 import { checkValue } from '../store/validation.ts';
 import { decodeToken } from '../wire/token.ts';
+import { announceRestore } from './days.ts';
 import { RestoredLines } from './restored-lines.ts';
 
 /** The options of `importRoom`. */
@@ -126,6 +127,7 @@ async function* importLines<T>(
     },
   });
 
+  if (restore && !dryRun) await announceRestore(Object(store), options.signal);
   const outcomes = outcomesOf(lines(), {
     signals: [options.signal],
     requests: { isBusy: false, room: () => new Promise((resolve) => setTimeout(resolve, againMs)) },

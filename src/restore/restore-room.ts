@@ -14,6 +14,7 @@ import { documentNameOf, documentOf } from '../store/extensions/document-tools.t
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
 import type { FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
 import { contentOf } from './day-content.ts';
+import { announceRestore } from './days.ts';
 import { SavedDocuments } from './documents.ts';
 import { RestoredFiles } from './files.ts';
 import { restoreItem } from './items.ts';
@@ -70,6 +71,7 @@ export async function restoreRoom(
     wasCurrent: await isUpToDate(store, signal),
   };
   const run = { store, port: attachments.files(), signal, dryRun, keepChanges, chosen, report, references: new Map() };
+  if (!dryRun) await announceRestore(store, signal);
   const steps = restoreLines(run, backup);
   for await (const keys of dryRun ? steps : attachments.unsynced().saving.importing(steps)) {
     report.keys += keys;
@@ -147,7 +149,7 @@ function noteDamage({ report, chosen }: Run, parsed: ParsedLine & { problem: unk
   report.problems.push({ ...thingOf(parsed), reason: 'damaged', message: messageOf(problem) });
 }
 
-function thingOf({ key, line }: ParsedLine): Pick<RestoreProblem, 'kind' | 'name'> {
+function thingOf({ likelyKey, key = likelyKey, line }: ParsedLine): Pick<RestoreProblem, 'kind' | 'name'> {
   if (key === undefined || key.startsWith(allFiles)) return { kind: 'line', name: String(line) };
   const prefix = documentOf(key);
   return prefix === undefined ? { kind: 'item', name: key } : { kind: 'document', name: documentNameOf(prefix) };

@@ -102,24 +102,27 @@ const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport, p
     const hasAll = report.entries.length + report.problems.length === 0;
     const mayWrite = !options?.readOnly;
     return [
-      backup.title === 'openBackup' && report.entries.length > 0 && origin(report, words),
+      backup.title === 'openBackup' && report.entries.length > 0 && origin(report, menu),
       html`<p>${say('restoreCompared', { name: backup.name })}</p>`,
       table(report, words, { missing: 'restoreMissing', changed: 'restoreChanged', present: 'restorePresent' }),
       warnings(report, words),
       report.entries.length > 0 && picker.render(menu),
-      html`<p>${say(hasAll ? 'restoreNothing' : 'restoreNote')} ${isChanged ? say('restoreReplaces') : nothing}</p>`,
+      html`<p>${say(hasAll ? 'restoreNothing' : 'restoreNote')}</p>`,
       mayWrite &&
         sumOf(report, 'missing') > 0 &&
         button(say('restoreDeleted'), isMissing ? here(true) : undefined, report.room.isOther ? 'danger' : 'primary'),
+      mayWrite && isChanged && html`<p>${say('restoreReplaces')}</p>`,
       mayWrite && isChanged && button(say(isMissing ? 'restoreAll' : 'restoreChanges'), here(false), 'danger'),
       options && button(say('restoreAsNew'), () => fillNewRoom(menu, backup, restore)),
     ].map((part) => part || nothing);
   },
 });
 
-function origin({ room: { name, isOther } }: RestoreReport, { say }: Words) {
+function origin({ room: { name, isOther } }: RestoreReport, menu: Menu) {
   if (isOther === false) return nothing;
-  const named = name === undefined ? nothing : say('restoreRoomName', { name });
+  const { say } = menu.words;
+  // All unnamed rooms of an application have its name.
+  const named = name === undefined || name === menu.name ? nothing : say('restoreRoomName', { name });
   return html`<p class="warning">${say(isOther ? 'restoreOtherRoom' : 'restoreUnknownRoom')} ${named} ${say('restoreSeenByAll')}</p>`;
 }
 

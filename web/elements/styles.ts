@@ -115,7 +115,7 @@ export const menuStyles = css`
   th[scope='row'] { font-weight: inherit; text-align: start; }
   ul { max-block-size: 7.5lh; margin: 0; padding-inline-start: 20px; overflow-y: auto; }
   .picker { display: grid; grid-template-columns: minmax(0, 1fr); gap: 4px; }
-  .picker ul { max-block-size: 36dvh; padding: 0; border-block: 1px solid var(--_line); list-style: none; }
+  .picker ul { max-block-size: max(132px, 25dvh); padding: 0; border-block: 1px solid var(--_line); list-style: none; }
   .picker label { display: flex; align-items: center; gap: 4px; cursor: pointer; }
   .picker label span { min-inline-size: 0; padding-block: 4px; }
   .picker [type='checkbox'] { flex: none; min-block-size: 24px; min-inline-size: 24px; margin: 10px 8px 10px 4px; }
