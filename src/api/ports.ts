@@ -27,6 +27,8 @@ export interface KnownLink {
   readonly state: LinkState;
   /** For a cut link that would otherwise be open: the direction of the cut; default 'both'. */
   readonly cut?: 'both' | 'send' | 'receive' | undefined;
+  /** Set if the peer is the keeper of the signaling server. */
+  readonly isKeeper?: boolean;
 }
 
 /**
@@ -90,8 +92,11 @@ export interface TransportPort {
   server?(): { readonly trouble?: ServerTrouble | undefined; readonly movedTo?: string | undefined };
   /** Drops frames from and/or to these peers until `heal`, here or at the other end ([faults]). */
   cut(peers: readonly NodeId[], direction: 'both' | 'send' | 'receive'): void;
-  /** Ends the cuts of these peers, or all, at both ends. A peer without a link learns of it when the next link opens. */
-  heal(peers?: readonly NodeId[]): void;
+  /**
+   * Ends the cuts of these peers, or all, at both ends. A peer without a link learns of it when the next link opens. With `onlyHere`,
+   * the peers need not be told.
+   */
+  heal(peers?: readonly NodeId[], options?: { readonly onlyHere?: boolean }): void;
   /** Counts of what was rejected, by reason ([NET-3]). */
   rejected(): Readonly<Record<string, number>>;
   /**

@@ -3,6 +3,7 @@
  * the browser only through this module.
  */
 import type { StoreOptions } from '../api/api.ts';
+import { type FaultPort, openingEvent } from '../api/fault-port.ts';
 import type { Ports, TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import { nextTask } from '../async/next-task.ts';
@@ -16,6 +17,7 @@ import { clockOfHost } from './clock.ts';
 import { replaceEarlierPage } from './earlier-page.ts';
 import { editGuardOf } from './edit-guard.ts';
 import { awaitEviction } from './evictions.ts';
+import { cutNoticesOf } from './identity/cut-notices.ts';
 import { withHome } from './identity/home.ts';
 import {
   browserApis,
@@ -56,7 +58,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     const { token } = await abortable(profileOf(namespaceOf(open).prefix, browserApis), options.signal);
     const { starts, ...others } = clockAndRandom(given);
     const ports = { ...others, transport: transportOf(options, () => token), storage: given.storage };
-    return { ports, starts, onHidden, guardEdits: editGuardOf() };
+    return { ports, starts, onHidden, offerFaults, guardEdits: editGuardOf() };
   }
   const { room, transport, claimed, resumeHere } = await findNode(options);
   const { namespace } = room;
@@ -67,7 +69,9 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   const here = () => ({ prefixes: room.namespace.prefixes, app: options.app, room: options.room });
   const { evicted, closed, onHurry, checkMark } = awaitEviction(database, here);
   const stopAnswering = answerRollCalls(node);
+  const cutNotices = cutNoticesOf(node);
   const release = (): void => {
+    cutNotices.end();
     stopAnswering();
     closedHere.add(node);
     closed();
@@ -109,6 +113,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     fresh,
     zone,
     claim,
+    cutNotices,
     evicted,
     bucket,
     copies,
@@ -117,6 +122,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     release,
     starts,
     onHidden,
+    offerFaults,
     guardEdits: editGuardOf(database),
   };
 }
@@ -150,6 +156,9 @@ async function findNode(options: StoreOptions<unknown>) {
     throw error;
   }
 }
+
+const offerFaults = (detail: FaultPort): void =>
+  void globalThis.dispatchEvent?.(new CustomEvent(openingEvent, { detail }));
 
 const paints = (): boolean => globalThis.document?.hidden === false && typeof requestAnimationFrame === 'function';
 

@@ -108,11 +108,11 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
   protected moveAlone(secret: string): void {
     if (this.isStopped) return;
     const old = this.#stages;
+    const links = this.links();
     const next = this.#addStage(secret);
     clearTimeout(this.#graceTimer);
     this.#end(old);
-    this.#startStage(next);
-    next.transport.dial(...this.#dialled);
+    this.#continueIn(next, links);
     this.#wakeWaiters();
   }
 
@@ -190,8 +190,8 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
     for (const { transport } of this.#stages) transport.cut(...cut);
   }
 
-  heal(peers?: readonly NodeId[]): void {
-    for (const { transport } of this.#stages) transport.heal(peers);
+  heal(...healed: Parameters<TransportPort['heal']>): void {
+    for (const { transport } of this.#stages) transport.heal(...healed);
   }
 
   rejected(): Readonly<Record<string, number>> {
@@ -233,17 +233,22 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
     const later = this.#stages[this.#stages.indexOf(stage) + 1];
     // Some peers may only know the secret that came first: they are told there.
     if (later !== undefined) return this.#replaceSecret(later, secret);
-    const cut = this.links().filter(({ state }) => state === 'cut');
+    const links = this.links();
     const next = this.#addStage(secret);
     this.#stored = this.#hooks.moved(secret);
-    this.#startStage(next);
-    for (const { peer, cut: way = 'both' } of cut) next.transport.cut([peer], way);
-    next.transport.dial(...this.#dialled);
+    this.#continueIn(next, links);
     clearTimeout(this.#graceTimer);
     this.#graceTimer = setTimeout(() => this.#graceOver(), graceMs);
     // The first stage has the links, and the last one will have them.
     if (this.#stages.length > stagesMax) this.#end(this.#stages.slice(1, 2));
     this.#endOld();
+  }
+
+  /** Injected cuts outlast the secret. */
+  #continueIn(next: Stage<T>, links: readonly KnownLink[]): void {
+    this.#startStage(next);
+    for (const { peer, state, cut = 'both' } of links) if (state === 'cut') next.transport.cut([peer], cut);
+    next.transport.dial(...this.#dialled);
   }
 
   #startStage(stage: Stage<T>): void {

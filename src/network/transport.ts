@@ -449,14 +449,19 @@ export class LinkTransport implements SecretTransport {
     if (!this.#stopped.signal.aborted) this.#cuts.cut(peers, direction);
   }
 
-  heal(peers?: readonly NodeId[]): void {
-    this.#cuts.heal(peers);
+  heal(...healed: Parameters<TransportPort['heal']>): void {
+    this.#cuts.heal(...healed);
   }
 
   // Getters for the driver and the view.
 
   links(): readonly KnownLink[] {
-    return this.#links.all.map((link) => ({ peer: link.peer, state: link.status, cut: link.cutDirection }));
+    return this.#links.all.map((link) => ({
+      peer: link.peer,
+      state: link.status,
+      cut: link.cutDirection,
+      ...(link.isKeeper && { isKeeper: true }),
+    }));
   }
 
   signaling(): ReturnType<TransportPort['signaling']> {

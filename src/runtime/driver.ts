@@ -22,6 +22,7 @@ import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
 import { protocols } from '../wire/version.ts';
 import { DriverAlarms } from './alarms.ts';
+import { Cuts } from './cuts.ts';
 import { Deadlines } from './deadlines.ts';
 import { DriverDisk } from './disk.ts';
 import { Greetings } from './greetings.ts';
@@ -47,7 +48,7 @@ export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
   halted(reason: ClosedError): void;
 }
 
-type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh' | 'readPacked'> & {
+type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh' | 'readPacked' | 'cutNotices'> & {
   readonly ports: Omit<Ports, 'random'>;
 };
 
@@ -60,6 +61,7 @@ export class Driver {
   readonly closed: AbortSignal = this.#closer.signal;
   readonly deadlines: Deadlines;
   readonly quota: Quota;
+  readonly cuts: Cuts;
   readonly traces = new Traces();
   readonly latencies = { get: new LatencyHistogram(), put: new LatencyHistogram() };
   readonly requests = new PendingRequests(() => this.deadlines.now(), this.closed);
@@ -80,7 +82,7 @@ export class Driver {
   /** The last message: it is encoded once for all its receivers. */
   #encoded: { readonly message: Message; readonly bytes: Uint8Array } | undefined;
   #node: Pick<RingNode, 'step'> | undefined;
-  #holds: RingNode['env']['holds'] | undefined;
+  #env: Pick<RingNode['env'], 'holds' | 'ring'> | undefined;
   #self: NodeId = '';
   #unlinked: readonly NodeId[] = [];
   /** Whether the core takes the signaling server to have answered since the start ([PUT-15]). */
@@ -101,11 +103,12 @@ export class Driver {
   #lateStart: LateStart | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor({ ports, claim, bucket, node, fresh, readPacked }: DriverHost, events: DriverEvents) {
+  constructor({ ports, claim, bucket, node, fresh, readPacked, cutNotices }: DriverHost, events: DriverEvents) {
     this.#newNode = fresh ? node : undefined;
     this.#claim = claim;
     this.#transport = ports.transport;
     this.#events = events;
+    this.cuts = new Cuts(ports.transport, () => this.#env?.ring.members, cutNotices);
     this.deadlines = new Deadlines(ports.clock);
     this.#alarms = new DriverAlarms(this.deadlines, (alarm) => {
       if (alarm.code === 'storage-full') this.quota.refresh();
@@ -181,7 +184,7 @@ export class Driver {
       return;
     }
     this.#self = self;
-    this.#holds = node.env?.holds;
+    this.#env = node.env;
     this.#node = this.traces.around(self, node);
     this.quota.refresh();
     this.#inputs.begin();
@@ -198,8 +201,12 @@ export class Driver {
 
   #startTransport(self: NodeId): void {
     this.#startedAt = this.deadlines.now();
+    this.cuts.start(self);
     this.#transport.start(self, {
-      up: (peer) => this.#greetings.up(peer),
+      up: (peer) => {
+        this.cuts.update();
+        this.#greetings.up(peer);
+      },
       down: (peer, saidGoodbye) => {
         this.#faults.down(peer);
         this.#greetings.down(peer, saidGoodbye);
@@ -282,7 +289,7 @@ export class Driver {
       });
       if (isBulk) this.#endBulkSoon();
     };
-    const isHeld = request.kind === 'put' && !request.isLocal && !request.dot && this.#holds?.covers(request.key);
+    const isHeld = request.kind === 'put' && !request.isLocal && !request.dot && this.#env?.holds.covers(request.key);
     const save = isHeld ? (client: number) => this.request({ kind: 'save', client, put: request }) : undefined;
     return this.requests.ask(request, send, signal, mayWait, save);
   }
@@ -397,6 +404,7 @@ export class Driver {
   }
 
   #linksChanged(): void {
+    this.cuts.update();
     this.#alarms.update(this.#transport.troubles?.() ?? {});
     const isCrowd = this.#transport.isCrowd?.() ?? false;
     if (isCrowd !== this.#isCrowd) this.#inputs.feed({ type: 'crowd', isCrowd });
@@ -427,7 +435,8 @@ export class Driver {
     });
     if (message.type === 'rejected') return message.reason === 'unknown-type' && this.#greetings.isNewer(peer);
     if (message.type === 'history' || unsound > 0) this.#faults.history(peer, unsound);
-    if (message.type === 'relay' && this.#isCut(message.from, 'receive')) return true;
+    // Of a relayed message, the transport sees only the relay ([RELAY-9]).
+    if (message.type === 'relay' && this.cuts.drops(message.from, 'receive')) return true;
     this.#inputs.feed({ type: 'message', from: peer, message });
     return true;
   }
@@ -455,6 +464,7 @@ export class Driver {
     if (ready.dial !== undefined) this.#transport.dial(ready.dial, ready.links);
     for (const { id, reply } of ready.replies) this.#reply(id, reply);
     for (const notice of ready.notices) {
+      if (notice.kind === 'membership') this.cuts.update();
       if (notice.kind === 'members-reached') this.#resolveReached(this.#unlinked);
       else this.#events.notice(notice);
     }
@@ -486,7 +496,7 @@ export class Driver {
       return;
     }
     if (this.#inputs.isClosed || !this.#greetings.talksWith(to)) return;
-    if (message.type === 'relay' && this.#isCut(message.to, 'send')) return;
+    if (message.type === 'relay' && this.cuts.drops(message.to, 'send')) return;
     if (message.type === 'relay' && message.from !== undefined && !this.#greetings.mayRelay(message.from, to)) return;
     if (this.#encoded?.message !== message) {
       const bytes = encode(message);
@@ -500,14 +510,7 @@ export class Driver {
 
   #withoutCutTabs(message: Send['message']): Send['message'] {
     if (message.type !== 'store' || message.also === undefined) return message;
-    return { ...message, also: message.also.filter((node) => !this.#isCut(node, 'send')) };
-  }
-
-  /** [faults] A cut also drops the messages that go through a relay, of which the transport sees only the relay ([RELAY-9]). */
-  #isCut(node: NodeId | undefined, direction: 'send' | 'receive'): boolean {
-    if (node === undefined) return false;
-    const { state, cut = 'both' } = this.#transport.links().find(({ peer }) => peer === node) ?? {};
-    return state === 'cut' && (cut === 'both' || cut === direction);
+    return { ...message, also: message.also.filter((node) => !this.cuts.drops(node, 'send')) };
   }
 
   #reply(id: number, reply: ClientReply): void {

@@ -1,5 +1,6 @@
 /** The host of a store: its ports, and the identity of its node. */
 
+import type { FaultPort } from '../api/fault-port.ts';
 import type { Ports, StoragePort, Stored } from '../api/ports.ts';
 import type { AlarmCode } from '../core/alarms.ts';
 import type { Actor, NodeId } from '../core/ids.ts';
@@ -32,6 +33,14 @@ export interface Orphans {
   onHurry?(call: () => void): void;
   /** Undefined if the node is not free. */
   lock(node: NodeId): Promise<Orphan | undefined>;
+}
+
+/** Tells the other tabs of this profile that this node has cut them off ([CUT-1]). */
+export interface CutNotices {
+  /** Replaces this node's earlier notices. */
+  post(peers: readonly NodeId[] | 'all'): void;
+  /** The nodes that have cut this one off. Never rejects. */
+  read(): Promise<readonly NodeId[]>;
 }
 
 export type Loans = Pick<BorrowingStorage, 'redeem' | 'lapses' | 'checksFetched'>;
@@ -102,6 +111,7 @@ export interface StoreHost {
    */
   isHistoryFree?(): Promise<boolean>;
   readonly orphans?: Orphans;
+  readonly cutNotices?: CutNotices;
   /** Only in a browser, in a room with a secret. */
   readonly setAside?: SetAsideNodes;
   /** Missing if the storage is not a browser's. */
@@ -115,6 +125,8 @@ export interface StoreHost {
   /** Resolves when the page has painted its next frame. Missing unless the node may wait for that ([STO-40]). */
   readonly painted?: (() => Promise<void>) | undefined;
   readonly readPacked?: ReadPacked;
+  /** Lets the page set up its cuts before the node meets any peer ([CUT-2]). */
+  offerFaults?(port: FaultPort): void;
   /** The node starts. */
   starts?(): void;
   /** The database was deleted: notes again which node this tab has, in case that note is gone, too ([STO-6]). */

@@ -11,6 +11,7 @@ import type { SyncView } from '../core/view.ts';
 import { inherit } from '../runtime/inherit.ts';
 import { LateStart } from '../runtime/late-start.ts';
 import { OrphanHandoff } from '../runtime/orphan-handoff.ts';
+import { uncutOrphans } from '../runtime/uncut-orphans.ts';
 import { OtherTabs } from './device/other-tabs.ts';
 import { SetAside } from './device/set-aside.ts';
 import { KeeperCare, type KeepWish } from './keeper/keeper-care.ts';
@@ -98,7 +99,8 @@ const introductionIfAlone = ({ node, driver }: StoreParts): Promise<void> | unde
 function startNode(parts: StoreParts, node: RingNode): void {
   const { driver, host } = parts;
   parts.startedNode = node;
-  parts.otherTabs = host.orphans && new OtherTabs(driver, host.orphans, node);
+  const orphans = uncutOrphans(host, driver.cuts);
+  parts.otherTabs = orphans && new OtherTabs(driver, orphans, node);
   if (!driver.closed.aborted) host.starts?.();
   driver.start(node.env.self, node);
 }
@@ -137,7 +139,7 @@ function careForKeeper(parts: StoreParts, wish: KeepWish): KeeperCare {
 
 /** Makes the store the heir of closed tabs of its profile, if its host knows of any ([ID-2]). */
 function becomeHeir(parts: StoreParts): void {
-  const { orphans } = parts.host;
+  const orphans = uncutOrphans(parts.host, parts.driver.cuts);
   checkSync(parts);
   parts.orphanHandoff =
     orphans &&

@@ -100,7 +100,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       alarm: (alarm) => this.emit('alarm', alarm),
     });
     this.#partsAsTheyAre = parts;
-    this.faults = faultsOf(host.ports.transport, parts.driver, parts.shutdown);
+    this.faults = faultsOf(parts);
     this.closed = parts.driver.closed;
     this[attachments] = parts.attachments;
     this[holdPort] = parts.hold;

@@ -127,10 +127,10 @@ class MemoryTransport implements TransportPort {
     this.#running?.handlers.changed();
   }
 
-  heal(peers: readonly NodeId[] = [...this.#known]): void {
+  heal(peers: readonly NodeId[] = [...this.#known], { onlyHere = false } = {}): void {
     for (const peer of peers) {
       this.#cuts.delete(peer);
-      this.#links.get(peer)?.healed(this.self);
+      if (!onlyHere) this.#links.get(peer)?.healed(this.self);
     }
     this.#running?.handlers.changed();
   }

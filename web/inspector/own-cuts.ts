@@ -2,6 +2,7 @@
  * The cuts that the inspector has made in an application's store. Invariant: they end with the inspector, since nothing else on the
  * page could end them.
  */
+import { type CutRule, faultPortOf } from '../../src/api/fault-port.ts';
 import type { NodeId, Store } from '../../src/index.ts';
 
 type Faults = Store<unknown>['faults'];
@@ -13,6 +14,8 @@ export class OwnCuts {
   readonly #changed: () => void;
   readonly #nodes = new Set<NodeId>();
   readonly #closing = new AbortController();
+  /** Cuts a new link before its first message, which is sooner than any event of the store. */
+  readonly #rule: CutRule = { cuts: () => true, isolates: () => true };
 
   constructor(store: Store<unknown>, changed: () => void) {
     this.#store = store;
@@ -33,6 +36,7 @@ export class OwnCuts {
   readonly heal: Faults['heal'] = (nodes) => {
     if (nodes?.length === 0) return;
     this.isOffline = false;
+    faultPortOf(this.#store)?.unfollow(this.#rule);
     for (const node of nodes ?? [...this.#nodes]) this.#nodes.delete(node);
     this.#store.faults.heal(nodes);
     this.#changed();
@@ -40,6 +44,7 @@ export class OwnCuts {
 
   goOffline(): void {
     this.isOffline = true;
+    faultPortOf(this.#store)?.follow(this.#rule);
     // A link may be cut in one direction so far.
     if (this.#nodes.size > 0) this.cut([...this.#nodes]);
     this.#stayOffline();
@@ -48,6 +53,7 @@ export class OwnCuts {
 
   dispose(): void {
     this.#closing.abort();
+    faultPortOf(this.#store)?.unfollow(this.#rule);
     if (!this.#store.closed.aborted) this.heal([...this.#nodes]);
   }
 

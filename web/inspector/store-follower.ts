@@ -71,6 +71,7 @@ export class StoreFollower {
     this.#closing.abort();
     clearTimeout(this.#timer);
     const { cutControl, outages, eventLog } = this.#parts;
+    cutControl.release();
     for (const part of [cutControl, outages, eventLog, this.ownCuts]) part.dispose();
     this.#host.cutChanged(false);
   }

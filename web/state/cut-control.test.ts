@@ -67,8 +67,8 @@ test('both halves have equally many nodes with data, also with visitors and clos
   expect(values).toMatchObject([
     {
       halves: [
-        [a, b, 'visitorccccc'],
-        [d, 'fixtureeeeee', 'visitoraaaaa', 'visitorbbbbb', c],
+        [a, b, 'visitorccccc', c],
+        [d, 'fixtureeeeee', 'visitoraaaaa', 'visitorbbbbb'],
       ],
       absent: [c],
     },

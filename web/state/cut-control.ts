@@ -3,23 +3,25 @@
  *
  * A cut drops this tab's frames in both directions, which is enough for every pair that includes this tab. To split the whole room,
  * every tab has to cut its own side. The command travels through the store itself, and each tab waits a moment before it follows, so
- * that the command has reached all tabs before the first link goes silent. A tab that joins a split room is on one of the sides, too.
+ * that the command has reached all tabs before the first link goes silent. A tab that joins a split room is on the first side.
  * Healing opens this tab's links at both ends, and the command that heals the other tabs goes through them.
  */
+import { type CutRule, faultPortOf } from '../../src/api/fault-port.ts';
 import type { NodeId, NodeView, Store } from '../../src/index.ts';
 import {
+  areApart,
   type CutCommand,
   commandKey,
   halve,
   isCutCommand,
   type SplitCommand,
   secondsLeft,
-  sideIn,
   untilHealedS,
   withOwnerOnEachSide,
 } from './network-partition.ts';
 import { others, rollCall } from './roll-call.ts';
-import { type Authority, leadMs, RoomCommands } from './room-commands.ts';
+import { type Authority, leadMs, newestOf, RoomCommands } from './room-commands.ts';
+import type { SplitNote } from './split-note.ts';
 
 export interface CutState {
   /** The nodes that this tab does not talk to. */
@@ -59,6 +61,10 @@ export function linkCuts({ links, members, visitors }: NodeView): CutState {
 
 /** An older command is ignored, however much the clocks of two devices differ. */
 const staleS = 120;
+/** In ms. A tab that hears an older command has been stalled, and the other tabs have begun without it. */
+const overdueMs = 3 * leadMs;
+/** In ms. */
+const renewNoteMs = 60_000;
 
 /** The direction in which frames between this tab and a node are dropped. */
 export type CutDirection = 'both' | 'send' | 'receive';
@@ -77,6 +83,20 @@ export class CutControl {
   #placed = new Set<NodeId>();
   /** Set while this tab has cut itself off from everybody. */
   #isolation: CutBeginning | undefined;
+  /** Whether this tab also cuts off the tabs that join later. */
+  #isIsolated = false;
+  /** The nodes whose links were healed or set one by one since the cut began. */
+  readonly #exempt = new Set<NodeId>();
+  readonly #rule: CutRule = {
+    cuts: (self, { id }) =>
+      !this.#exempt.has(id) && (this.#isIsolated || (this.#split !== undefined && areApart(this.#split, self, id))),
+    healed: (node) => void this.#exempt.add(node),
+    isolates: () => this.#isIsolated,
+  };
+  readonly #note: SplitNote | undefined;
+  /** The newest command that this tab has heard, from the store or from the note. */
+  #heard: CutCommand | undefined;
+  #renewal: ReturnType<typeof setInterval> | undefined;
   #endsAt: number | undefined;
   #end: ReturnType<typeof setTimeout> | undefined;
   #lead: ReturnType<typeof setTimeout> | undefined;
@@ -87,13 +107,19 @@ export class CutControl {
     changed: () => void,
     authority?: Authority,
     present: () => Iterable<NodeId> = () => [],
+    note?: SplitNote,
   ) {
+    this.#note = note;
     this.#authority = authority;
     this.#present = present;
     this.#store = store;
     this.#changed = changed;
     store.addEventListener('membership', () => this.#place(), { signal: this.#closing.signal });
     this.#commands = new RoomCommands(store, commandKey, isCutCommand, this.#follow.bind(this), authority);
+    if (note === undefined) return;
+    note.listen(() => this.#followNote(false), this.#closing.signal);
+    this.#followNote(true);
+    faultPortOf(store)?.unfollow(note);
   }
 
   /** Whether a teacher has split the room, and this tab is a pupil's: then its links stay as they are. */
@@ -119,11 +145,13 @@ export class CutControl {
   setCut(node: NodeId, direction: CutDirection | undefined): void {
     this.#directions.delete(node);
     this.#isolation = undefined;
+    this.#exempt.add(node);
     if (direction === undefined) this.#store.faults.heal([node]);
     else {
       this.#directions.set(node, direction);
       this.#store.faults.cut([node], { direction });
     }
+    this.#enforce();
     this.#changed();
   }
 
@@ -140,6 +168,9 @@ export class CutControl {
     if (linkCuts(view).cut.size === 0)
       this.#isolation = { far: all.filter((node) => node !== view.self.id), absent, isComplete };
     this.#store.faults.cut(others(view));
+    this.#isIsolated = true;
+    this.#exempt.clear();
+    this.#enforce();
     this.#changed();
   }
 
@@ -159,7 +190,8 @@ export class CutControl {
       halves,
       absent,
       isComplete,
-      ...(apart && view.crowd && { restFirst: true }),
+      // Only the unnamed visitors of a crowd need both sides.
+      ...((apart || isComplete) && { restFirst: true }),
       ...(seconds ? { seconds } : {}),
     });
   }
@@ -173,70 +205,119 @@ export class CutControl {
     if (isSplit) this.#commands.tell({ type: 'heal' }).catch(() => undefined);
   }
 
+  /** The cuts stay, since a closing store still sends. */
   dispose(): void {
     this.#closing.abort();
     this.#commands.dispose();
-    clearTimeout(this.#end);
-    clearTimeout(this.#lead);
+    this.#clearTimers();
+  }
+
+  /** For a store that goes on after `dispose`: it cuts off no further tab. */
+  release(): void {
+    faultPortOf(this.#store)?.unfollow(this.#rule);
+  }
+
+  #enforce(): void {
+    faultPortOf(this.#store)?.follow(this.#rule);
   }
 
   #heal(): void {
+    if (this.#split) this.#note?.write({ command: this.#split, endsAt: 0 });
     this.#leaveSplit();
     this.#directions.clear();
     this.#isolation = undefined;
     this.#store.faults.heal();
+    this.release();
     this.#changed();
   }
 
-  #leaveSplit(): void {
+  #clearTimers(): void {
     clearTimeout(this.#lead);
     clearTimeout(this.#end);
+    clearInterval(this.#renewal);
+  }
+
+  #leaveSplit(): void {
+    this.#clearTimers();
     this.#lead = undefined;
     this.#endsAt = undefined;
     this.#split = undefined;
+    this.#isIsolated = false;
+    this.#exempt.clear();
+  }
+
+  #isNews(command: CutCommand): boolean {
+    return command.id !== this.#heard?.id && newestOf([command, this.#heard], isCutCommand) === command;
   }
 
   /** `wasThere`: the command is older than this page. */
   #follow(command: CutCommand, wasThere: boolean): void {
-    if (command.type === 'heal') return wasThere ? undefined : this.#heal();
+    if (!this.#isNews(command)) return;
+    this.#heard = command;
+    if (command.type === 'heal') return wasThere && !this.#split ? undefined : this.#heal();
     const left = secondsLeft(command, Date.now());
     if (left <= (wasThere ? 0 : -staleS)) return;
     clearTimeout(this.#lead);
     // A tab that joins later may have missed the heal command. It waits a moment for that command, and limits the time of the split.
     // All tabs of a teacher's room have that limit, since the teacher may be gone.
     const seconds = wasThere ? left : (command.seconds ?? (this.#authority ? untilHealedS : undefined));
+    if (!wasThere && Date.now() - command.at > overdueMs) return this.#begin(command, seconds);
     this.#lead = setTimeout(() => this.#begin(command, seconds), leadMs);
     this.#changed();
   }
 
-  #begin(split: SplitCommand, seconds: number | undefined): void {
+  /** Begins or ends the split that a tab of this profile has begun or ended. */
+  #followNote(isOpening: boolean): void {
+    const { command, endsAt } = this.#note?.read() ?? {};
+    if (command === undefined || this.#isIsolated) return;
+    const isNews = this.#isNews(command);
+    if (!isNews && command.id !== this.#heard?.id) return;
+    this.#heard = command;
+    const seconds = endsAt === undefined ? undefined : (endsAt - Date.now()) / 1000;
+    if (seconds !== undefined && seconds <= 0) {
+      if (this.#split || this.#lead !== undefined) this.#heal();
+    } else if (isNews || this.#lead !== undefined) {
+      this.#begin(command, seconds, isOpening ? this.#note?.healedPeers : []);
+    }
+  }
+
+  #begin(split: SplitCommand, seconds: number | undefined, healed: Iterable<NodeId> = []): void {
     this.#leaveSplit();
     this.#split = split;
     this.#placed = new Set();
+    for (const node of healed) this.#exempt.add(node);
     if (seconds !== undefined) {
       this.#endsAt = performance.now() + seconds * 1000;
-      this.#end = setTimeout(() => this.#heal(), seconds * 1000);
+      // If only this tab has a limit, it tells the others: it links both sides from then on.
+      const isOwnLimit = split.seconds === undefined && !this.#authority;
+      this.#end = setTimeout(() => (isOwnLimit ? this.heal() : this.#heal()), seconds * 1000);
     }
+    const noted = { command: split, endsAt: seconds && Date.now() + seconds * 1000 };
+    this.#note?.write(noted);
+    this.#renewal = this.#note && setInterval(() => this.#note?.write(noted), renewNoteMs);
+    this.#enforce();
     this.#place();
     this.#changed();
   }
 
-  /** Places nodes that are new to the split on their sides. */
+  /** Ends earlier cuts within this side. The rule cuts members and links; this also names visitors behind a relay, for the view. */
   #place(): void {
+    // The other tabs may have healed all links of an isolated tab.
+    if (this.#isIsolated && linkCuts(this.#store.view()).cut.size === 0) this.#isIsolated = false;
     const split = this.#split;
     if (!split) return;
     const view = this.#store.view();
-    const news = others(view).filter((node) => !this.#placed.has(node));
+    const news = others(view).filter((node) => !this.#placed.has(node) && !this.#exempt.has(node));
     if (news.length === 0) return;
     for (const node of news) this.#placed.add(node);
-    const isNear = (node: NodeId): boolean => sideIn(split, node) === sideIn(split, view.self.id);
-    this.#store.faults.heal(news.filter(isNear));
-    this.#store.faults.cut(news.filter((node) => !isNear(node)));
+    const isFar = (node: NodeId): boolean => this.#rule.cuts(view.self.id, { id: node });
+    this.#store.faults.heal(news.filter((node) => !isFar(node)));
+    this.#store.faults.cut(news.filter(isFar));
   }
 }
 
 function beginningOf(split: SplitCommand, self: NodeId): CutBeginning {
-  const far = split.halves.flat().filter((node) => sideIn(split, node) !== sideIn(split, self));
+  const far = split.halves.flat().filter((node) => areApart(split, self, node));
   return { far, absent: split.absent, isComplete: split.isComplete };
 }
 

@@ -10,7 +10,7 @@ export const commandKey = `${commandKeys}partition`;
 export interface SplitCommand extends Command {
   readonly type: 'split';
   readonly halves: readonly [readonly NodeId[], readonly NodeId[]];
-  /** Whether all nodes that it does not name are on the first side. No tab knows all visitors of a crowd. */
+  /** Whether all nodes that it does not name are on the first side. Otherwise their ids decide. */
   readonly restFirst?: boolean;
   /** The nodes of `halves` whose tabs were not open. They have a side in case they come back. */
   readonly absent?: readonly NodeId[];
@@ -27,8 +27,8 @@ export interface HealCommand extends Command {
 export type CutCommand = SplitCommand | HealCommand;
 
 /**
- * Gives each side half of the keepers, half of the other open tabs, and half of the absent ones: a side with only visitors or closed tabs
- * would show nothing.
+ * Gives each side half of the keepers and half of the other open tabs: a side with only visitors would show nothing. The absent tabs do
+ * not hear the command, and would link the sides if they returned on both. So they are all on the first side.
  */
 export function halve(
   keepers: readonly NodeId[],
@@ -37,10 +37,9 @@ export function halve(
 ): [NodeId[], NodeId[]] {
   const [first, second] = inTwo(keepers);
   const [more, fewer] = inTwo(all.filter((node) => !keepers.includes(node) && !absent.includes(node)));
-  const [moreAbsent, fewerAbsent] = inTwo(absent);
   return [
-    [...first, ...fewer, ...fewerAbsent],
-    [...second, ...more, ...moreAbsent],
+    [...first, ...fewer, ...absent],
+    [...second, ...more],
   ];
 }
 
@@ -81,7 +80,10 @@ export function sideOf([first, second]: SplitCommand['halves'], node: NodeId): 0
 export const sideIn = ({ halves, restFirst }: SplitCommand, node: NodeId): number =>
   restFirst ? Number(halves[1].includes(node)) : sideOf(halves, node);
 
-/** A split without a time limit still ends after this many seconds in a teacher's room, and for a tab that joins later. */
+export const areApart = (split: SplitCommand, one: NodeId, other: NodeId): boolean =>
+  sideIn(split, one) !== sideIn(split, other);
+
+/** A split without a time limit still ends after this many seconds in a teacher's room. A device that joins later ignores an older one. */
 export const untilHealedS = 600;
 
 /** The seconds of a split that are left for a tab that joins now. The split is over if the result is not positive. */

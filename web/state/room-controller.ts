@@ -23,6 +23,7 @@ import { Outages, outageSeconds } from './outages.ts';
 import { People } from './people.ts';
 import type { Authority } from './room-commands.ts';
 import { type RoomModel, roomModel } from './room-model.ts';
+import { SplitNote } from './split-note.ts';
 
 export type OpenStore = (
   room: string,
@@ -98,6 +99,7 @@ export class RoomController implements ReactiveController {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #again: ReturnType<typeof setTimeout> | undefined;
   #takenAt = 0;
+  #splitNote: SplitNote | undefined;
   /** Whether `#timer` is set for the end of the least gap. */
   #isViewDue = false;
   /** Ids of the outages that this page has followed. */
@@ -181,7 +183,9 @@ export class RoomController implements ReactiveController {
     };
     const slow = setTimeout(() => opening({ slow: true }), slowAfterMs);
     try {
-      const store = await this.#open(room, signal, (waitsFor) => opening({ waitsFor }));
+      this.#splitNote = new SplitNote(room);
+      const open = () => this.#open(room, signal, (waitsFor) => opening({ waitsFor }));
+      const store = await this.#splitNote.guard(open, signal);
       const classroom = isClassRoom(room) ? await this.#classroomOf(room, store) : undefined;
       if (signal.aborted) {
         classroom?.dispose();
@@ -211,11 +215,13 @@ export class RoomController implements ReactiveController {
 
   /** Shows the store of the helpers, or else the room's own. */
   #attach({ room, real, people, classroom }: Entered, helpers?: Helpers): void {
+    if (this.session.state === 'open') this.session.cutControl.release();
     this.#detach();
     const store = helpers?.store ?? real;
     const teacher = helpers ? undefined : classroom;
     const authority = teacher ?? { mayCommand: true, configure: store.configure.bind(store) };
-    const cutControl = new CutControl(store, this.#refresh, teacher, () => (helpers ? [] : people.company().present));
+    const present = () => (helpers ? [] : people.company().present);
+    const cutControl = new CutControl(store, this.#refresh, teacher, present, helpers ? undefined : this.#splitNote);
     const outages = new Outages(store, this.#followed, () => void this.#die(room, real), teacher);
     store.addEventListener('membership', this.#refresh);
     store.addEventListener('alarm', this.#refresh);

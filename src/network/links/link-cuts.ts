@@ -19,10 +19,11 @@ export class LinkCuts {
     }
   }
 
-  heal(peers: readonly NodeId[] = this.#links.all.map((link) => link.peer)): void {
+  heal(peers: readonly NodeId[] = this.#links.all.map((link) => link.peer), { onlyHere = false } = {}): void {
     for (const peer of peers) {
       const link = this.#links.get(peer);
       link?.cut(undefined);
+      if (onlyHere) continue;
       if (link?.isOpen) link.sendPayload(healing);
       else this.#pendingHeals.add(peer);
     }

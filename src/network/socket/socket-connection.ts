@@ -96,6 +96,8 @@ export class SocketConnection implements Connection {
 
   cut(direction: KnownLink['cut']): void {
     this.#stream.cut(direction);
+    // A sleeping keeper counts as reachable without a ping, so the node would not notice the cut.
+    if (direction !== undefined && this.#isAsleep) this.#setAsleep(false);
   }
 
   close(): void {

@@ -150,6 +150,9 @@ export class OtherTabs {
   async #others(): Promise<{ open: NodeId[]; closed: readonly NodeId[] }> {
     const all = await this.#orphans.all().catch(() => []);
     const others = all.filter((node) => node !== this.#node.env.self);
+    // A tab that returns from behind a cut has passed on nothing meanwhile.
+    for (const known of [this.#running, this.#read])
+      for (const node of known) if (!others.includes(node)) known.delete(node);
     const mayHaveClosed = others.some((node) => !this.#isLinked(node));
     const closed = mayHaveClosed ? await this.#orphans.free().catch(() => others) : [];
     return { open: others.filter((node) => !closed.includes(node)), closed };

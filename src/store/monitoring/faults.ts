@@ -1,16 +1,22 @@
 /** The faults that a store injects into itself, with their arguments checked. */
 import { ClosedError } from '../../api/errors.ts';
+import { type FaultPort, faultPort } from '../../api/fault-port.ts';
 import type { FaultInjection } from '../../api/faults.ts';
-import type { TransportPort } from '../../api/ports.ts';
-import type { NodeId } from '../../core/ids.ts';
-import type { Driver } from '../../runtime/driver.ts';
-import type { Shutdown } from '../shutdown.ts';
+import { isChunk } from '../../core/file-keys.ts';
+import { dotName, type NodeId } from '../../core/ids.ts';
+import type { StoreParts } from '../store-parts.ts';
 import { checkNames, describeValue } from '../validation.ts';
 
 /** In ms. Messages to a paused node are kept in memory until it goes on. */
 const longestPause = 60_000;
 
-export const faultsOf = (transport: TransportPort, driver: Driver, end: Shutdown): FaultInjection => ({
+export function faultsOf(parts: StoreParts): FaultInjection & { [faultPort]: FaultPort } {
+  const port = portOf(parts);
+  parts.host.offerFaults?.(port);
+  return { ...publicFaultsOf(parts), [faultPort]: port };
+}
+
+const publicFaultsOf = ({ driver, shutdown }: StoreParts): FaultInjection => ({
   cut(nodes, options = {}) {
     checkNames('options', options, ['direction']);
     const { direction = 'both' } = options;
@@ -19,9 +25,9 @@ export const faultsOf = (transport: TransportPort, driver: Driver, end: Shutdown
       throw new TypeError(`cut: direction must be 'both', 'send' or 'receive', not ${describeValue(direction)}`);
     }
     driver.startNow();
-    transport.cut(checked, direction);
+    driver.cuts.cut(checked, direction);
   },
-  heal: (nodes) => transport.heal(nodes === undefined ? nodes : checkedNodes('heal', nodes)),
+  heal: (nodes) => driver.cuts.heal(nodes === undefined ? nodes : checkedNodes('heal', nodes)),
   pause(ms) {
     if (typeof ms !== 'number' || !(ms > 0 && ms <= longestPause)) {
       throw new RangeError(`pause: ms must be a number above 0 and at most ${longestPause}, not ${describeValue(ms)}`);
@@ -31,7 +37,24 @@ export const faultsOf = (transport: TransportPort, driver: Driver, end: Shutdown
   },
   crash() {
     driver.die();
-    return end.close(new ClosedError('this node was killed by `faults.crash()`: open the store again'));
+    return shutdown.close(new ClosedError('this node was killed by `faults.crash()`: open the store again'));
+  },
+});
+
+const portOf = (parts: StoreParts): FaultPort => ({
+  follow: (rule) => parts.driver.cuts.follow(rule),
+  unfollow: (rule) => parts.driver.cuts.unfollow(rule),
+  hasKeeper() {
+    const state = parts.host.ports.transport.keeper?.()?.state ?? 'none';
+    return state === 'unknown' ? undefined : state !== 'none';
+  },
+  keys: () => [...parts.node.held()].map(({ key }) => key).filter((key) => !isChunk(key)),
+  versions(key) {
+    const { node } = parts;
+    const { self, holds } = node.env;
+    const isStored =
+      holds.covers(key) || node.explain(key).walk.some((step) => step.node === self && step.role === 'primary');
+    return isStored ? node.state(key).live.map(({ dot }) => dotName(dot)) : undefined;
   },
 });
 

@@ -1,0 +1,41 @@
+/** What the demo, the inspector and the Playwright fixture need of a store beyond `store.faults`. It is not public. */
+import type { NodeId } from '../core/ids.ts';
+
+export interface CutPeer {
+  readonly id: NodeId;
+  /** Set for the server's keeper, and for a node of `tabring keep`. */
+  readonly kept?: 'keeper' | 'node' | undefined;
+  /** Set if the question concerns the peer's database in this browser profile. */
+  readonly isLocal?: boolean;
+}
+
+/** A cut that also covers peers that the node has yet to meet ([CUT-2]). */
+export interface CutRule {
+  cuts(self: NodeId, peer: CutPeer): boolean;
+  /** Either end has called `faults.heal`. If `cuts` still returns true afterwards, the link stays cut. */
+  healed?(peer: NodeId): void;
+  /** Whether the rule cuts off all peers, although they do not follow it themselves. */
+  isolates?(): boolean;
+}
+
+export interface FaultPort {
+  /** Adds the rule. Call it again whenever the rule's answers have changed. */
+  follow(rule: CutRule): void;
+  unfollow(rule: CutRule): void;
+  /** Whether the room's server runs a keeper. Undefined until the server has answered. */
+  hasKeeper(): boolean | undefined;
+  /** The stored keys that have a value, without the chunks of files. */
+  keys(): string[];
+  /** The names of the key's stored versions. Undefined if the node neither owns nor holds the key. */
+  versions(key: string): string[] | undefined;
+}
+
+/** The key of the port in `store.faults`. */
+export const faultPort: unique symbol = Symbol.for('tabring.fault-port');
+
+/** Undefined for a stand-in for a store. */
+export const faultPortOf = (store: { readonly faults: object }): FaultPort | undefined =>
+  Reflect.get(store.faults, faultPort);
+
+/** The window gets this event, with the port as its `detail`, before a store meets any peer. */
+export const openingEvent = 'tabring-fault-port';
