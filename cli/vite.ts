@@ -11,6 +11,7 @@ import type { Duplex } from 'node:stream';
 import { optionsFromEnvironment, Service } from '../signaling-server/service.ts';
 import { answerWithoutUpgrade } from '../signaling-server/upgrades.ts';
 import { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker } from './precache.ts';
+import { type GivenConfig, hidingFolder, type KeeperConfig, keeperFolder, keptSignaling } from './vite-keeper.ts';
 
 export { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker };
 
@@ -18,7 +19,7 @@ export { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker
 interface ViteServer {
   readonly httpServer: EventEmitter | null;
   readonly middlewares?: { use(handler: (request: object, response: unknown, next: () => void) => void): unknown };
-  readonly config: {
+  readonly config: KeeperConfig & {
     readonly base: string;
     readonly server?: {
       readonly allowedHosts?: AllowedHosts;
@@ -26,18 +27,27 @@ interface ViteServer {
       readonly hmr?: unknown;
     };
     readonly preview?: { readonly allowedHosts?: AllowedHosts };
-    readonly logger?: { warnOnce(message: string): void };
   };
 }
 
 /** `true` allows all hosts. An entry that begins with a dot also allows all names below it. */
 type AllowedHosts = readonly string[] | true | undefined;
 
+/** The options of the plugin. */
+export interface TabringOptions {
+  /**
+   * Runs the keeper, as `tabring serve --keep` does. With `true`, its rooms are in Vite's `cacheDir`. A string names another folder,
+   * relative to Vite's root. Before Node.js 22.13, or with `TABRING_KEEPER=off`, the server runs without it. Default: false.
+   */
+  readonly keep?: boolean | string | undefined;
+}
+
 /** The plugin, with the hooks that Vite calls. */
 export interface TabringPlugin {
   readonly name: 'tabring';
   readonly apply: 'serve';
   readonly enforce: 'post';
+  config?(config: GivenConfig): object | undefined;
   configureServer(server: ViteServer): void;
   configurePreviewServer(server: ViteServer): void;
   closeBundle(): void;
@@ -45,21 +55,26 @@ export interface TabringPlugin {
 }
 
 /** Makes the plugin for `plugins` in vite.config. It reads the same environment variables as `tabring serve`. */
-export function tabring(): TabringPlugin {
+export function tabring({ keep = false }: TabringOptions = {}): TabringPlugin {
+  if (typeof keep !== 'boolean' && (typeof keep !== 'string' || keep.trim() === ''))
+    throw new TypeError('[tabring] `keep` must be true, false, or the name of a folder');
   /** The application's servers on which this plugin introduces tabs, and how to stop that. */
   const borrowed = new Map<EventEmitter, () => void>();
   return {
     name: 'tabring',
     apply: 'serve',
     enforce: 'post',
+    config: (config) => (keep === false ? undefined : hidingFolder(keep, config)),
     configureServer(vite) {
+      const folder = keeperFolder(keep, vite.config);
       markAnswers(vite);
-      if (vite.httpServer === null) introduceAsMiddleware(vite, borrowed);
-      else introduce(vite.httpServer, vite, vite.config.server?.allowedHosts);
+      if (vite.httpServer === null) introduceAsMiddleware(vite, borrowed, folder);
+      else introduce(vite.httpServer, vite, vite.config.server?.allowedHosts, folder);
     },
     configurePreviewServer(vite) {
       markAnswers(vite);
-      if (vite.httpServer !== null) introduce(vite.httpServer, vite, vite.config.preview?.allowedHosts);
+      if (vite.httpServer !== null)
+        introduce(vite.httpServer, vite, vite.config.preview?.allowedHosts, keeperFolder(keep, vite.config));
     },
     // Vite calls this when it closes or restarts. The application's server lives on.
     closeBundle() {
@@ -81,11 +96,15 @@ function markAnswers(vite: ViteServer): void {
 }
 
 /** Vite has no server of its own. The configuration may name the application's; else the request for the page shows it. */
-function introduceAsMiddleware(vite: ViteServer, borrowed: Map<EventEmitter, () => void>): void {
+function introduceAsMiddleware(
+  vite: ViteServer,
+  borrowed: Map<EventEmitter, () => void>,
+  folder: string | undefined,
+): void {
   const options = vite.config.server;
   const borrow = (server: unknown): void => {
     if (!(server instanceof EventEmitter) || borrowed.has(server)) return;
-    borrowed.set(server, introduce(server, vite, options?.allowedHosts));
+    borrowed.set(server, introduce(server, vite, options?.allowedHosts, folder));
   };
   borrow(memberOf(options?.middlewareMode, 'server'));
   borrow(memberOf(options?.hmr, 'server'));
@@ -103,9 +122,15 @@ const advice =
   'Tabs of other browsers cannot meet here: run "npx tabring serve --origin ORIGIN", and pass its address as `signaling`.';
 
 /** Takes the WebSockets of tabs on this server. Returns a function that stops it. */
-function introduce(server: EventEmitter, vite: ViteServer, allowedHosts: AllowedHosts): () => void {
+function introduce(
+  server: EventEmitter,
+  vite: ViteServer,
+  allowedHosts: AllowedHosts,
+  folder: string | undefined,
+): () => void {
   const isAllowedHost = (name: string): boolean => allows(allowedHosts, name);
-  const { signaling } = new Service({ ...optionsFromEnvironment(process.env), isAllowedHost });
+  const options = { ...optionsFromEnvironment(process.env), isAllowedHost };
+  const signaling = folder === undefined ? new Service(options).signaling : keptSignaling(options, folder, vite.config);
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     // An earlier listener has answered, or reads from the socket.
     const isTaken = !socket.writable || socket.listenerCount('data') > 0;

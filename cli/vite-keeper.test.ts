@@ -1,0 +1,86 @@
+/** The keeper in Vite's development server. tests/package/examples.spec.ts runs it with real tabs. */
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createLogger, createServer, resolveConfig } from 'vite';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { TestClient } from '../signaling-server/test-client.ts';
+import { tabring } from './vite.ts';
+
+const hasSqlite = process.getBuiltinModule('node:sqlite') !== undefined;
+
+function project(...files: string[]): string {
+  const root = mkdtempSync(join(tmpdir(), 'tabring (vite) '));
+  onTestFinished(() => rmSync(root, { recursive: true, maxRetries: 5 }));
+  for (const file of ['package.json', ...files]) {
+    mkdirSync(join(root, file, '..'), { recursive: true });
+    writeFileSync(join(root, file), '{}');
+  }
+  return root;
+}
+
+async function serve(root: string, keep: boolean | string) {
+  const lines: string[] = [];
+  const note = (line: string) => void (line.startsWith('[tabring]') && lines.push(line));
+  const customLogger = { ...createLogger('silent'), info: note, warnOnce: note };
+  const at = { host: '127.0.0.1', port: 0 };
+  const server = await createServer({
+    root,
+    configFile: false,
+    customLogger,
+    plugins: [tabring({ keep })],
+    server: at,
+  });
+  onTestFinished(() => server.close());
+  await server.listen();
+  const url = () => `http://127.0.0.1:${Object(server.httpServer?.address()).port}`;
+  const welcome = async () => (await TestClient.join(url(), 'r', 'aaaaaaaaaaaa')).hear();
+  return { server, lines, url, welcome };
+}
+
+test.for([
+  [true, 'node_modules/.vite/tabring-rooms'],
+  ['rooms', 'rooms'],
+] as const)('[FIX-5] with keep: %s, the folder is neither served nor watched', async ([keep, folder]) => {
+  const file = `${folder}/rooms/a.json`;
+  const root = project(file, 'src/rooms/a.json');
+  const { server, url } = await serve(root, keep);
+  const statusOf = async (path: string) => (await fetch(`${url()}/${path}`)).status;
+  expect(await statusOf('src/rooms/a.json')).toBe(200);
+  for (const path of [file, `${file}?import&raw`, `@fs${root}/${file}`]) expect(await statusOf(path)).toBe(403);
+  const watched = () => Object.keys(server.watcher.getWatched());
+  await expect.poll(watched).toContain(join(root, 'src/rooms'));
+  expect(watched()).not.toContain(join(root, folder, 'rooms'));
+  const usual = await resolveConfig({ root, configFile: false }, 'serve');
+  expect(server.config.server.fs.deny).toEqual(expect.arrayContaining(usual.server.fs.deny));
+});
+
+test.runIf(hasSqlite)(
+  '[FIX-5] the keeper outlasts a restart, and git ignores its folder',
+  { timeout: 60_000 },
+  async () => {
+    const root = project();
+    const { server, lines, welcome } = await serve(root, 'rooms');
+    expect(await welcome()).toHaveProperty('keeper');
+    await server.restart();
+    expect(await welcome()).toHaveProperty('keeper');
+    expect([lines, readFileSync(join(root, 'rooms/.gitignore'), 'utf8')]).toEqual([[], '*\n']);
+  },
+);
+
+test('[FIX-5] without SQLite, the server says so in one line and introduces tabs', async () => {
+  const { getBuiltinModule } = process;
+  const spy = vi
+    .spyOn(process, 'getBuiltinModule')
+    .mockImplementation((id: string) => (id === 'node:sqlite' ? undefined : getBuiltinModule(id)));
+  onTestFinished(() => spy.mockRestore());
+  const root = project();
+  const { lines, welcome } = await serve(root, 'rooms');
+  expect(await welcome()).not.toHaveProperty('keeper');
+  expect(lines).toEqual([expect.stringMatching(/^.*without a keeper.*22\.13.*$/)]);
+  expect(existsSync(join(root, 'rooms'))).toBe(false);
+});
+
+test.for(['public/rooms', 'dist', '.'])('[FIX-5] the folder %s is refused, since it is public', async (keep) => {
+  await expect(serve(project(), keep)).rejects.toThrow('a folder of its own');
+});

@@ -1,0 +1,118 @@
+/** The keeper of the plugin for Vite ([FIX-5]). Its folder has the secrets of rooms, so Vite and git must leave it alone. */
+import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { Service, type ServiceOptions } from '../signaling-server/service.ts';
+import { sqliteOfNode } from '../src/node/sqlite.ts';
+import type { Keeper } from './keeper/keeper.ts';
+import { openKeeper } from './open-keeper.ts';
+import { messageOf } from './output.ts';
+
+/** The parts of the user's configuration that concern the folder. */
+export interface GivenConfig {
+  readonly root?: string | undefined;
+  readonly server?: { readonly fs?: { readonly deny?: unknown } | undefined; readonly watch?: unknown } | undefined;
+}
+
+/** The parts of the resolved configuration that the keeper uses. */
+export interface KeeperConfig {
+  readonly root?: string;
+  readonly cacheDir?: string;
+  readonly publicDir?: string;
+  readonly build?: { readonly outDir?: string };
+  readonly logger?: { warnOnce(message: string): void; info?(message: string): void };
+}
+
+const defaultName = 'tabring-rooms';
+
+/** Any `server.fs.deny` replaces Vite's defaults, so they are repeated here. A test compares them with Vite's. */
+const deniedByVite = ['.env', '.env.*', '*.{crt,pem,key,p12,pfx,cer,der}', '.npmrc', '.yarnrc.yml', '**/.git/**'];
+
+/** Returns the settings by which Vite neither serves nor watches the folder. */
+export function hidingFolder(keep: true | string, { root = '', server }: GivenConfig): object {
+  const folders = keep === true ? [] : [root, realpathSync(resolve(root))].map((base) => resolve(base, keep));
+  // The default name also covers the folder of a second server with a cache of its own.
+  const patterns = [`**/${defaultName}/**`, ...folders.map(allIn)];
+  const isKept = (path: string): boolean => folders.some((folder) => isWithin(folder, path));
+  return {
+    server: {
+      fs: { deny: [...(server?.fs?.deny ? [] : deniedByVite), ...patterns] },
+      // Vite never watches its cache.
+      ...(server?.watch !== null && { watch: { ignored: [isKept] } }),
+    },
+  };
+}
+
+const allIn = (folder: string): string => `${folder.replaceAll(sep, '/').replace(/[()[\]{}*?!+@|]/g, '\\$&')}/**`;
+
+function isWithin(folder: string, path: string): boolean {
+  const way = relative(folder, path);
+  return way.split(sep)[0] !== '..' && !isAbsolute(way);
+}
+
+/** Undefined if the server runs without a keeper. Throws if the folder would be published. */
+export function keeperFolder(keep: boolean | string, config: KeeperConfig): string | undefined {
+  if (keep === false || process.env.TABRING_KEEPER === 'off') return undefined;
+  const { root = '', cacheDir = 'node_modules/.vite', publicDir, build, logger } = config;
+  const folder = resolve(root, keep === true ? join(cacheDir, defaultName) : keep);
+  const isPublished = [publicDir, build?.outDir].some((files) => files && isWithin(resolve(root, files), folder));
+  if (isPublished || isWithin(folder, resolve(root)))
+    throw new Error(
+      `[tabring] The folder ${folder} has files of the page, which are public: give \`keep\` a folder of its own`,
+    );
+  try {
+    sqliteOfNode();
+    return folder;
+  } catch {
+    logger?.info?.(
+      `[tabring] Running without a keeper: it needs Node.js 22.13 or newer, and this is ${process.versions.node}.`,
+    );
+    return undefined;
+  }
+}
+
+/** When Vite restarts, the new server waits until the old one has released its folder. */
+let released: Promise<unknown> = Promise.resolve();
+
+/** Undefined, after a warning, if the folder cannot be used. */
+async function startKeeper(folder: string, { logger }: KeeperConfig): Promise<Keeper | undefined> {
+  await released;
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    if (!existsSync(join(folder, '.gitignore'))) writeFileSync(join(folder, '.gitignore'), '*\n');
+    // Each test makes a room, and all come from one address.
+    return await openKeeper(folder, { TABRING_KEEPER_ROOMS_PER_HOUR: '100000', ...process.env }, false);
+  } catch (error) {
+    logger?.warnOnce(`[tabring] Running without a keeper: ${messageOf(error)}`);
+    return undefined;
+  }
+}
+
+/** The keeper starts with the first tab. So a tool that only loads the configuration, such as Vitest, does not lock the folder. */
+export function keptSignaling(
+  options: ServiceOptions,
+  folder: string,
+  config: KeeperConfig,
+): Pick<Service['signaling'], 'upgrade' | 'close'> {
+  // Throws now if a setting is wrong.
+  new Service(options).signaling.close();
+  const start = async () => {
+    const keeper = await startKeeper(folder, config);
+    return { keeper, signaling: new Service({ ...options, keeper }).signaling };
+  };
+  let started: ReturnType<typeof start> | undefined;
+  return {
+    upgrade(request, socket, head) {
+      socket.on('error', () => socket.destroy());
+      started ??= start();
+      void started.then(({ signaling }) => socket.destroyed || signaling.upgrade(request, socket, head));
+    },
+    close() {
+      const closed = started?.then(({ signaling, keeper }) => {
+        signaling.close();
+        return keeper?.close();
+      });
+      started = undefined;
+      released = Promise.allSettled([released, closed]);
+    },
+  };
+}
