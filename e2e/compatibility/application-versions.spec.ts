@@ -21,9 +21,9 @@ async function load(page: Page, build: 'present' | '1.0.0', versions?: { version
   await page.goto(addressOf(server, build));
   await page.waitForFunction(() => 'library' in globalThis);
   await page.evaluate(async (versions) => {
-    const store = await library.openStore({ room: 'tasks' });
+    globalThis.tabring = await library.openStore({ room: 'tasks' });
     const migrate = ({ name, ...rest }: Record<string, unknown>) => ({ title: name, ...rest });
-    globalThis.taskList = await library.openCollection(store, 'task/', versions && { ...versions, migrate });
+    globalThis.taskList = await library.openCollection(tabring, 'task/', versions && { ...versions, migrate });
   }, versions);
 }
 
@@ -34,8 +34,6 @@ test('[COLL-17] [COLL-18] version 2 keeps the offline edits of version 1, and ca
 }) => {
   const older = await (await ring.newContext()).newPage();
   const newer = await (await ring.newContext()).newPage();
-  let isOffline = false;
-  await older.routeWebSocket(/./, (socket) => (isOffline ? socket.close() : socket.connectToServer()));
   await load(older, '1.0.0');
   await load(newer, 'present', { version: 2 });
   await older.evaluate(() => taskList.set('a', { name: 'tea' }));
@@ -44,12 +42,12 @@ test('[COLL-17] [COLL-18] version 2 keeps the offline edits of version 1, and ca
   await expect.poll(itemsIn(older)).toMatchObject({ a: { name: 'tea', tags: ['hot'] } });
 
   await older.evaluate(() => taskList.close());
-  isOffline = true;
+  await ring.blockServer(await ring.adopt(older));
   await load(older, '1.0.0');
   await older.evaluate(() => Promise.all([taskList.patch('a', { name: 'gin' }), taskList.set('b', { name: 'milk' })]));
   await newer.evaluate(() => Promise.all([taskList.patch('a', { title: 'rum' }), taskList.add('a', 'tags', 'new')]));
   expect(await itemsIn(newer)()).toEqual({ a: { title: 'rum', tags: ['hot', 'new'] } });
-  isOffline = false;
+  await ring.unblockServer();
   await load(older, '1.0.0');
   await expect.poll(itemsIn(newer)).toEqual({ a: { title: 'gin', tags: ['hot', 'new'] }, b: { title: 'milk' } });
   expect(await newer.evaluate(() => taskList.conflicts('a'))).toEqual({ title: ['rum'] });

@@ -15,19 +15,18 @@ test.afterAll(() => server.close());
 const load = (page: Page, room: string, join: 'now' | 'visit'): Promise<number> =>
   openList(page, addressOf(server, 'present'), { room, join });
 
-/** A member, and a visitor that has added the items. `reload` loads the visitor again, with or without the signaling server. */
+/** A member, and a visitor that has added the items. `reload` loads the visitor again, offline or online. */
 async function roomWith(ring: TabRing, room: string, items: ReturnType<typeof itemsOf>) {
   const member = await (await ring.newContext()).newPage();
   const visitor = await (await ring.newContext()).newPage();
-  let isOffline = false;
-  await visitor.routeWebSocket(/./, (socket) => (isOffline ? socket.close() : socket.connectToServer()));
   await load(member, room, 'now');
   await load(visitor, room, 'visit');
   await expect.poll(statusIn(visitor)).toBe('live');
   await setAll(visitor, items);
   await expect.poll(itemsIn(member)).toEqual(items);
-  const reload = (how: 'offline' | 'online'): Promise<number> => {
-    isOffline = how === 'offline';
+  const tab = await ring.adopt(visitor);
+  const reload = async (how: 'offline' | 'online'): Promise<number> => {
+    await ring[how](tab);
     return load(visitor, room, 'visit');
   };
   return { member, visitor, reload };

@@ -4,7 +4,6 @@ import { ofProtocol9 } from '../builds/deployment.ts';
 import { attach, openHousehold, savedIn, shownIn, write } from '../builds/household-page.ts';
 import { addressOf } from '../builds/served.ts';
 import { test } from '../support/deployed.ts';
-import { pause } from '../support/faults/pause.ts';
 
 async function visit(device: BrowserContext, address: string): Promise<Page> {
   const page = await device.newPage();
@@ -35,7 +34,8 @@ for (const build of ['this', ofProtocol9])
     await like(old);
     await old.evaluate(() => Promise.all([household.cards.delete('rum'), tabring.put('theme', 'dark')]));
     const before = await shownIn(old)();
-    const wake = await pause(old);
+    const oldTab = await ring.adopt(old);
+    await ring.freeze(oldTab, { silent: true });
 
     const fresh = await visit(phone, link);
     expect(await shownIn(fresh)()).toMatchObject({ cards: before.cards, files: before.files, theme: ['dark'] });
@@ -49,16 +49,17 @@ for (const build of ['this', ofProtocol9])
     await expect.poll(savedIn(fresh)).toBe('server');
     const after = await shownIn(fresh)();
     expect(after).toMatchObject({ cards: { tea: { likes: 2 } }, notes: { recipes: 'Soup. Cake.' } });
-    const wakeFresh = await pause(fresh);
+    const freshTab = await ring.adopt(fresh);
+    await ring.freeze(freshTab, { silent: true });
     const laptop = await visit(await ring.newContext(), link);
     await expect.poll(shownIn(laptop)).toEqual(after);
     await laptop.close();
 
     // Offline, the user returns to the old tab. An earlier build cannot read the new one while that is frozen.
     await kept.stop('SIGTERM');
-    await wake();
+    await ring.resume(oldTab);
     if (build === 'this') await expect.poll(shownIn(old)).toEqual(after);
-    await wakeFresh();
+    await ring.resume(freshTab);
     for (const page of [old, fresh]) await expect.poll(shownIn(page)).toEqual(after);
   });
 
@@ -125,7 +126,7 @@ test('[ID-12] a tab that is frozen within any transaction blocks no database', a
     await shownIn(page)();
     link = page.url();
     await session.detach();
-    await pause(page);
+    await ring.freeze(await ring.adopt(page), { silent: true });
   }
   expect(stops).toBeGreaterThan(20);
 });

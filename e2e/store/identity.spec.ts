@@ -108,8 +108,8 @@ test('[ID-1] [STO-6] no tab takes the node of another open tab, even after site 
   await other.put('cart', 'tea');
   expect((await tab.get('cart')).values).toEqual(['tea']);
   // A reloaded page has its node back, and what it stored.
-  cluster.forget(tab);
-  await tab.page.reload();
-  expect((await cluster.adopt(tab.page)).id).toBe(tab.id);
+  const { id } = tab;
+  await cluster.reload(tab);
+  expect(tab.id).toBe(id);
   await cluster.agreed();
 });

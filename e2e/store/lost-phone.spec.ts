@@ -3,7 +3,6 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { ofProtocol9 } from '../builds/deployment.ts';
 import { addressOf } from '../builds/served.ts';
 import { test } from '../support/deployed.ts';
-import { pause } from '../support/faults/pause.ts';
 
 declare global {
   var shopping: import('../../src/index.ts').Collection<object>;
@@ -57,7 +56,8 @@ test('[SEC-21] [SEC-22] with a keeper, the phone gets nothing and changes nothin
   let [ben, cleo] = [await visit(bens, old), await visit(cleos, old)];
   for (const page of [adasOther, phone, ben, cleo]) await expectItems(page, ['milk', 'tea']);
   await ben.close();
-  const wakers = [await pause(phone), await pause(adasOther)];
+  const frozen = [await ring.adopt(phone), await ring.adopt(adasOther)];
+  for (const tab of frozen) await ring.freeze(tab, { silent: true });
 
   const secret = await revoke(ada);
   await expect.poll(() => ada.url()).toContain(secret);
@@ -65,7 +65,7 @@ test('[SEC-21] [SEC-22] with a keeper, the phone gets nothing and changes nothin
   await add(ada, 'door code');
   await expectShutOut(cleo);
   await add(cleo, 'of cleo');
-  for (const wake of wakers) await wake();
+  for (const tab of frozen) await ring.resume(tab);
   await expect(adasOther).toHaveURL(link);
   await expectShutOut(phone);
   expect(await itemsOf(phone)).toEqual(['milk', 'tea']);
@@ -124,7 +124,7 @@ test('[SEC-21] [SEC-22] without a keeper, a member who has met the phone brings 
 
   // Another tab of Ben becomes the heir of this one, so only its own database tells that he wrote that item.
   await phone.close();
-  await pause(ben);
+  await ring.freeze(await ring.adopt(ben), { silent: true });
   const heir = await visit(bens, old);
   await ben.close();
   await heir.evaluate(() => tabring.configure({ heirAfterMs: 1000 }));
@@ -132,11 +132,12 @@ test('[SEC-21] [SEC-22] without a keeper, a member who has met the phone brings 
     heir.evaluate(async () => (await indexedDB.databases()).filter(({ name }) => name?.includes('+secret')));
   await expect.poll(databases).toHaveLength(1);
 
-  const wake = await pause(heir);
+  const heirTab = await ring.adopt(heir);
+  await ring.freeze(heirTab, { silent: true });
   const returned = [await visit(bens, ada.url()), await visit(cleos, ada.url())];
   const all = ['eggs', 'milk', 'of ben', 'of cleo', 'tea'];
   for (const page of [ada, ...returned]) await expectItems(page, all);
-  await wake();
+  await ring.resume(heirTab);
   await heir.waitForFunction(() => tabring.closed.aborted);
   for (const page of [await visit(bens, old), ada]) await expectItems(page, all);
 });

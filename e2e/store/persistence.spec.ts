@@ -1,6 +1,6 @@
 /** Storage that lasts: what the browser says of it, and profiles whose site data is deleted, with tabs open and closed. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { type Cluster, nth } from '../support/cluster.ts';
+import { nth } from '../support/cluster.ts';
 import { test } from '../support/faults/fixtures.ts';
 import { figure } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
@@ -13,12 +13,6 @@ const entries = keys.map((key) => [key, `value of ${key}`] as const);
 async function clear(page: Page, origin: string): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
-}
-
-async function reloaded(cluster: Cluster, tab: Tab): Promise<Tab> {
-  cluster.forget(tab);
-  await tab.page.reload();
-  return cluster.adopt(tab.page);
 }
 
 const codesOf = async (tab: Tab): Promise<string[]> => (await tab.view()).alarms.map(({ code }) => code);
@@ -71,13 +65,13 @@ test('[STO-5] a device that is nearly full is an alarm before a write is refused
   await tab.putAll(entries);
   const usage = await tab.page.evaluate(async () => (await navigator.storage.estimate()).usage ?? 0);
   await setQuota(context, tab.page, server.url, Math.ceil(usage * 1.08));
-  const crowded = await reloaded(cluster, tab);
-  await cluster.until(async () => expect(await codesOf(crowded)).toEqual(['storage-nearfull', 'storage-evictable']));
-  await expectAllRead(crowded);
+  await cluster.reload(tab);
+  await cluster.until(async () => expect(await codesOf(tab)).toEqual(['storage-nearfull', 'storage-evictable']));
+  await expectAllRead(tab);
   await setQuota(context, tab.page, server.url);
-  const roomy = await reloaded(cluster, crowded);
-  await cluster.until(async () => expect((await roomy.view()).storage).toBeDefined());
-  expect(await codesOf(roomy)).toEqual([]);
+  await cluster.reload(tab);
+  await cluster.until(async () => expect((await tab.view()).storage).toBeDefined());
+  expect(await codesOf(tab)).toEqual([]);
 });
 
 test('[STO-6] [MEM-6] a profile cleared while its tab is closed comes back as a new node, and its old one goes out', async ({
@@ -130,13 +124,14 @@ test('[STO-6] [ID-1] site data deleted under two open tabs of a profile: both sa
   }
   await cluster.expectHeld(keys);
   for (const tab of pair) {
-    const again = await reloaded(cluster, tab);
+    const { id } = tab;
+    await cluster.reload(tab);
     // The tab has its node and its zone again, so copies stay in different profiles.
-    expect((await again.view()).self).toMatchObject({ id: tab.id, zone });
-    expect(again.epoch).toBeGreaterThan(1);
+    expect((await tab.view()).self).toMatchObject({ id, zone });
+    expect(tab.epoch).toBeGreaterThan(1);
     await cluster.agreed();
-    await expectAllRead(again);
-    await cluster.until(async () => expect(await codesOf(again)).toEqual([]));
+    await expectAllRead(tab);
+    await cluster.until(async () => expect(await codesOf(tab)).toEqual([]));
   }
   await cluster.expectHeld(keys);
 });
@@ -175,8 +170,8 @@ test('[STO-6] of a tab that is alone, what it acknowledges after its site data w
     return { acked: [...state.acked], refused: [...state.refused] };
   });
   expect(refused.filter((name) => name !== 'StorageError')).toEqual([]);
-  const again = await reloaded(cluster, tab);
-  const found = await again.getAll(acked);
+  await cluster.reload(tab);
+  const found = await tab.getAll(acked);
   expect(found.filter(({ values }, at) => values[0] !== acked[at])).toEqual([]);
   figure(
     `${acked.length} puts were acknowledged after the database was made again, ${refused.length} refused meanwhile`,

@@ -9,7 +9,6 @@ import { createInvitation, formatInvitation } from '../../src/invitations/invita
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import type {} from '../support/bare-page/invited.ts';
 import { builtCommand } from '../support/built-command.ts';
-import { pause } from '../support/faults/pause.ts';
 import { pageFolder, skip, test } from '../support/fixtures.ts';
 
 async function visit(device: BrowserContext, url: string): Promise<Page> {
@@ -116,9 +115,10 @@ test('[ID-9] a tab that is frozen during an erasure leaves nothing when it wakes
   const first = await visit(device, `${server.url}/invited.html`);
   const frozen = await visit(device, first.url());
   await add(frozen, 'tea');
-  const wake = await pause(frozen);
+  const tab = await cluster.adopt(frozen);
+  await cluster.freeze(tab, { silent: true });
   expect(await erase(first, true)).toBe('erased');
-  await wake();
+  await cluster.resume(tab);
   for (const page of [frozen, first]) await expect.poll(() => traces(page)).toEqual([]);
   expect(await alarms(frozen)).toContain('erased');
 });

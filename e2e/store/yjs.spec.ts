@@ -74,14 +74,9 @@ test('[YJS-1] [YJS-8] two editors work through a partition, an offline reload, a
   const prepare = async (page: Page): Promise<void> => void page.on('pageerror', (error) => errors.push(String(error)));
   const open = async (name: string): Promise<RingTab> =>
     (await ring.open(1, { url: `${first.url}/#secret=${secret}&name=${name}`, prepare }))[0];
-  let ada = await open('Ada');
+  const ada = await open('Ada');
   const ben = await open('Ben');
   await ring.agreed(60_000);
-  const reloadAda = async (): Promise<void> => {
-    ring.forget(ada);
-    await ada.page.reload();
-    ada = await ring.adopt(ada.page);
-  };
   const proseCursor = ben.page.locator('.ProseMirror-yjs-cursor');
 
   await test.step('text and cursors reach the other tab', async () => {
@@ -115,13 +110,13 @@ test('[YJS-1] [YJS-8] two editors work through a partition, an offline reload, a
       await navigator.serviceWorker.register('/offline.js');
       await navigator.serviceWorker.ready;
     });
-    await reloadAda();
+    await ring.reload(ada);
     await first.stop('SIGKILL');
     for (const [before, added] of [
       ['', ', hot'],
       [', hot', '!'],
     ] as const) {
-      await reloadAda();
+      await ring.reload(ada);
       await expectText([ada], `a large pot of green tea${before}`);
       await write(ada, 'ArrowRight', added);
     }

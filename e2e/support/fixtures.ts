@@ -53,7 +53,7 @@ export const test = base.extend<Fixtures, { pageFiles: StaticFiles }>({
   cluster: async ({ browser, server }, use, info) => {
     const cluster = new Cluster(browser, server.url, newRoom(), pageFor(info.file));
     await use(cluster);
-    if (info.status !== info.expectedStatus) await attachViews(cluster);
+    if (info.status !== info.expectedStatus) await Promise.all([cluster.attachReport(info), attachViews(cluster)]);
     await cluster.close();
     if (cluster.errors.length > 0) throw new Error(`uncaught in a page: ${cluster.errors.join('\n')}`);
   },

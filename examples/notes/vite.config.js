@@ -2,7 +2,7 @@ import { precache, tabring } from 'tabring/vite';
 
 export default {
   base: './',
-  plugins: [tabring(), precache()],
+  plugins: [tabring({ keep: true }), precache()],
   build: {
     // The store is one chunk on purpose, so that an open page needs no further file.
     chunkSizeWarningLimit: 1000,

@@ -3,7 +3,7 @@ import { precache, tabring } from 'tabring/vite';
 
 export default {
   base: './',
-  plugins: [svelte({ configFile: false }), tabring(), precache()],
+  plugins: [svelte({ configFile: false }), tabring({ keep: true }), precache()],
   build: {
     // The store is one chunk on purpose, so that an open page needs no further file.
     chunkSizeWarningLimit: 1000,

@@ -43,7 +43,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...['e2e/compatibility/', 'e2e/faults/', 'e2e/store/'],
     ...specs('e2e', 'cuts'),
     ...specs('e2e/network', 'signaling', 'without-udp'),
-    ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings'),
+    ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'split'),
     // The packed package.
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),
   ],

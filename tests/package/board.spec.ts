@@ -102,7 +102,7 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
       await expect(cardsOf(page)).toHaveClass('offline');
     };
     await whenCached(page);
-    await page.context().setOffline(true);
+    await ring.offline(visitor);
     await reload();
     await expectCards([visitor], ['[x] dark rum ♥ 2', '[ ] buy fine green tea ♥ 5']);
     await add(visitor, 'honey');
@@ -113,7 +113,7 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
     await expectCards([visitor], ['[ ] buy fine green tea ♥ 6', '[ ] honey ♥ 0']);
     await expectPeople([ada, ben, third, fourth, fifth]);
     await cardAt(ada, 1).getByLabel('Done').check();
-    await page.context().setOffline(false);
+    await ring.online(visitor);
   });
 
   await test.step('a late tab shows what all others show', async () => {

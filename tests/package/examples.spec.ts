@@ -1,11 +1,12 @@
 /** Each template as `tabring init` of the packed package makes it: its own test, its development server, and its build. */
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { delimiter, dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { Doc, encodeStateAsUpdate } from 'yjs';
 import { templates } from '../../cli/init/templates.ts';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test as base } from '../../src/testing/playwright.ts';
 import { emptyFolder, run, runWith } from './empty.ts';
 import { root, tarball } from './pack.ts';
@@ -114,7 +115,7 @@ for (const template of Object.keys(templates))
     const folder = await init(template);
     const { complaints, prepare } = listen();
 
-    await test.step('npm run dev, and npm test beside it', async () => {
+    await test.step('npm run dev, and npm test without a keeper beside it', async () => {
       using server = await serving(folder, 'npm', 'run', '-s', 'dev', '--', '--host', '127.0.0.1', '--port', '0');
       const [{ page }] = await ring.open(1, { url: server.url, prepare });
       await expect(page).toHaveURL(invitation);
@@ -122,7 +123,12 @@ for (const template of Object.keys(templates))
       await ring.close();
       expect([server.warnings(), complaints]).toEqual(['', []]);
 
-      const { stdout } = await runWith({ CHROMIUM: lightLaunchOptions.executablePath }, folder, 'npm', 'test');
+      const { stdout } = await runWith(
+        { CHROMIUM: lightLaunchOptions.executablePath, TABRING_KEEPER: 'off' },
+        folder,
+        'npm',
+        'test',
+      );
       expect(stdout).toContain('1 passed');
     });
 
@@ -153,6 +159,46 @@ for (const template of Object.keys(templates))
       expect(await page.locator('link[rel=manifest]').evaluate(iconWidths)).toEqual([192, 512, 512]);
     });
   });
+
+/** `npm test` with a Node.js that can run the keeper. */
+function testProject(folder: string, ...options: string[]) {
+  const node = findNewerNode();
+  test.info().skip(node === undefined, withoutNewerNode);
+  const machine = {
+    CHROMIUM: lightLaunchOptions.executablePath,
+    PATH: dirname(node ?? '') + delimiter + process.env.PATH,
+  };
+  return runWith(machine, folder, 'npm', 'test', '--', ...options);
+}
+
+/** Runs the project's test from a changed copy. */
+async function testChanged(folder: string, change: (source: string) => string) {
+  const copy = join(folder, 'tests/changed.spec.js');
+  await writeFile(copy, change(await readFile(join(folder, 'tests/partition.spec.js'), 'utf8')));
+  return testProject(folder, 'changed').finally(() => rm(copy));
+}
+
+for (const template of Object.keys(templates)) {
+  test(`[FIX-5] ${template}: its test passes with a keeper`, { tag: template === 'board' ? '@ci' : '@all' }, async ({
+    init,
+  }) => {
+    const folder = await init(template);
+    expect((await testProject(folder)).stdout).toContain('1 passed');
+    expect(await readdir(join(folder, 'node_modules/.vite-tests/tabring-rooms/rooms'))).not.toEqual([]);
+  });
+
+  test(`[FIX-4] ${template}: its test fails without the cut, and reports its faults`, async ({ init }) => {
+    const withoutCut = (source: string) => source.replace('await ring.cut(', 'console.log("no cut"); void (');
+    await expect(testChanged(await init(template), withoutCut)).rejects.toThrow(/no cut.*tabring-faults.*1 failed/s);
+  });
+}
+
+test("[FIX-2] the guide's two phones pass with the list", async ({ init }) => {
+  const guide = await readFile(join(root, 'docs/guide/testing.md'), 'utf8');
+  const [phones] = /^test\('two phones.*?^\}\);/ms.exec(guide) ?? [];
+  const { stdout } = await testChanged(await init('list'), (source) => source.replace(/^test\(.*/ms, phones ?? ''));
+  expect(stdout).toContain('1 passed');
+});
 
 test('[SEC-3] the address of the list invites to its room, even after the secret was replaced', async ({
   init,

@@ -16,7 +16,7 @@ const options = library.pageInvitation('list', {
   sealed: location.search !== '?ordinary',
   secretInAddress: location.search !== '?hidden',
 });
-void library.openStore(options).then(async (store) => {
+void library.openStore({ ...options, ...(location.search === '?kept' && { keep: 'auto' }) }).then(async (store) => {
   const list = await library.openCollection<{ title: string }>(store, 'item/');
   Object.assign(globalThis, { invitedPage: { library, options, list }, tabring: store });
 });

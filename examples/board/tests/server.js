@@ -1,7 +1,10 @@
-// The development server for the tests, with a port and a cache of its own.
+// The development server for the tests, with a port, a cache and a keeper of its own.
 // The command "vite" would refuse to start while "npm run dev" runs.
+import { rmSync } from 'node:fs';
 import { createServer } from 'vite';
 
-const server = await createServer({ server: { host: '127.0.0.1', port: 0 }, cacheDir: 'node_modules/.vite-tests' });
+const cacheDir = 'node_modules/.vite-tests';
+rmSync(`${cacheDir}/tabring-rooms`, { recursive: true, force: true }); // the rooms of the last run
+const server = await createServer({ server: { host: '127.0.0.1', port: 0 }, cacheDir });
 await server.listen();
 server.printUrls();

@@ -4,7 +4,8 @@ import { expect } from '@playwright/test';
 import { test } from 'tabring/testing/playwright';
 
 test('the bot answers a roll from the other side of a network partition when that has healed', async ({ ring }) => {
-  const [{ page, store }] = await ring.open(1);
+  const [tab] = await ring.open(1);
+  const { page, store } = tab;
   const hint = page.getByText('The bot is away');
   const answers = page.getByRole('list', { name: 'Rolls' }).locator('strong');
   await expect(hint).toBeVisible();
@@ -13,8 +14,9 @@ test('the bot answers a roll from the other side of a network partition when tha
   try {
     await expect(hint).toBeHidden();
 
-    // The bot is no tab of `ring`, so the tab cuts its own links.
-    await store.evaluate((store) => store.faults.cut(store.view().links.map(({ peer }) => peer)));
+    // The bot is no tab of `ring`, so the cut names it by its id.
+    const others = await store.evaluate((store) => store.view().links.map(({ peer }) => ({ id: peer })));
+    await ring.cut([tab], others);
     await page.getByRole('button', { name: 'Roll', exact: true }).click();
     await expect(hint).toBeVisible();
     await expect(answers).toHaveText(['']);

@@ -13,12 +13,14 @@ test('items from both sides of a network partition reach all tabs', async ({ rin
   const [ben] = await ring.open(1, { url: ada.page.url() }); // the address is the invitation
   await ring.agreed(); // they are one ring
 
-  await ring.cut([ada], [ben]);
+  await ring.cut([ada], [ben]); // also from the keeper
+  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await add(ada, 'tea');
   await add(ben, 'milk');
   await expect(itemsOf(ada)).toHaveText(['tea']);
   await expect(itemsOf(ben)).toHaveText(['milk']);
 
   await ring.heal();
+  await ring.converged();
   for (const tab of [ada, ben]) await expect(itemsOf(tab)).toHaveText(['tea', 'milk']);
 });

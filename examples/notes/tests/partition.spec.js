@@ -25,12 +25,15 @@ test('edits from both sides of a network partition merge', async ({ ring }) => {
   await expect.poll(() => textOf(ben)).toBe('tea');
   await expect(notesOf(ben)).toContainText('Guest'); // the other tab's cursor
 
-  await ring.cut([ada], [ben]);
+  await ring.cut([ada], [ben]); // also from the keeper
+  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await write(ada, 'Home', 'green ');
   await write(ben, 'End', ' with milk');
   await expect(badgeOf(ben)).toContainText('Saved on this device');
+  expect([await textOf(ada), await textOf(ben)]).toEqual(['green tea', 'tea with milk']);
 
   await ring.heal();
+  await ring.converged();
   for (const tab of [ada, ben]) await expect.poll(() => textOf(tab)).toBe('green tea with milk');
-  await expect(badgeOf(ben)).toHaveText('Saved on other devices');
+  await expect(badgeOf(ben)).toHaveText(/^Saved on (the server|other devices)$/);
 });

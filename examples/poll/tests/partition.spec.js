@@ -14,12 +14,14 @@ test('votes from both sides of a network partition count, once each', async ({ r
   await vote(ben, 'Yes');
   await expect(countsOf(ada)).toHaveText(['1', '0']);
 
-  await ring.cut([ada], [ben]);
+  await ring.cut([ada], [ben]); // also from the keeper
+  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await vote(ada, 'No');
   await vote(ben, 'No');
   await expect(countsOf(ada)).toHaveText(['1', '1']);
   await expect(countsOf(ben)).toHaveText(['0', '1']);
 
   await ring.heal();
+  await ring.converged();
   for (const tab of [ada, ben]) await expect(countsOf(tab)).toHaveText(['0', '2']);
 });

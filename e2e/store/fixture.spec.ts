@@ -1,0 +1,171 @@
+/** The faults and waits of `tabring/testing/playwright`, on a page with a list. */
+import { expect } from '@playwright/test';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { test as base, type RingTab, type TabRing } from '../../src/testing/playwright.ts';
+import { Tabring } from '../../tests/servers/keeper.fixture.ts';
+import { builtCommand } from '../support/built-command.ts';
+import { pageFolder, skip } from '../support/fixtures.ts';
+
+const test = base.extend<{ isKept: boolean; url: string }>({
+  isKept: [true, { option: true }],
+  url: async ({ isKept }, use, info) => {
+    const node = isKept ? findNewerNode() : process.execPath;
+    if (node === undefined) return skip(withoutNewerNode);
+    const options = ['--static', pageFolder(), ...(isKept ? ['--keep', info.outputPath('rooms')] : [])];
+    await using server = await new Tabring(node, builtCommand()).serve(options, {
+      PORT: '0',
+      TABRING_KEEPER_IDLE_MS: '1000',
+    });
+    await use(new URL('invited.html?kept', server.url).href);
+  },
+});
+
+const add = ({ store }: RingTab, id: string) => store.evaluate((_, id) => invitedPage.list.set(id, { title: id }), id);
+const itemsOf = ({ store }: RingTab) => store.evaluate(() => [...invitedPage.list.snapshot().items.keys()].sort());
+const expectItems = (tab: RingTab, ...items: string[]) => expect.poll(() => itemsOf(tab)).toEqual(items);
+const expectReach = (ring: TabRing, tab: RingTab, reach: string) =>
+  expect.poll(() => ring.syncState(tab)).toMatchObject({ reach });
+
+/** Two devices that share the item 'bread'. */
+async function twoDevices(ring: TabRing, url: string) {
+  const [ada] = await ring.open(1, { url });
+  const [ben] = await ring.open(1, { url: ada.page.url() });
+  await add(ada, 'bread');
+  await ring.synced(ada);
+  await ring.agreed();
+  await ring.converged();
+  return [ada, ben] as const;
+}
+
+test('[FIX-1] [FIX-2] a cut also holds against a later keeper, and when both tabs load again', async ({
+  ring,
+  url,
+}) => {
+  const [ada] = await ring.open(1, { url });
+  const [ben] = await ring.open(1, { url: ada.page.url() });
+  await ring.agreed();
+  await ring.cut([ada], [ben]);
+  await Promise.all([add(ada, 'tea'), add(ben, 'milk')]);
+  await Promise.all([ada.page.reload(), ring.reopen(ben)]);
+  await expect(ring.converged({ timeout: 4000 })).rejects.toThrow(
+    /"item\/milk": no value in tab 1; version \S+ in tab 2\n.*"item\/tea": version \S+ in tab 1; no value in tab 2/,
+  );
+  await ring.heal();
+  await ring.converged();
+  for (const tab of [ada, ben]) await ring.synced(tab);
+  await expectItems(ada, 'milk', 'tea');
+});
+
+test('[FIX-1] the keeper serves the side that names it, and a cut right after a heal holds', async ({ ring, url }) => {
+  const [ada, ben] = await twoDevices(ring, url);
+  await ring.cut([ada], [ben]);
+  for (const tab of [ada, ben]) await expectReach(ring, tab, 'nobody');
+  await ring.heal();
+  await ring.cut([ada, ring.keeper], [ben]);
+  await Promise.all([add(ada, 'tea'), add(ben, 'milk')]);
+  await ring.synced(ada);
+  await expect(ring.synced(ben, { timeout: 2000 })).rejects.toThrow('"item/milk" is unsynced');
+  expect([await itemsOf(ada), await itemsOf(ben)]).toEqual([
+    ['bread', 'tea'],
+    ['bread', 'milk'],
+  ]);
+  await ring.heal();
+  await ring.converged();
+  await add(ada, 'rum');
+  await expectItems(ben, 'bread', 'milk', 'rum', 'tea');
+});
+
+test('[FIX-2] two phones that are never online together meet at the keeper', async ({ ring, url }) => {
+  const [ada, ben] = await twoDevices(ring, url);
+  await ring.offline(ben);
+  await Promise.all([add(ada, 'tea'), add(ben, 'milk')]);
+  await ring.reload(ben);
+  await expectReach(ring, ben, 'offline');
+  expect(await ben.page.evaluate(() => navigator.onLine)).toBe(false);
+  await expect(ben.page.evaluate(() => fetch('/'))).rejects.toThrow('Failed to fetch');
+  const bensOther = await ring.openIn(ben.page.context(), { url: ben.page.url() });
+  await expectItems(bensOther, 'bread', 'milk');
+  await ring.synced(ada);
+  expect(await itemsOf(ada)).toEqual(['bread', 'tea']);
+  await ring.closeTab(ada);
+
+  await ring.online(ben);
+  await ring.synced(ben);
+  await expectItems(ben, 'bread', 'milk', 'tea');
+  await ring.offline(ben);
+  await ring.reopen(ada);
+  await expectItems(ada, 'bread', 'milk', 'tea');
+});
+
+test('[FIX-2] without the server, a reloaded tab is offline and syncs when it is back', async ({ ring, url }) => {
+  const [ada, ben] = await twoDevices(ring, url);
+  await ring.blockServer();
+  await add(ada, 'tea');
+  await ring.reload(ada);
+  await expect.poll(() => ring.syncState(ada)).toMatchObject({ reach: 'offline', unsynced: 1, server: undefined });
+  expect(await ada.page.evaluate(() => navigator.onLine)).toBe(true);
+  await ring.unblockServer();
+  await ring.synced(ada);
+  await expectItems(ben, 'bread', 'tea');
+});
+
+test.describe('without a keeper', () => {
+  test.use({ isKept: false });
+
+  test('[CUT-1] [FIX-4] no data leaves a frozen or closed tab of the same profile', async ({ ring, url }) => {
+    const [ada] = await ring.open(1, { url });
+    const ben = await ring.openIn(ada.page.context(), { url: ada.page.url() });
+    await ring.agreed();
+    await ada.store.evaluate((store) => store.configure({ heirAfterMs: 1000 }));
+    await ring.freeze(ben);
+    await ring.cut([ada], [ben]);
+    await add(ada, 'tea');
+    await expect(ring.converged()).rejects.toThrow('tab 2 is frozen');
+    await ring.freeze(ada, { silent: true });
+    await ring.resume(ben);
+    await add(ben, 'milk');
+    await ring.closeTab(ben);
+    await ring.resume(ada);
+    await expect(expect.poll(() => itemsOf(ada), { timeout: 6000 }).toContain('milk')).rejects.toThrow();
+
+    const report = new Map<string, string>();
+    await ring.attachReport({ attach: async (name, options) => void report.set(name, String(options?.body)) });
+    expect(report.get('tabring-faults')).toMatch(/freeze tab 2\n.*cut tab 1 \| tab 2 \| keeper\n/);
+    expect(JSON.parse(report.get('tabring-sync-states') ?? '')).toMatchObject({
+      'tab 1': { unsyncedKeys: ['item/tea'] },
+      'tab 2': 'closed',
+    });
+    const { id } = ben;
+    await ring.reopen(ben);
+    expect([ben.id, await itemsOf(ben)]).toEqual([id, ['milk']]);
+    await ring.closeTab(ben);
+    await ring.heal();
+    await expectItems(ada, 'milk', 'tea');
+  });
+
+  test('[FIX-1] [FIX-3] an empty cut fails, an unnamed tab links the sides, and plain keys are compared', async ({
+    ring,
+    url,
+  }) => {
+    const [ada, ben] = await twoDevices(ring, url);
+    for (const groups of [
+      [],
+      [[ada, ben]],
+      [[ada], []],
+      [[ada], [ada]],
+      [[ada], [ring.keeper]],
+      [[ada], [{ id: 'x' }]],
+    ])
+      await expect(ring.cut(...groups)).rejects.toThrow('would cut nothing');
+    await ada.store.evaluate((store) => store.configure({ n: 1, r: 1, w: 1 }));
+    await ring.agreed();
+    await ring.cut([ada], [ben]);
+    await ada.store.evaluate((store) => store.put('plain', new Uint8Array(1)));
+    await expect(ring.converged({ timeout: 0 })).rejects.toThrow(/"plain": version \S+ in tab 1; no value in tab 2/);
+    const [cleo] = await ring.open(1, { url: ada.page.url() });
+    await Promise.all([add(ada, 'tea'), add(ben, 'milk')]);
+    await expectItems(cleo, 'bread', 'milk', 'tea');
+    await ring.heal();
+    await ring.converged();
+  });
+});
