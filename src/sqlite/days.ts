@@ -13,6 +13,7 @@ import { allRecords } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
 import type { Write } from '../core/storage.ts';
 import { utf8Of } from '../core/utf8.ts';
+import { sizeOf } from '../core/version/state.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { allDocuments } from '../store/extensions/document-tools.ts';
 import { isInSchema, numberOf, type Sqlite, usedBytesOf } from './sqlite.ts';
@@ -94,6 +95,17 @@ export const isChange = (write: Write): write is Extract<Write, { kind: 'key' }>
     write.values.length + write.drop.length > 0 ||
     write.entry.live.some(({ size }) => size === 0));
 
+/** A deleted file or seed leaves a short marker, which may be sealed. So each write counts that leaves its key at most half of its bytes. */
+function hasDelete(sqlite: Sqlite, writes: readonly Write[]): boolean {
+  const halves = 'select sum(length(bytes)) >= 2 * ? as halves from bytes where key = ?';
+  return writes
+    .filter(isChange)
+    .some(
+      ({ key, entry, drop }) =>
+        drop.length > 0 && Object(sqlite.prepare(halves).get(sizeOf(entry?.live ?? []), utf8Of(key))).halves,
+    );
+}
+
 /** In UTC. */
 export const dateOf = (at: number): number => Math.floor(at / dayMs);
 
@@ -111,8 +123,7 @@ export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: r
     !isInSchema(sqlite, 'day_values_ended') || numberOf(sqlite, `select exists (select 1 ${values})`) > 0;
   const isRestore = lastAt < rules.restoredAt && rules.restoredAt <= now;
   if (allows(isRestore ? perMinute.restore : perMinute.edit)) return hasAny(added) || hasAny(ended);
-  const isDelete = writes.filter(isChange).some(({ entry }) => entry?.live.length === 0);
-  return isDelete && allows(perMinute.delete) && hasAny(`${added} and ${isNoTraceOfDelete}`);
+  return hasDelete(sqlite, writes) && allows(perMinute.delete) && hasAny(`${added} and ${isNoTraceOfDelete}`);
 }
 
 /** Takes a snapshot of the room as it is, which stays for `term` days. That copies no value. */
@@ -157,14 +168,15 @@ function listAll(sqlite: Sqlite): Totals {
 
 /** Runs before these writes, in their transaction. */
 export function keepForDays(sqlite: Sqlite, writes: readonly Write[]): void {
-  const shared = sqlite.prepare(
-    `select b.dot from bytes b where b.key = ? and exists (select 1 from day_values v where v.key = b.key and v.dot = b.dot and v.bytes is null)`,
-  );
+  const stored = sqlite.prepare('select dot from bytes where key = ?');
+  const shared = sqlite.prepare('select 1 from day_values where key = ? and dot = ? and bytes is null');
   const leaving = writes.filter(isChange).flatMap(({ key, entry, values, drop }) => {
+    const name = utf8Of(key);
     // A faulty node may use a dot twice ([VER-19]).
-    const dots = new Set([...drop, ...values.map(([dot]) => dot)].map(dotName));
-    const rows = shared.all(utf8Of(key)).map(Object);
-    return rows.flatMap(({ dot }) => (entry === undefined || dots.has(dot) ? [[utf8Of(key), dot]] : []));
+    const dots = entry
+      ? [...drop, ...values.map(([dot]) => dot)].map(dotName)
+      : stored.all(name).map((row) => Object(row).dot);
+    return dots.filter((dot) => shared.get(name, dot)).map((dot) => [name, dot]);
   });
   if (leaving.length === 0) return;
   counting(sqlite, () => {
