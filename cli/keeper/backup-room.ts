@@ -5,7 +5,6 @@
  */
 
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { continues, lineageIn } from '../../src/keeper/same-room.ts';
 import { digestOf, withSqlite } from '../../src/node/sqlite.ts';
 import { damageOf, sizeOf, stampOf } from '../../src/node/sqlite-check.ts';
@@ -14,9 +13,9 @@ import { lacksOf } from '../../src/secret/lineage.ts';
 import { hasDays } from '../../src/sqlite/days.ts';
 import { hasNews } from '../../src/sqlite/replicas.ts';
 import { type BackupNote, noteOf, sha256Of } from './backup-note.ts';
-import { flushFile, makeFolder, move, writeWhole } from './durable.ts';
-import { KeeperFolder } from './folder.ts';
-import { discard, newReplacement, pathAt, type Replacement } from './replacements.ts';
+import { flushFile, move, writeWhole } from './durable.ts';
+import type { KeeperFolder } from './folder.ts';
+import { discard, moveTo, newReplacement, type Replacement } from './replacements.ts';
 
 interface Outcome {
   readonly isCopied: boolean;
@@ -79,10 +78,7 @@ function copyAside(backup: KeeperFolder, id: string, cause: Replacement['cause']
   copyFileSync(backup.databasePath(id), draft.files.databasePath(id));
   flushFile(draft.files.databasePath(id));
   if (backup.record(id) !== undefined) copyRecord(backup, draft.files, id);
-  const files = new KeeperFolder(pathAt(backup, 'aside', draft));
-  makeFolder(join(backup.path, 'aside'));
-  move(draft.files.path, files.path);
-  return { ...draft, files };
+  return moveTo(backup, 'aside', draft);
 }
 
 const readOnly = { readOnly: true };

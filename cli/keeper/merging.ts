@@ -6,20 +6,21 @@
 import { dirname, join } from 'node:path';
 import type { RoomRecord } from '../../src/keeper/record.ts';
 import type { StoredRoom } from '../../src/keeper/room-disk.ts';
-import { doubtOf, joinRecords } from '../../src/keeper/same-room.ts';
+import { continues, doubtOf, joinRecords } from '../../src/keeper/same-room.ts';
 import { withSqlite } from '../../src/node/sqlite.ts';
-import { sizeOf } from '../../src/node/sqlite-check.ts';
+import { damageOf, sizeOf } from '../../src/node/sqlite-check.ts';
 import { snapshotBeforeMerge } from '../../src/node/sqlite-day-copies.ts';
 import { lastUseOf, mergeFiles, type Source } from '../../src/node/sqlite-merge.ts';
 import { prepareTables } from '../../src/node/sqlite-tables.ts';
 import { messageOf } from '../output.ts';
 import { sha256Of } from './backup-note.ts';
-import { move, namesIn } from './durable.ts';
+import { namesIn } from './durable.ts';
 import type { KeeperFolder } from './folder.ts';
 import { Healing, type Log } from './healing.ts';
 import {
   discard,
   install,
+  moveTo,
   newReplacement,
   pathAt,
   type Replacement,
@@ -80,21 +81,31 @@ export async function mergeBackups(folder: KeeperFolder, id: string, kept: RoomR
       ? sourceAt(folder.databasePath(id), doubtOf(kept, newest))
       : [];
     const others = backups.flatMap(({ path, record }) => sourceAt(path, doubtOf(record, newest)));
-    snapshotBeforeMerge(
+    const earlier = own[0]?.until === undefined ? [] : earlierSources(folder, id, newest);
+    const differ = snapshotBeforeMerge(
       own[0]?.path,
       others.map(({ path }) => path),
     );
     const draft = newReplacement(folder, 'drafts', id, 'replaced');
-    await mergeFiles([...own, ...others], draft.files.databasePath(id));
+    await mergeFiles([...own, ...others, ...earlier], draft.files.databasePath(id));
     draft.files.save(id, { ...newest, doubtedSince: undefined, keys: renew(draft) });
     submit(folder, draft);
-    for (const each of waiting) discard(each);
+    for (const each of waiting) differ ? moveTo(folder, 'aside', each) : discard(each);
   } catch (error) {
     log(id, `cannot be merged with its backup: ${messageOf(error)}`);
-    for (const each of waiting) move(each.files.path, pathAt(folder, 'drafts', each));
+    for (const each of waiting) moveTo(folder, 'drafts', each);
   } finally {
     for (const each of replacementsIn(folder, 'drafts')) if (each.id === id && each.cause === 'replaced') discard(each);
   }
+}
+
+/** The inputs of earlier restores. Those merges have obeyed the deletes of a phone that they did not know to be revoked. */
+function earlierSources(folder: KeeperFolder, id: string, newest: RoomRecord): Source[] {
+  return replacementsIn(folder, 'aside').flatMap(({ cause, files }) => {
+    const [path, record] = [files.databasePath(id), files.record(id)];
+    const isInput = record && (cause === 'backup' || cause === 'replaced') && continues(newest, record);
+    return isInput && damageOf(path) === undefined ? sourceAt(path, doubtOf(record, newest)) : [];
+  });
 }
 
 /** Checks and heals the room's file. Resolves with false if there is none that the system can read. */

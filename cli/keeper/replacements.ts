@@ -4,7 +4,7 @@
  *   drafts/ID.TIME-CAUSE     is being written, and counts for nothing
  *   incoming/ID.TIME-CAUSE   is whole. The holder of the folder's lock installs it before the room opens again.
  *                            With the cause "backup", it waits to be merged with the room instead (merging.ts)
- *   aside/ID.TIME-CAUSE      has the files that it has replaced
+ *   aside/ID.TIME-CAUSE      has the files that it has replaced, or a backup that was merged
  *
  * Each of these has the layout of a keeper's folder, so "tabring restore" reads what was set aside.
  * The invariant: an installation only moves databases, and the next one completes it if it was cut short.
@@ -82,10 +82,14 @@ export function renew({ id, files }: Replacement): number {
   return keys;
 }
 
-export function submit(folder: KeeperFolder, draft: Replacement): void {
-  makeFolder(join(folder.path, 'incoming'));
-  move(draft.files.path, pathAt(folder, 'incoming', draft));
+export function moveTo(folder: KeeperFolder, stage: Stage, replacement: Replacement): Replacement {
+  const files = new KeeperFolder(pathAt(folder, stage, replacement));
+  makeFolder(join(folder.path, stage));
+  move(replacement.files.path, files.path);
+  return { ...replacement, files };
 }
+
+export const submit = (folder: KeeperFolder, draft: Replacement): void => void moveTo(folder, 'incoming', draft);
 
 /**
  * Installs all that has come for a closed room. `kept`: its record, if it has one. `saved` gets each record that replaces that one.

@@ -38,12 +38,15 @@ export function copyDays(target: Sqlite, path: string): void {
 /** For how many days after a restore members can go back to the state of its backup. */
 export const backupDays = 7;
 
-/** A merge keeps the deletes of all sides. So if the files differ, each gets a snapshot, by which a member can undo those ([DAY-5]). */
-export function snapshotBeforeMerge(own: string | undefined, backups: readonly string[]): void {
+/**
+ * A merge keeps the deletes of all sides. So if the files differ, each gets a snapshot, by which a member can undo those ([DAY-5]).
+ * Returns whether they differ.
+ */
+export function snapshotBeforeMerge(own: string | undefined, backups: readonly string[]): boolean {
   const now = Date.now();
   const stateOf = (sqlite: Sqlite) => digestOf(sqlite, 'select hex(key) || dot from bytes').slice(0, 16);
   const paths = own === undefined ? backups : [own, ...backups];
-  if (new Set(paths.map((path) => withSqlite(path, {}, stateOf))).size < 2) return;
+  if (new Set(paths.map((path) => withSqlite(path, {}, stateOf))).size < 2) return false;
   for (const path of paths)
     withSqlite(path, {}, (sqlite) => {
       const at = Math.min(now, lastUseIn(sqlite) || now);
@@ -53,6 +56,7 @@ export function snapshotBeforeMerge(own: string | undefined, backups: readonly s
       else if (hasDays(sqlite)) beginDay(sqlite, backupDays, now);
       sqlite.exec('commit');
     });
+  return true;
 }
 
 /** A copy has other pages than its source. Not each SQLite can count those of a table, so this drops the days on trial. */

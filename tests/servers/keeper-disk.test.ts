@@ -58,8 +58,8 @@ async function visit(server: Served, room: string, ...keys: string[]): Promise<v
   await save(tab, ...keys);
 }
 
-async function remove(server: Served, key: string): Promise<void> {
-  await using tab = await openTab(server);
+async function remove(server: Served, key: string, secret?: string): Promise<void> {
+  await using tab = await openTab(server, 'kitchen', secret);
   await tab.delete(key, { context: (await tab.get(key)).context });
   await tab.keep();
 }
@@ -159,10 +159,10 @@ describe('backups', { timeout: 180_000 }, () => {
     expect(await run('restore', backup)).toMatch(/Restored 1 room.*exit 0$/s);
     await expect.poll(() => [doubted.has('late'), sync.snapshot().saved], patience).toEqual([true, 'server']);
     expect(records()).toEqual(revoked);
-    for (const folder of [data, ...asideIn(data)]) expect(keysIn(folder)).toEqual(['early', 'late']);
+    const newer = asideIn(data).find((path) => path.endsWith('-replaced')) ?? '';
+    for (const folder of [data, newer]) expect(keysIn(folder)).toEqual(['early', 'late']);
 
     // A keeper with the old secret takes the newer one from a backup, and keeps it.
-    const [newer = ''] = asideIn(data);
     data = join(root, 'other');
     for (const folder of [backup, newer, backup]) expect(await run('restore', folder)).toMatch(/exit 0$/);
     expect([records(), keysIn(data)]).toEqual([revoked, ['early', 'late']]);
@@ -222,6 +222,38 @@ describe('backups', { timeout: 180_000 }, () => {
         .map((path) => fs.readFileSync(path).includes('late'))
         .sort(),
     ).toEqual([false, true]);
+  });
+
+  test('[KEEP-31] a delete by a revoked phone is undone, also if the backup with the revocation comes last', async () => {
+    const [secret, empty, revoked, wiped] = [
+      createSecret(),
+      join(root, 'empty'),
+      join(root, 'revoked'),
+      join(root, 'wiped'),
+    ];
+    const continueFrom = async (from: string | undefined, to: string, act: (server: Served) => Promise<unknown>) => {
+      if (from) copy(from, to);
+      data = to;
+      await using server = await serve();
+      await act(server);
+      await server.stop('SIGTERM');
+    };
+    const inTab = (act: (tab: Store<unknown>) => Promise<unknown>) => async (server: Served) => {
+      await using tab = await openTab(server, 'kitchen', secret);
+      await act(tab);
+    };
+    await continueFrom(undefined, empty, inTab(save));
+    await continueFrom(
+      empty,
+      backup,
+      inTab((tab) => save(tab, 'photo')),
+    );
+    await continueFrom(empty, revoked, inTab(revokeInvitation));
+    await continueFrom(backup, wiped, (server) => remove(server, 'photo', secret));
+    await run('restore', backup);
+    expect(keysIn(data)).toEqual([]);
+    await run('restore', revoked);
+    expect(keysIn(data)).toEqual(['photo']);
   });
 
   test('[KEEP-30] [KEEP-31] a kill at any step leaves the room and the previous backup whole', async () => {
