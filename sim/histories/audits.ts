@@ -41,7 +41,7 @@ export async function auditDevice(world: World, device: Device, sought: readonly
 }
 
 /** A new device gets these edits from the keeper alone. */
-async function auditKeeper(world: World, check: string, due: Edit[]): Promise<void> {
+export async function auditKeeper(world: World, check: string, due: Edit[]): Promise<void> {
   const newcomer = world.addDevice(fastLine);
   await world.visit(newcomer, async (page) => {
     await expectShown(world, check, page, due, 30_000);

@@ -5,8 +5,10 @@ import { auditDevice, reunion } from './audits.ts';
 import { dataEvents } from './data-events.ts';
 import { fork, isKept, playOne, type Scene } from './events.ts';
 import { patience } from './onlooker.ts';
+import { Operator } from './operator.ts';
 import { sleep, until } from './platform/clock.ts';
 import { anyDevice, openNewest, type Rescue, waitMs } from './rescue-steps.ts';
+import { undoMishap } from './undo.ts';
 import { Users } from './users.ts';
 
 const rescues = { ...accessEvents, ...dataEvents };
@@ -22,6 +24,12 @@ export async function playRescues(scene: Scene, playOccasion: (scene: Scene) => 
   const next = (): Rescue => ({ ...fork(scene), users, occasion });
   // One is lost, one revokes, and one is not told.
   if (world.devices.length < 3) world.addDevice();
+  const operator = isKept(world) ? new Operator(world) : undefined;
+  if (operator) {
+    await world.server.stop();
+    world.server.environment.TABRING_KEEPER_DAYS = '14';
+    await world.server.start();
+  }
   await fill(next());
   for (let left = random.int(2, 4); left > 0; left--) {
     if (isKept(world) && random.chance(world.backedUpAt === undefined ? 0.8 : 0.2)) {
@@ -30,11 +38,14 @@ export async function playRescues(scene: Scene, playOccasion: (scene: Scene) => 
     }
     if (random.chance(0.3)) await occasion(next());
     await playOne(rescues, next(), 'rescue:');
+    await operator?.backUp();
     if (random.chance(0.15)) await auditDevice(world, anyDevice(next()));
   }
   if (users.invitations.length > 1) await gather(next());
   world.ledger.moving.clear();
   await reunion(world);
+  if (random.chance(0.7)) await operator?.loseDiskAndRestore(next());
+  if (operator) await undoMishap(fork(scene));
 }
 
 /** Most devices get something to lose. */

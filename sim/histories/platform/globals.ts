@@ -1,6 +1,8 @@
 /** Replaces the time, the chance and the browser's globals of this process. It must load before the product and its libraries. */
 import nodeCrypto from 'node:crypto';
+import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
+import { Readable, Writable } from 'node:stream';
 import timers from 'node:timers/promises';
 import threads from 'node:worker_threads';
 import { SeededRandom } from '../../world/random.ts';
@@ -107,6 +109,12 @@ threads.Worker = class extends threads.Worker {
     clock.waitFor(new Promise((resolve) => this.once('exit', resolve)));
   }
 };
+// Backups stream their files, which must not depend on the real machine's threads either.
+Object.assign(fs, {
+  createReadStream: (path: string) => Readable.from([fs.readFileSync(path)]),
+  createWriteStream: (path: string) =>
+    new Writable({ write: (bytes, _, done) => done(void fs.appendFileSync(path, bytes)) }),
+});
 syncBuiltinESMExports();
 
 const { arrayBuffer } = Blob.prototype;
