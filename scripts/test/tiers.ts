@@ -50,7 +50,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
 
   // Matrices, further cases of a feature, and tests of the measuring tools.
   all: [
-    ...['sim/experiments/', 'tests/robustness/siege/'],
+    ...['sim/experiments/', 'sim/histories/shop/', 'tests/robustness/siege/'],
     ...tests('sim/run', 'shrink'),
     // Other browsers and networks.
     ...specs('e2e/compatibility', 'browsers'),

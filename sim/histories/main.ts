@@ -17,7 +17,7 @@
  * Exits with 1 if a check has failed.
  */
 import { parseArgs } from 'node:util';
-import { Runner } from './runner.ts';
+import { cleanUpOnInterrupt, Runner } from './runner.ts';
 import type { Outcome, Task } from './task.ts';
 
 const { values } = parseArgs({
@@ -82,8 +82,7 @@ function record(task: Task, { violations, counts, processorMs }: Outcome): void 
   console.log(`  replay: ${commandOf(task)}`);
 }
 
-// An interrupted run removes its temporary folders too.
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
+cleanUpOnInterrupt();
 
 const first = await Runner.start();
 const runners = [first];

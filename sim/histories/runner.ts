@@ -14,6 +14,11 @@ const temporary = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 /** Most objects are short-lived, and helper threads would only add to the processor time. Code that is rare in one history runs again in the next. */
 const nodeOptions = ['--no-warnings', '--min-semi-space-size=32', '--single-threaded-gc', '--no-flush-bytecode'];
 
+/** For commands: a signal then also ends the workers, and removes their temporary folders. */
+export function cleanUpOnInterrupt(): void {
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
+}
+
 export class Runner {
   readonly #worker: ChildProcess;
   readonly #ended: Promise<void>;
@@ -29,8 +34,10 @@ export class Runner {
 
   private constructor(worker: ChildProcess, cleanUp: () => void) {
     this.#worker = worker;
+    const kill = (): boolean => worker.kill();
+    process.prependOnceListener('exit', kill);
     this.#ended = once(worker, 'exit').then(() => {
-      process.off('exit', cleanUp);
+      process.off('exit', kill).off('exit', cleanUp);
       cleanUp();
     });
   }

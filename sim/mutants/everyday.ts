@@ -43,6 +43,16 @@ const inHistories: readonly Mutant[] = [
     },
   },
   {
+    name: 'everyday: gossip has no budget',
+    file: 'membership/gossip-budget.ts',
+    find: 'else if (this.#isBounded(peer))',
+    replace: 'else if (false)',
+    inHistories: {
+      check: 'same-list',
+      story: '[MEM-35] everyday: sixteen phones that have used a room apart agree within 8 s on thin uplinks',
+    },
+  },
+  {
     name: 'everyday: no one-timer is ever removed',
     file: 'membership/attendance.ts',
     find: 'this.#gone = this.#findGone();',

@@ -13,4 +13,4 @@ test('--everyday plays a history, which is the same when it is replayed', async 
   expect(runs).toMatchObject([{ outcome: { seed: 8, violations: [] }, again: true }]);
   expect(runs[0]?.outcome.coverage.increment).toBeGreaterThan(0);
   expect(commandOf(8, settings)).toBe('npm run sim -- --seed 8 --nodes 2 --everyday --trace');
-}, 120_000);
+});

@@ -30,6 +30,7 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
+import { cleanUpOnInterrupt } from '../histories/runner.ts';
 import { workEveryday } from './everyday.ts';
 import { work } from './pool.ts';
 import {
@@ -122,6 +123,7 @@ async function main(): Promise<void> {
 }
 
 function run(values: Values, settings: RunSettings): Promise<Totals> | Totals {
+  if (settings.everyday) cleanUpOnInterrupt();
   if (values.seed === undefined) return many(values, settings);
   const seed = whole('seed', values.seed);
   if (settings.everyday) return oneEveryday(seed, settings, values);

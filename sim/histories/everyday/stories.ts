@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { defaultOptions } from '../../../src/core/config.ts';
 import { openCollection, openSync } from '../../../src/index.ts';
 import { auditDevice, auditSynced, reunion } from '../audits.ts';
-import type { Page } from '../page.ts';
+import { type Page, storedAfterMs } from '../page.ts';
 import { sleep } from '../platform/clock.ts';
 import type { Device } from '../platform/device.ts';
 import { kept, type Story, unkept } from '../story.ts';
@@ -68,18 +68,19 @@ export const everydayStories: Readonly<Record<string, Story>> = {
 
   '[ID-2] everyday: edits and deletes of a second tab show in the next visit': unkept(async (world) => {
     const device = await found(world, 8);
-    // The next tab takes one of the two nodes, and inherits the other.
-    for (const isSecond of [true, false]) {
-      const [first, second] = [await world.open(device), await world.open(device)];
-      const [closing, editing] = isSecond ? [first, second] : [second, first];
-      await sleep(2500);
-      await closing.tab.close();
-      const [deleted = '', renamed = ''] = editing.items.keys();
-      await Promise.all([editing.delete(deleted), editing.rename(renamed), editing.add()]);
-      await world.pass(1);
-      await meet(world, [device], 6000);
-      await auditDevice(world, device);
-    }
+    const [first, second] = [await world.open(device), await world.open(device)];
+    await sleep(2500);
+    // Each tab has edits that the other lacks, so the next tab must inherit some, whichever node it takes.
+    const { id } = second.tab.call(() => second.store.view().self);
+    first.tab.call(() => first.store.faults.cut([id]));
+    const ids = [...first.items.keys()];
+    for (const page of [first, second])
+      for (const edit of ['delete', 'rename'] as const) void page[edit](ids.pop() ?? '');
+    await sleep(1.5 * storedAfterMs);
+    assert.notDeepEqual([...first.items.keys()], [...second.items.keys()]);
+    await world.pass(1);
+    await meet(world, [device], 6000);
+    await auditDevice(world, device);
   }),
 
   '[MEM-35] everyday: sixteen phones that have used a room apart agree within 8 s on thin uplinks': unkept(

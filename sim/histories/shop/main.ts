@@ -19,7 +19,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { fill } from '../../experiments/paper/page.ts';
-import { Runner } from '../runner.ts';
+import { cleanUpOnInterrupt, Runner } from '../runner.ts';
 import type { Measured } from './measure.ts';
 import { mechanisms, type WeekSetup } from './setup.ts';
 import { daysTable, figuresTable, thinChart } from './tables.ts';
@@ -61,6 +61,7 @@ async function run(seed: number, days: number, names: readonly string[]): Promis
 }
 
 async function measure(shop: WeekSetup): Promise<Measured> {
+  cleanUpOnInterrupt();
   const runner = await Runner.start();
   const outcome = await runner.play({ seed: shop.seed, shop }).finally(() => runner.close());
   const { figures, steps, hash, processorMs } = outcome;

@@ -114,7 +114,7 @@ export async function measure(world: World, setup: WeekSetup): Promise<Figures> 
     looks.push(look);
     if (at % hour === 0) process.stderr.write(`${told(look)}, ${world.log.violations.length} violations\n`);
   }
-  await lastEvening(week, Math.min(lastsLong, days.length / 4));
+  await lastEvening(week, Math.min(lastsLong, days.length / 24));
   shop.end();
   const { lost, excused } = copies.gone();
   for (const { key, edit } of lost) world.log.report('lost', `no disk has ${edit.name} of ${key}`);
