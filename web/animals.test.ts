@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { nameMembers, slotCount } from './animals.ts';
+import { animals, nameMembers, slotCount } from './animals.ts';
+import { templates as germanTexts } from './locales/de.ts';
+import { templates as englishTexts } from './locales/en.ts';
 
 const members = (count: number) => Array.from({ length: count }, (_, index) => ({ id: `node${index}` }));
 
@@ -10,12 +12,26 @@ test('a name is an animal and a number, and its code says the same', () => {
   expect(label).toBe(`${code} · ${name}`);
 });
 
-test('a node keeps its name when others join, leave, are forgotten, or join in another order', () => {
-  const all = members(12);
+test('a member keeps its name when others join', () => {
+  const [before, after] = [nameMembers(members(12)), nameMembers(members(40))];
+  for (const { id } of members(12)) expect(after(id).label).toBe(before(id).label);
+});
+
+test('a member keeps its number in any company', () => {
+  const [alone, among] = [nameMembers([]), nameMembers(members(40))];
+  for (const { id } of members(40)) expect(among(id).name.slice(-2)).toBe(alone(id).name.slice(-2));
+});
+
+test('members have different animals and initials while there are enough animals', () => {
+  const all = members(animals.length);
   const names = nameMembers(all);
-  for (const some of [all.toReversed(), all.slice(3), all.slice(0, 2), [{ id: 'earlier' }, ...all], []]) {
-    for (const { id } of all) expect(nameMembers(some)(id).label).toBe(names(id).label);
-  }
+  expect(new Set(all.map(({ id }) => names(id).initials)).size).toBe(animals.length);
+});
+
+test('the German animals have different initials too', () => {
+  const english: Record<string, unknown> = englishTexts;
+  const translated = Object.entries(germanTexts).filter(([id]) => animals.includes(String(english[id])));
+  expect(new Set(translated.map(([, name]) => String(name).slice(0, 2))).size).toBe(animals.length);
 });
 
 test('200 members have 200 different codes and labels', () => {

@@ -1,7 +1,7 @@
 /**
- * Names for nodes: an animal and a number, such as "Otter 47", with a code, "OT47". Invariant: a name follows from the node's id
- * alone, so it never changes, and all tabs have the same name for a node. In another language the animal has another name, and the
- * code stays.
+ * Names for nodes: an animal and a number, such as "Otter 47", with a code, "OT47". A name follows from the node's id, unless an
+ * earlier member has that animal. All tabs know the members in the same order, so they agree on the names, and a newcomer renames no member.
+ * In another language the animal has another name, and the code stays. In each language, all animals differ in their first two letters.
  */
 import { msg, str } from '@lit/localize';
 import type { NodeId } from '../src/index.ts';
@@ -88,10 +88,11 @@ const numbers = { from: 10, count: 90 };
 
 /** If two nodes would share a name, a part of their ids is added. They share a colour only if there are more nodes than colours. */
 export function nameMembers(members: readonly { readonly id: NodeId }[]): Names {
-  const bearers = tally(members.map(({ id }) => nameOf(id).code));
+  const chosen = animalsOf(members);
+  const bearers = tally(members.map(({ id }) => nameOf(id, chosen.get(id)).code));
   const slots = slotsOf(members);
   return (id) => {
-    const { code, name } = nameOf(id);
+    const { code, name } = nameOf(id, chosen.get(id));
     const more = (bearers.get(code) ?? 0) > 1 ? id.slice(-3) : '';
     const said = { code: `${code}${more}`, name: more ? `${name} ${more}` : name };
     const slot = slots.get(id) ?? hashOf(id) % solidCount;
@@ -161,9 +162,23 @@ function slotsOf(members: readonly { readonly id: NodeId }[]): Map<NodeId, numbe
   return slots;
 }
 
-function nameOf(id: NodeId): { code: string; name: string } {
+/** Each node gets its own animal, or the next free one while there are any. */
+function animalsOf(members: readonly { readonly id: NodeId }[]): Map<NodeId, number> {
+  const chosen = new Map<NodeId, number>();
+  const taken = new Set<number>();
+  for (const { id } of members.slice(0, animals.length)) {
+    let animal = ownAnimal(id);
+    while (taken.has(animal)) animal = (animal + 1) % animals.length;
+    taken.add(animal);
+    chosen.set(id, animal);
+  }
+  return chosen;
+}
+
+const ownAnimal = (id: NodeId): number => hashOf(id) % animals.length;
+
+function nameOf(id: NodeId, animal = ownAnimal(id)): { code: string; name: string } {
   const hash = hashOf(id);
-  const animal = hash % animals.length;
   const number = numbers.from + (Math.floor(hash / animals.length) % numbers.count);
   return { code: `${codes[animal] ?? ''}${number}`, name: `${translate(animals[animal] ?? '')} ${number}` };
 }
