@@ -103,6 +103,27 @@ test('[STO-2] [STO-1] no transaction of a tab is committed for a while', ({ clus
     await alarmed(cluster, victim, 'storage-failed', false);
   }));
 
+test('[STO-42] while all disks stall, the shop says that saving is slow, and saves each edit afterwards', async ({
+  cluster,
+}) => {
+  const [shop] = await cluster.open(1, { url: cluster.shop, scripts: [breakableDisks] });
+  const [other] = await cluster.open(1, { url: cluster.bare, scripts: [breakableDisks] });
+  await cluster.agreed();
+  const { page } = shop;
+  await cluster.all((tab) => tab.page.evaluate(() => disks.stall(true)));
+  await page.getByRole('button', { name: 'Add Honey' }).click();
+  await expect(page.getByTestId('health')).toContainText('Saving is slow');
+  await page.getByRole('button', { name: 'Add Milk' }).click();
+  // The stall outlasts several request timeouts.
+  for (const key of ['a', 'b', 'c']) await expect(shop.put(key, 1)).rejects.toThrow();
+  expect((await shop.view()).alarms).toMatchObject([{ code: 'slow' }]);
+
+  await cluster.all((tab) => tab.page.evaluate(() => disks.stall(false)));
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 2 tabs');
+  expect(JSON.stringify((await other.get('cart/main')).values)).toMatch(/honey.*milk/i);
+  expect(await shop.view()).toMatchObject({ alarms: [], self: { epoch: shop.epoch } });
+});
+
 test('[STO-2] [VER-3] the database of a tab is closed under it, five times', ({ cluster }) =>
   survive(cluster, { scripts: [breakableDisks], refusal }, async ({ tabs, carts }) => {
     const victim = nth(tabs, 0);

@@ -1,8 +1,10 @@
 /** Parts that never answer, or refuse without a reason: the store notices in time, names the cause, and tries again. */
+
 import { request as forward } from 'node:http';
 import { createServer, type Socket } from 'node:net';
 import { expect, type Page } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
+import { diskTimeoutMs } from '../../src/core/storage.ts';
 import { Cluster } from '../support/cluster.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
 
@@ -153,7 +155,7 @@ test('[API-4] a database that never answers is named as the cause, and is tried 
   const page = await context.newPage();
   await page.goto(cluster.shop);
   await expect(page.getByRole('heading', { name: 'Waiting for this browser’s storage' })).toBeVisible();
-  await expect(page.getByText(/the database does not open/)).toBeVisible();
+  await expect(page.getByText(/the database does not open/)).toBeVisible({ timeout: 2 * diskTimeoutMs });
   await page.evaluate(() => Reflect.get(globalThis, 'answers')());
   await cluster.adopt(page);
 });

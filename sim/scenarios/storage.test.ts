@@ -248,7 +248,7 @@ describe('the slow pass over storage', () => {
 
 describe('a disk that neither takes nor refuses what it is given', () => {
   /** Longer than a request and all its attempts may take. */
-  const patience = 45_000;
+  const patience = 65_000;
 
   test('[REQ-1] each kind of request ends', () => {
     const cluster = new Cluster(5);

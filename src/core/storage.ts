@@ -136,3 +136,6 @@ export interface Opened {
   readonly reaped?: readonly ReapedShard[];
   readonly entries: StoredEntries;
 }
+
+/** In ms: how long each step of an opening waits for a disk that does not respond ([API-4]). */
+export const diskTimeoutMs = 60_000;

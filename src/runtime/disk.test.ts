@@ -236,25 +236,21 @@ test('[STO-2] one refused write is no reason, if others succeed', async () => {
   expect(storage.openings).toBe(1);
 });
 
-test('[STO-2] a silent database is an alarm after 10 s, and is opened again', async () => {
+test('[STO-42] a silent database raises the alarm `slow`, stays open, and fails no write', async () => {
   const { storage, alarms, ended, write } = await overBad();
   storage.manner = 'hang';
   storage.bad = 'this one';
   write();
-  await vi.advanceTimersByTimeAsync(9900);
+  await vi.advanceTimersByTimeAsync(2900);
   write();
-  expect([ended, alarms.list()]).toEqual([[], []]);
-  const raised: string[] = [];
-  vi.spyOn(alarms, 'raise').mockImplementation((_, message) => raised.push(message));
+  expect(alarms.list()).toEqual([]);
   await vi.advanceTimersByTimeAsync(200);
-  expect(raised).toEqual([expect.stringMatching(/not answered for 10 s.*open its database again/)]);
-  expect([ended, storage.openings]).toEqual([[false, false], 2]);
-  write();
-  await vi.advanceTimersByTimeAsync(1);
-  expect([ended, alarms.list()]).toEqual([[false, false, true], []]);
+  expect(alarms.list()).toMatchObject([{ code: 'slow' }]);
+  await vi.advanceTimersByTimeAsync(600_000);
+  expect([ended, storage.openings]).toEqual([[], 1]);
 });
 
-test('[API-4] an opening without an answer fails after 20 s, with a named cause', async () => {
+test('[API-4] an opening without an answer fails after 60 s, with a named cause', async () => {
   const storage = new BadConnections();
   storage.manner = 'hang';
   storage.bad = 'all';
@@ -268,20 +264,23 @@ test('[API-4] an opening without an answer fails after 20 s, with a named cause'
     cleared: nobody,
   });
   const opening = disk.open().then(String, String);
-  await vi.advanceTimersByTimeAsync(20_000);
-  expect(await opening).toMatch(/does not open \(no answer for 20 s\): close other tabs/);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(await opening).toMatch(/does not open \(no answer for 60 s\): close other tabs/);
 });
 
 test('[STO-2] [STO-17] an opening after a loss does not wait for ever either', async () => {
   const { storage, disk, alarms, write, ended } = await overBad();
-  storage.manner = 'hang';
   storage.bad = 'all';
   write();
-  await vi.advanceTimersByTimeAsync(60_000);
+  storage.manner = 'hang';
+  await vi.advanceTimersByTimeAsync(90_000);
   expect(storage.openings).toBeGreaterThan(2);
-  expect(alarms.list()).toMatchObject([{ code: 'storage-lost', message: expect.stringMatching(/reload the page$/) }]);
+  expect(alarms.list().at(-1)).toMatchObject({
+    code: 'storage-lost',
+    message: expect.stringMatching(/reload the page$/),
+  });
   storage.bad = 'none';
-  await vi.advanceTimersByTimeAsync(31_000);
+  await vi.advanceTimersByTimeAsync(61_000);
   write();
   await vi.advanceTimersByTimeAsync(1);
   expect([ended.at(-1), alarms.list()]).toEqual([true, []]);

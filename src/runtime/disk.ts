@@ -5,8 +5,9 @@
  */
 
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
+import { isSlowDisk, slowDiskMessage } from '../api/slow-disk.ts';
 import { backoff } from '../core/backoff.ts';
-import type { Found, Read, StoredEntries, WriteBatch } from '../core/storage.ts';
+import { diskTimeoutMs, type Found, type Read, type StoredEntries, type WriteBatch } from '../core/storage.ts';
 import type { DriverAlarms } from './alarms.ts';
 import { soundEntries, soundStored } from './damaged-records.ts';
 import type { Deadlines } from './deadlines.ts';
@@ -30,17 +31,14 @@ export interface DiskHandlers {
 /** The backoff between attempts to open again. The first attempt is made at once. */
 const reopenMs = { least: 100, most: 10_000 };
 
-/** Milliseconds that an opening may take. An IndexedDB that has not answered by then will not answer later. */
-const openMs = 20_000;
-
 /**
  * If a database refuses work, and does not say that space is missing, it is opened again after this long without a completed
  * write. The time doubles until a write is completed.
  */
 const refusingMs = { least: 1000, most: 30_000 };
 
-/** If no write under way ends within this many ms, the database counts as lost. */
-const silentMs = 10_000;
+/** If no write under way ends within this many ms, the disk counts as slow. */
+const stalledMs = 3000;
 
 /** Turns an error that a storage throws at once into a rejection. */
 function asPromise<T>(ask: () => Promise<T>): Promise<T> {
@@ -107,17 +105,20 @@ export class DriverDisk {
     return stored;
   }
 
-  /** Rejects after `openMs`. If the database opens later all the same, it is closed, unless another opening has begun. */
+  /** Rejects after `diskTimeoutMs`. If the database opens later all the same, it is closed, unless another opening has begun. */
   #openStorage(): Promise<Stored> {
     const generation = ++this.#generation;
     return new Promise((resolve, reject) => {
       const tooLate = (): void => {
         reject(
-          new StorageFailure('failed', `the database does not open (no answer for ${openMs / 1000} s): ${restart}`),
+          new StorageFailure(
+            'failed',
+            `the database does not open (no answer for ${diskTimeoutMs / 1000} s): ${restart}`,
+          ),
         );
         opening.then(() => this.#closeLate(generation)).catch(() => undefined);
       };
-      this.#deadlines.set('open', this.#deadlines.now() + openMs, tooLate);
+      this.#deadlines.set('open', this.#deadlines.now() + diskTimeoutMs, tooLate);
       const opening = asPromise(() => this.#storage.open(() => this.#lose(generation, 'the database was closed')));
       opening
         .then(resolve, (error: unknown) => reject(StorageFailure.of(error)))
@@ -139,7 +140,7 @@ export class DriverDisk {
     }
     const generation = this.#generation;
     this.#writes.add(batch.id);
-    if (this.#writes.size === 1) this.#expectAnswer();
+    if (this.#writes.size === 1) this.#watchWrites();
     asPromise(() => this.#storage.write(batch)).then(
       () => {
         if (!this.#endWrite(batch.id)) return;
@@ -162,16 +163,15 @@ export class DriverDisk {
   /** Takes the write off the list. Returns false if it had ended before, because its database was lost. */
   #endWrite(write: number): boolean {
     if (!this.#writes.delete(write)) return false;
-    if (this.#writes.size > 0) this.#expectAnswer();
+    this.#watchWrites();
     return true;
   }
 
-  /** A database that neither completes nor refuses writes is opened again: a new connection may work. */
-  #expectAnswer(): void {
-    const generation = this.#generation;
-    this.#deadlines.set('silent', this.#deadlines.now() + silentMs, () => {
-      if (this.#writes.size > 0) this.#lose(generation, `the database has not answered for ${silentMs / 1000} s`);
-    });
+  /** Restarts the wait for the next write to end. Silence only raises an alarm: the writes may yet complete ([STO-42]). */
+  #watchWrites(): void {
+    if (this.#alarms.list().some(isSlowDisk)) this.#alarms.clear('slow');
+    const slowAt = this.#writes.size > 0 ? this.#deadlines.now() + stalledMs : Number.POSITIVE_INFINITY;
+    this.#deadlines.set('slow disk', slowAt, () => this.#alarms.raise('slow', slowDiskMessage));
   }
 
   read(read: Read): void {
@@ -311,13 +311,14 @@ export class DriverDisk {
     this.#state = 'lost';
     this.#reads.lost();
     this.#isReopenDue = false;
-    for (const name of ['refusing', 'silent']) this.#deadlines.clear(name);
+    this.#deadlines.clear('refusing');
     this.#alarms.raise(
       'storage-lost',
       `${reason}: this tab refuses writes and keeps trying to open its database again`,
     );
     const ended = [...this.#writes];
     this.#writes.clear();
+    this.#watchWrites();
     for (const write of ended) this.#handlers.ended(write, false, true);
     this.#retry();
   }

@@ -3,6 +3,7 @@
  * many at once, this tab's processor, its disk, another tab, or all of them. The invariant: the
  * alarm is raised when two half minutes in a row were slow, and ends with the first that is not.
  */
+import { isSlowDisk } from '../api/slow-disk.ts';
 import { isPatientRequest, mayWait, NODE_WAIT_MS, ROUND_TRIP_WAIT_MS } from '../core/batching/batcher.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { MessageType } from '../core/message.ts';
@@ -93,8 +94,7 @@ export class OverloadDetector {
 
   #endPeriod(): void {
     const isSlow = this.#requests >= leastRequests && this.#slow > this.#requests / 100;
-    if (!isSlow) this.#alarms.clear('slow');
-    else if (this.#wasSlow) this.#alarms.raise('slow', `${tooSlow} ${this.#cause()}`);
+    this.#report(isSlow);
     this.#wasSlow = isSlow;
     this.#requests = 0;
     this.#slow = 0;
@@ -106,6 +106,13 @@ export class OverloadDetector {
     // Until the next request there is nothing to measure, unless an alarm may have to end.
     this.#isMeasuring = false;
     if (isSlow) this.#beginPeriod();
+  }
+
+  #report(isSlow: boolean): void {
+    // The alarm of a stalled disk ends when that disk responds.
+    if (this.#alarms.list().some(isSlowDisk)) return;
+    if (!isSlow) this.#alarms.clear('slow');
+    else if (this.#wasSlow) this.#alarms.raise('slow', `${tooSlow} ${this.#cause()}`);
   }
 
   #cause(): string {

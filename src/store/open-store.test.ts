@@ -43,7 +43,7 @@ test('[API-10] an opening says what it waits for', async () => {
   expect(waitsFor.slice(3)).toEqual(['storage', 'ring']);
 });
 
-test('[API-4] storage that never opens is a StorageError after 20 s, with what to do', async () => {
+test('[API-4] storage that never opens is a StorageError after 60 s, with what to do', async () => {
   const hub = new MemoryHub();
   class Silent extends MemoryStorage {
     override open(): Promise<never> {
@@ -51,7 +51,7 @@ test('[API-4] storage that never opens is a StorageError after 20 s, with what t
     }
   }
   const ports = { transport: hub.transport(), storage: new Silent() };
-  const opening = within(openStore({ ...optionsOn(hub), ports }), 21_000);
+  const opening = within(openStore({ ...optionsOn(hub), ports }), 61_000);
   await expect(opening).rejects.toThrow(/^storage failed: the database does not open .*restart the browser/);
   await expect(opening).rejects.toMatchObject({ name: 'StorageError' });
   expect(vi.getTimerCount()).toBe(0);

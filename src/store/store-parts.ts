@@ -1,7 +1,9 @@
 /** The parts of one store, made and wired together. store.ts calls them for the application, and the driver for the node. */
+
 import type { NodeView } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
 import { reachesRoom, type TransportPort } from '../api/ports.ts';
+import { isSlowDisk } from '../api/slow-disk.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Notice } from '../core/ready.ts';
@@ -116,6 +118,7 @@ export class StoreParts {
       noted: () => this.driver.until(() => this.node.hasNotedSynced, this.node.env.times.requestTimeout),
       setAside: () => this.setAside,
       isBlocked: () => this.otherTabs?.isBlocked ?? false,
+      isDiskSlow: () => !closed.aborted && this.driver.alarms().some(isSlowDisk),
       keeperTrouble: () => this.keeperCare?.trouble?.kind,
       now: () => deadlines.now(),
     });

@@ -48,6 +48,8 @@ export interface SyncState {
   readonly branched?: true | undefined;
   /** Set while a frozen tab blocks its database ([ID-12]). This tab may lack that tab's writes until the user shows or closes it. */
   readonly blocked?: true | undefined;
+  /** Set while this tab's disk does not respond. Edits stay visible, and are saved when it responds ([STO-42]). */
+  readonly slowDisk?: true | undefined;
   /**
    * The wall time in ms at which this device last reached another one, or the keeper if the room asks for one, and had nothing unsynced.
    * While that lasts, it advances once a minute. Undefined if it never has.

@@ -29,6 +29,7 @@ export interface SyncHost {
   keeperTrouble(): 'refused' | 'full' | undefined;
   setAside(): { readonly count: number; readonly hasBranch: boolean } | undefined;
   isBlocked(): boolean;
+  isDiskSlow(): boolean;
   /** The node's clock, in ms. */
   now(): number;
 }
@@ -104,9 +105,11 @@ export class StoreSync {
     const view = this.#host.view();
     const reach = this.#reach(view);
     const { trouble, movedTo } = this.#host.transport.server?.() ?? {};
+    const isDiskSlow = this.#host.isDiskSlow();
     const now = {
       saved: this.#saved(view),
-      saving: this.#host.keys.saving.hasWrites,
+      // A put that has timed out may still wait for the disk.
+      saving: this.#host.keys.saving.hasWrites || (isDiskSlow && this.#host.keys.size > 0),
       unsynced: this.#host.keys.size,
       reach,
       server: reach === 'keeper' ? undefined : trouble,
@@ -118,6 +121,7 @@ export class StoreSync {
       setAside: this.#host.setAside()?.count || undefined,
       branched: this.#host.setAside()?.hasBranch || undefined,
       blocked: this.#host.isBlocked() || undefined,
+      slowDisk: isDiskSlow || undefined,
       freshness: this.#host.closed.aborted ? 'stale' : view.freshness,
     } as const;
     const last = this.#state;

@@ -756,7 +756,15 @@ export const walls = {
   },
   'web/state': {
     is: "the page's view of the store",
-    imports: ['src/index.ts', 'src/core/ring/kept.ts', 'web', 'web/picture/scene.ts', 'lit', '@lit/localize'],
+    imports: [
+      'src/index.ts',
+      'src/api/slow-disk.ts',
+      'src/core/ring/kept.ts',
+      'web',
+      'web/picture/scene.ts',
+      'lit',
+      '@lit/localize',
+    ],
     tests: ['web/fixtures', 'src/testing'],
   },
   'web/shell': {

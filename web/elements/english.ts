@@ -31,6 +31,7 @@ export const english = {
   unsavedQuestion: 'Some changes are not saved yet. Leave now, and lose them?',
   noSpace: 'This device has no space left, so it cannot save changes. Free some space.',
   notSaved: 'This change was not saved: the device has no space left.',
+  slowDisk: 'Saving on this device is slow. Keep this page open.',
   otherTabFrozen:
     'Another tab of this app is asleep, and its changes may be missing here. Switch to it once, or close it.',
   needsLogin: 'The server may want you to log in again. Your changes stay on this device, and are sent afterwards.',

@@ -34,6 +34,7 @@ export const german: Record<TextName, string> = {
   unsavedQuestion: 'Einige Änderungen sind noch nicht gespeichert. Trotzdem verlassen und sie verlieren?',
   noSpace: 'Dieses Gerät hat keinen Platz mehr und kann keine Änderungen speichern. Gib Speicher frei.',
   notSaved: 'Diese Änderung wurde nicht gespeichert: Das Gerät hat keinen Platz mehr.',
+  slowDisk: 'Dieses Gerät speichert langsam. Lass die Seite offen.',
   otherTabFrozen:
     'Ein anderer Tab dieser App schläft, und seine Änderungen fehlen hier vielleicht. Wechsle einmal dorthin oder schließe ihn.',
   needsLogin:

@@ -32,6 +32,7 @@ const looks: Record<Exclude<Problem, 'moved' | 'needsLogin'>, Look> = {
   setAsideNotice: ['card', 'setAside'],
   deviceFull: ['card', 'backup'],
   otherTabFrozen: ['card'],
+  slowDisk: ['line'],
   serverDown: ['line'],
   offline: ['line'],
   waiting: ['line'],

@@ -32,6 +32,7 @@ test('[APP-3] a device that cannot save is not told to go on working, and to be 
   const offline = { ...well, reach: 'offline' } as const;
   expect(problemOf(offline, ['isolated'])).toBe('offline');
   expect(problemOf(offline, ['storage-full'])).toBe('noSpace');
+  expect(problemOf({ ...offline, blocked: true, slowDisk: true }, ['slow'])).toBe('slowDisk');
   expect(problemOf(offline, ['taken'])).toBe('stopped');
   expect(problemOf({ ...well, keeper: 'full' }, ['keeper'])).toBe('serverFull');
   expect(problemOf({ ...well, reach: 'nobody' }, ['storage-evictable'])).toBeUndefined();

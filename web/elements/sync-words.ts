@@ -31,6 +31,8 @@ export function problemOf(state: SyncState, alarms: readonly AlarmCode[]) {
   if (state.replaced) return 'linkReplaced';
   if (state.movedTo) return 'moved';
   if (state.server === 'refused') return 'notLetIn';
+  // A slow disk also makes the databases of other tabs look blocked.
+  if (state.slowDisk) return 'slowDisk';
   if (state.blocked) return 'otherTabFrozen';
   if (state.server === 'down') return 'serverDown';
   if (state.reach === 'offline') return 'offline';

@@ -9,6 +9,7 @@
  * once would make siblings again. So visible tabs take turns, in the order of their ids, and the write of the first one leaves the
  * others nothing to do. Any edit writes back, too.
  */
+
 import type { KeyValues } from '../../src/bindings/watched-key.ts';
 import {
   type AddWinsMap,
@@ -23,6 +24,7 @@ import {
 } from '../../src/index.ts';
 import { isExtra } from '../state/extra-copy.ts';
 import { crowdSize } from '../state/reachability.ts';
+import { outlastSlowDisk } from '../state/slow-disk.ts';
 import { addersOf } from './added-by.ts';
 import { type MergeView, mergeView } from './merge-view.ts';
 import { type AskedReplica, everywhere, type Saved } from './receipt-chips.ts';
@@ -243,6 +245,7 @@ export class CartSession {
         this.#saved({ receipt, self, primaries, owners: primaries.length, replicas: undefined }, edits);
       } catch (error) {
         this.#unsaved += edits;
+        if (await outlastSlowDisk(this.#store)) continue;
         this.#set({ save: failure(error) });
         break;
       }

@@ -1,5 +1,6 @@
 /** An alarm in words: a short title for where it is mentioned, and what happened with what to do. */
 import { msg, str } from '@lit/localize';
+import { isSlowDisk } from '../../src/api/slow-disk.ts';
 import type { NodeView } from '../../src/index.ts';
 import { sentenceOf } from '../errors.ts';
 import { shownLanguage } from '../language.ts';
@@ -39,7 +40,8 @@ const titles = (): Readonly<Record<Alarm['code'], string>> => ({
   'no-links': msg('This tab cannot connect to the other tabs'),
 });
 
-export const alarmTitle = ({ code }: Pick<Alarm, 'code'>): string => titles()[code];
+export const alarmTitle = (alarm: Pick<Alarm, 'code'> & Partial<Alarm>): string =>
+  isSlowDisk(alarm) ? msg('Saving is slow') : titles()[alarm.code];
 
 /**
  * The sources of the translations. The English page shows the store's own message instead, which has more details.
@@ -127,6 +129,10 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
 /** The store's own English message; in another language the page's text for this alarm, with the same nodes or the same key. */
 export function alarmText({ code, message }: Alarm, { members }: NodeView): string {
   if (shownLanguage() === 'en') return sentenceOf(message);
+  if (isSlowDisk({ message }))
+    return msg(
+      'This device’s disk is not responding. Keep this tab open: saving continues when the disk responds. If that takes several minutes, restart the browser.',
+    );
   const nodes = members.map(({ id }) => id).filter((id) => message.includes(id));
   const about = /(?<=\bkey )"(?:[^"\\]|\\.)*"/i.exec(message)?.[0] ?? nodes.join(', ');
   return summaries(about)[code];

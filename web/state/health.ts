@@ -3,6 +3,7 @@
  * if anything is wrong, and red if changes are in danger; the number of nodes that can store a change is counted, not assumed.
  */
 import { msg, str } from '@lit/localize';
+import { isSlowDisk } from '../../src/api/slow-disk.ts';
 import type { NodeView } from '../../src/index.ts';
 import { count } from '../words.ts';
 import { alarmTitle } from './alarm-words.ts';
@@ -43,7 +44,7 @@ export function health(model: RoomModel): Health {
   const writes =
     takers >= needed ? msg('changes are saved') : msg(str`changes are saved on ${takers} of ${needed} tabs for now`);
   const level = isWell ? 'good' : 'degraded';
-  const rest = [...(isWell ? [] : [writes]), ...background(model)];
+  const rest = [...(isWell || view.alarms.some(isSlowDisk) ? [] : [writes]), ...background(model)];
   if (isSplitting) return { level, sentence: msg('The room splits in two halves…'), more: [...troubles, ...rest] };
   if (cut) return { level, sentence: cutOff(cut), more: [...ownSide(cut), ...troubles, ...rest] };
   const [urgent = view.alarms.map(alarmTitle)[0], ...others] = troubles;

@@ -6,6 +6,8 @@ declare global {
     close(): void;
     /** From now on, every write transaction fails at its commit, or none does. */
     refuse(refuses: boolean): void;
+    /** Keeps each open database busy with one transaction, so that all others wait; or ends that. */
+    stall(stalls: boolean): void;
     /** Removes the values of every second key from the disk, and leaves their metadata. Returns how many. */
     rot(): Promise<number>;
     /** Write transactions that were made to fail. */
@@ -16,6 +18,7 @@ declare global {
 export function breakableDisks(): void {
   const open = new Set<IDBDatabase>();
   let refusing = false;
+  let stalling = false;
   const { open: nativeOpen } = IDBFactory.prototype;
   IDBFactory.prototype.open = function (name, version) {
     const request = nativeOpen.call(this, name, version);
@@ -53,6 +56,19 @@ export function breakableDisks(): void {
     },
     refuse(refuses) {
       refusing = refuses;
+    },
+    stall(stalls) {
+      stalling = stalls;
+      const keepBusy = (store: IDBObjectStore): void => {
+        if (stalling) store.count().addEventListener('success', () => keepBusy(store));
+      };
+      for (const database of open) {
+        try {
+          keepBusy(database.transaction([...database.objectStoreNames], 'readwrite').objectStore('meta'));
+        } catch {
+          // The store has closed this connection.
+        }
+      }
     },
     async rot() {
       let taken = 0;

@@ -11,6 +11,7 @@
 import type { StoreOptions } from '../../api/api.ts';
 import { StorageError } from '../../api/errors.ts';
 import { withTimeout } from '../../async/timeout.ts';
+import { diskTimeoutMs } from '../../core/storage.ts';
 import {
   type Housed,
   homeOf,
@@ -26,12 +27,9 @@ import { admissionOf } from '../../secret/sealed-secret.ts';
 import { allRecords, changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
 import { type Notes, recall } from './web-storage.ts';
 
-/** In ms. A browser that has not answered by then never will. */
-const answerMs = 10_000;
-
 const silent = (): never => {
   throw new StorageError(
-    `the browser has not said within ${answerMs / 1000} s where this room is stored: restart the browser, then open this page again`,
+    `the browser has not said within ${diskTimeoutMs / 1000} s where this room is stored: restart the browser, then open this page again`,
   );
 };
 
@@ -40,7 +38,7 @@ type Records = ReadonlyMap<string, NamespaceRecord>;
 /** If the database fails at once, there are none. The node's own database then says what is wrong. */
 export const readRecords = (): Promise<Records> =>
   withTimeout<Records>(
-    answerMs,
+    diskTimeoutMs,
     allRecords().catch(() => new Map()),
     silent,
   );
@@ -73,7 +71,7 @@ export async function findNamespace(
       prefix,
       records,
       await withTimeout(
-        answerMs,
+        diskTimeoutMs,
         databases.catch(() => []),
         silent,
       ),
@@ -139,7 +137,7 @@ export async function changeRecord(prefix: string, change: RecordChange): Promis
 }
 
 async function stored(change: Promise<void>): Promise<void> {
-  await withTimeout<void>(answerMs, change, silent).catch((cause: unknown) => {
+  await withTimeout<void>(diskTimeoutMs, change, silent).catch((cause: unknown) => {
     const why = 'the secret was not replaced, since this browser could not store where the room’s data are';
     throw new StorageError(`${why}: free space on this device, then try again`, { cause });
   });

@@ -352,11 +352,11 @@ describe('a browser that does not answer', () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  test('[API-4] about locks: a named error within 10 s, and no node', async () => {
+  test('[API-4] about locks: a named error within 60 s, and no node', async () => {
     const { edges } = openTab();
     const stuck = { request: never, query: () => locks.query() };
     const claim = claimNode(namespaceNamed('room'), { ...edges, locks: stuck }).then(String, String);
-    await vi.advanceTimersByTimeAsync(10_000);
+    await vi.advanceTimersByTimeAsync(60_000);
     expect(await claim).toMatch(/^StorageError: .*locks.*restart the browser/);
     expect(vi.getTimerCount()).toBe(0);
   });
@@ -374,7 +374,7 @@ describe('a browser that does not answer', () => {
     };
     const late = { request, query: () => locks.query() };
     const claim = claimNode(namespaceNamed('room'), { ...edges, locks: late }).then(String, String);
-    await vi.advanceTimersByTimeAsync(10_000);
+    await vi.advanceTimersByTimeAsync(60_000);
     expect(await claim).toMatch(/^StorageError/);
     grant();
     await vi.advanceTimersByTimeAsync(0);
@@ -383,7 +383,7 @@ describe('a browser that does not answer', () => {
 
   test('[API-4] about databases: their list does not count as empty', async () => {
     const claim = claimNode(namespaceNamed('room'), { ...openTab().edges, databaseNames: never }).then(String, String);
-    await vi.advanceTimersByTimeAsync(10_000);
+    await vi.advanceTimersByTimeAsync(60_000);
     expect(await claim).toMatch(/^StorageError: .*IndexedDB/);
   });
 });

@@ -10,6 +10,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { StorageError } from '../../api/errors.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { diskTimeoutMs } from '../../core/storage.ts';
 import { utf8Of } from '../../core/utf8.ts';
 import type { Namespace } from '../../network/namespace.ts';
 import { randomId } from '../../runtime/random-id.ts';
@@ -67,11 +68,10 @@ export interface IdentityApis {
 /** In ms. A reloaded page finds its own node still held by the closing page. A lock passes on in some 20 ms. */
 const reloadMs = 700;
 
-/** In ms. A browser that has not answered by then about its locks or databases never will. */
-const answerMs = 10_000;
-
 /** In ms. If the database has not given the profile by then, a tab takes the one in localStorage. */
 const profileMs = 3000;
+/** In ms. The same if localStorage has none, so that the tab makes one up. */
+const newProfileMs = 10_000;
 
 /** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
 const zoneName = 'tabring/zone';
@@ -111,7 +111,7 @@ export function surveyProfile(apis: IdentityApis = browserApis) {
   // The disk is asked first of all: the page stands still until it has localStorage.
   const databases = apis.databaseNames();
   databases.catch(() => undefined);
-  return { databases, agreement: loadProfile(apis, answerMs) };
+  return { databases, agreement: loadProfile(apis, newProfileMs) };
 }
 
 /** StorageError if the browser does not answer. */
@@ -291,8 +291,8 @@ const whoseAreTheNodes = 'which of this tab’s nodes are free (its locks)';
 
 /** The browser's answer. StorageError on a timeout: if silence counted as "no such node", the tab would open without its data. */
 const answered = <T>(answer: Promise<T>, what: string): Promise<T> =>
-  withTimeout(answerMs, answer, () => {
-    const begin = `the browser has not said within ${answerMs / 1000} s`;
+  withTimeout(diskTimeoutMs, answer, () => {
+    const begin = `the browser has not said within ${diskTimeoutMs / 1000} s`;
     throw new StorageError(`${begin} ${what}: restart the browser, then open this page again`);
   });
 

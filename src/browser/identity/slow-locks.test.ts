@@ -6,7 +6,8 @@ import { DatabaseLocks } from '../indexeddb/locks.ts';
 import { IdbStorage } from '../indexeddb/storage.ts';
 import { browserApis, claimNode, hold } from './identity.ts';
 import { inherit } from './orphans.ts';
-import { fakeStorage, forceClose } from './profile.fixture.ts';
+import { FakeLocks, fakeStorage, forceClose } from './profile.fixture.ts';
+import { LastingWebLocks } from './web-locks.ts';
 
 const disk = vi.hoisted(() => ({ deletingMs: 0 }));
 vi.mock('idb', async (original) => {
@@ -19,9 +20,10 @@ vi.mock('idb', async (original) => {
 });
 afterEach(() => {
   disk.deletingMs = 0;
+  vi.unstubAllGlobals();
 });
 
-test('[ID-3] a lock that the browser closes under a tab is taken again, even if that is slow', async () => {
+test('[ID-3] [ID-6] a lock that the browser closes under a tab is taken again, even if that is slow', async () => {
   let connection: IDBDatabase | undefined;
   const { open } = indexedDB;
   const opening = vi.spyOn(indexedDB, 'open').mockImplementation((...of) => {
@@ -36,13 +38,28 @@ test('[ID-3] a lock that the browser closes under a tab is taken again, even if 
   const first = connection;
   const lost = vi.fn();
   void held?.lost.then(lost);
-  disk.deletingMs = 300;
+  disk.deletingMs = 2500;
   first?.close();
   if (first) forceClose(first);
-  await vi.waitFor(() => expect(connection).not.toBe(first));
+  await vi.waitFor(() => expect(connection).not.toBe(first), 20_000);
   await vi.waitFor(async () => expect((await locks.query()).held).toEqual([{ name: 'cleared' }]));
   opening.mockRestore();
   expect(lost).not.toHaveBeenCalled();
+  held?.release();
+});
+
+test('[ID-6] a tab keeps its Web Lock while a slow disk delays the stand-in, also if it asks twice', async () => {
+  vi.stubGlobal('navigator', { locks: new FakeLocks() });
+  const standIn = new DatabaseLocks();
+  const locks = new LastingWebLocks(standIn);
+  const held = await hold(locks, 'reopened', { ifAvailable: true });
+  const lost = vi.fn();
+  void held?.lost.then(lost);
+  disk.deletingMs = 2500;
+  await Promise.all([locks.hold('reopened'), locks.hold('reopened')]);
+  expect((await standIn.query()).held).toEqual([{ name: 'reopened' }]);
+  expect(lost).not.toHaveBeenCalled();
+  disk.deletingMs = 0;
   held?.release();
 });
 

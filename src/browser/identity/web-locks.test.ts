@@ -83,6 +83,17 @@ test('[ID-1] a lock is lost if another tab has it by then', async () => {
   other?.release();
 });
 
+test('[ID-6] a lock is not lost if the browser is slow to grant it again', async () => {
+  const tab = newTab();
+  const held = await hold(tab, 'node', now);
+  vi.spyOn(browser, 'request').mockImplementationOnce(
+    (_, { signal }) => new Promise((_, reject) => signal?.addEventListener('abort', () => reject(signal.reason))),
+  );
+  await tab.renew('node');
+  expect(await hold(newTab(), 'node', now)).toBeUndefined();
+  held?.release();
+});
+
 test('[ID-1] a request that is broken off before the lock was granted is repeated', async () => {
   const request = vi.spyOn(browser, 'request');
   request.mockRejectedValueOnce(new DOMException('the browsing context is going away', 'AbortError'));

@@ -24,6 +24,8 @@ export const shortNameOf = (name: string): string => `tabring/${bytesToHex(sha25
 /** The browser's lock has ended, and must be asked for again. */
 const again = Symbol('again');
 
+const taken = (): Error => new Error('another tab has this lock');
+
 const isNamed = (error: unknown, name: string): boolean => error instanceof Error && error.name === name;
 
 const ask = (name: string, options: LockOptions, granted: (lock: Lock | null) => Promise<unknown>): Promise<unknown> =>
@@ -32,19 +34,30 @@ const ask = (name: string, options: LockOptions, granted: (lock: Lock | null) =>
     throw error;
   });
 
+/** For a lock that this tab has held. A timeout does not prove that another tab has it, so the browser has to say so ([ID-6]). */
+function askAgain(name: string, granted: (lock: Lock | null) => Promise<unknown>): Promise<unknown> {
+  const signal = AbortSignal.timeout(handoverMs);
+  return ask(name, { signal }, granted).catch((error: unknown) => {
+    if (error === signal.reason) return ask(name, { ifAvailable: true }, granted);
+    throw error;
+  });
+}
+
 /** A lock that lasts until it is released, or another tab has it, however often the browser takes it meanwhile. */
 class Held {
   readonly released: Promise<void>;
   readonly #lost: Promise<never>;
   /** Another tab has it. */
   lose: () => void = () => undefined;
+  /** The request for a stand-in, while it is under way. A second one would take the first for another tab. */
+  standIn: Promise<void> | undefined;
   #end: () => void = () => undefined;
   #regained: () => void = () => undefined;
 
   constructor(released: Promise<void>) {
     this.released = released;
     this.#lost = new Promise((_, reject) => {
-      this.lose = () => reject(new Error('another tab has this lock'));
+      this.lose = () => reject(taken());
     });
     this.#lost.catch(() => undefined);
   }
@@ -84,7 +97,7 @@ export class LastingWebLocks {
     let breaks = 0;
     const whileGranted = async (lock: Lock | null): Promise<unknown> => {
       breaks = 0;
-      if (held !== undefined) return held.granted();
+      if (held !== undefined) return lock === null ? Promise.reject(taken()) : held.granted();
       const isHeldTwice = lock !== null && (await this.#standIn.isKnown(name));
       isPassedOn = lock === null || isHeldTwice;
       if (isHeldTwice) return this.#standIn.request(name, options, granted);
@@ -95,9 +108,11 @@ export class LastingWebLocks {
       return held.granted();
     };
     try {
-      for (let asked = options; ; asked = held ? { signal: AbortSignal.timeout(handoverMs) } : options) {
-        const end = await ask(name, asked, whileGranted).catch((error: unknown) => {
-          const isBrokenOff = isNamed(error, 'AbortError') && !asked.signal?.aborted && ++breaks < breaksMax;
+      for (;;) {
+        const asking = held ? askAgain(name, whileGranted) : ask(name, options, whileGranted);
+        const end = await asking.catch((error: unknown) => {
+          const isGivenUp = held === undefined && options.signal?.aborted;
+          const isBrokenOff = isNamed(error, 'AbortError') && !isGivenUp && ++breaks < breaksMax;
           if (isPassedOn || !isBrokenOff) throw error;
           return again;
         });
@@ -122,18 +137,21 @@ export class LastingWebLocks {
   async hold(name: string): Promise<void> {
     const held = this.#held.get(name);
     if (held === undefined) return;
-    await new Promise<void>((resolve, reject) => {
+    held.standIn ??= new Promise<void>((resolve, reject) => {
       const granted = (lock: Lock | null): Promise<void> => {
         if (lock === null) held.lose();
         else this.#held.delete(name);
         resolve();
         return held.released;
       };
-      this.#standIn.request(name, { ifAvailable: true }, granted).catch((error: unknown) => {
+      const untilProven = { ifAvailable: true, signal: new AbortController().signal };
+      this.#standIn.request(name, untilProven, granted).catch((error: unknown) => {
+        held.standIn = undefined;
         reject(error);
         // There was a stand-in: another tab was faster when the browser closed that, too.
         if (this.#held.get(name) !== held) held.lose();
       });
     });
+    await held.standIn;
   }
 }

@@ -14,7 +14,7 @@
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { sleep } from '../../async/sleep.ts';
 
-/** Milliseconds without an event after which a lock counts as held: a frozen tab is not told of a deletion. */
+/** Milliseconds without an event after which a tab passes over a lock that it never had: a frozen tab is not told of a deletion. */
 const silentMs = 2000;
 
 /** Milliseconds that other tabs get to name their locks. A silent one may hold the lock all the same. */
@@ -44,7 +44,10 @@ export class DatabaseLocks {
   readonly #retaken = new Map<string, Promise<boolean>>();
   #answering: BroadcastChannel | undefined;
 
-  /** As `navigator.locks.request`. Rejects with an AbortError if the lock is lost. */
+  /**
+   * As `navigator.locks.request`. Rejects with an AbortError if the lock is lost.
+   * With both `ifAvailable` and `signal`, it waits for proof that the lock is free or held, until the signal aborts ([ID-6]).
+   */
   async request<R>(name: string, options: LockOptions, granted: (lock: Lock | null) => R): Promise<Awaited<R>> {
     const database = await this.#take(name, options);
     if (database === undefined) return await granted(null);
@@ -158,7 +161,7 @@ export class DatabaseLocks {
   async #takeAgain(name: string, released: AbortSignal): Promise<IDBPDatabase | undefined> {
     while (!released.aborted) {
       try {
-        return await this.#take(name, { ifAvailable: true });
+        return await this.#take(name, { ifAvailable: true, signal: released });
       } catch {
         await sleep(againMs);
       }

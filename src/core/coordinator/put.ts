@@ -343,9 +343,12 @@ export class Puts implements CallOwner {
   end(id: number): void {
     const put = this.#puts.get(id);
     if (put === undefined) return;
-    const { timers, now, times, self, holds } = this.#env;
-    const mayKeep = put.tally.acks.length === 0 && holds.covers(put.key) && !put.fanout.asks(self);
-    if (!mayKeep) return this.#end(put);
+    const { timers, now, times, self, holds, disk } = this.#env;
+    if (put.tally.acks.length > 0 || !holds.covers(put.key)) return this.#end(put);
+    // A failure would take an edit back that this disk is still going to store ([PUT-20]).
+    const isCommitting = !disk.isClosed && put.fanout.waiting.some(({ node }) => node === self);
+    if (isCommitting) return timers.at(now + times.requestTimeout, { kind: 'end', of: 'put', id });
+    if (put.fanout.asks(self)) return this.#end(put);
     // This disk most likely has the write. So the node keeps it for the silent owners, as it does offline ([PUT-13]).
     put.isDoubtful = true;
     put.fanout.giveUp();

@@ -26,14 +26,12 @@ interface Parts extends HoldParts {
 /** In ms. A disk that is nearly full takes the node's small notes, and refuses the same keys again. */
 const RESTORE_PAUSE = { least: 1000, most: 60_000 };
 
-/** In ms. A write that only this disk takes has no other node to fall back on. */
-const LOCAL_WRITE_MS = 60_000;
-
 /** A reply that waits for a write. */
 interface Wait {
   /** Undefined while the node reads the entries that the write needs. */
   write: number | undefined;
-  readonly until: number;
+  /** Set only if other nodes have the write. Otherwise the reply waits as long as the disk takes ([PUT-20]). */
+  readonly until?: number;
   reply(isStored: boolean): void;
 }
 
@@ -173,7 +171,7 @@ export class Holds {
     loader.whenAllKnown(() => {
       change();
       note();
-      this.#waits.add({ write: replica.flush(), until: env.now + env.times.requestTimeout, reply });
+      this.#waits.add({ write: replica.flush(), reply });
     });
   }
 
@@ -191,11 +189,11 @@ export class Holds {
 
   /** Commits a write of this node's client without waiting for any other node ([PUT-18]). */
   store(key: string, write: KeyState<Version>, reply: Wait['reply']): void {
-    const { env, loader, entrance } = this.#parts;
+    const { loader, entrance } = this.#parts;
     loader.whenKnown(key, () => {
       const commit = entrance.enter(key, write, { way: 'client' });
       if (commit === undefined) reply(true);
-      else this.#waits.add({ write: commit, until: env.now + LOCAL_WRITE_MS, reply });
+      else this.#waits.add({ write: commit, reply });
     });
   }
 
@@ -251,7 +249,7 @@ export class Holds {
     const { env, replica, note } = this.#parts;
     this.#collectIfDue();
     this.#parts.firstKeys.tick();
-    for (const wait of this.#waits) if (env.now >= wait.until) this.#endWait(wait, false);
+    for (const wait of this.#waits) if (wait.until !== undefined && env.now >= wait.until) this.#endWait(wait, false);
     const isBehind = this.#isDiskBehind || this.#losses !== replica.losses.count;
     if (!isBehind || !replica.isOpen || replica.isRefusing || env.now < this.#restore.at) return;
     const retries = env.now < this.#restore.at + RESTORE_PAUSE.most ? this.#restore.retries + 1 : 0;

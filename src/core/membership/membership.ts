@@ -13,6 +13,7 @@ import { checkpoint, foldHistory, type Ring } from '../ring/fold.ts';
 import { isGuestRing } from '../ring/guest-ring.ts';
 import { digestOf, type Fact, hasRoomFor, type MembershipHistory, nextStamp, unite } from '../ring/history.ts';
 import { movesBetween } from '../ring/preference.ts';
+import { diskTimeoutMs } from '../storage.ts';
 import { DeltaLog, newIn } from './delta-log.ts';
 import { GossipBudget } from './gossip-budget.ts';
 import { areIrreconcilable, hasExhaustedStamps, isSharedByMajority } from './irreconcilable.ts';
@@ -64,8 +65,10 @@ export class Membership {
   #history: MembershipHistory = [];
   #digest = emptyDigest;
   #disk: Disk = { kind: 'stored' };
-  /** Requests that are answered once the history is on disk. */
-  #waiting: number[] = [];
+  /** Requests that are answered once the history is on disk, with their times. */
+  readonly #waiting = new Map<number, number>();
+  /** Whether the disk has refused the history since it last stored it. */
+  #wasRefused = false;
   #ring: Ring = foldHistory([]);
   readonly #deltaLog = new DeltaLog();
   readonly #budget: GossipBudget;
@@ -145,18 +148,20 @@ export class Membership {
   /** A write has ended. If the disk has refused it, `tick` writes the history again, with the news that came meanwhile. */
   ended(write: number, complete: boolean): void {
     if (this.#disk.kind !== 'writing' || this.#disk.write !== write) return;
+    this.#wasRefused = !complete;
     if (complete) this.#stored();
     else this.#disk = { kind: 'refused' };
   }
 
   /** Whether a request waits until the history is on disk. */
   get hasRequests(): boolean {
-    return this.#waiting.length > 0;
+    return this.#waiting.size > 0;
   }
 
   #stored(): void {
     this.#disk = { kind: 'stored' };
-    for (const request of this.#waiting.splice(0)) this.#env.out.reply(request, { kind: 'done' });
+    for (const request of this.#waiting.keys()) this.#env.out.reply(request, { kind: 'done' });
+    this.#waiting.clear();
   }
 
   /** Time has passed: writes a refused history again, and folds the events that all members have ([RING-7]). */
@@ -219,16 +224,20 @@ export class Membership {
       out.reply(request, { kind: 'done' });
       return;
     }
-    this.#waiting.push(request);
+    this.#waiting.set(request, now);
     timers.at(now + times.requestTimeout, { kind: 'end', of: 'event', id: request });
   }
 
   /** The disk takes too long: the event may still reach other nodes, but the client stops waiting for it ([REQ-1]). */
   end(request: number): void {
-    const at = this.#waiting.indexOf(request);
-    if (at < 0) return;
-    this.#waiting.splice(at, 1);
-    this.#env.out.replyStored(request, false);
+    const { now, out, timers, times } = this.#env;
+    const since = this.#waiting.get(request);
+    if (since === undefined) return;
+    // A failed join ends the opening, so a disk that is only slow gets more time ([API-4]).
+    if (!this.#wasRefused && now < since + diskTimeoutMs)
+      return timers.at(now + times.requestTimeout, { kind: 'end', of: 'event', id: request });
+    this.#waiting.delete(request);
+    out.replyStored(request, false);
   }
 
   /** Whether a peer knows no ring either, and has the larger id: then this node founds the ring. */
