@@ -1,10 +1,7 @@
 /** A tab whose disk stops responding for a while, and then completes all writes in order. */
 import { expect, test, vi } from 'vitest';
-import { sleep } from '../async/sleep.ts';
-import { openCollection } from '../collection/open-collection.ts';
+import { holdPrefix, openCollection, openSync } from '../index.ts';
 import { nobody, open, optionsOn, within } from '../store/store.fixture.ts';
-import { holdPrefix } from '../store/watches/hold-prefix.ts';
-import { openSync } from '../sync/open-sync.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { openFiles } from './open-files.ts';
 
@@ -17,7 +14,7 @@ function tabOn(hub = new MemoryHub()) {
   storage.write = (batch) => responding.then(() => write(batch));
   storage.read = (asked) => responding.then(() => read(asked));
   const stall = (ms: number): void => {
-    responding = sleep(ms);
+    responding = new Promise((resolve) => setTimeout(resolve, ms));
   };
   return { stall, open: (more = {}) => open(hub, undefined, { ...options, ...more }) };
 }
