@@ -53,7 +53,10 @@ async function* copiesOf(transfer: Transfer, key: string): AsyncGenerator<Copy> 
 export async function manifestOf(transfer: Transfer, file: FileReference): Promise<Manifest> {
   let isDamaged = false;
   for await (const { values, found } of copiesOf(transfer, recordKey(file.id))) {
-    const record = recordIn(values);
+    let record = recordIn(values);
+    // A restored item may arrive before the record of its file ([BACK-3]).
+    if (record?.state === 'deleted')
+      record = recordIn((await read(transfer, recordKey(file.id), 'everywhere')).values) ?? record;
     if (record?.state === 'whole') return record;
     if (record?.state === 'deleted' || found === 'deleted') throw problemOf(file, 'deleted');
     isDamaged = record === undefined && found === 'value';
