@@ -138,12 +138,16 @@ async function wipeAndRestore(scene: Rescue): Promise<void> {
     return tab.do(() => restoreRoom(store, backup.lines, { keepChanges: true }));
   };
   let page = first;
-  if (!(await perhapsCutOff(scene, first.tab, () => restoreIn(first), 60))) {
+  let report = await perhapsCutOff(scene, first.tab, () => restoreIn(first), 60);
+  if (!report) {
     await world.pass(1);
     page = await world.open(owner);
-    if (!(await within(waitMs, restoreIn(page)))) log.report('lost', `the restore in ${page.tab.name} does not end`);
+    report = await within(waitMs, restoreIn(page));
+    if (!report) log.report('lost', `the restore in ${page.tab.name} does not end`);
   }
-  for (const restore of restores) ledger.stored(restore, owner);
+  // A text with a passage that the wipe has missed is not empty, so it stays as it is.
+  const isTextKept = report?.entries.some(({ key, state }) => key === page.provider.prefix && state === 'changed');
+  for (const restore of restores) if (!isTextKept || restore.bringsBack?.kind !== 'text') ledger.stored(restore, owner);
   for (const photo of backup.photos) {
     photo.mayBeFreed &&= false;
     ledger.stored(photo, owner);

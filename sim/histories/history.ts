@@ -4,6 +4,7 @@
  */
 import { SeededRandom } from '../world/random.ts';
 import { auditSynced, reunion } from './audits.ts';
+import { restoreChosen } from './chosen-restores.ts';
 import { actions, fork, hostEvents, interludes, mishaps, oneOf, playOne, type Scene, someSteps } from './events.ts';
 import { sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
@@ -45,7 +46,10 @@ export async function playHistory(world: World, { seed, devices: givenDevices, r
   const occasion = async (own: Scene): Promise<void> => {
     await Promise.all([playOccasion(own, habits), playHost(fork(host), hostEventsMax)]);
   };
-  if (rescues) return playRescues(scene, occasion);
+  if (rescues) {
+    await playRescues(scene, occasion);
+    return restoreChosen({ world, random: new SeededRandom(seed + 4_100_000_011) });
+  }
   if (isOfClass(seed)) await playOccasion(fork(scene), { ...habits, meeting: 1, mishap: 0.5 });
   for (let left = devices + random.int(0, 2); left > 0; left--) {
     await world.pass(oneOf(random, 1, 1, 2, 7, 40));

@@ -21,6 +21,7 @@ import { reaped } from './reaped.ts';
 import { relays } from './relays.ts';
 import { repair } from './repair.ts';
 import { rescues } from './rescues.ts';
+import { restores } from './restores.ts';
 import { ring } from './ring.ts';
 import { shortVisits } from './short-visits.ts';
 import { storage } from './storage.ts';
@@ -55,4 +56,5 @@ export const mutants: readonly Mutant[] = [
   ...files,
   ...histories,
   ...rescues,
+  ...restores,
 ];
