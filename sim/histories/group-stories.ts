@@ -1,7 +1,6 @@
 /** Stories of a class whose phones are all open at once. */
 import assert from 'node:assert/strict';
 import { auditSynced } from './audits.ts';
-import { lockStories } from './lock-stories.ts';
 import type { Page } from './page.ts';
 import { clock, sleep } from './platform/clock.ts';
 import { kept, type Story } from './story.ts';
@@ -41,5 +40,4 @@ const serverDies = (phones: number, isSilent: boolean): Story =>
 export const groupStories: Readonly<Record<string, Story>> = {
   '[GROUP-7] seven phones go on when the server falls silent in mid-lesson': serverDies(7, true),
   '[GROUP-7] fourteen phones go on when the server dies in mid-lesson': serverDies(14, false),
-  ...lockStories,
 };

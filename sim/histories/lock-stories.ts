@@ -37,6 +37,7 @@ async function expectAll({ tab, store }: Page, value: string): Promise<void> {
 const ways = {
   freezes: ({ tab }: Page) => tab.freeze(),
   'is hidden and stops': ({ tab }: Page) => tab.freeze({ isAnnounced: false }),
+  'stops without an event': ({ tab }: Page) => tab.freeze({ isAnnounced: false, isHidden: false }),
   'loses its network': ({ tab }: Page) => {
     tab.device.line.state = 'silent';
   },
@@ -69,6 +70,18 @@ const staysWhole = (way: keyof typeof ways, afterMs: number): Story =>
   });
 
 export const lockStories: Readonly<Record<string, Story>> = {
+  '[KEEP-14] phones that unlock together read the kept puts': kept(async (world) => {
+    const [ada, ...others] = await gather(world, 4);
+    await world.plainKeys.update(ada);
+    for (const { tab } of others) tab.freeze();
+    await world.plainKeys.update(ada);
+    await ada.tab.close();
+    await sleep(2000);
+    for (const { tab } of others) tab.resume();
+    await Promise.all(others.map((page) => world.plainKeys.read(page)));
+    assert.ok(world.log.counts['gets after a kept put']);
+  }),
+
   '[KEEP-14] [KEEP-16] the first get after an unlock or an opening sees the kept puts': kept(async (world) => {
     const [ada, ben, ...rest] = await gather(world, 3);
     await writeAll(ada, 'old');
@@ -137,6 +150,7 @@ export const lockStories: Readonly<Record<string, Story>> = {
     'is hidden and stops',
     3000,
   ),
+  '[GROUP-10] a class outlasts its server after the first phone hangs': staysWhole('stops without an event', 35_000),
   '[GROUP-10] a class outlasts its server after the first phone loses its network': staysWhole(
     'loses its network',
     25_000,

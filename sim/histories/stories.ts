@@ -6,6 +6,7 @@ import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
 import { dayStories } from './day-stories.ts';
 import { everydayStories } from './everyday/stories.ts';
 import { groupStories } from './group-stories.ts';
+import { lockStories } from './lock-stories.ts';
 import type { Edit } from './ledger.ts';
 import { type Page, roomName, storedAfterMs } from './page.ts';
 import { sleep, within } from './platform/clock.ts';
@@ -38,6 +39,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...dayStories,
   ...everydayStories,
   ...groupStories,
+  ...lockStories,
   ...sleepStories,
 
   '[PUT-18] [YJS-3] in a group, edits on a silent line outlast a killed tab': kept(async (world) => {

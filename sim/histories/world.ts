@@ -3,6 +3,7 @@ import { Ledger } from './ledger.ts';
 import { dayMs, type Log } from './log.ts';
 import { Onlooker, patience } from './onlooker.ts';
 import { loadPage, type Page, type PageOptions } from './page.ts';
+import { PlainKeys } from './plain-keys.ts';
 import { clock, sleep, within } from './platform/clock.ts';
 import { Device } from './platform/device.ts';
 import type { Speed } from './platform/line.ts';
@@ -29,6 +30,7 @@ export class World {
   readonly server: Server;
   readonly ledger = new Ledger();
   readonly onlooker: Onlooker;
+  readonly plainKeys: PlainKeys;
   /** Those that remain in the room. */
   devices: readonly Device[] = [];
   /** The address that a new device opens. */
@@ -47,6 +49,7 @@ export class World {
     this.wiretap = wiretap;
     this.server = new Server(scratch, hasKeeper);
     this.onlooker = new Onlooker(this.ledger, log);
+    this.plainKeys = new PlainKeys(log);
     setInterval(() => this.#look(), lookMs);
   }
 
@@ -150,12 +153,14 @@ export class World {
     await this.server.restore();
     this.hasKeeperForgotten = true;
     this.ledger.forgetSynced(this.backedUpAt);
+    this.plainKeys.forgetKept(this.backedUpAt);
   }
 
   async emptyKeeper(): Promise<void> {
     await this.server.empty();
     this.hasKeeperForgotten = true;
     this.ledger.forgetSynced();
+    this.plainKeys.forgetKept();
   }
 
   end(): void {

@@ -22,4 +22,22 @@ const changes: readonly Change[] = [
   },
 ];
 
-export const groups: readonly Mutant[] = changes.map((change) => ({ ...change, test: 'sim/scenarios/groups.test.ts' }));
+const besideLockedPhones: readonly Change[] = [
+  {
+    name: 'locked phones: the keeper answers for owners that are only slow',
+    file: 'coordinator/get.ts',
+    find: 'if (isWaiting) return;',
+    replace: 'if (isWaiting && get.keptAnswerAt === undefined) return;',
+  },
+  {
+    name: 'locked phones: a page of gets leaves the keeper out',
+    file: 'coordinator/get-pages.ts',
+    find: 'r > 0 ? [] : keptReadersOf(env)',
+    replace: '[]',
+  },
+];
+
+export const groups: readonly Mutant[] = [
+  ...changes.map((change) => ({ ...change, test: 'sim/scenarios/groups.test.ts' })),
+  ...besideLockedPhones.map((change) => ({ ...change, test: 'sim/scenarios/locked-phones.test.ts' })),
+];

@@ -3,6 +3,13 @@ import type { Mutant } from './mutant.ts';
 
 export const histories: readonly Mutant[] = [
   {
+    name: 'histories: a get leaves the keeper out',
+    file: 'coordinator/fanout.ts',
+    find: 'keepersOf(ring).length === 0',
+    replace: 'true',
+    inHistories: { check: 'kept-unread', story: '[KEEP-14] phones that unlock together read the kept puts' },
+  },
+  {
     name: 'histories: an heir drops the data of a closed tab',
     file: 'repair/inheritance.ts',
     find: 'states.map(',

@@ -57,10 +57,10 @@ export class Tab extends Program {
     this.atEnd(() => line.listeners.delete(follow));
   }
 
-  /** The page is hidden, and stops at once. Only Chromium announces that with the event `freeze`. */
-  override freeze({ isAnnounced = true } = {}): void {
+  /** The page stops at once. Only Chromium announces that with the event `freeze`, and a page may not even learn that it is hidden. */
+  override freeze({ isAnnounced = true, isHidden = true } = {}): void {
     if (this.state !== 'running') return;
-    this.#hide(true);
+    if (isHidden) this.#hide(true);
     if (isAnnounced) this.#tell('freeze');
     super.freeze();
   }

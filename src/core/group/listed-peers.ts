@@ -14,8 +14,11 @@ import type { Group } from './group.ts';
 import type { GroupLinks } from './group-links.ts';
 import { reportOf } from './tab-list.ts';
 
+/** In ms, between two pings of the standby link while the hub sleeps. */
+const STANDBY_PING_MS = 25_000;
+
 interface Parts {
-  readonly env: Needs<'out' | 'reach'>;
+  readonly env: Needs<'out' | 'reach' | 'rest'>;
   readonly group: Group;
   readonly groupLinks: GroupLinks;
   readonly detector: Detector;
@@ -37,6 +40,7 @@ export class ListedPeers {
   #reported = new Map<NodeId, ListedTab>();
   /** This tab's last report to the hub, as a text to compare. */
   #told = '';
+  #parentCheckedAt = 0;
   #warnedAt = Number.NEGATIVE_INFINITY;
 
   constructor(parts: Parts) {
@@ -65,6 +69,7 @@ export class ListedPeers {
     } else {
       met.push(...this.#carry(hub));
       this.#tellHub(hub);
+      this.#checkParent(hub);
     }
     return { met, gone, reports: this.#reports() };
   }
@@ -95,6 +100,16 @@ export class ListedPeers {
     const told = JSON.stringify(this.#parts.groupLinks.told);
     if (told !== this.#told) this.#parts.membership.greet(hub);
     this.#told = told;
+  }
+
+  /** The link to a stopped page stays open, and a sleeping hub pings no tab. A suspicion wakes the hub, which then unlists the tab ([GROUP-10]). */
+  #checkParent(hub: NodeId): void {
+    const { env, group, groupLinks, detector } = this.#parts;
+    if (!env.rest.isAsleep(hub)) this.#parentCheckedAt = env.now;
+    if (env.now < this.#parentCheckedAt + STANDBY_PING_MS) return;
+    this.#parentCheckedAt = env.now;
+    const { parent } = groupLinks.told;
+    if (parent !== undefined && group.tabs.size > 1) detector.check(parent);
   }
 
   /** Either the hub is gone, or that tab is cut off from it. A link at rest would show neither. */
