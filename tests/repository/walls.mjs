@@ -634,7 +634,11 @@ export const walls = {
   },
   'src/testing/playwright.ts': {
     is: "rings of real tabs, for Playwright's tests",
-    imports: ['src/api', '@playwright/test'],
+    imports: ['src/api', 'src/async', 'src/sync/api.ts', 'src/testing/tabs', '@playwright/test'],
+  },
+  'src/testing/tabs': {
+    is: 'the parts of the Playwright fixture: tabs, their faults, and waiting for their data',
+    imports: ['src/api', 'src/async', 'src/sync/api.ts', '@playwright/test'],
   },
   sim: { is: 'the entry of the package for the simulator', imports: [core, 'sim/world', 'sim/run'] },
   'sim/world': {
@@ -855,6 +859,7 @@ export const walls = {
     is: 'the entry `tabring/inspector`: the ring view as an element for any page',
     imports: [
       'src/index.ts',
+      'src/api/fault-port.ts',
       'web/theme',
       'web/state',
       'web/shell/{announce,focus-keeper}.ts',
