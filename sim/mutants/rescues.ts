@@ -67,4 +67,28 @@ export const rescues: readonly Mutant[] = [
     seed: 2034,
     inHistories: { check: 'freed-early', rescues: true },
   },
+  {
+    name: 'rescues: in a history, the keeper takes no snapshot before a restore',
+    file: '../keeper/room-days.ts',
+    find: 'if (question.restores)',
+    replace: 'if (false)',
+    seed: 71005,
+    inHistories: { check: 'undo', rescues: true },
+  },
+  {
+    name: 'rescues: in a history, a restored backup replaces the room on the keeper',
+    file: '../node/sqlite-merge.ts',
+    find: 'const source of sources',
+    replace: 'const source of sources.slice(-1)',
+    seed: 71000,
+    inHistories: { check: 'any-order', rescues: true },
+  },
+  {
+    name: 'rescues: in a history, the operator overwrites a backup that has unseen writes',
+    file: '../sqlite/replicas.ts',
+    find: 'const [theirs, own] =',
+    replace: 'if (copy) return false; const [theirs, own] =',
+    seed: 7,
+    inHistories: { check: 'only-adds', rescues: true },
+  },
 ];
