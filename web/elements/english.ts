@@ -165,7 +165,8 @@ export const english = {
   restoreChanged: 'Changed',
   restorePresent: 'Still there',
   restoreNote: 'What you bring back returns for everybody. Everything else stays as it is.',
-  restoreReplaces: 'Undoing the changes replaces each selected item or text with its version in the backup.',
+  restoreReplaces:
+    'Undoing the changes replaces each selected item or text with its version in the backup. To keep the present version, save a backup first.',
   restoreEverything: 'Select all',
   restoreChosen: '{count} of {total} selected',
   restoreSearch: 'Search',
