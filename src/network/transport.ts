@@ -380,7 +380,9 @@ export class LinkTransport implements SecretTransport {
 
   keeper(): KeeperLink | undefined {
     const keeper = this.#rendezvous.keeper();
-    return keeper && this.keeperRequests?.keepsDays ? { ...keeper, nodeWithDays: () => this.#linkedKeeper() } : keeper;
+    // The keeper's link may open before the server's welcome.
+    const mayHaveDays = this.keeperRequests?.keepsDays || keeper?.state === 'unknown';
+    return keeper && mayHaveDays ? { ...keeper, nodeWithDays: () => this.#linkedKeeper() } : keeper;
   }
 
   #linkedKeeper(): NodeId | undefined {

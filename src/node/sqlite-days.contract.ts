@@ -130,6 +130,7 @@ export function dayTests(): void {
     await write(path, [writeOf('a', 2, 'rum')]);
     vi.setSystemTime(Date.now() + 1000);
     await write(path, [writeOf('a', 3, 'tea')], 5, Date.now());
+    await write(path, [writeOf('a', 4)], 5, Date.now());
     expect(daysIn(path)).toEqual([{ a: 'rum' }]);
     for (let n = 1; n < 20; n++) await write(path, [writeOf('job', n, n % 2 ? 'to do' : undefined)]);
     expect(daysIn(path)).toHaveLength(4);
@@ -159,7 +160,7 @@ export function dayTests(): void {
   test('[DAY-1] a day has empty values, also those that an earlier build has stored without a row', async () => {
     await write(path, [writeOf('old', 1, '')], 0);
     withSqlite(path, {}, (sqlite) => sqlite.exec('delete from bytes'));
-    await write(path, [writeOf('new', 1, '')]);
+    await write(path, [writeOf('new', 1, '')], 0);
     expect(damageOf(path)).toBeUndefined();
     setDay(1);
     await write(path, [writeOf('old', 2), writeOf('new', 2)]);

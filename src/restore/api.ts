@@ -66,7 +66,7 @@ export interface RestoreReport {
   wasCurrent: boolean;
 }
 
-/** A room as its keeper had it before a change, such as the first of a day. */
+/** A snapshot: a room as its keeper had it before a change. */
 export interface EarlierDay {
   readonly id: string;
   /** The time of that change by the keeper's clock, in ms since 1970. */

@@ -123,6 +123,8 @@ export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: r
     !isInSchema(sqlite, 'day_values_ended') || numberOf(sqlite, `select exists (select 1 ${values})`) > 0;
   const isRestore = lastAt < rules.restoredAt && rules.restoredAt <= now;
   if (allows(isRestore ? perMinute.restore : perMinute.edit)) return hasAny(added) || hasAny(ended);
+  // The deletes of a restore get no snapshot, which would show it half done.
+  if (Math.abs(now - rules.restoredAt) < minuteMs) return false;
   return hasDelete(sqlite, writes) && allows(perMinute.delete) && hasAny(`${added} and ${isNoTraceOfDelete}`);
 }
 

@@ -168,6 +168,21 @@ describe('backups', { timeout: 180_000 }, () => {
     expect([records(), keysIn(data)]).toEqual([revoked, ['early', 'late']]);
   });
 
+  test('[DAY-1] "tabring import --restore" can be undone, also seconds after the last snapshot', async () => {
+    await using server = await tabring.serve(['--keep', data, '--keep-days', '7']);
+    const [link, file] = [new URL('#/r/kitchen', server.url).href, join(root, 'kitchen.jsonl')];
+    await using tab = await openTab(server);
+    await tab.put('dose', 5);
+    await tab.keep();
+    expect(await tabring.run('export', link, file)).toMatch(/exit 0$/);
+    await tab.update('dose', () => 2);
+    await tab.keep();
+    expect(await tabring.run('import', link, file, '--restore')).toMatch(/exit 0$/);
+    await expect.poll(async () => (await tab.get('dose')).values, patience).toEqual([5]);
+    for (const day of (await listDays(tab)).slice(0, 1)) await restoreRoom(tab, await fetchDay(tab, day));
+    expect((await tab.get('dose')).values).toEqual([2]);
+  });
+
   test('[DAY-5] a restore keeps a later delete, and a member can undo that without --keep-days', async () => {
     await using server = await serve();
     await visit(server, 'kitchen', 'tea');
