@@ -48,7 +48,7 @@ const inHistories: readonly Mutant[] = [
     find: 'else if (this.#isBounded(peer))',
     replace: 'else if (false)',
     inHistories: {
-      check: 'same-list',
+      check: 'traffic',
       story: '[MEM-35] everyday: sixteen phones that have used a room apart agree within 8 s on thin uplinks',
     },
   },

@@ -7,7 +7,10 @@ export const unsynced: readonly Mutant[] = [
     file: 'unsynced/unsynced.ts',
     find: 'if (this.isUnsyncedOnDisk(entry)) this.#addEntry(key, entry);',
     replace: '',
-    inHistories: { check: 'says-synced', everyday: true },
+    inHistories: {
+      check: 'says-synced',
+      story: '[SYNC-4] [SYNC-5] everyday: the edits of two offline tabs are unsynced until another device comes',
+    },
   },
   {
     name: 'everyday: another tab of the device makes a write synced',

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { defaultOptions } from '../../../src/core/config.ts';
 import { openCollection, openSync } from '../../../src/index.ts';
+import { lengthOnWire } from '../../world/wire.ts';
 import { auditDevice, auditSynced, reunion } from '../audits.ts';
 import { type Page, storedAfterMs } from '../page.ts';
 import { sleep } from '../platform/clock.ts';
@@ -88,10 +89,22 @@ export const everydayStories: Readonly<Record<string, Story>> = {
       await found(world, 20);
       for (let left = 5; left > 0; left--)
         for (const up of [0.5, 1, 2]) world.addDevice({ up, down: 8, roundTripMs: 150 });
-      for (const device of world.devices) await meet(world, [device], 2000, (page) => page.count());
+      for (const device of world.devices) {
+        // Each phone founds a ring of its own, so the meeting merges sixteen histories.
+        const page = await world.open(device, undefined, { invited: false });
+        await Promise.all([page.count(), sleep(2000)]);
+        await world.pass(1);
+      }
+      let gossipBytes = 0;
+      world.wiretap.listeners.push((_node, _input, { sends }) => {
+        for (const { message } of sends)
+          if (['status', 'history', 'news'].includes(message.type)) gossipBytes += lengthOnWire(message);
+      });
       // The handshakes of 120 links share the uplinks, so `same-list` waits 3 s longer.
       await meet(world, world.devices, 9000, () => world.onlooker.excuse(3000));
       assert.ok(world.log.counts['lists compared']);
+      // Without a budget, the phones send about 2.8 MB; with it, half of that.
+      if (gossipBytes > 2_000_000) world.log.report('traffic', `the phones have sent ${gossipBytes} bytes of gossip`);
     },
   ),
 
@@ -100,10 +113,9 @@ export const everydayStories: Readonly<Record<string, Story>> = {
       const device = await found(world);
       device.line.state = 'offline';
       await meet(world, [device, device], 12_000, (page) => Promise.all([page.count(), page.add()]));
-      await world.visit(device, async (page) => {
-        await sleep(12_000);
-        assert.equal(page.state.unsynced, 4, 'three items and the counter');
-      });
+      const { unsynced } = await world.visit(device, (page) => sleep(12_000).then(() => page.state));
+      if (unsynced !== 4)
+        world.log.report('says-synced', `${unsynced} keys are unsynced, of three items and a counter`);
       await meet(world, [device, world.addDevice()], 12_000);
       assert.ok(world.log.counts['sync state checked beside a witness']);
       await auditSynced(world);
