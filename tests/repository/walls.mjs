@@ -762,6 +762,7 @@ export const walls = {
     is: "the page's view of the store",
     imports: [
       'src/index.ts',
+      'src/api/fault-port.ts',
       'src/api/slow-disk.ts',
       'src/core/ring/kept.ts',
       'web',
