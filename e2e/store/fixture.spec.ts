@@ -1,24 +1,7 @@
 /** The faults and waits of `tabring/testing/playwright`, on a page with a list. */
 import { expect } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
-import { test as base, type RingTab, type TabRing } from '../../src/testing/playwright.ts';
-import { Tabring } from '../../tests/servers/keeper.fixture.ts';
-import { builtCommand } from '../support/built-command.ts';
-import { pageFolder, skip } from '../support/fixtures.ts';
-
-const test = base.extend<{ isKept: boolean; url: string }>({
-  isKept: [true, { option: true }],
-  url: async ({ isKept }, use, info) => {
-    const node = isKept ? findNewerNode() : process.execPath;
-    if (node === undefined) return skip(withoutNewerNode);
-    const options = ['--static', pageFolder(), ...(isKept ? ['--keep', info.outputPath('rooms')] : [])];
-    await using server = await new Tabring(node, builtCommand()).serve(options, {
-      PORT: '0',
-      TABRING_KEEPER_IDLE_MS: '1000',
-    });
-    await use(new URL('invited.html?kept', server.url).href);
-  },
-});
+import type { RingTab, TabRing } from '../../src/testing/playwright.ts';
+import { test } from '../support/kept-list.ts';
 
 const add = ({ store }: RingTab, id: string) => store.evaluate((_, id) => invitedPage.list.set(id, { title: id }), id);
 const itemsOf = ({ store }: RingTab) => store.evaluate(() => [...invitedPage.list.snapshot().items.keys()].sort());

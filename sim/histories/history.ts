@@ -17,6 +17,7 @@ export interface Habits
   extends Readonly<Record<'meeting' | 'secondTab' | 'offline' | 'mishap' | 'cutOff' | 'interlude', number>> {
   readonly longVisitMs: number;
   readonly actions: typeof actions;
+  readonly usesPlainKeys?: boolean;
 }
 
 export const drawsKeeper = (seed: number): boolean => seed % 3 !== 0;
@@ -37,6 +38,8 @@ export async function playHistory(world: World, { seed, devices: givenDevices, r
     cutOff: oneOf(random, 0, 0.1, 0.2),
     interlude: oneOf(random, 0.2, 0.5, 0.8),
     longVisitMs: 25_000,
+    // Tabs that use plain keys link with each other, so the other rooms do without.
+    usesPlainKeys: seed % 5 >= 3,
     actions,
   };
   for (let left = devices; left > 0; left--) addPhone(scene);
@@ -109,6 +112,10 @@ export async function playVisit(scene: Scene, habits: Habits, device: Device, st
     await sleep(oneOf(own.random, 0, own.random.int(0, 3000), own.random.int(0, lastsMs)));
     await playOne(mishaps, { ...own, tab }, tab.name);
   };
+  const usePlainKeys = async (own: Scene): Promise<void> => {
+    const page = await loading;
+    if (page) await world.plainKeys.use(page, own.random);
+  };
   const end = async (isKilled: boolean): Promise<void> => {
     await sleep(lastsMs);
     await (isKilled ? tab.kill() : tab.close());
@@ -118,5 +125,6 @@ export async function playVisit(scene: Scene, habits: Habits, device: Device, st
     ...Array.from({ length: random.int(1, 5) }, () => act(fork(scene))),
     random.chance(habits.mishap) && suffer(fork(scene)),
     end(random.chance(0.5)),
+    habits.usesPlainKeys && usePlainKeys(fork(scene)),
   ]);
 }
