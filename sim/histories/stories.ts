@@ -130,6 +130,19 @@ export const stories: Readonly<Record<string, Story>> = {
     }
   }),
 
+  '[ID-11] a new tab shows the list of an open tab whose link dies with the network': kept(async (world) => {
+    const device = await world.found();
+    await world.open(device);
+    await sleep(2000);
+    const opening = world.open(device);
+    // The two tabs have linked, and have not compared their lists yet.
+    await sleep(130);
+    device.line.state = 'offline';
+    const second = await opening;
+    await sleep(4000);
+    assert.equal(second.shown.size, 1);
+  }),
+
   '[ID-11] a frozen tab costs no second copy of a synced photo': kept(async (world) => {
     const device = await world.found();
     const frozen = await world.open(device);

@@ -208,7 +208,8 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
     silentFor: (node) => silentFor(room.namespace, node),
     all: () => nodesOf(room.namespace),
     unsynced: (node) => unsyncedOf(room.namespace, node),
-    isRunning: async (node, answerMs) => mayLink(node, transport) && isRunning(node, answerMs),
+    isRunning: async (node, answerMs, isSilent = false) =>
+      mayLink(node, transport, isSilent) && isRunning(node, answerMs),
     isBlocked: (node, answerMs) => isBlocked(room.namespace, node, answerMs),
     peek: (node, use) => peekAt(room.namespace, node, use),
     lock: async (node) => {
@@ -223,10 +224,10 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
   };
 }
 
-/** On a device without any network, WebRTC has no address by which two of its tabs could link. */
-const mayLink = (node: NodeId, transport: TransportPort): boolean =>
+/** On a device without any network, WebRTC has no address by which two of its tabs could link. A link that has died with the network looks open for 5 s. */
+const mayLink = (node: NodeId, transport: TransportPort, isSilent: boolean): boolean =>
   globalThis.navigator?.onLine !== false ||
-  transport.links().some(({ peer, state }) => peer === node && (state === 'open' || state === 'cut'));
+  transport.links().some(({ peer, state }) => peer === node && ((state === 'open' && !isSilent) || state === 'cut'));
 
 /** A page that is left counts as hidden: it may come back, and is shown then. A host without a page, like a worker, is never hidden. */
 function onHidden(call: (hidden: boolean) => void, signal: AbortSignal): void {

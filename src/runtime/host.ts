@@ -23,8 +23,8 @@ export interface Orphans {
   all(): Promise<readonly NodeId[]>;
   /** The unsynced keys in the node's database ([SYNC-5]). */
   unsynced(node: NodeId): Promise<readonly SeenKey[]>;
-  /** Whether the node's tab answers in time, and may link with this one. Never rejects. */
-  isRunning(node: NodeId, answerMs: number): Promise<boolean>;
+  /** Whether the node's tab answers in time, and may link with this one. `isSilent`: the node answers on no link. Never rejects. */
+  isRunning(node: NodeId, answerMs: number, isSilent?: boolean): Promise<boolean>;
   /** Whether the node's database is silent for so long, as when a frozen tab has a transaction open. Never rejects. */
   isBlocked?(node: NodeId, answerMs: number): Promise<boolean>;
   /** Lends the node's database for reading, whether or not a tab has it. */

@@ -166,7 +166,7 @@ export class OtherTabs {
   async #lookAtOpen(node: NodeId, wasFrozen = false): Promise<void> {
     const { reach } = this.#node.env;
     const answerMs = !wasFrozen && reach.linked().includes(node) ? wait.answerOfLinked : wait.answer;
-    if (this.#isLinked(node) || (await this.#orphans.isRunning(node, answerMs))) {
+    if (this.#isLinked(node) || (await this.#orphans.isRunning(node, answerMs, !reach.isUsable(node)))) {
       this.#running.add(node);
       this.#read.delete(node);
       return;
