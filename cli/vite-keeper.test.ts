@@ -43,7 +43,7 @@ test.for([
   ['rooms', 'rooms'],
 ] as const)('[FIX-5] with keep: %s, the folder is neither served nor watched', async ([keep, folder]) => {
   const file = `${folder}/rooms/a.json`;
-  const root = project(file, 'src/rooms/a.json');
+  const root = project(file, `${folder}/keeper.lock`, 'src/rooms/a.json');
   const { server, url } = await serve(root, keep);
   const statusOf = async (path: string) => (await fetch(`${url()}/${path}`)).status;
   expect(await statusOf('src/rooms/a.json')).toBe(200);
@@ -59,12 +59,12 @@ test.runIf(hasSqlite)(
   '[FIX-5] the keeper outlasts a restart, and git ignores its folder',
   { timeout: 60_000 },
   async () => {
-    const root = project();
+    const root = project('rooms/.gitignore');
     const { server, lines, welcome } = await serve(root, 'rooms');
     expect(await welcome()).toHaveProperty('keeper');
     await server.restart();
     expect(await welcome()).toHaveProperty('keeper');
-    expect([lines, readFileSync(join(root, 'rooms/.gitignore'), 'utf8')]).toEqual([[], '*\n']);
+    expect([lines, readFileSync(join(root, 'rooms/.gitignore'), 'utf8')]).toEqual([[], '{}\n*\n']);
   },
 );
 
@@ -81,6 +81,6 @@ test('[FIX-5] without SQLite, the server says so in one line and introduces tabs
   expect(existsSync(join(root, 'rooms'))).toBe(false);
 });
 
-test.for(['public/rooms', 'dist', '.'])('[FIX-5] the folder %s is refused, since it is public', async (keep) => {
-  await expect(serve(project(), keep)).rejects.toThrow('a folder of its own');
+test.for(['public/rooms', 'dist', '.', 'src'])('[FIX-5] the folder %s is refused', async (keep) => {
+  await expect(serve(project('src/main.js'), keep)).rejects.toThrow('a folder of its own');
 });

@@ -1,5 +1,5 @@
 /** The keeper of the plugin for Vite ([FIX-5]). Its folder has the secrets of rooms, so Vite and git must leave it alone. */
-import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { Service, type ServiceOptions } from '../signaling-server/service.ts';
 import { sqliteOfNode } from '../src/node/sqlite.ts';
@@ -49,16 +49,27 @@ function isWithin(folder: string, path: string): boolean {
   return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
 
-/** Undefined if the server runs without a keeper. Throws if the folder would be published. */
+/** Vite and git would no longer see them. */
+function hasOtherFiles(folder: string): boolean {
+  const names = existsSync(folder) ? readdirSync(folder) : [];
+  return !names.includes('keeper.lock') && names.some((name) => !name.startsWith('.'));
+}
+
+function hideFromGit(folder: string): void {
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const file = join(folder, '.gitignore');
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').trimEnd().split(/\r?\n/) : [];
+  if (!lines.includes('*')) writeFileSync(file, [...lines, '*\n'].join('\n'));
+}
+
+/** Undefined if the server runs without a keeper. Throws if the folder is not the keeper's alone. */
 export function keeperFolder(keep: boolean | string, config: KeeperConfig): string | undefined {
   if (keep === false || process.env.TABRING_KEEPER === 'off') return undefined;
   const { root = '', cacheDir = 'node_modules/.vite', publicDir, build, logger } = config;
   const folder = resolve(root, keep === true ? join(cacheDir, defaultName) : keep);
   const isPublished = [publicDir, build?.outDir].some((files) => files && isWithin(resolve(root, files), folder));
-  if (isPublished || isWithin(folder, resolve(root)))
-    throw new Error(
-      `[tabring] The folder ${folder} has files of the page, which are public: give \`keep\` a folder of its own`,
-    );
+  if (isPublished || isWithin(folder, resolve(root)) || hasOtherFiles(folder))
+    throw new Error(`[tabring] The folder ${folder} is public, or has other files: give \`keep\` a folder of its own`);
   try {
     sqliteOfNode();
     return folder;
@@ -77,8 +88,7 @@ let released: Promise<unknown> = Promise.resolve();
 async function startKeeper(folder: string, { logger }: KeeperConfig): Promise<Keeper | undefined> {
   await released;
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
-    if (!existsSync(join(folder, '.gitignore'))) writeFileSync(join(folder, '.gitignore'), '*\n');
+    hideFromGit(folder);
     // Each test makes a room, and all come from one address.
     return await openKeeper(folder, { TABRING_KEEPER_ROOMS_PER_HOUR: '100000', ...process.env }, false);
   } catch (error) {

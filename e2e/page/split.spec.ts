@@ -7,6 +7,9 @@ import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { heal, type Tab } from '../support/tab.ts';
 
+// Each frame is drawn without a graphics card.
+test.use({ viewport: { width: 360, height: 480 } });
+
 const seed = Number(process.env.SEED ?? 1);
 const products = Object.entries({
   loaf: 'Sourdough',

@@ -32,6 +32,11 @@ export class RingFaults {
     this.#pages.set(page, known);
     if (node === undefined) return this.#send(page, known);
     const { node: old = node } = known;
+    const sideOf = (cut: Cut, id: NodeId): number => cut.findIndex((group) => group.includes(id));
+    if (this.#cuts.some((cut) => sideOf(cut, old) >= 0 && ![-1, sideOf(cut, old)].includes(sideOf(cut, node))))
+      throw new Error(
+        "The tab's node was not free, so it has opened that of a closed tab behind the cut. Reopen that tab first",
+      );
     const withNode = (group: readonly NodeId[]) => (group.includes(old) ? [...group, node] : group);
     this.#cuts = this.#cuts.map((cut) => (cut.flat().includes(node) ? cut : cut.map(withNode)));
     known.node = node;
