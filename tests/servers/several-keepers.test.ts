@@ -66,18 +66,15 @@ const welcomeAt = async (server: Served, room: Room) => (await joinAt(server, ro
 
 test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, days and revocation', async () => {
   const [garden, lost] = [roomWithin(lower, 'garden'), roomWithin(upper, 'kitchen')];
-  {
-    await using earlier = await serve(one);
-    await using tab = await openTab(lost, () => earlier);
-    await tab.put('tea', 1);
-    await tab.keep();
-  }
   await using first = await serve(one);
   await using second = await serve(two);
   let chosen = first;
   await using gardener = await openTab(garden, () => first);
   await using ada = await openTab(lost, () => chosen);
-  await ada.put('rum', 2);
+  await Promise.all([ada.put('tea', 1), ada.put('rum', 2), ada.put('ale', 0)]);
+  await ada.keep();
+  await ada.delete('ale', { context: (await ada.get('ale')).context });
+  await ada.keep();
   const kitchen = { ...lost, secret: await revokeInvitation(ada) };
   await Promise.all([ada.keep(), gardener.keep()]);
   const days = await listDays(ada);
