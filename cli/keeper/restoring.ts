@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { newRoomId, type RoomRecord } from '../../src/keeper/record.ts';
-import { joinRecords } from '../../src/keeper/same-room.ts';
+import type { StoredRoom } from '../../src/keeper/room-disk.ts';
+import { joinRecords, namesOf } from '../../src/keeper/same-room.ts';
 import { withSqlite } from '../../src/node/sqlite.ts';
 import { sizeOf } from '../../src/node/sqlite-check.ts';
 import { snapshot } from '../../src/node/sqlite-snapshot.ts';
@@ -13,7 +14,7 @@ import { noteOf, sha256Of } from './backup-note.ts';
 import { makeFolder } from './durable.ts';
 import type { KeeperFolder } from './folder.ts';
 import { handOver } from './hand-over.ts';
-import { mergeBackups } from './merging.ts';
+import { mergeBackups, mergeRooms } from './merging.ts';
 import {
   adopt,
   discard,
@@ -24,6 +25,7 @@ import {
   replacementsIn,
   submit,
 } from './replacements.ts';
+import { RoomFiles } from './room-files.ts';
 import { RoomFinder } from './room-finder.ts';
 
 /** How long a running server gets for the next room, in ms. */
@@ -42,7 +44,7 @@ const log = (id: string, line: string): void => console.log(printable(`${id}: ${
 export class Restoring implements Disposable {
   readonly #folder: KeeperFolder;
   readonly #unlock: () => void;
-  readonly #rooms: RoomFinder;
+  #rooms: RoomFinder;
 
   constructor(folder: KeeperFolder) {
     const unlock = folder.lock(0, 'restore.lock');
@@ -109,14 +111,32 @@ export class Restoring implements Disposable {
   async #merge(ids: Iterable<string>): Promise<void> {
     const folder = this.#folder;
     try {
+      const merged: StoredRoom[] = [];
       for (const id of ids) {
         const record = adopt(folder, id);
         if (record !== undefined) await mergeBackups(folder, id, record, log);
-        install(folder, id, record);
+        install(folder, id, record, (record) => merged.push({ id, record }));
+      }
+      for (const room of merged) {
+        const first = merged.find(({ record }) => namesOf(record)[0] === namesOf(room.record)[0]);
+        if (first && first.id !== room.id) await this.#join(first.id, room);
       }
     } finally {
       handOver(folder);
     }
+  }
+
+  /** The backup has shown two rooms to be one. A running server joins them when the room next opens. */
+  async #join(id: string, twin: StoredRoom): Promise<void> {
+    const folder = this.#folder;
+    const record = joinRecords(folder.record(id) ?? twin.record, twin.record);
+    await mergeRooms(folder, { id, record }, [twin], Number.POSITIVE_INFINITY);
+    install(folder, id, record);
+    folder.save(id, record);
+    new RoomFiles(folder, id, log).inherit(twin);
+    folder.delete(twin.id);
+    this.#rooms = new RoomFinder(folder);
+    log(id, `is the same room as ${twin.id}, and now has the data of both`);
   }
 }
 
