@@ -82,7 +82,7 @@ async function expectCopies(world: World, page: Page, due: Edit[]): Promise<void
 }
 
 /** `lost`: all remaining devices meet. Then each of them, and the keeper alone, has all that any of them had. */
-export async function reunion(world: World): Promise<void> {
+export async function reunion(world: World, calmWithinMs = 0): Promise<void> {
   const { ledger, log, devices, server } = world;
   log.note('all devices meet');
   const due = ledger.edits.filter((edit) => isSynced(edit) || devices.some((device) => edit.holders.has(device)));
@@ -100,6 +100,7 @@ export async function reunion(world: World): Promise<void> {
   const pages = await Promise.all(devices.map(attend));
   // `same-list` gets its turn.
   await sleep(Math.max(...pages.map(({ shownAt }) => shownAt)) + patience.equal + 600 - clock.now);
+  await until(() => world.onlooker.calmMs >= patience.equal + 600, calmWithinMs);
   // A visitor has only the photos that it has opened, so the others must be there.
   if (pages[0] && !server.hasKeeper) await expectPhotos(world, 'lost', pages[0], due);
   const texts = () => new Set(pages.map(({ provider }) => provider.doc.getText().toString()));

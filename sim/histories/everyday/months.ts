@@ -5,6 +5,7 @@ import { SeededRandom } from '../../world/random.ts';
 import { auditSynced, reunion } from '../audits.ts';
 import { actions, fork, interludes, oneOf, playOne, type Scene, type Table, withOne } from '../events.ts';
 import { addPhone, type Habits, playOccasion, playVisit } from '../history.ts';
+import { patience } from '../onlooker.ts';
 import { clock, sleep } from '../platform/clock.ts';
 import type { Device } from '../platform/device.ts';
 import { backUpProfile } from '../platform/profile-backup.ts';
@@ -32,6 +33,7 @@ export async function playMonths(world: World, { seed, devices = drawnDevices(se
   if (random.chance(0.25)) Object.assign(defaultOptions, { times: { ...defaultTimes, ...memoryOf(60_000) } });
   checkGrowth(world);
   checkPromptSync(world);
+  if (devices >= 10) waitForLinks(world);
 
   // The reunion needs a second device.
   for (let left = Math.max(2, devices); left > 0; left--) addPhone(scene);
@@ -51,7 +53,16 @@ export async function playMonths(world: World, { seed, devices = drawnDevices(se
   }
   await world.pass(1);
   await auditSynced(world);
-  await reunion(world);
+  await reunion(world, patience.linked);
+}
+
+/** Without a keeper, all tabs link with each other. In a large group, the handshakes alone fill thin uplinks for seconds. */
+function waitForLinks({ wiretap, server, onlooker, log }: World): void {
+  wiretap.listeners.push(({ name }, input) => {
+    if (input.type !== 'peer-up' || server.hasKeeper) return;
+    log.detail(`${name} has a new link`);
+    onlooker.excuse(0);
+  });
 }
 
 function drawHabits(random: SeededRandom, hasManyLoads: boolean): Habits {

@@ -103,7 +103,9 @@ export function thinChart(all: readonly Measured[]): string {
   const series = all.map((measured, index) => ({
     name: measured.without.length === 0 ? 'all' : `without ${measured.without.join(', ')}`,
     color: palette[index % palette.length] ?? colors.grey,
-    points: partsOf(measured, each).map((looks, at) => [((at + 1) * each) / day, 100 * figuresOf(looks).thin] as const),
+    points: partsOf(measured, each).map(
+      (looks, at) => [Math.min(measured.days, ((at + 1) * each) / day), 100 * figuresOf(looks).thin] as const,
+    ),
   }));
   return lineChart({
     title: 'Keys with fewer than 3 live copies',
