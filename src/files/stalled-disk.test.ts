@@ -1,7 +1,7 @@
 /** A tab whose disk stops responding for a while, and then completes all writes in order. */
 import { expect, test, vi } from 'vitest';
 import { holdPrefix, openCollection, openSync } from '../index.ts';
-import { nobody, open, optionsOn, within } from '../store/store.fixture.ts';
+import { heal, isolate, nobody, open, optionsOn, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { openFiles } from './open-files.ts';
 
@@ -46,6 +46,24 @@ test.each([0, 2])(
     expect((await within(store.bytes.get('card/tea'))).values).toHaveLength(1);
     expect(await (await within(openFiles(store).get(await file))).text()).toBe('milk');
     expect([store.view().alarms, openSync(store).snapshot().slowDisk]).toEqual([[], undefined]);
+  },
+);
+
+test.each([0, 10_000])(
+  '[PUT-20] an edit %i ms into a cut reaches a returning owner while the disk still stalls',
+  async (ms) => {
+    const hub = new MemoryHub();
+    const tab = tabOn(hub);
+    const [store, other] = [await tab.open(), await open(hub)];
+    const cards = await within(openCollection(store, 'card/'));
+    await within(cards.set('tea', {}));
+    isolate([store, other], store);
+    await vi.advanceTimersByTimeAsync(ms);
+    tab.stall(100_000);
+    const edit = cards.set('jam', {});
+    await vi.advanceTimersByTimeAsync(10_000);
+    heal([store, other]);
+    expect((await within(edit, 20_000)).acks).toEqual([other.view().self.id]);
   },
 );
 

@@ -343,12 +343,11 @@ export class Puts implements CallOwner {
   end(id: number): void {
     const put = this.#puts.get(id);
     if (put === undefined) return;
-    const { timers, now, times, self, holds, disk } = this.#env;
-    if (put.tally.acks.length > 0 || !holds.covers(put.key)) return this.#end(put);
-    // A failure would take an edit back that this disk is still going to store ([PUT-20]).
-    const isCommitting = !disk.isClosed && put.fanout.waiting.some(({ node }) => node === self);
-    if (isCommitting) return timers.at(now + times.requestTimeout, { kind: 'end', of: 'put', id });
-    if (put.fanout.asks(self)) return this.#end(put);
+    const { timers, now, times, self, holds } = this.#env;
+    // A failure would take an edit back that this disk is still going to store.
+    if (this.#needsOwnCommit(put)) return timers.at(now + times.requestTimeout, { kind: 'end', of: 'put', id });
+    const mayKeep = put.tally.acks.length === 0 && holds.covers(put.key) && !put.fanout.asks(self);
+    if (!mayKeep) return this.#end(put);
     // This disk most likely has the write. So the node keeps it for the silent owners, as it does offline ([PUT-13]).
     put.isDoubtful = true;
     put.fanout.giveUp();
@@ -399,13 +398,24 @@ export class Puts implements CallOwner {
     return (visitMs < times.suspectAfter || group.expectsHub) && keptNodesOf(ring).some((node) => !fanout.asks(node));
   }
 
-  /** A kept node that comes within reach gets the puts that have no receipt yet. */
+  /** A kept node that comes within reach gets the puts that have no receipt yet. Any owner gets those that wait for a slow disk. */
   peerUsable(node: NodeId): void {
-    if (!this.#env.placement.isKept(node)) return;
+    const { placement } = this.#env;
     for (const put of this.#puts.values()) {
-      const target = put.isReplied ? undefined : put.fanout.add({ node, primary: true, hintFor: [] });
+      const isRescue =
+        put.isLate && this.#needsOwnCommit(put) && placement.preferenceOf(put.key).primaries.includes(node);
+      if (put.isReplied || !(isRescue || placement.isKept(node))) continue;
+      const target = put.fanout.add({ node, primary: true, hintFor: [] });
       if (target) this.#ship(put, [target]);
+      else if (isRescue) this.#ship(put, put.fanout.again(node));
     }
+  }
+
+  /** Whether no node has stored a held write so far, and this node's disk is still at work on it ([PUT-20]). */
+  #needsOwnCommit({ key, tally, fanout }: Put): boolean {
+    const { self, holds, disk } = this.#env;
+    const isCommitting = !disk.isClosed && fanout.waiting.some(({ node }) => node === self);
+    return isCommitting && tally.acks.length === 0 && holds.covers(key);
   }
 
   diskOpened(): void {
