@@ -61,6 +61,7 @@ test('[FIX-1] the keeper serves the side that names it, and a cut right after a 
 test('[FIX-2] two phones that are never online together meet at the keeper', async ({ ring, url }) => {
   const [ada, ben] = await twoDevices(ring, url);
   await ring.offline(ben);
+  await expect(ring.synced(ben, { timeout: 0 })).rejects.toThrow('tab 2 is not synced');
   await Promise.all([add(ada, 'tea'), add(ben, 'milk')]);
   await ring.reload(ben);
   await expectReach(ring, ben, 'offline');
@@ -92,8 +93,27 @@ test('[FIX-2] without the server, a reloaded tab is offline and syncs when it is
   await expectItems(ben, 'bread', 'tea');
 });
 
+test('[FIX-3] after a heal, a tab is synced only with the writes of its closed sibling', async ({ ring, url }) => {
+  const [ada] = await ring.open(1, { url });
+  const other = await ring.openIn(ada.page.context(), { url: ada.page.url() });
+  await ring.cut([ada, ring.keeper], [other]);
+  await Promise.all([add(ada, 'tea'), add(other, 'milk')]);
+  await ring.closeTab(other);
+  await ring.synced(ada);
+  expect(await itemsOf(ada)).toEqual(['tea']);
+  await ring.heal();
+  await ring.synced(ada);
+  expect(await itemsOf(ada)).toEqual(['milk', 'tea']);
+});
+
 test.describe('without a keeper', () => {
   test.use({ isKept: false });
+
+  test('[FIX-1] tabs in different rooms are neither cut nor compared', async ({ ring, url }) => {
+    const [ada, ben] = await ring.open(2, { url });
+    for (const call of [() => ring.cut([ada], [ben]), () => ring.converged(), () => ring.agreed(100)])
+      await expect(call()).rejects.toThrow('tab 1 and tab 2 are in different rooms');
+  });
 
   test('[CUT-1] [FIX-4] no data leaves a frozen or closed tab of the same profile', async ({ ring, url }) => {
     const [ada] = await ring.open(1, { url });

@@ -24,6 +24,8 @@ export interface FaultPort {
   unfollow(rule: CutRule): void;
   /** Whether the room's server runs a keeper. Undefined until the server has answered. */
   hasKeeper(): boolean | undefined;
+  /** Resolves when the node has the writes of this profile's frozen and closed tabs, for which it otherwise looks every few seconds. */
+  readOtherTabs(): Promise<void>;
   /** The stored keys that have a value, without the chunks of files. */
   keys(): string[];
   /** The names of the key's stored versions. Undefined if the node neither owns nor holds the key. */

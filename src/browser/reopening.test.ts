@@ -109,9 +109,8 @@ test.each([
   spoil();
   await expect(openStore({ room: 'failing', signaling })).rejects.toMatchObject({ code: 'storage', reason });
   await expect(openStore({ room: 'failing', signaling, signal: AbortSignal.abort() })).rejects.toThrow();
-  expect(dispatch.mock.calls.map(([{ type, detail }]) => [type, detail.reason])).toEqual([
-    ['tabring-open-failed', reason],
-  ]);
+  const events = dispatch.mock.calls.filter(([{ type }]) => type !== 'tabring-fault-port');
+  expect(events.map(([{ type, detail }]) => [type, detail.reason])).toEqual([['tabring-open-failed', reason]]);
 });
 
 test.each([{}, { secret: createSecret() }])(

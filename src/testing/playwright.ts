@@ -8,7 +8,7 @@ import type { NodeId, Store } from '../api/api.ts';
 import { withTimeout } from '../async/timeout.ts';
 import type { SyncState } from '../sync/api.ts';
 import { checkCut, keeper, type RingNode } from './tabs/groups.ts';
-import { nodeNotesOf, ringOf, syncStateOf, unsyncedKeysOf } from './tabs/readings.ts';
+import { nodeNotesOf, peersOf, ringOf, syncStateOf, unsyncedKeysOf } from './tabs/readings.ts';
 import { RingFaults } from './tabs/ring-faults.ts';
 import { isTab, type RingTab, tabOf } from './tabs/tab.ts';
 import { answerMs, differences, type NamedTab, unsynced, untilNone } from './tabs/waiting.ts';
@@ -177,7 +177,12 @@ export class TabRing<T extends RingTab = RingTab> {
       for (const { up } of rings) expect(up.toSorted()).toEqual(ids.toSorted());
       expect(new Set(rings.map(({ hash }) => hash)).size).toBe(1);
     };
-    await expect(isOneRing).toPass({ timeout: withinMs, intervals });
+    await expect(isOneRing)
+      .toPass({ timeout: withinMs, intervals })
+      .catch(async (error: unknown) => {
+        await this.#checkOneRoom('agreed', this.tabs);
+        throw error;
+      });
     return Math.round(performance.now() - from);
   }
 
@@ -194,6 +199,7 @@ export class TabRing<T extends RingTab = RingTab> {
       throw new Error(
         'ring.converged needs two open tabs to compare. For one tab and the keeper, use ring.synced(tab)',
       );
+    await this.#checkOneRoom('converged', tabs);
     const named = tabs.map((tab) => this.#named(tab));
     await untilNone('The tabs do not have the same data', timeout, () => differences(named));
   }
@@ -222,6 +228,7 @@ export class TabRing<T extends RingTab = RingTab> {
   cut(...groups: readonly (readonly T[])[]): Promise<void>;
   async cut(...groups: readonly (readonly RingNode[])[]): Promise<void> {
     await checkCut(groups, this.#running);
+    await this.#checkOneRoom('cut', groups.flat());
     const sides = groups.flat().includes(this.keeper) ? groups : [...groups, [this.keeper]];
     this.#log('cut', ...sides);
     // A tab of `tabOf` may be new to this ring.
@@ -339,6 +346,22 @@ export class TabRing<T extends RingTab = RingTab> {
       alarms: await tab.store.evaluate((store) => store.view().alarms),
     });
     return withTimeout<unknown>(answerMs, read().catch(String), () => 'no answer');
+  }
+
+  /** A tab notes its node under the name of its room. A new secret changes that name, so tabs that know a common node pass too. */
+  async #checkOneRoom(method: string, nodes: readonly RingNode[]): Promise<void> {
+    const roomsOf = ({ page }: T): string[] => this.#nodeNotes.get(page)?.map(([room]) => room) ?? [];
+    const [first, ...others] = this.#running.filter((tab) => nodes.includes(tab) && roomsOf(tab).length > 0);
+    if (first === undefined) return;
+    for (const tab of others) {
+      if (roomsOf(tab).some((room) => roomsOf(first).includes(room))) continue;
+      const [known, met] = await Promise.all([first.store.evaluate(peersOf), tab.store.evaluate(peersOf)]);
+      if (met.some((node) => known.includes(node))) continue;
+      throw new Error(
+        `ring.${method}: ${this.#nameOf(first)} and ${this.#nameOf(tab)} are in different rooms. ` +
+          'Open the second with the URL of the first, as in ring.open(1, { url: ada.page.url() })',
+      );
+    }
   }
 
   #checkTabs(method: string, tabs: readonly T[]): void {

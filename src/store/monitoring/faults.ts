@@ -48,6 +48,10 @@ const portOf = (parts: StoreParts): FaultPort => ({
     const state = parts.host.ports.transport.keeper?.()?.state ?? 'none';
     return state === 'unknown' ? undefined : state !== 'none';
   },
+  async readOtherTabs() {
+    await parts.otherTabs?.look();
+    await parts.otherTabs?.copying;
+  },
   keys: () => [...parts.node.held()].map(({ key }) => key).filter((key) => !isChunk(key)),
   versions(key) {
     const { node } = parts;

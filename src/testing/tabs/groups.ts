@@ -22,9 +22,6 @@ export async function checkCut(groups: readonly (readonly RingNode[])[], running
   if (sides.length < 2 || nodes.length < 2 || !nodes.some(isTab)) throw nothingCut(`name two sides, ${example}`);
   if (sides.filter((side) => side.includes(keeper)).length > 1)
     throw nothingCut('the keeper would link the sides. Put it on one side, or on none');
-  // Only tabs enforce a cut.
-  if (sides.filter((side) => !side.every(isTab)).length > 1)
-    throw nothingCut('scripts and the keeper still reach each other. Put them on the same side');
 
   const stores = running.filter((tab) => nodes.includes(tab)).map(({ store }) => store);
   const isOnlyFromKeeper = sides.filter((side) => side.some((node) => node !== keeper)).length < 2;
@@ -33,8 +30,12 @@ export async function checkCut(groups: readonly (readonly RingNode[])[], running
       "the server has no keeper. Start it with --keep, or use tabring({ keep: true }) in Vite's configuration",
     );
   const scripts = nodes.filter((node) => node !== keeper && !isTab(node));
-  if (scripts.length === 0 || stores.length === 0) return;
+  if (scripts.length === 0) return;
   const met = (await Promise.all(stores.map((store) => store.evaluate(peersOf)))).flat();
   const stranger = scripts.find(({ id }) => !met.includes(id));
-  if (stranger) throw nothingCut(`no tab has met the node ${JSON.stringify(stranger.id)}. Wait until it has joined`);
+  if (stranger && stores.length > 0)
+    throw nothingCut(`no tab has met the node ${JSON.stringify(stranger.id)}. Wait until it has joined`);
+  // Only tabs enforce a cut.
+  if (sides.filter((side) => !side.every(isTab)).length > 1)
+    throw nothingCut('scripts and the keeper still reach each other. Put them on the same side');
 }

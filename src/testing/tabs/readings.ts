@@ -1,7 +1,7 @@
 /** Questions to the store of a page. Playwright sends the source of each function, so none uses an import. */
 import type { NodeId, Store } from '../../api/api.ts';
 import type { FaultPort } from '../../api/fault-port.ts';
-import type { SyncState } from '../../sync/api.ts';
+import type { Sync, SyncState } from '../../sync/api.ts';
 
 /** The whole view is too large to fetch from each tab at each poll. */
 export function ringOf(store: Store<unknown>, withinMs: number) {
@@ -32,6 +32,21 @@ export const syncStateOf = (store: Store<unknown>): SyncState =>
 export const unsyncedKeysOf = (store: Store<unknown>): string[] => [
   ...Reflect.get(store, Symbol.for('tabring.sync'))().keys(),
 ];
+
+/** The sync state takes a few seconds to notice a cut. */
+export function isCutFromWitnesses(store: Store<unknown>): boolean {
+  const sync: Sync = Reflect.get(store, Symbol.for('tabring.sync'))();
+  const reached = sync.devices().filter(({ isReached }) => isReached);
+  const keepers = reached.filter(({ isKeeper }) => isKeeper);
+  const witnesses = (keepers.length > 0 ? keepers : reached).flatMap(({ nodes }) => nodes);
+  const cut = store.view().links.flatMap(({ peer, state }) => (state === 'cut' ? peer : []));
+  return witnesses.length > 0 && witnesses.every((node) => cut.includes(node));
+}
+
+export async function readOtherTabs(store: Store<unknown>): Promise<void> {
+  const port: FaultPort | undefined = Reflect.get(store.faults, Symbol.for('tabring.fault-port'));
+  await port?.readOtherTabs();
+}
 
 export function keysOf(store: Store<unknown>): string[] {
   const port: FaultPort | undefined = Reflect.get(store.faults, Symbol.for('tabring.fault-port'));

@@ -1,6 +1,6 @@
 /** Waits for the data of tabs, and says what is missing if the time runs out ([FIX-3]). */
 import { withTimeout } from '../../async/timeout.ts';
-import { keysOf, syncStateOf, unsyncedKeysOf, versionsOf } from './readings.ts';
+import { isCutFromWitnesses, keysOf, readOtherTabs, syncStateOf, unsyncedKeysOf, versionsOf } from './readings.ts';
 import type { RingTab } from './tab.ts';
 
 export type NamedTab = Pick<RingTab, 'store'> & { readonly name: string };
@@ -44,6 +44,7 @@ export async function differences(tabs: readonly NamedTab[]): Promise<string[]> 
 }
 
 async function workOf({ store, name }: NamedTab): Promise<string[]> {
+  await store.evaluate(readOtherTabs);
   const { saving, saved, freshness } = await store.evaluate(syncStateOf);
   if (saving) return [`${name} is still saving`];
   return saved === 'checking' || freshness === 'receiving' ? [`${name} is still loading`] : [];
@@ -54,5 +55,6 @@ export async function unsynced(tab: NamedTab): Promise<string[]> {
   const keys = await tab.store.evaluate(unsyncedKeysOf);
   const { freshness, reach, keeper } = await tab.store.evaluate(syncStateOf);
   const behind = freshness === 'current' ? [] : [`it is not up to date (reach: ${reach}, keeper: ${keeper})`];
-  return [...busy, ...behind, ...keys.map((key) => `${JSON.stringify(key)} is unsynced`)];
+  const cut = (await tab.store.evaluate(isCutFromWitnesses)) ? ['it is offline or cut off'] : [];
+  return [...busy, ...cut, ...behind, ...keys.map((key) => `${JSON.stringify(key)} is unsynced`)];
 }
