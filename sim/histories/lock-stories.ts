@@ -5,14 +5,14 @@ import { patience } from './onlooker.ts';
 import type { Page } from './page.ts';
 import { clock, sleep, until } from './platform/clock.ts';
 import { kept, type Story, unkept } from './story.ts';
-import type { World } from './world.ts';
+import { phoneLine, type World } from './world.ts';
 
 const keys = ['theme', 'cart', 'motto', 'score', 'title', 'turn'];
 
 /** All phones own keys, as after their probation. */
-async function gather(world: World, phones: number): Promise<[Page, Page, ...Page[]]> {
+async function gather(world: World, phones: number, speed = phoneLine): Promise<[Page, Page, ...Page[]]> {
   await world.found();
-  while (world.devices.length < phones) world.addDevice();
+  while (world.devices.length < phones) world.addDevice(speed);
   const [first, second, ...rest] = await Promise.all(
     world.devices.map((device, at) => sleep(500 * at).then(() => world.open(device))),
   );
@@ -116,6 +116,43 @@ export const lockStories: Readonly<Record<string, Story>> = {
     assert.ok(await shows(0));
     ben.tab.resume();
     assert.ok(await shows(1));
+  }),
+
+  '[NET-24] phones that are locked while the server dies meet the others again': kept(async (world) => {
+    const pages = await gather(world, 3);
+    for (const { tab } of pages.slice(0, 2)) await sleep(500).then(() => tab.freeze());
+    await sleep(20_000);
+    world.server.program?.kill();
+    for (const { tab } of pages.slice(0, 2)) await sleep(2000).then(() => tab.resume());
+    for (const page of pages) void page.add();
+    assert.ok(await until(() => pages.every(({ items }) => items.size > pages.length), 10_000), 'the room is split');
+  }),
+
+  '[KEEP-16] [GROUP-10] on slow connections, the room sleeps, and a get waits for the link to the keeper': kept(
+    async (world) => {
+      const [ada, ben] = await gather(world, 3, { ...phoneLine, roundTripMs: 700 });
+      await sleep(50_000);
+      assert.ok(!(await until(() => !world.server.isAsleep, 60_000)), 'the room is awake');
+      ben.tab.freeze();
+      await writeAll(ada, 'new');
+      ben.tab.resume();
+      await expectAll(ben, 'new');
+    },
+  ),
+
+  '[WATCH-6] a watch that began offline says met when the keeper confirms its value': kept(async (world) => {
+    const device = await world.found();
+    await world.visit(device, (page) => writeAll(page, 'old'));
+    device.line.state = 'offline';
+    const { tab, store } = await world.open(device);
+    const shown: string[] = [];
+    void tab.do(async () => {
+      for await (const { values, quorum } of store.watch('cart')) shown.push(`${values} ${quorum}`);
+    });
+    await until(() => shown.length === 1, 1000);
+    device.line.state = 'up';
+    await until(() => shown.length === 2, 5000);
+    assert.deepEqual(shown, ['old under', 'old met']);
   }),
 
   '[NET-24] without a keeper, the links of a frozen page outlast the server': unkept(async (world) => {

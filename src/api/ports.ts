@@ -89,7 +89,12 @@ export interface TransportPort {
     readonly 'link-replaced'?: string | undefined;
   };
   /** For `server` and `movedTo` of the sync state ([SIG-40], [SIG-42]). */
-  server?(): { readonly trouble?: ServerTrouble | undefined; readonly movedTo?: string | undefined };
+  server?(): {
+    readonly trouble?: ServerTrouble | undefined;
+    readonly movedTo?: string | undefined;
+    /** Whether the transport has just begun to connect, and a keeper may still answer ([KEEP-16]). */
+    readonly isConnecting?: boolean;
+  };
   /** Drops frames from and/or to these peers until `heal`, here or at the other end ([faults]). */
   cut(peers: readonly NodeId[], direction: 'both' | 'send' | 'receive'): void;
   /**

@@ -403,9 +403,10 @@ export class RingNode {
     return this.#parts.env.inventory.isReading;
   }
 
-  /** Whether the link to the keeper may be on its way ([KEEP-16]). */
-  get expectsKeeper(): boolean {
-    return this.#parts.group.expectsHub;
+  /** Whether the link to the keeper may be on its way ([KEEP-16]). `isConnecting`: the transport says so. */
+  expectsKeeper(isConnecting: boolean): boolean {
+    const { group } = this.#parts;
+    return group.expectsHub || (isConnecting && group.lacksHub);
   }
 
   /** Whether the held prefixes are still being compared with the peers. */

@@ -24,6 +24,7 @@ import { LinkCuts } from './links/link-cuts.ts';
 import { lineagePayload, revokedPayload } from './links/link-payloads.ts';
 import type { DirectPath, LinkHost } from './links/link-state.ts';
 import { LinkTable } from './links/link-table.ts';
+import type { PeerLink } from './links/peer-link.ts';
 import { Roster } from './links/roster.ts';
 import { followPage } from './page-events.ts';
 import { Rendezvous, type RendezvousOptions } from './rendezvous.ts';
@@ -48,6 +49,9 @@ interface Running {
   readonly signals: SignalExchange;
 }
 
+/** In ms. The time that a link to the keeper gets on a slow connection ([KEEP-16]). */
+const connectingMs = 4000;
+
 export class LinkTransport implements SecretTransport {
   readonly #options: TransportOptions;
   readonly #roster = new Roster();
@@ -66,6 +70,8 @@ export class LinkTransport implements SecretTransport {
   #running: Running | undefined;
   /** Whether the roster has the signaling server's list. */
   #isWelcomed = false;
+  /** By `performance.now()`. */
+  #connectingUntil = 0;
 
   // 1. The tab joins the room.
 
@@ -114,15 +120,18 @@ export class LinkTransport implements SecretTransport {
     this.#running = { gate, handlers, signals };
     this.#links.start(this.#linkHostOf(this.#running));
     this.#startSocketLinks(this.#running);
-    const leave = (): void => {
+    const leave = (suspended: readonly PeerLink[]): void => {
       handlers.ending?.();
-      this.#leaveRoom();
+      this.#leaveRoom(false, suspended);
     };
     followPage(this.#stopped.signal, {
-      left: leave,
+      left: () => leave([]),
       frozen: () => {
-        // Without a keeper, the links may be the only way back into the room ([NET-24]).
-        if (this.hasKeeperLink) leave();
+        // Only the server could make a link to another device again, and it may be gone by then ([NET-24]).
+        const toOtherDevices = this.#links.all.filter(
+          (link) => link.isOpen && !link.isKeeper && !this.#roster.browser.has(link.peer),
+        );
+        if (this.hasKeeperLink) leave(toOtherDevices);
       },
       restored: () => {
         if (!this.#rendezvous.isInRoom) this.#joinRoom(gate.self);
@@ -131,6 +140,7 @@ export class LinkTransport implements SecretTransport {
         this.#dialer.redial();
         for (const link of this.#links.all) link.check();
         this.#rendezvous.signalingClient?.redial();
+        this.#connectingUntil = performance.now() + connectingMs;
       },
       woke: () => {
         for (const link of this.#links.all) link.check();
@@ -163,6 +173,8 @@ export class LinkTransport implements SecretTransport {
     this.#rendezvous.joinRoom(self, this.#links.isMember);
     this.#chooseLinks();
     this.#rendezvous.joinTabs(self);
+    for (const link of this.#links.all) link.greetAgain();
+    if (!this.#rendezvous.signalingClient?.isAway) this.#connectingUntil = performance.now() + connectingMs;
   }
 
   // 2. The signaling server and the tabs of this browser say who is present.
@@ -210,6 +222,7 @@ export class LinkTransport implements SecretTransport {
     this.#chooseLinks();
     const { trouble, refused = false, isAway = false } = this.#rendezvous.signalingClient ?? {};
     if (refused && trouble !== undefined) this.#bootstrap.refuse(trouble);
+    if (isAway || trouble !== undefined) this.#connectingUntil = 0;
     if (isAway) this.#bootstrap.changed();
     this.#reportChange();
   }
@@ -244,6 +257,7 @@ export class LinkTransport implements SecretTransport {
       isMember: (peer) => this.#links.dialled.has(peer),
       up: (peer, afterFailures) => this.#linkUp(peer, afterFailures, handlers),
       down: (peer, saidGoodbye) => this.#linkDown(peer, saidGoodbye, handlers),
+      greeting: () => (this.#rendezvous.isInRoom ? handlers.greeting?.() : undefined),
       asleep: (peer, isAsleep) => handlers.asleep?.(peer, isAsleep),
       interrupted: () => this.#linkInterrupted(),
       unanswered: (peer) => {
@@ -438,10 +452,10 @@ export class LinkTransport implements SecretTransport {
     this.#leaveRoom(isDeath);
   }
 
-  #leaveRoom(isDeath = false): void {
+  #leaveRoom(isDeath: boolean, suspended: readonly PeerLink[] = []): void {
     this.#dialer.cancel();
     this.#rendezvous.leaveTabs();
-    this.#links.endAll(isDeath);
+    this.#links.endAll(isDeath, suspended);
     this.#rendezvous.leaveRoom();
   }
 
@@ -480,7 +494,9 @@ export class LinkTransport implements SecretTransport {
 
   server(): ReturnType<NonNullable<TransportPort['server']>> {
     const { signalingClient, address } = this.#rendezvous;
-    return { trouble: signalingClient?.serverTrouble, movedTo: address?.movedTo };
+    const mayBeKept = ['unknown', 'kept'].includes(this.keeper()?.state ?? '') && !this.#rendezvous.isRetired;
+    const isConnecting = mayBeKept && performance.now() < this.#connectingUntil;
+    return { trouble: signalingClient?.serverTrouble, movedTo: address?.movedTo, isConnecting };
   }
 
   troubles(): ReturnType<NonNullable<TransportPort['troubles']>> {

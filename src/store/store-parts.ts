@@ -103,7 +103,9 @@ export class StoreParts {
       unsynced: keys,
       isReadOnly,
       times: () => this.node.env.times,
-      expectsKeeper: () => this.node.expectsKeeper && globalThis.navigator?.onLine !== false,
+      expectsKeeper: () =>
+        this.node.expectsKeeper(host.ports.transport.server?.().isConnecting === true) &&
+        globalThis.navigator?.onLine !== false,
       holds: (key) => this.node.env.holds.covers(key),
       copying: (fetchesChunk) => {
         this.driver.startNow();

@@ -33,6 +33,7 @@ import type { TraceEvent } from '../api/trace.ts';
 import { abortable } from '../async/abortable.ts';
 import type { GetOutcome } from '../core/client-requests.ts';
 import { limits } from '../core/limits.ts';
+import { keepersOf } from '../core/ring/kept.ts';
 import type { HeldRole } from '../core/view.ts';
 import type { StoreHost } from '../runtime/host.ts';
 import { sizeOfRequest } from '../runtime/pending-requests.ts';
@@ -223,6 +224,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       read,
       versions,
       session: () => this.#parts.requests.session.seen(key),
+      hasKeeper: () => keepersOf(this.#parts.node.env.ring).length > 0,
     };
     return { [Symbol.asyncIterator]: () => watchValues(source, key, signals) };
   }

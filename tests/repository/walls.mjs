@@ -483,6 +483,7 @@ export const walls = {
       'src/secret',
       'src/signaling',
       'src/wire/frames.ts',
+      'src/wire/greeting.ts',
       'src/wire/marks.ts',
     ],
     tests: browserTests,

@@ -30,7 +30,7 @@ type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory
 type Quorum = GetOutcome['quorum'];
 
 /** The keeper answers for a silent owner after the longer of these times: multiples of `hedgeAfter`, and of the owner's round trip. */
-const SILENCE = { hedges: 2, roundTrips: 3 };
+const SILENCE = { hedges: 2, roundTrips: 2 };
 
 interface Get {
   readonly id: number;
@@ -235,7 +235,7 @@ export class Gets implements CallOwner {
   }
 
   /**
-   * When the keeper's answer becomes enough ([KEEP-15]). Undefined unless the get waits only for silent nodes: an owner that answers
+   * When the keeper's answer becomes enough ([KEEP-15]). Undefined unless all awaited owners are silent: an owner that answers
    * other requests is merely busy, and the quorum needs it.
    */
   #giveUpAt(get: Get): number | undefined {
@@ -245,10 +245,11 @@ export class Gets implements CallOwner {
       return undefined;
     const isSilent = ({ node }: Target): boolean =>
       reach.silentMs(node) >= Math.min(times.hedgeAfter, now - (askedAt.get(node) ?? now));
-    if (!fanout.waiting.every(isSilent)) return undefined;
+    const owners = fanout.waiting.filter(({ primary, isFormer }) => primary || isFormer);
+    if (!owners.every(isSilent)) return undefined;
     return Math.max(
       begunAt + SILENCE.hedges * times.hedgeAfter,
-      ...fanout.waiting.map(({ node }) => begunAt + SILENCE.roundTrips * reach.roundTripTo(node)),
+      ...owners.map(({ node }) => begunAt + SILENCE.roundTrips * reach.roundTripTo(node)),
       // Whatever has delayed the keeper's answer has also delayed the questions that it relays.
       keptAnswerAt + times.hedgeAfter,
     );

@@ -59,6 +59,12 @@ export class Group {
     return keepersOf(ring).some((keeper) => reach.isUsable(keeper) && reach.knowsDirectly(keeper, 'groups'));
   }
 
+  /** Whether the ring has a keeper whose link or list is missing. One of an earlier protocol sends no list. */
+  get lacksHub(): boolean {
+    const { ring, reach } = this.#env;
+    return !this.isOn && (this.reachesHub || keepersOf(ring).some((keeper) => !reach.isDirect(keeper)));
+  }
+
   /** Whether this tab reaches a node that the hub does not list. The writes of that node may bypass the hub ([GROUP-9]). */
   get hasOutsiders(): boolean {
     const { reach } = this.#env;

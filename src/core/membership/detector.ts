@@ -369,8 +369,9 @@ export class Detector {
       const isAsked = silentMs >= times.ping;
       const isVouchedFor = peer.verdict === 'up' && this.#env.group.isQuiet(node);
       if (isVouchedFor) peer.heardAt = peer.heardOfAt = now;
-      if (isAsked || (!isVouchedFor && (this.#hasTurn(node, peer) || aloneMs >= times.ping)))
-        this.#ping(node, peer, patience);
+      // One slow answer is no reason to wake the keeper.
+      const mayBeAlone = aloneMs >= (this.#env.rest.isAsleep(node) ? times.suspectAfter : times.ping);
+      if (isAsked || (!isVouchedFor && (this.#hasTurn(node, peer) || mayBeAlone))) this.#ping(node, peer, patience);
       // If all peers fell silent together, this node is cut off: each owes its answer from that moment ([MEM-15]).
       if (isAsked && aloneMs > times.suspectAfter) peer.owesSince = Math.min(peer.owesSince ?? now, now - aloneMs);
       if (now - (peer.owesSince ?? now) <= patience) continue;

@@ -7,6 +7,9 @@ const payload = (type: string): Uint8Array => jsonBytes({ type });
 /** This node closes its links: the peer need not wait for it ([NET-2]). */
 export const goodbye: Uint8Array = payload('bye');
 
+/** This page freezes. The connection stays, and the link is down until the next greeting ([NET-24]). */
+export const freezing: Uint8Array = payload('freeze');
+
 /** Neither side needs this link ([NET-12]). A build that does not know this payload makes the link again. */
 export const hangingUp: Uint8Array = payload('hang-up');
 

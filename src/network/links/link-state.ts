@@ -40,6 +40,8 @@ export interface LinkHost {
   /** The link has opened. `afterFailures`: earlier attempts had failed. */
   up(peer: NodeId, afterFailures: boolean): void;
   down(peer: NodeId, saidGoodbye: boolean): void;
+  /** The message with which this node begins a link. Undefined while its page is frozen. */
+  greeting?(): Uint8Array | undefined;
   asleep?(peer: NodeId, isAsleep: boolean): void;
   /** No packets pass on an open link. */
   interrupted(): void;

@@ -136,10 +136,17 @@ export class LinkTable {
     for (const link of this.#links.values()) link.want(this.#isNeeded(link.peer) || present.has(link.peer));
   }
 
-  /** Says goodbye, so that no peer has to wait for a timeout ([NET-2]). `isDeath`: an injected crash, which says nothing. */
-  endAll(isDeath: boolean): void {
+  /**
+   * Says goodbye, so that no peer has to wait for a timeout ([NET-2]). `isDeath`: an injected crash, which says nothing.
+   * `suspended`: the links whose connections outlast a freeze.
+   */
+  endAll(isDeath: boolean, suspended: readonly PeerLink[]): void {
     for (const link of this.#links.values()) {
       link.want(false);
+      if (suspended.includes(link)) {
+        link.freeze();
+        continue;
+      }
       if (!isDeath) link.sendPayload(goodbye);
       link.end();
     }

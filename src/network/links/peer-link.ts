@@ -23,10 +23,11 @@
 import type { KnownLink, Lane, LinkState } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
+import { decodeGreeting } from '../../wire/greeting.ts';
 import { parseSteps } from '../signaling/negotiation-steps.ts';
 import type { CloseReason, Connection, ConnectionEvents } from '../webrtc/connection.ts';
 import { LinkAttempts } from './link-attempts.ts';
-import { ping } from './link-payloads.ts';
+import { freezing, isPayload, ping } from './link-payloads.ts';
 import { type Connecting, isDirect, type LinkHost, type Path, type PeerLinkState, timings } from './link-state.ts';
 import { LivenessProbe } from './liveness-probe.ts';
 import { PeerInstances } from './peer-instances.ts';
@@ -54,6 +55,8 @@ export class PeerLink {
   #isWanted = false;
   /** Whether no packets pass on the connection that was opened last. */
   #isInterrupted = false;
+  /** Whether a page at one end has frozen. The open connection then counts as down, and is that page's way back without a server ([NET-24]). */
+  #isSuspended = false;
   /** Whether one end has hung up. The peer's mere presence is then no reason for a link ([NET-12]). */
   isHungUp = false;
   /** Whether the peer is a node of the server's keeper that takes socket links. */
@@ -241,12 +244,15 @@ export class PeerLink {
       message: (bytes) => {
         if (!isCurrent()) return false;
         this.#probe.reset();
-        return this.#host.message(this.peer, bytes);
+        if (this.#isSuspended) this.#heardWhileSuspended(bytes);
+        return this.#isSuspended || this.#host.message(this.peer, bytes);
       },
       payload: (bytes) => {
         if (!isCurrent()) return false;
         this.#probe.reset();
-        return this.#host.payload(this, bytes);
+        if (!isPayload(freezing, bytes)) return this.#host.payload(this, bytes);
+        this.#suspend();
+        return true;
       },
       rejected: (reason) => this.#host.rejected(reason),
       closed: (reason) => {
@@ -335,6 +341,33 @@ export class PeerLink {
     if (this.#state.kind === 'open') this.#state.connection.sendPayload(payload);
   }
 
+  /** This page freezes. */
+  freeze(): void {
+    this.sendPayload(freezing);
+    this.#suspend();
+  }
+
+  #suspend(): void {
+    if (this.#isSuspended || !this.isOpen) return;
+    this.#isSuspended = true;
+    this.#host.down(this.peer, true);
+    this.#host.changed();
+  }
+
+  /** Asks the peer to end the suspension. All builds answer a greeting with their own. */
+  greetAgain(): void {
+    const greeting = this.#isSuspended && this.#host.greeting?.();
+    if (greeting) this.send(greeting, 'control');
+  }
+
+  #heardWhileSuspended(message: Uint8Array): void {
+    if (decodeGreeting(message) === undefined) return this.greetAgain();
+    if (this.#host.greeting?.() === undefined) return;
+    this.#isSuspended = false;
+    this.#host.up(this.peer, false);
+    this.#host.changed();
+  }
+
   /** The page has woken, or the network has changed ([NET-20]). */
   check(): void {
     if (this.#state.kind === 'open') this.#state.connection.check?.();
@@ -366,6 +399,8 @@ export class PeerLink {
     if (direction === this.#cut) return;
     this.#cut = direction;
     if (this.#state.kind === 'open') this.#state.connection.cut(direction);
+    // The cut may have dropped a greeting.
+    this.greetAgain();
     this.#host.changed();
   }
 
@@ -404,11 +439,13 @@ export class PeerLink {
   /** Goes back to `idle`, and closes the connection if there is one. A wanted link dials again after the backoff. */
   #close(saidGoodbye = false): void {
     const before = this.#state;
+    const wasUp = this.isOpen && !this.#isSuspended;
+    this.#isSuspended = false;
     this.#enter(idle);
     const backoffMs = this.#isRelayEnough ? timings.relayed : this.#attempts.backoffMs(this.isStranger);
     this.#dialIn(backoffMs + this.#peersHeadStartMs);
     if ('connection' in before) before.connection.close();
-    if (before.kind === 'open') this.#host.down(this.peer, saidGoodbye);
+    if (wasUp) this.#host.down(this.peer, saidGoodbye);
   }
 
   /** Each attempt costs a phone hundreds of packets ([NET-21]). */
@@ -483,7 +520,7 @@ export class PeerLink {
   /** The state as the public API shows it. */
   get status(): LinkState {
     if (this.#cut !== undefined) return 'cut';
-    if (this.#state.kind === 'open') return 'open';
+    if (this.#state.kind === 'open' && !this.#isSuspended) return 'open';
     return this.#state.kind === 'idle' ? 'closed' : 'connecting';
   }
 

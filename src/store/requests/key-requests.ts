@@ -96,9 +96,10 @@ export class KeyRequests {
     return this.#expectsKeeper() && !this.#holds(key);
   }
 
+  /** The expectation ends by itself. A deadline here would run out while the page is frozen. */
   #keeperLink(signal: AbortSignal | undefined): Promise<void> {
     this.#linking ??= this.#driver
-      .until(() => !this.#expectsKeeper(), this.#times().requestTimeout)
+      .until(() => !this.#expectsKeeper(), Number.POSITIVE_INFINITY)
       .finally(() => {
         this.#linking = undefined;
       });

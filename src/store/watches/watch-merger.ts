@@ -10,6 +10,7 @@ import { contextOf, type KeyContext, type KeyState, merge, nothing, type Version
 export class WatchMerger {
   readonly #emit: (outcome: GetOutcome) => void;
   readonly #session: () => KeyContext;
+  readonly #hasKeeper: () => boolean;
   #state: KeyState<Version> = nothing;
   #hasRead = false;
   /** The last outcome that the watch has heard, if it was held back for the first read. */
@@ -18,7 +19,8 @@ export class WatchMerger {
   #lastEmitted: GetOutcome | undefined;
 
   /** `session`: what this store has seen of the key. */
-  constructor(emit: (outcome: GetOutcome) => void, session: () => KeyContext = () => nothing) {
+  constructor(emit: (outcome: GetOutcome) => void, session: () => KeyContext = () => nothing, hasKeeper = () => false) {
+    this.#hasKeeper = hasKeeper;
     this.#emit = emit;
     this.#session = session;
   }
@@ -55,16 +57,16 @@ export class WatchMerger {
       replicas,
       quorum: coversSession ? quorum : 'under',
     };
-    if (this.#lastEmitted && !isNews(this.#lastEmitted, next)) return;
+    if (this.#lastEmitted && !isNews(this.#lastEmitted, next, this.#hasKeeper())) return;
     this.#lastEmitted = next;
     this.#emit(next);
   }
 }
 
-/** Other versions are news. If a key has no value, it is news too that it was deleted, or that enough owners confirm it ([WATCH-6]). */
-function isNews(last: GetOutcome, next: GetOutcome): boolean {
+/** Other versions are news. If a key has no value, so is its delete. A quorum that becomes `met` is news then too, and in a kept room ([WATCH-6]). */
+function isNews(last: GetOutcome, next: GetOutcome, hasKeeper: boolean): boolean {
   if (dotsOf(last) !== dotsOf(next)) return true;
-  if (next.siblings.length > 0) return false;
+  if (next.siblings.length > 0 && !hasKeeper) return false;
   const isDeletedSince = last.context.seen.length === 0 && next.context.seen.length > 0;
   return isDeletedSince || (last.quorum === 'under' && next.quorum === 'met');
 }

@@ -17,6 +17,7 @@ export interface WatchSource<T> {
   versions(outcome: GetOutcome): Versions<T>;
   /** The state of the key that the store has seen ([GET-4]). */
   session(): KeyContext;
+  hasKeeper?(): boolean;
 }
 
 export function watchValues<T>(source: WatchSource<T>, key: string, signals: Signals): AsyncIterator<Versions<T>> {
@@ -27,7 +28,7 @@ export function watchValues<T>(source: WatchSource<T>, key: string, signals: Sig
     unwatch();
     reading.abort();
   });
-  const merger = new WatchMerger((outcome) => latest.push(source.versions(outcome)), source.session);
+  const merger = new WatchMerger((outcome) => latest.push(source.versions(outcome)), source.session, source.hasKeeper);
   const fail = (error: unknown): void => latest.end({ error });
   const reply = (answer: ClientReply): void => {
     try {
