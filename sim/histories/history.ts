@@ -112,7 +112,7 @@ export async function playVisit(scene: Scene, habits: Habits, device: Device, st
     await sleep(oneOf(own.random, 0, own.random.int(0, 3000), own.random.int(0, lastsMs)));
     await playOne(mishaps, { ...own, tab }, tab.name);
   };
-  const usePlainKeys = async (own: Scene): Promise<void> => {
+  const playPlainKeys = async (own: Scene): Promise<void> => {
     const page = await loading;
     if (page) await world.plainKeys.use(page, own.random);
   };
@@ -125,6 +125,6 @@ export async function playVisit(scene: Scene, habits: Habits, device: Device, st
     ...Array.from({ length: random.int(1, 5) }, () => act(fork(scene))),
     random.chance(habits.mishap) && suffer(fork(scene)),
     end(random.chance(0.5)),
-    habits.usesPlainKeys && usePlainKeys(fork(scene)),
+    habits.usesPlainKeys && playPlainKeys(fork(scene)),
   ]);
 }
