@@ -47,7 +47,11 @@ export class RoomDays {
   rules(): DayRules | undefined {
     const { days } = this.#host;
     if (days) this.#hasDays = true;
-    return days ? { days, roomBytes: this.#roomBytes(), restoredAt: this.#restoredAt } : undefined;
+    const paused = (): void =>
+      this.#failed(
+        `takes no more snapshots on ${new Date().toISOString().slice(0, 10)} (UTC), since they have grown by the room's limit: raise TABRING_KEEPER_ROOM_BYTES to get more`,
+      );
+    return days ? { days, roomBytes: this.#roomBytes(), restoredAt: this.#restoredAt, paused } : undefined;
   }
 
   /** The room has got another file. */

@@ -20,6 +20,7 @@ import { SqliteStorage } from './sqlite-storage.ts';
 
 const actor = 'abcdefghij';
 const roomBytes = 300_000;
+const paused = vi.fn();
 
 /** The n-th write of a key, which replaces the one before. Without a text, it deletes. */
 function writeOf(key: string, n: number, text?: string): Write {
@@ -48,7 +49,7 @@ const sweep = (path: string, days?: number, jumpedAt?: number): void =>
 async function write(path: string, writes: Write[], days = 5, restoredAt = 0): Promise<number> {
   const guardian = {
     damaged: vi.fn(),
-    dayRules: () => (days > 0 ? { days, roomBytes, restoredAt } : undefined),
+    dayRules: () => (days > 0 ? { days, roomBytes, restoredAt, paused } : undefined),
   };
   const storage = new SqliteStorage(path, sqliteOfNode(), roomBytes, guardian);
   try {
@@ -130,8 +131,9 @@ export function dayTests(): void {
     await write(path, [writeOf('a', 2, 'rum')]);
     vi.setSystemTime(Date.now() + 1000);
     await write(path, [writeOf('a', 3, 'tea')], 5, Date.now());
-    await write(path, [writeOf('a', 4)], 5, Date.now());
-    expect(daysIn(path)).toEqual([{ a: 'rum' }]);
+    await write(path, [writeOf('a', 4, 't')], 5, Date.now());
+    await write(path, [writeOf('a', 5)], 5, Date.now());
+    expect(daysIn(path)).toEqual([{ a: 't' }, { a: 'rum' }]);
     for (let n = 1; n < 20; n++) await write(path, [writeOf('job', n, n % 2 ? 'to do' : undefined)]);
     expect(daysIn(path)).toHaveLength(4);
   });
@@ -187,6 +189,7 @@ export function dayTests(): void {
     }
     expect(daysIn(path)?.at(-1)).toEqual({ a: 'tea', b: 'rum' });
     expect(sizeOf(path)).toBeLessThan((2 * 5 + 3) * roomBytes);
+    expect(paused).toHaveBeenCalled();
     await expect(write(path, [writeOf('more', 1, 'x'.repeat(50_000))])).rejects.toMatchObject({ kind: 'full' });
   });
 

@@ -29,6 +29,8 @@ export interface DayRules {
   readonly roomBytes: number;
   /** Wall time in ms at which the last restore or merge has begun. */
   readonly restoredAt: number;
+  /** Called for each change that finds the space of its date used up. */
+  paused?(): void;
 }
 
 const createSumsSql = 'create table if not exists main.day_sums (key blob, dot text, sum int, unique (key, dot, sum))';
@@ -117,15 +119,19 @@ const timeOf = (sqlite: Sqlite, n: number): number =>
 export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: readonly Write[] = []): boolean {
   const lastAt = hasDays(sqlite) ? timeOf(sqlite, 1) : 0;
   if (dateOf(lastAt) !== dateOf(now)) return true;
-  if (numberOf(sqlite, `select ${counterSql('dateBytes')}`) >= rules.roomBytes) return false;
+  if (numberOf(sqlite, `select ${counterSql('dateBytes')}`) >= rules.roomBytes) {
+    rules.paused?.();
+    return false;
+  }
   const allows = (most: number): boolean => Math.abs(now - timeOf(sqlite, most)) >= minuteMs;
   const hasAny = (values: string): boolean =>
     !isInSchema(sqlite, 'day_values_ended') || numberOf(sqlite, `select exists (select 1 ${values})`) > 0;
   const isRestore = lastAt < rules.restoredAt && rules.restoredAt <= now;
   if (allows(isRestore ? perMinute.restore : perMinute.edit)) return hasAny(added) || hasAny(ended);
-  // The deletes of a restore get no snapshot, which would show it half done.
-  if (Math.abs(now - rules.restoredAt) < minuteMs) return false;
-  return hasDelete(sqlite, writes) && allows(perMinute.delete) && hasAny(`${added} and ${isNoTraceOfDelete}`);
+  // A restore shortens values too, and a further snapshot would show it half done.
+  const isRestoring = Math.abs(now - rules.restoredAt) < minuteMs;
+  const suspects = writes.filter(isChange).filter(({ entry }) => !(isRestoring && entry?.live.length));
+  return hasDelete(sqlite, suspects) && allows(perMinute.delete) && hasAny(`${added} and ${isNoTraceOfDelete}`);
 }
 
 /** Takes a snapshot of the room as it is, which stays for `term` days. That copies no value. */
