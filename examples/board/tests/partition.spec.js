@@ -13,10 +13,10 @@ test('edits of one card from both sides of a network partition all stay', async 
   await expect(cardOf(ben)).toHaveCount(1);
 
   await ring.cut([ada], [ben]); // also from the keeper
-  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await cardOf(ada).getByLabel('Title').fill('green tea');
   await cardOf(ben).getByLabel('Done').check();
   for (const tab of [ada, ben]) await likeOf(tab).click();
+  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   for (const tab of [ada, ben]) await expect(likeOf(tab)).toHaveText('♥ 1');
 
   await ring.heal();

@@ -14,9 +14,9 @@ test('items from both sides of a network partition reach all tabs', async ({ rin
   await ring.agreed(); // they are one ring
 
   await ring.cut([ada], [ben]); // also from the keeper
-  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await add(ada, 'tea');
   await add(ben, 'milk');
+  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await expect(itemsOf(ada)).toHaveText(['tea']);
   await expect(itemsOf(ben)).toHaveText(['milk']);
 

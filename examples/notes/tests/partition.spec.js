@@ -26,9 +26,9 @@ test('edits from both sides of a network partition merge', async ({ ring }) => {
   await expect(notesOf(ben)).toContainText('Guest'); // the other tab's cursor
 
   await ring.cut([ada], [ben]); // also from the keeper
-  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await write(ada, 'Home', 'green ');
   await write(ben, 'End', ' with milk');
+  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await expect(badgeOf(ben)).toContainText('Saved on this device');
   expect([await textOf(ada), await textOf(ben)]).toEqual(['green tea', 'tea with milk']);
 

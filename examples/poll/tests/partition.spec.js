@@ -15,9 +15,9 @@ test('votes from both sides of a network partition count, once each', async ({ r
   await expect(countsOf(ada)).toHaveText(['1', '0']);
 
   await ring.cut([ada], [ben]); // also from the keeper
-  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await vote(ada, 'No');
   await vote(ben, 'No');
+  await expect.poll(() => ring.syncState(ben)).toMatchObject({ reach: 'nobody' });
   await expect(countsOf(ada)).toHaveText(['1', '1']);
   await expect(countsOf(ben)).toHaveText(['0', '1']);
 
