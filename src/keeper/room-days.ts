@@ -2,7 +2,7 @@
 
 import { answerOf } from '../sqlite/day-answers.ts';
 import { expireDays, freeDayValues } from '../sqlite/day-expiry.ts';
-import { beginDay, type DayRules, hasDays, isDayDue } from '../sqlite/days.ts';
+import { type DayRules, hasDays, isDayDue, takeDay } from '../sqlite/days.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import { attachmentsOf } from '../store/extensions/attachments.ts';
 import { type DayAnswer, type DayQuestion, parseDayQuestion } from '../wire/day-messages.ts';
@@ -47,11 +47,7 @@ export class RoomDays {
   rules(): DayRules | undefined {
     const { days } = this.#host;
     if (days) this.#hasDays = true;
-    const paused = (): void =>
-      this.#failed(
-        `takes no more snapshots on ${new Date().toISOString().slice(0, 10)} (UTC), since they have grown by the room's limit: raise TABRING_KEEPER_ROOM_BYTES to get more`,
-      );
-    return days ? { days, roomBytes: this.#roomBytes(), restoredAt: this.#restoredAt, paused } : undefined;
+    return days ? { days, roomBytes: this.#roomBytes(), restoredAt: this.#restoredAt } : undefined;
   }
 
   /** The room has got another file. */
@@ -85,7 +81,7 @@ export class RoomDays {
   beforeMerge(): void {
     this.#restoredAt = Date.now();
     const [rules, now] = [this.rules(), Date.now()];
-    if (rules) this.#disk.change(true, (sqlite) => isDayDue(sqlite, rules, now) && beginDay(sqlite, rules.days, now));
+    if (rules) this.#disk.change(true, (sqlite) => isDayDue(sqlite, rules, now) && takeDay(sqlite, rules, now));
   }
 
   get isSweepDue(): boolean {

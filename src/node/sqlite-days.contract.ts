@@ -20,7 +20,6 @@ import { SqliteStorage } from './sqlite-storage.ts';
 
 const actor = 'abcdefghij';
 const roomBytes = 300_000;
-const paused = vi.fn();
 
 /** The n-th write of a key, which replaces the one before. Without a text, it deletes. */
 function writeOf(key: string, n: number, text?: string): Write {
@@ -49,7 +48,7 @@ const sweep = (path: string, days?: number, jumpedAt?: number): void =>
 async function write(path: string, writes: Write[], days = 5, restoredAt = 0): Promise<number> {
   const guardian = {
     damaged: vi.fn(),
-    dayRules: () => (days > 0 ? { days, roomBytes, restoredAt, paused } : undefined),
+    dayRules: () => (days > 0 ? { days, roomBytes, restoredAt } : undefined),
   };
   const storage = new SqliteStorage(path, sqliteOfNode(), roomBytes, guardian);
   try {
@@ -188,9 +187,18 @@ export function dayTests(): void {
       await write(path, [writeOf('junk', n, 'x'.repeat(250_000))], 5, Date.now());
     }
     expect(daysIn(path)?.at(-1)).toEqual({ a: 'tea', b: 'rum' });
-    expect(sizeOf(path)).toBeLessThan((2 * 5 + 3) * roomBytes);
-    expect(paused).toHaveBeenCalled();
+    expect(sizeOf(path)).toBeLessThan((3 * 5 + 4) * roomBytes);
     await expect(write(path, [writeOf('more', 1, 'x'.repeat(50_000))])).rejects.toMatchObject({ kind: 'full' });
+  });
+
+  test('[DAY-2] a date on which the room is replaced many times keeps its first snapshots and its latest', async () => {
+    for (let n = 1; n <= 20; n++) {
+      setDay(n / 100);
+      await write(path, [writeOf('a', n, `${n}`), writeOf('junk', n, 'x'.repeat(100_000))]);
+    }
+    expect(daysIn(path)?.map(({ a }) => a)).toEqual(['19', '18', '17', '3', '2', '1']);
+    expect(daysIn(path)?.every(({ junk }) => junk?.length === 100_000)).toBe(true);
+    expect(sizeOf(path)).toBeLessThan(3 * roomBytes);
   });
 
   test('[DAY-3] a value is stored once, frees the room when it is deleted, and goes with its last day', async () => {

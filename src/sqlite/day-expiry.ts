@@ -1,4 +1,4 @@
-/** Deletes a room's old snapshots ([DAY-3]). The invariant: only its age ends a snapshot. Callers make the transactions. */
+/** Deletes a room's old snapshots ([DAY-3]). The invariant: a snapshot of an earlier date ends only by its age. Callers make the transactions. */
 import { counting, dateOf, dayMs, dropDays, hasDays, isInDaySql, isListed, lastDay } from './days.ts';
 import { isInSchema, numberOf, type Sqlite } from './sqlite.ts';
 

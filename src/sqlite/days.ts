@@ -29,8 +29,6 @@ export interface DayRules {
   readonly roomBytes: number;
   /** Wall time in ms at which the last restore or merge has begun. */
   readonly restoredAt: number;
-  /** Called for each change that finds the space of its date used up. */
-  paused?(): void;
 }
 
 const createSumsSql = 'create table if not exists main.day_sums (key blob, dot text, sum int, unique (key, dot, sum))';
@@ -76,18 +74,18 @@ const counterSql = (name: string): string =>
 export const dayBytesSql = counterSql('dayBytes');
 
 /** No page belongs to two tables, so the file's growth is that of the snapshots. `dateBytes` is their growth on the last one's date. */
-export function counting(sqlite: Sqlite, work: () => void): void {
+export function counting(sqlite: Sqlite, work: () => void, isOfDate = false): void {
   const before = usedBytesOf(sqlite);
   work();
   const growth = usedBytesOf(sqlite) - before;
   const add = (name: string) => sqlite.exec(`replace into meta values ('${name}', ${counterSql(name)} + ${growth})`);
   if (growth !== 0) add('dayBytes');
-  if (growth > 0) add('dateBytes');
+  if (growth > 0 || isOfDate) add('dateBytes');
 }
 
 export function dropDays(sqlite: Sqlite): void {
   for (const table of ['day_values', 'day_sums', 'days']) sqlite.exec(`drop table if exists ${table}`);
-  sqlite.exec("delete from meta where name in ('dayBytes', 'dateBytes')");
+  sqlite.exec("delete from meta where name in ('dayBytes', 'dateBytes', 'firstSurplus')");
 }
 
 /** A write that brings or removes a value. */
@@ -119,10 +117,6 @@ const timeOf = (sqlite: Sqlite, n: number): number =>
 export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: readonly Write[] = []): boolean {
   const lastAt = hasDays(sqlite) ? timeOf(sqlite, 1) : 0;
   if (dateOf(lastAt) !== dateOf(now)) return true;
-  if (numberOf(sqlite, `select ${counterSql('dateBytes')}`) >= rules.roomBytes) {
-    rules.paused?.();
-    return false;
-  }
   const allows = (most: number): boolean => Math.abs(now - timeOf(sqlite, most)) >= minuteMs;
   const hasAny = (values: string): boolean =>
     !isInSchema(sqlite, 'day_values_ended') || numberOf(sqlite, `select exists (select 1 ${values})`) > 0;
@@ -130,7 +124,9 @@ export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: r
   if (allows(isRestore ? perMinute.restore : perMinute.edit)) return hasAny(added) || hasAny(ended);
   // A restore shortens values too, and a further snapshot would show it half done.
   const isRestoring = Math.abs(now - rules.restoredAt) < minuteMs;
-  const suspects = writes.filter(isChange).filter(({ entry }) => !(isRestoring && entry?.live.length));
+  const suspects = writes
+    .filter(isChange)
+    .filter(({ key, entry }) => !isRestoring || !entry?.live.length || key.startsWith(allRecords));
   return hasDelete(sqlite, suspects) && allows(perMinute.delete) && hasAny(`${added} and ${isNoTraceOfDelete}`);
 }
 
@@ -138,9 +134,31 @@ export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: r
 export function beginDay(sqlite: Sqlite, term: number, at: number, id = randomId()): void {
   counting(sqlite, () => {
     const { number, count, size } = isInSchema(sqlite, 'day_values_ended') ? listAdded(sqlite) : listAll(sqlite);
-    if (dateOf(timeOf(sqlite, 1)) !== dateOf(at)) sqlite.exec("delete from meta where name = 'dateBytes'");
+    if (dateOf(timeOf(sqlite, 1)) !== dateOf(at))
+      sqlite.exec("delete from meta where name in ('dateBytes', 'firstSurplus')");
     sqlite.prepare('insert into days values (?, ?, ?, ?, ?, ?)').run(number, id, at, count, size, term);
   });
+}
+
+/**
+ * Like `beginDay`, within the disk space of one date ([DAY-2]). Once its snapshots have grown by the room's limit, further ones are *surplus*.
+ * At twice the limit, the oldest surplus ones make way. So a member can push out neither the first snapshots of a date nor an earlier date.
+ */
+export function takeDay(sqlite: Sqlite, { days, roomBytes }: DayRules, now: number): void {
+  beginDay(sqlite, days, now);
+  const spent = (): number => numberOf(sqlite, `select ${counterSql('dateBytes')}`);
+  if (spent() < roomBytes) return;
+  sqlite.exec(`insert or ignore into meta values ('firstSurplus', ${lastDay})`);
+  const oldest =
+    sqlite.prepare(`select number from days where number >= ${counterSql('firstSurplus')} and number < ${lastDay}
+    and at / ${dayMs} = ${dateOf(now)} order by number limit 1`);
+  while (spent() >= 2 * roomBytes) {
+    const { number } = Object(oldest.get());
+    if (number === undefined) return;
+    const sql = `delete from days where number = ${number};
+      delete from day_values as v where until = ${number} and not exists (select 1 from days where ${isInDaySql('number')})`;
+    counting(sqlite, () => sqlite.exec(sql), true);
+  }
 }
 
 type Totals = Readonly<Record<'number' | 'count' | 'size', number>>;
@@ -165,6 +183,7 @@ function listAll(sqlite: Sqlite): Totals {
   const taken = `select ${lastDay} as n union all select max(since, ifnull(until, since)) from day_values`;
   const number = numberOf(sqlite, `select max(n) from (${taken})`) + 1;
   sqlite.exec(`
+    delete from meta where name = 'firstSurplus';
     update day_values as v set until = ${number - 1} where until is null and not exists (select 1 ${ofRoomSql()});
     insert or ignore into day_values select key, dot, ${number}, null, null from bytes b where not ${isListed};`);
   // A file whose migration has failed has no rowids ([HOST-13]).

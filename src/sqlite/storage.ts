@@ -12,7 +12,7 @@ import { utf8Of } from '../core/utf8.ts';
 import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { withArrivals } from './arrivals.ts';
-import { beginDay, type DayRules, dayBytesSql, hasDays, isChange, isDayDue, keepForDays } from './days.ts';
+import { type DayRules, dayBytesSql, hasDays, isChange, isDayDue, keepForDays, takeDay } from './days.ts';
 import { keyIn, type Sqlite, type Statement, usedBytesSql } from './sqlite.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
@@ -243,7 +243,7 @@ export class SqlStorage implements StoragePort {
   #prepareDays(connection: Connection, writes: readonly Write[]): boolean {
     const [{ sqlite }, rules, now] = [connection, this.#disk.keeper?.dayRules(), Date.now()];
     if (rules === undefined) return hasDays(sqlite);
-    if (isDayDue(sqlite, rules, now, writes)) connection.transact(false, () => beginDay(sqlite, rules.days, now));
+    if (isDayDue(sqlite, rules, now, writes)) connection.transact(false, () => takeDay(sqlite, rules, now));
     return true;
   }
 
