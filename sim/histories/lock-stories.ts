@@ -140,6 +140,18 @@ export const lockStories: Readonly<Record<string, Story>> = {
     },
   ),
 
+  '[KEEP-14] a phone that was invited offline reads the kept puts as soon as it reaches the keeper': kept(
+    async (world) => {
+      await world.visit(await world.found(), (page) => writeAll(page, 'old'));
+      const device = world.addDevice();
+      device.line.state = 'offline';
+      const page = await world.open(device);
+      device.line.state = 'up';
+      assert.ok(await until(() => page.state.keeper === 'connected', 10_000, 5));
+      await expectAll(page, 'old');
+    },
+  ),
+
   '[WATCH-6] a watch that began offline says met when the keeper confirms its value': kept(async (world) => {
     const device = await world.found();
     await world.visit(device, (page) => writeAll(page, 'old'));

@@ -15,6 +15,7 @@ import { postponeCall } from './line/late-calls.ts';
 import type { Message, MessageOf, Relayed } from './message.ts';
 import { Reactions } from './reactions.ts';
 import type { Input, Ready, Send } from './ready.ts';
+import { keeperZone } from './ring/kept.ts';
 import type { Entry } from './storage.ts';
 import type { Timer } from './timers.ts';
 import type { KeyState } from './version/state.ts';
@@ -405,8 +406,16 @@ export class RingNode {
 
   /** Whether the link to the keeper may be on its way ([KEEP-16]). `isConnecting`: the transport says so. */
   expectsKeeper(isConnecting: boolean): boolean {
-    const { group } = this.#parts;
-    return group.expectsHub || (isConnecting && group.lacksHub);
+    const { env, group, devices, directLinks } = this.#parts;
+    // A tab that has founded its own ring learns one round trip after the link that the keeper is a member.
+    const isNewKeeper = (peer: NodeId): boolean =>
+      devices.zoneOf(peer) === keeperZone &&
+      !group.isKeeper(peer) &&
+      directLinks.has(peer) &&
+      directLinks.age(peer) < env.times.requestTimeout;
+    return (
+      group.expectsHub || (isConnecting && group.lacksHub) || (!group.isOn && env.reach.linked().some(isNewKeeper))
+    );
   }
 
   /** Whether the held prefixes are still being compared with the peers. */
