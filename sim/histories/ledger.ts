@@ -39,6 +39,8 @@ export class Ledger {
   readonly moving = new Set<Device>();
   /** The lost phone, once it is shut out. */
   finder: Device | undefined;
+  /** When a witness has last lost data. */
+  witnessLostAt = Number.NEGATIVE_INFINITY;
   /** In the order in which they were made. */
   readonly increments: Edit[] = [];
 
@@ -107,6 +109,7 @@ export class Ledger {
 
   /** A witness has lost all that it has got since then. */
   forgetSynced(since = 0): void {
+    this.witnessLostAt = clock.now;
     for (const edit of this.edits) if ((edit.syncedAt ?? 0) >= since) edit.syncedAt = undefined;
   }
 }

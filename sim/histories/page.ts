@@ -250,7 +250,8 @@ export class Page {
     const { device, startedAt } = this.tab;
     if (saving === false) for (const edit of this.#own) this.#ledger.stored(edit, device);
     if (saved !== 'server' && saved !== 'devices') return;
-    this.#synced(this.#own);
+    // An open tab cannot know that the device which confirmed its edits was a private window, and is gone for good.
+    this.#synced(this.#own.filter(({ madeAt }) => saved === 'server' || madeAt >= this.#ledger.witnessLostAt));
     // Only a tab that reaches the keeper knows whether that has lost the edits of earlier visits.
     if (reach === 'keeper')
       this.#synced(this.#ledger.atHand(device, startedAt).filter(({ author }) => author === device));
