@@ -154,9 +154,9 @@ for (const build of [ofProtocol9, ofProtocol11])
   });
 
 for (const earlier of [ofProtocol9, ofProtocol11, ofProtocol12] as const)
-  test(`[NET-5] tabs of ${earlier} and of this build share a kept room, before and after the server’s upgrade`, async ({
-    ring,
-  }) => {
+  test(`[NET-5] tabs of ${earlier} and of this build share a kept room, before and after the server’s upgrade`, {
+    tag: earlier === ofProtocol12 ? '@ci' : '@all',
+  }, async ({ ring }) => {
     const rooms = await deployment.newFolder();
     await using server = await deployment.serve(earlier, { rooms });
     const older = await newDevice(ring);
