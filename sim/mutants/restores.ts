@@ -11,11 +11,11 @@ const bug = (check: string, seed: number, name: string, file: string, find: stri
 });
 
 export const restores: readonly Mutant[] = [
-  bug('invented', 1, 'later text stays beside the old', '../yjs/revert.ts', '!wanted.has(item)', 'false'),
-  bug('invented', 1, 'two restores both keep their text', '../yjs/concurrent-restores.ts', 'latest.length < 2', 'true'),
-  bug('invented', 1, 'later fields stay', '../restore/items.ts', "kind: 'set'", "kind: 'patch'"),
-  bug('invented', 1, 'each restore has its own chunks', '../restore/file-writes.ts', 'dotName(dot)', 'Math.random()'),
-  bug('unchosen', 1, 'the choice is ignored', '../restore/run.ts', 'chosen && !chosen.has(key)', 'false'),
-  bug('unchosen', 1, 'changes are never kept', '../restore/run.ts', '&& !keepChanges', ''),
+  bug('invented', 2, 'later text stays beside the old', '../yjs/revert.ts', '!wanted.has(item)', 'false'),
+  bug('invented', 6, 'two restores both keep their text', '../yjs/concurrent-restores.ts', 'latest.length < 2', 'true'),
+  bug('invented', 3, 'later fields stay', '../restore/items.ts', "kind: 'set'", "kind: 'patch'"),
+  bug('invented', 18, 'each restore has its own chunks', '../restore/file-writes.ts', 'dotName(dot)', 'Math.random()'),
+  bug('unchosen', 2, 'the choice is ignored', '../restore/run.ts', 'chosen && !chosen.has(key)', 'false'),
+  bug('unchosen', 2, 'changes are never kept', '../restore/run.ts', '&& !keepChanges', ''),
   bug('unchosen', 1, 'a card brings no photo', '../restore/restore-room.ts', 'files.keys.get(end)', 'undefined'),
 ];

@@ -17,6 +17,7 @@ import {
 import { chooseFile } from './choose-file.ts';
 import type { TextName } from './english.ts';
 import { Picker } from './restore-picker.ts';
+import { saveBackup } from './save-backup.ts';
 import type { Menu, View } from './view.ts';
 import type { Words } from './words.ts';
 
@@ -112,6 +113,7 @@ const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport, p
         sumOf(report, 'missing') > 0 &&
         button(say('restoreDeleted'), isMissing ? here(true) : undefined, report.room.isOther ? 'danger' : 'primary'),
       mayWrite && isChanged && html`<p>${say('restoreReplaces')}</p>`,
+      mayWrite && isChanged && button(say('backup'), (signal) => saveBackup(menu, store, signal)),
       mayWrite && isChanged && button(say(isMissing ? 'restoreAll' : 'restoreChanges'), here(false), 'danger'),
       options && button(say('restoreAsNew'), () => fillNewRoom(menu, backup, restore)),
     ].map((part) => part || nothing);
