@@ -100,8 +100,10 @@ async function* importLines<T>(
 
   /** A damaged line without a key stays, since it may be one of those that are asked for. */
   async function* lines(): AsyncGenerator<ParsedLine> {
-    for await (const parsed of restore ? parseBackup(file) : parseFile(file))
+    for await (const parsed of restore ? parseBackup(file) : parseFile(file)) {
+      if (restore) warnOfOtherRoom(store, parsed);
       if ((parsed.key?.startsWith(prefix) ?? true) && !(restore && restored.holdsBack(parsed))) yield parsed;
+    }
   }
 
   async function apply(at: number, line: KeyLine, signal: AbortSignal, came: (bytes: number) => void): Promise<Done> {
@@ -146,6 +148,14 @@ async function* importLines<T>(
   }
   for await (const file of files.unreadable()) yield { ...file, status: 'rejected' };
   yield* restored.documents();
+}
+
+/** It is no failure: a restore may fill another room on purpose ([BACK-9]). */
+function warnOfOtherRoom(store: object, { room }: ParsedLine): void {
+  const own = room && attachmentsOf(store)?.room?.();
+  if (own === undefined || own.id === room?.id) return;
+  const verb = own.isLasting ? 'is' : 'may be';
+  console.warn(`Warning: this backup ${verb} from another room. All members of this room will see what you restore.`);
 }
 
 const sizeOf = (values: readonly Uint8Array[]): number => values.reduce((sum, { length }) => sum + length, 0);

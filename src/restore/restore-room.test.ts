@@ -1,5 +1,5 @@
 /** Restores into rooms of real stores. */
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Doc } from 'yjs';
 import {
   chunksOn,
@@ -303,6 +303,11 @@ test('[BACK-9] a backup names its room, which stays the same under a new invitat
   expect(await roomAt(createSealedSecret())).toEqual({ name: 'Büro?', isOther: true });
   const earlier = backup.map((line) => line.replace(/,"room":.*/, '}'));
   expect(await roomAt(secret, earlier)).toEqual({ name: 'Büro?', isOther: undefined });
+
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  for (const target of [ada, await open(createSealedSecret())]) await ways.importRoom(target, backup);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('is from another room')]]);
 });
 
 test('[BACK-9] a backup that is cut anywhere is incomplete, and gives no half document', async () => {
