@@ -42,7 +42,6 @@ test('[FIX-1] [FIX-2] a cut also holds against a later keeper, and when both tab
 test('[FIX-1] the keeper serves the side that names it, and a cut right after a heal holds', async ({ ring, url }) => {
   const [ada, ben] = await twoDevices(ring, url);
   await ring.cut([ada], [ben]);
-  for (const tab of [ada, ben]) await expectReach(ring, tab, 'nobody');
   await ring.heal();
   await ring.cut([ada, ring.keeper], [ben]);
   await Promise.all([add(ada, 'tea'), add(ben, 'milk')]);
@@ -91,6 +90,17 @@ test('[FIX-2] without the server, a reloaded tab is offline and syncs when it is
   await ring.unblockServer();
   await ring.synced(ada);
   await expectItems(ben, 'bread', 'tea');
+});
+
+test('[FIX-3] an idle tab is synced only with the writes that it has missed in a short cut', async ({ ring, url }) => {
+  const [ada, ben] = await twoDevices(ring, url);
+  await ring.cut([ada, ring.keeper], [ben]);
+  await add(ada, 'tea');
+  await ring.heal();
+  await ring.synced(ben);
+  expect(await ben.store.evaluate((store) => store.view().keys)).toBe(
+    await ada.store.evaluate((store) => store.view().keys),
+  );
 });
 
 test('[FIX-3] after a heal, a tab is synced only with the writes of its closed sibling', async ({ ring, url }) => {

@@ -33,7 +33,7 @@ export const unsyncedKeysOf = (store: Store<unknown>): string[] => [
   ...Reflect.get(store, Symbol.for('tabring.sync'))().keys(),
 ];
 
-/** The sync state takes a few seconds to notice a cut. */
+/** The sync state of an idle tab notices a cut late. */
 export function isCutFromWitnesses(store: Store<unknown>): boolean {
   const sync: Sync = Reflect.get(store, Symbol.for('tabring.sync'))();
   const reached = sync.devices().filter(({ isReached }) => isReached);
@@ -60,6 +60,18 @@ export function versionsOf(store: Store<unknown>, keys: readonly string[]): Prom
   return Promise.all(
     keys.map(async (key) => (port.versions(key) ?? (await store.getCopy(key)).dots).sort().join(', ')),
   );
+}
+
+/** The keys that the tab should store, and of which the room has other versions. It may have missed them in a cut that it never noticed. */
+export async function staleKeysOf(store: Store<unknown>): Promise<string[]> {
+  const port: FaultPort | undefined = Reflect.get(store.faults, Symbol.for('tabring.fault-port'));
+  const keys = new Set(port?.keys());
+  for await (const key of store.keys()) if (!key.startsWith('tabring.files/chunk/')) keys.add(key);
+  const stale = [...keys].map(async (key) => {
+    const own = port?.versions(key)?.sort().join();
+    return own === undefined || own === (await store.getCopy(key)).dots.sort().join() ? [] : [key];
+  });
+  return (await Promise.all(stale)).flat();
 }
 
 /** The entries of sessionStorage by which a tab finds its node again. */

@@ -1,6 +1,14 @@
 /** Waits for the data of tabs, and says what is missing if the time runs out ([FIX-3]). */
 import { withTimeout } from '../../async/timeout.ts';
-import { isCutFromWitnesses, keysOf, readOtherTabs, syncStateOf, unsyncedKeysOf, versionsOf } from './readings.ts';
+import {
+  isCutFromWitnesses,
+  keysOf,
+  readOtherTabs,
+  staleKeysOf,
+  syncStateOf,
+  unsyncedKeysOf,
+  versionsOf,
+} from './readings.ts';
 import type { RingTab } from './tab.ts';
 
 export type NamedTab = Pick<RingTab, 'store'> & { readonly name: string };
@@ -56,5 +64,7 @@ export async function unsynced(tab: NamedTab): Promise<string[]> {
   const { freshness, reach, keeper } = await tab.store.evaluate(syncStateOf);
   const behind = freshness === 'current' ? [] : [`it is not up to date (reach: ${reach}, keeper: ${keeper})`];
   const cut = (await tab.store.evaluate(isCutFromWitnesses)) ? ['it is offline or cut off'] : [];
-  return [...busy, ...cut, ...behind, ...keys.map((key) => `${JSON.stringify(key)} is unsynced`)];
+  const known = [...busy, ...cut, ...behind, ...keys.map((key) => `${JSON.stringify(key)} is unsynced`)];
+  if (known.length > 0) return known;
+  return (await tab.store.evaluate(staleKeysOf)).map((key) => `${JSON.stringify(key)} has yet to arrive`);
 }
