@@ -163,17 +163,22 @@ describe('a backup', () => {
 });
 
 describe('a file of an earlier build', () => {
-  const keysIn = (file: string): unknown[] =>
+  const withoutQuestionMarks = (file: string): object[] =>
     file
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line))
-      .map(({ room: _, last: __, ...record }) => ({ ...record, history: record.history.replace(/\.\d$/, '') }));
+      .map((record) => ({ ...record, history: record.history.replace(/\.\d$/, '') }));
 
   test('[FILE-2] makes the same room, with the same versions', async () => {
     const room = await newRoom();
     await take(room, recorded('room'));
-    expect(keysIn(await fileOf(room))).toEqual(keysIn(recorded('room')));
+    const lines = withoutQuestionMarks(recorded('room'));
+    expect(withoutQuestionMarks(await fileOf(room))).toEqual([
+      { ...lines[0], room: { name: expect.any(String), id: expect.any(String) } },
+      ...lines.slice(1, -1),
+      { ...lines.at(-1), last: true },
+    ]);
   });
 
   test('[FILE-2] does not repeat an edit that this build has imported', async () => {
