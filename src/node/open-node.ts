@@ -85,6 +85,8 @@ async function open<T>(
   // A linked keeper relays to all other nodes, so the node then does without WebRTC ([LINK-6]).
   const onWebRtcMissing = (error: Error): void => {
     if (phase === 'warned' || transport.links().some(({ state }) => state === 'open')) return;
+    // In a kept room, the keeper's link comes back, or the node is closing.
+    if (phase === 'open' && ['kept', 'unknown'].includes(transport.keeper?.()?.state ?? 'none')) return;
     if (phase === 'opening') ending.abort(error);
     else console.warn(`tabring: ${error.message}.`);
     phase = 'warned';

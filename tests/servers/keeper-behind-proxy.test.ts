@@ -55,7 +55,9 @@ for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
     await tab.keep();
     expect(await tabring.run('export', link, file)).toMatch(/exit 0$/);
     await writeFile(file, (await readFile(file, 'utf8')).replace('"photo"', '"copy"'));
-    expect(await tabring.run('import', link, file)).toMatch(/exit 0$/);
+    const imported = await tabring.run('import', link, file);
+    expect(imported).toMatch(/exit 0$/);
+    expect(imported).not.toContain('node-datachannel');
     expect((await tab.get('copy')).values).toEqual([photo]);
   });
 }
