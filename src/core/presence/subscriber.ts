@@ -13,6 +13,8 @@ import { RENEW_AFTER } from './subscription.ts';
 const LEASE = 3.5 * RENEW_AFTER;
 /** In gossip intervals: the wait before an update is repeated. */
 const PATIENCE = { least: 1, most: 4 };
+/** After so many repeats without an answer, the keeper's sleep no longer explains the peer's silence. */
+const UNANSWERED = 4;
 /** An update takes no further entry once it has so many bytes. The others follow in the next one. */
 const UPDATE_BYTES = 16_384;
 
@@ -22,7 +24,7 @@ export const bytesOfEntry = ([, , state]: PresenceEntry): number => state.length
 type Offer = ReadonlyMap<NodeId, PresenceEntry>;
 
 export class Subscriber {
-  readonly #env: Needs<'calls' | 'rest'>;
+  readonly #env: Needs<'calls' | 'rest' | 'group'>;
   readonly #peer: NodeId;
   /** The versions that the peer has once it has taken `#last`. The node that was told longest ago is first. */
   readonly #told = new Map<NodeId, number>();
@@ -36,14 +38,20 @@ export class Subscriber {
   #repeatsAt = 0;
   #repeats = 0;
 
-  constructor(env: Needs<'calls' | 'rest'>, peer: NodeId) {
+  constructor(env: Needs<'calls' | 'rest' | 'group'>, peer: NodeId) {
     this.#env = env;
     this.#peer = peer;
   }
 
   get hasExpired(): boolean {
     const { now, rest, times } = this.#env;
-    return now - Math.max(this.#heardAt, rest.asleepUntil(this.#peer)) > LEASE * times.gossip + this.#extraLease;
+    // Each repeat wakes the keeper, whose next sleep would extend the lease again.
+    const isDeaf = this.#repeats >= UNANSWERED && this.#last?.seq !== this.#has;
+    // The peer has turned to the hub. Its lease from the time without one may last for minutes.
+    if (isDeaf && this.#env.group.isBehindHub(this.#peer)) return true;
+    return (
+      now - Math.max(this.#heardAt, isDeaf ? 0 : rest.asleepUntil(this.#peer)) > LEASE * times.gossip + this.#extraLease
+    );
   }
 
   heard(has: number, extraLease = 0): void {
