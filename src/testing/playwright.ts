@@ -328,8 +328,9 @@ export class TabRing<T extends RingTab = RingTab> {
   }
 
   #nameOf(node: RingNode): string {
-    const place = this.#known.findIndex((tab) => tab === node);
-    const number = 1 + (place < 0 ? this.#known.findIndex(({ id }) => id === node.id) : place);
+    const known: readonly RingNode[] = this.#known;
+    const place = known.indexOf(node);
+    const number = 1 + (place < 0 ? known.findIndex(({ id }) => id === node.id) : place);
     return number > 0 ? `tab ${number}` : node.id;
   }
 
