@@ -143,9 +143,7 @@ test('markup in values, keys and the name of a room is shown as text and runs no
   }
 });
 
-test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { tag: '@short' }, async ({
-  cluster,
-}) => {
+test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { tag: '@ci' }, async ({ cluster }) => {
   const [mine, theirs] = (await cluster.open(2)).map(({ page }) => page);
   if (mine === undefined || theirs === undefined) throw new Error('two tabs');
   await cluster.agreed();

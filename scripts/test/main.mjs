@@ -1,6 +1,6 @@
 /**
  * Runs a suite of suites.mjs, or those of its parts whose names begin with one of the arguments. If a part fails, the later ones
- * still run. A part that gives no result or counts no test is a failure. The last line is the sum.
+ * still run. A part that gives no result or neither runs nor skips a test is a failure. The last line is the sum.
  */
 import '../setup.mjs';
 import { resolve } from 'node:path';
@@ -69,7 +69,7 @@ async function countOf({ run, needsBrowser, inBackground }, print) {
     if (count === undefined) return { passed: 0, failed: ok ? [] : ['see above'] };
     if (count.failed.length > 0) return count;
     if (!ok) return { ...count, failed: ['see above'] };
-    return count.passed > 0 ? count : { ...count, failed: ['ran no test'] };
+    return count.passed > 0 || count.skipped?.length ? count : { ...count, failed: ['ran no test'] };
   } catch (error) {
     return { passed: 0, failed: [`gave no result: ${messageOf(error)}`] };
   }

@@ -20,7 +20,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
   short: [
     ...['src/', 'web/', 'scripts/test/', 'tests/repository/'],
     ...['sim/checkers/', 'sim/lessons/', 'sim/load/', 'sim/transcripts/', 'sim/world/'],
-    ...tests('sim/scenarios', 'gets', 'hints', 'puts'),
+    ...tests('sim/scenarios', 'gets', 'puts'),
     ...tests('src/browser/indexeddb', 'storage'),
   ],
 
@@ -29,9 +29,18 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     // Unit tests with processes, sockets or a simulated browser.
     ...['cli/', 'scripts/', 'signaling-server/', 'tests/servers/', 'tests/robustness/fuzz/'],
     ...['src/bindings/', 'src/browser/', 'src/network/', 'src/node/'],
-    ...tests('tests/repository', 'walls', 'workflow'),
+    ...tests('tests/repository', 'browsers', 'walls', 'workflow'),
     // Unit tests that take some seconds each.
-    ...['sim/', 'src/files/', 'src/restore/', 'src/room-file/', 'src/yjs/', 'web/helpers/', 'web/replay/'],
+    ...[
+      'sim/',
+      'src/files/',
+      'src/restore/',
+      'src/room-file/',
+      'src/yjs/',
+      'web/helpers/',
+      'web/picture/',
+      'web/replay/',
+    ],
     ...tests('sim/world', 'absurd', 'longest'),
     ...tests('src/collection/item', 'item.property', 'page-loads'),
     ...tests('src/store', 'aborted-opening', 'large-reads', 'reopening.property'),
