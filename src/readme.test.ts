@@ -250,7 +250,9 @@ const blocksIn = (page: string): string[] =>
 
 test('a block of the guide counts as an excerpt only while its example has the same lines', () => {
   const pageWith = (code: string) => `See [it](../../examples/list/vite.config.js):\n\n\`\`\`js\n${code}\`\`\`\n`;
-  expect(blocksIn(pageWith("export default { base: './', plugins: [tabring(), precache()] };\n"))).toEqual([]);
+  expect(
+    blocksIn(pageWith("export default { base: './', plugins: [tabring({ keep: true }), precache()] };\n")),
+  ).toEqual([]);
   expect(blocksIn(pageWith('export default { plugins: [] };\n'))).toHaveLength(1);
 });
 
@@ -467,6 +469,7 @@ test('the README and the guide show exactly the examples that tests run', () => 
     'node.mjs',
     'policy.txt',
     'sim.mjs',
+    'two-phones.txt',
   ];
   const run = [...here, ...consumers.map((name) => textOf(`../tests/package/app/${name}`))];
 

@@ -194,9 +194,8 @@ for (const template of Object.keys(templates)) {
 }
 
 test("[FIX-2] the guide's two phones pass with the list", async ({ init }) => {
-  const guide = await readFile(join(root, 'docs/guide/testing.md'), 'utf8');
-  const [phones] = /^test\('two phones.*?^\}\);/ms.exec(guide) ?? [];
-  const { stdout } = await testChanged(await init('list'), (source) => source.replace(/^test\(.*/ms, phones ?? ''));
+  const phones = await readFile(join(root, 'tests/package/app/two-phones.txt'), 'utf8');
+  const { stdout } = await testChanged(await init('list'), (source) => source.replace(/^test\(.*/ms, phones));
   expect(stdout).toContain('1 passed');
 });
 
