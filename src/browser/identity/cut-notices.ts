@@ -10,7 +10,7 @@ const all = '*';
 
 export function cutNoticesOf(self: NodeId): CutNotices & { end(): void } {
   // Missing over plain http.
-  let locks: LockManager | undefined = globalThis.navigator?.locks;
+  let locks: Navigator['locks'] | undefined = globalThis.navigator?.locks;
   const releases = new Map<NodeId, () => void>();
   const post: CutNotices['post'] = (peers) => {
     const wanted = peers === 'all' ? [all] : peers;
