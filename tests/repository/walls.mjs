@@ -286,6 +286,7 @@ export const walls = {
   'src/core/presence': {
     is: 'a small state of each node, carried to all others and never stored',
     imports: ['src/core', capabilities, 'src/core/ring', 'src/core/membership'],
+    tests: ['src/core/compose.ts'],
   },
   'src/core/line': { is: 'what a node sends to each peer next, and when an answer is overdue', imports: ofTheCore },
   'src/core/unsynced': { is: 'the writes of this device that no other device is known to have', imports: ofTheCore },
