@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
 import { filesOfPage } from './cli/precache.ts';
-import { tabring } from './cli/vite.ts';
+import { signalingPlugin } from './cli/vite-signaling.ts';
 import { simplePeerPlugin } from './scripts/simple-peer/build.mjs';
 import { certificateIfAsked } from './signaling-server/certificate.ts';
 import { certificateNote, portNote } from './signaling-server/notes.ts';
@@ -111,5 +111,5 @@ export default defineConfig({
     chunkSizeWarningLimit: 1000,
   },
   worker: { format: 'es' },
-  plugins: [simplePeerPlugin(), tabring(), notes(), written(), delivery()],
+  plugins: [simplePeerPlugin(), signalingPlugin(), notes(), written(), delivery()],
 });

@@ -63,8 +63,8 @@ function hideFromGit(folder: string): void {
 }
 
 /** Undefined if the server runs without a keeper. Throws if the folder is not the keeper's alone. */
-export function keeperFolder(keep: boolean | string, config: KeeperConfig): string | undefined {
-  if (keep === false || process.env.TABRING_KEEPER === 'off') return undefined;
+export function keeperFolder(keep: true | string, config: KeeperConfig): string | undefined {
+  if (process.env.TABRING_KEEPER === 'off') return undefined;
   const { root = '', cacheDir = 'node_modules/.vite', publicDir, build, logger } = config;
   const folder = resolve(root, keep === true ? join(cacheDir, defaultName) : keep);
   const isPublished = [publicDir, build?.outDir].some((files) => files && isWithin(resolve(root, files), folder));

@@ -5,33 +5,11 @@
  *
  * @module
  */
-import { EventEmitter } from 'node:events';
-import { type IncomingMessage, ServerResponse } from 'node:http';
-import type { Duplex } from 'node:stream';
-import { optionsFromEnvironment, Service } from '../signaling-server/service.ts';
-import { answerWithoutUpgrade } from '../signaling-server/upgrades.ts';
 import { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker } from './precache.ts';
-import { type GivenConfig, hidingFolder, type KeeperConfig, keeperFolder, keptSignaling } from './vite-keeper.ts';
+import { hidingFolder, keeperFolder, keptSignaling } from './vite-keeper.ts';
+import { signalingPlugin, type TabringPlugin } from './vite-signaling.ts';
 
-export { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker };
-
-/** The parts of Vite's servers that this plugin uses. Vite's own types differ from version to version. */
-interface ViteServer {
-  readonly httpServer: EventEmitter | null;
-  readonly middlewares?: { use(handler: (request: object, response: unknown, next: () => void) => void): unknown };
-  readonly config: KeeperConfig & {
-    readonly base: string;
-    readonly server?: {
-      readonly allowedHosts?: AllowedHosts;
-      readonly middlewareMode?: unknown;
-      readonly hmr?: unknown;
-    };
-    readonly preview?: { readonly allowedHosts?: AllowedHosts };
-  };
-}
-
-/** `true` allows all hosts. An entry that begins with a dot also allows all names below it. */
-type AllowedHosts = readonly string[] | true | undefined;
+export { type PrecacheOptions, type PrecachePlugin, precache, type TabringPlugin, writeServiceWorker };
 
 /** The options of the plugin. */
 export interface TabringOptions {
@@ -42,143 +20,14 @@ export interface TabringOptions {
   readonly keep?: boolean | string | undefined;
 }
 
-/** The plugin, with the hooks that Vite calls. */
-export interface TabringPlugin {
-  readonly name: 'tabring';
-  readonly apply: 'serve';
-  readonly enforce: 'post';
-  config?(config: GivenConfig): object | undefined;
-  configureServer(server: ViteServer): void;
-  configurePreviewServer(server: ViteServer): void;
-  closeBundle(): void;
-  transform(code: string, id: string, options?: { ssr?: boolean | undefined }): { code: string; map: null } | undefined;
-}
-
 /** Makes the plugin for `plugins` in vite.config. It reads the same environment variables as `tabring serve`. */
 export function tabring({ keep = false }: TabringOptions = {}): TabringPlugin {
   if (typeof keep !== 'boolean' && (typeof keep !== 'string' || keep.trim() === ''))
     throw new TypeError('[tabring] `keep` must be true, false, or the name of a folder');
-  /** The application's servers on which this plugin introduces tabs, and how to stop that. */
-  const borrowed = new Map<EventEmitter, () => void>();
-  return {
-    name: 'tabring',
-    apply: 'serve',
-    enforce: 'post',
-    config: (config) => (keep === false ? undefined : hidingFolder(keep, config)),
-    configureServer(vite) {
-      const folder = keeperFolder(keep, vite.config);
-      markAnswers(vite);
-      if (vite.httpServer === null) introduceAsMiddleware(vite, borrowed, folder);
-      else introduce(vite.httpServer, vite, vite.config.server?.allowedHosts, folder);
-    },
-    configurePreviewServer(vite) {
-      markAnswers(vite);
-      if (vite.httpServer !== null)
-        introduce(vite.httpServer, vite, vite.config.preview?.allowedHosts, keeperFolder(keep, vite.config));
-    },
-    // Vite calls this when it closes or restarts. The application's server lives on.
-    closeBundle() {
-      for (const stop of borrowed.values()) stop();
-      borrowed.clear();
-    },
-    transform: (code, id, { ssr = false } = {}) =>
-      ssr || id.includes('/node_modules/') || !opensStores.test(code) ? undefined : { code: once + code, map: null },
-  };
-}
-
-/** By this header, a tab that gets no socket tells a signaling server from a plain file server ([SIG-32]). */
-function markAnswers(vite: ViteServer): void {
-  vite.middlewares?.use((request, response, next) => {
-    if (memberOf(request, 'method') === 'HEAD' && response instanceof ServerResponse)
-      response.setHeader('Cross-Origin-Resource-Policy', 'cross-origin');
-    next();
+  if (keep === false) return signalingPlugin();
+  const plugin = signalingPlugin((config) => {
+    const folder = keeperFolder(keep, config);
+    return folder === undefined ? undefined : (options) => keptSignaling(options, folder, config);
   });
+  return { ...plugin, config: (config) => hidingFolder(keep, config) };
 }
-
-/** Vite has no server of its own. The configuration may name the application's; else the request for the page shows it. */
-function introduceAsMiddleware(
-  vite: ViteServer,
-  borrowed: Map<EventEmitter, () => void>,
-  folder: string | undefined,
-): void {
-  const options = vite.config.server;
-  const borrow = (server: unknown): void => {
-    if (!(server instanceof EventEmitter) || borrowed.has(server)) return;
-    borrowed.set(server, introduce(server, vite, options?.allowedHosts, folder));
-  };
-  borrow(memberOf(options?.middlewareMode, 'server'));
-  borrow(memberOf(options?.hmr, 'server'));
-  vite.middlewares?.use((request, _response, next) => {
-    const server = memberOf(memberOf(request, 'socket'), 'server');
-    if (server === undefined) vite.config.logger?.warnOnce(`[tabring] Vite runs without an HTTP server. ${advice}`);
-    borrow(server);
-    next();
-  });
-}
-
-const memberOf = (value: unknown, name: string): unknown => Reflect.get(Object(value), name);
-
-const advice =
-  'Tabs of other browsers cannot meet here: run "npx tabring serve --origin ORIGIN", and pass its address as `signaling`.';
-
-/** Takes the WebSockets of tabs on this server. Returns a function that stops it. */
-function introduce(
-  server: EventEmitter,
-  vite: ViteServer,
-  allowedHosts: AllowedHosts,
-  folder: string | undefined,
-): () => void {
-  const isAllowedHost = (name: string): boolean => allows(allowedHosts, name);
-  const options = { ...optionsFromEnvironment(process.env), isAllowedHost };
-  const signaling = folder === undefined ? new Service(options).signaling : keptSignaling(options, folder, vite.config);
-  const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
-    // An earlier listener has answered, or reads from the socket.
-    const isTaken = !socket.writable || socket.listenerCount('data') > 0;
-    if (isFromTab(request, vite)) {
-      if (isTaken)
-        vite.config.logger?.warnOnce(`[tabring] The application takes all WebSockets of its server. ${advice}`);
-      else signaling.upgrade(request, socket, head);
-    } else if (server.listenerCount('upgrade') === 1) {
-      // Without this listener, Node would have treated the request as an ordinary one.
-      answerWithoutUpgrade(server, request);
-    } else if (vite.httpServer !== null && !isWebSocket(request)) {
-      // Vite's own listener ignores other upgrades, and the client would wait for ever.
-      answerWithoutUpgrade(server, request);
-    }
-  };
-  const stop = (): void => {
-    server.off('upgrade', onUpgrade);
-    server.off('close', stop);
-    signaling.close();
-  };
-  server.on('upgrade', onUpgrade);
-  server.on('close', stop);
-  return stop;
-}
-
-const isWebSocket = ({ headers }: IncomingMessage): boolean => headers.upgrade?.toLowerCase() === 'websocket';
-
-function isFromTab(request: IncomingMessage, { httpServer, config }: ViteServer): boolean {
-  if (!isWebSocket(request) || request.headers['sec-websocket-protocol']?.startsWith('vite-')) return false;
-  const [path = '/', query] = request.url?.split('?') ?? [];
-  if (path !== '/' && path !== config.base) return false;
-  // The application may have WebSockets of its own at the root of its server. A tab always names its room ([SIG-6]).
-  return httpServer !== null || new URLSearchParams(query).has('room');
-}
-
-/** The rule by which Vite serves the page itself. */
-function allows(allowedHosts: AllowedHosts, name: string): boolean {
-  if (allowedHosts === true) return true;
-  return (allowedHosts ?? []).some((host) => (host.startsWith('.') ? `.${name}`.endsWith(host) : name === host));
-}
-
-const opensStores = /\bimport\s*\{[^}]*\bopenStore\b[^}]*\}\s*from\s*['"]tabring['"]/;
-
-/**
- * If Vite replaces a module, the page stays, and so does the store that the old module opened. The new module would
- * open a second node in the page. So this code reloads the page, which continues as the same node. In Vitest,
- * `import.meta.hot` has no `data`.
- */
-const once =
-  'if (import.meta.hot?.data) { if (import.meta.hot.data.opensStores) { location.reload(); await new Promise(() => {}); } ' +
-  'import.meta.hot.data.opensStores = true; } ';
