@@ -89,7 +89,11 @@ class Comparison {
   }
 
   #noticed(old: ts.Type, now: ts.Type, way: Way, path: string): string[] {
-    return this.#types(old, now, way, path).filter((each) => !this.#unnoticed.some((pattern) => pattern.test(each)));
+    return this.#counting(this.#types(old, now, way, path));
+  }
+
+  #counting(differences: readonly string[]): string[] {
+    return differences.filter((each) => !this.#unnoticed.some((pattern) => pattern.test(each)));
   }
 
   #types(old: ts.Type, now: ts.Type, way: Way, path: string): string[] {
@@ -201,7 +205,7 @@ class Comparison {
   #functions(olds: readonly ts.Signature[], nows: readonly ts.Signature[], way: Way, path: string): string[] {
     return olds.flatMap((old) => {
       const tried = nows.map((now) => this.#signatures(old, now, way, path));
-      const [best] = tried.toSorted((a, b) => a.length - b.length);
+      const [best] = tried.toSorted((a, b) => this.#counting(a).length - this.#counting(b).length);
       return best ?? [`${path}() is gone`];
     });
   }
