@@ -6,21 +6,7 @@ import { sqliteOfNode } from '../src/node/sqlite.ts';
 import type { Keeper } from './keeper/keeper.ts';
 import { openKeeper } from './open-keeper.ts';
 import { messageOf } from './output.ts';
-
-/** The parts of the user's configuration that concern the folder. */
-export interface GivenConfig {
-  readonly root?: string | undefined;
-  readonly server?: { readonly fs?: { readonly deny?: unknown } | undefined; readonly watch?: unknown } | undefined;
-}
-
-/** The parts of the resolved configuration that the keeper uses. */
-export interface KeeperConfig {
-  readonly root?: string;
-  readonly cacheDir?: string;
-  readonly publicDir?: string;
-  readonly build?: { readonly outDir?: string };
-  readonly logger?: { warnOnce(message: string): void; info?(message: string): void };
-}
+import type { GivenConfig, KeeperConfig } from './vite-types.ts';
 
 const defaultName = 'tabring-rooms';
 

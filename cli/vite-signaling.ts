@@ -4,39 +4,9 @@ import { type IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { optionsFromEnvironment, Service, type ServiceOptions } from '../signaling-server/service.ts';
 import { answerWithoutUpgrade } from '../signaling-server/upgrades.ts';
-import type { GivenConfig, KeeperConfig } from './vite-keeper.ts';
-
-/** The parts of Vite's servers that this plugin uses. Vite's own types differ from version to version. */
-interface ViteServer {
-  readonly httpServer: EventEmitter | null;
-  readonly middlewares?: { use(handler: (request: object, response: unknown, next: () => void) => void): unknown };
-  readonly config: KeeperConfig & {
-    readonly base: string;
-    readonly server?: {
-      readonly allowedHosts?: AllowedHosts;
-      readonly middlewareMode?: unknown;
-      readonly hmr?: unknown;
-    };
-    readonly preview?: { readonly allowedHosts?: AllowedHosts };
-  };
-}
-
-/** `true` allows all hosts. An entry that begins with a dot also allows all names below it. */
-type AllowedHosts = readonly string[] | true | undefined;
+import type { AllowedHosts, KeeperConfig, TabringPlugin, ViteServer } from './vite-types.ts';
 
 type StartSignaling = (options: ServiceOptions) => Pick<Service['signaling'], 'upgrade' | 'close'>;
-
-/** The plugin, with the hooks that Vite calls. */
-export interface TabringPlugin {
-  readonly name: 'tabring';
-  readonly apply: 'serve';
-  readonly enforce: 'post';
-  config?(config: GivenConfig): object | undefined;
-  configureServer(server: ViteServer): void;
-  configurePreviewServer(server: ViteServer): void;
-  closeBundle(): void;
-  transform(code: string, id: string, options?: { ssr?: boolean | undefined }): { code: string; map: null } | undefined;
-}
 
 /** `withKeeper` says how to start signaling with a keeper, if the server is to have one. */
 export function signalingPlugin(withKeeper?: (config: KeeperConfig) => StartSignaling | undefined): TabringPlugin {

@@ -7,7 +7,8 @@
  */
 import { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker } from './precache.ts';
 import { hidingFolder, keeperFolder, keptSignaling } from './vite-keeper.ts';
-import { signalingPlugin, type TabringPlugin } from './vite-signaling.ts';
+import { signalingPlugin } from './vite-signaling.ts';
+import type { TabringPlugin } from './vite-types.ts';
 
 export { type PrecacheOptions, type PrecachePlugin, precache, type TabringPlugin, writeServiceWorker };
 

@@ -59,7 +59,7 @@ for (const name of readdirSync('lib/signaling-server', { recursive: true, encodi
   if (module.endsWith('.js') && !isUsed) rmSync(path);
 }
 for (const name of readdirSync('lib/cli'))
-  if (!/^(server|vite|precache)\.d\.ts/.test(name)) rmSync(`lib/cli/${name}`, { recursive: true });
+  if (!/^(server|vite|vite-types|precache)\.d\.ts/.test(name)) rmSync(`lib/cli/${name}`, { recursive: true });
 buildCli('lib/cli');
 await buildWebEntries();
 

@@ -65,7 +65,7 @@ const strict = [
 /** Playwright's types need them; without them, ours must not. */
 const nodeTypes = ['--typeRoots', join(root, 'node_modules/@types'), '--types', 'node'];
 
-test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modules', async () => {
+test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modules', { tag: '@ci' }, async () => {
   const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
   const compile = (module: string, resolution: string, ...rest: readonly string[]) =>
     node([compiler, ...strict, '--module', module, '--moduleResolution', resolution, ...rest]);
