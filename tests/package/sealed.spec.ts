@@ -23,7 +23,7 @@ function recordSends(): void {
     channel.prototype.send = function (this: unknown, data: unknown) {
       const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : new Uint8Array(data as ArrayBuffer);
       record(
-        channel === WebSocket ? 'WebSocket' : 'links',
+        this instanceof WebSocket ? 'WebSocket' : 'links',
         Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''),
       );
       Reflect.apply(send, this, [data]);
