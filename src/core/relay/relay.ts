@@ -58,7 +58,7 @@ export class Relay {
   /** The message as it leaves this node. */
   route(send: Send): Send {
     const { to, message } = send;
-    if (!isRelayed(message)) return send;
+    if (to === this.#env.self || !isRelayed(message)) return send;
     const via = this.#relayOf(to, message);
     if (via === undefined) return send;
     if (isVisitorMessage(message) && 'id' in message && !isAnswer(message) && this.#env.calls.purpose(message.id)) {
@@ -71,8 +71,7 @@ export class Relay {
     const { hub } = this.#env.group;
     if (hub !== undefined && message.type === 'stored' && this.#fromHub.delete(`${message.id} ${to}`)) return hub;
     // The request of a new tab may overtake the list that names it.
-    if (hub !== undefined && !this.#detector.isLinked(to) && to !== this.#env.self)
-      return this.#back.get(to)?.via ?? hub;
+    if (hub !== undefined && !this.#detector.isLinked(to)) return this.#back.get(to)?.via ?? hub;
     if (this.#detector.usable(to) || !isVisitorMessage(message)) return this.#detector.via(to);
     return this.via(to) ?? this.#back.get(to)?.via ?? this.#env.reach.home;
   }
