@@ -1,4 +1,4 @@
-/** What the demo, the inspector and the Playwright fixture need of a store beyond `store.faults`. It is not public. */
+/** The calls that the demo, the inspector and the Playwright fixture need of a store beyond `store.faults`. It is not public. */
 import type { NodeId } from '../core/ids.ts';
 
 export interface CutPeer {

@@ -51,7 +51,7 @@ export class SavedDocuments {
     const [tools, bytes, node] = [documentTools(), target.store.bytes, target.store.view?.().self.id];
     if (!tools || !bytes || node === undefined) return compareWithoutYjs(saved, present, target);
     const { state, isWhole, content, words, write } = tools.compare(prefix, saved, present);
-    // The room itself could not read some updates. What it showed then may fill a gap, but replaces nothing.
+    // The room itself could not read some updates. The content that it showed then may fill a gap, but replaces nothing.
     if (!isWhole && state !== 'missing') throw damaged();
     return {
       state,

@@ -1,5 +1,5 @@
 /**
- * What must not grow with the age of a room that has only a list.
+ * The sizes that must not grow with the age of a room that has only a list.
  * - `members`: a ring keeps only a few one-timers. A *one-timer* is a node that was opened once, and whose device is gone.
  * - `metadata`: an item and the writers of its key grow only with the nodes that have edited it.
  * - `traffic`: the bytes of a meeting depend on its nodes, its length, and the keys that differed.
@@ -20,7 +20,7 @@ const bounds = {
   /** Above `writersMax`: each node that edits apart from the others can have so many writers within the grace ([VER-26]). */
   writersPerEditor: 32,
   itemBytes: { fixed: 3000, perEditor: 600 },
-  /** What one node may send to one other node. `copies`: how often it may send a key that has changed. */
+  /** The traffic that one node may send to one other node. `copies`: how often it may send a key that has changed. */
   linkBytes: { fixed: 10_000, perPartition: 100, perSecond: 500, copies: 6 },
 };
 
