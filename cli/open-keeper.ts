@@ -4,15 +4,21 @@ import type { Keeper } from './keeper/keeper.ts';
 import { keeperSettings } from './keeper/settings.ts';
 import { readNetwork } from './network.ts';
 
-/** `udp`: the text of `--udp-port`, or false for a keeper without WebRTC. Rejects with an error that says what to do. */
-export async function openKeeper(
-  folder: string,
-  environment: Readonly<Record<string, string | undefined>>,
-  udp: string | undefined | false,
-): Promise<Keeper> {
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The text of `--udp-port`, or false for a keeper without WebRTC. */
+type Udp = string | undefined | false;
+
+/** Rejects with an error that says what to do. */
+export async function openKeeper(folder: string, environment: Environment, udp: Udp): Promise<Keeper> {
+  const { Keeper, settings, network } = await loadKeeper(environment, udp);
+  return Keeper.open(folder, settings, network);
+}
+
+export async function loadKeeper(environment: Environment, udp: Udp) {
   const settings = keeperSettings(environment);
   const network = udp !== false && { ...(await readNetwork(udp, environment)), ...iceServersOfEnvironment() };
   // A server without a keeper does not load the store.
   const { Keeper } = await import('./keeper/keeper.ts');
-  return Keeper.open(folder, settings, network);
+  return { Keeper, settings, network };
 }

@@ -10,9 +10,10 @@
 import type { IncomingMessage } from 'node:http';
 import { Server } from 'node:net';
 import type { Admitted } from '../signaling-server/admit.ts';
-import { optionsFromEnvironment, Service } from '../signaling-server/service.ts';
+import { optionsFromEnvironment } from '../signaling-server/service.ts';
 import { sharePort } from '../signaling-server/shared-port.ts';
-import { openKeeper } from './open-keeper.ts';
+import { loadKeeper } from './open-keeper.ts';
+import { Standby } from './standby.ts';
 
 export type { Account, Admit, Admitted, Quota } from '../signaling-server/admit.ts';
 
@@ -39,12 +40,13 @@ export interface AttachedKeeper {
   metrics(): string;
   /** The faults that keep the keeper from storing, as at `/healthz` of `tabring serve`. */
   problems(): string[];
-  /** Ends the sockets of tabs, closes the rooms, and releases the folder. The HTTP server goes on. */
+  /** Ends the sockets of tabs, closes the rooms, and releases the folder. The HTTP server goes on. Closing that server calls this too. */
   close(): Promise<void>;
 }
 
 /**
  * Takes the WebSockets of tabs on this server, and keeps their rooms. All other requests and WebSockets stay with the application.
+ * If another process has the folder, it resolves at once, and the keeper takes over when that process stops.
  * Rejects with an error that says what to do if a setting is wrong, or the folder cannot be used.
  */
 export async function attachKeeper(server: Server, options: KeeperOptions): Promise<AttachedKeeper> {
@@ -52,32 +54,45 @@ export async function attachKeeper(server: Server, options: KeeperOptions): Prom
   const { folder, path = '/', admit } = options;
   const environment = { ...process.env, ...options.environment };
   // A link by WebRTC would pass no hook.
-  const keeper = await openKeeper(folder, environment, admit && false);
-  let service: Service;
-  try {
-    service = new Service({ ...optionsFromEnvironment(environment), keeper, admit });
-  } catch (error) {
-    await keeper.close();
-    throw error;
-  }
-  const stopSharing = sharePort(server, path, service);
+  const { Keeper, settings, network } = await loadKeeper(environment, admit && false);
+  const open = await Keeper.prepare(folder, settings, network);
+  const standby = new Standby({ ...optionsFromEnvironment(environment), admit }, () => open(0));
+  const stopSharing = sharePort(server, path, () => standby.service);
   let closed: Promise<void> | undefined;
   const close = (): Promise<void> => {
-    server.off('close', close);
+    stopFollowing();
     stopSharing();
-    service.signaling.close();
-    closed ??= keeper.close();
+    closed ??= standby.close();
     return closed;
   };
-  server.on('close', close);
+  const stopFollowing = closeWith(server, close);
   return {
     disconnect(owner) {
       if (typeof owner !== 'string') throw new TypeError('disconnect takes the string that the hook gave as `owner`');
-      service.accounts?.disconnect(owner);
+      standby.service.accounts?.disconnect(owner);
     },
-    metrics: () => service.metrics(),
-    problems: () => service.problems(),
+    metrics: () => standby.service.metrics(),
+    problems: () => standby.problems(),
     close,
+  };
+}
+
+/**
+ * Makes `server.close` close the keeper too ([KEEP-80]), and returns a function that undoes this. The event `close` alone would
+ * not do: the server emits it only after the sockets of tabs have ended.
+ */
+function closeWith(server: Server, closeKeeper: () => Promise<void>): () => void {
+  const { close } = server;
+  const closeBoth: Server['close'] = (callback) => {
+    const closed = closeKeeper();
+    // The callback often exits the process.
+    return close.call(server, (error) => void closed.finally(() => typeof callback === 'function' && callback(error)));
+  };
+  server.close = closeBoth;
+  server.on('close', closeKeeper);
+  return () => {
+    server.off('close', closeKeeper);
+    if (server.close === closeBoth) server.close = close;
   };
 }
 

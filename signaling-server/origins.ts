@@ -24,11 +24,19 @@ export interface OriginRule {
  */
 const installedAppOrigins: readonly string[] = ['capacitor://localhost', 'ionic://localhost', 'tauri://localhost'];
 
+interface PageRequest {
+  readonly headers: { readonly host?: string | undefined; readonly origin?: string | undefined };
+}
+
+/** Lets an allowed page of another origin send its cookies, and read the status ([SIG-40]). Other pages must not learn who is logged in. */
+export function corsHeaders(request: PageRequest, rule: OriginRule): Record<string, string> {
+  const { origin } = request.headers;
+  if (origin === undefined || checkOrigin(request, rule) !== undefined) return {};
+  return { 'Access-Control-Allow-Origin': origin, 'Access-Control-Allow-Credentials': 'true' };
+}
+
 /** The reason to refuse the request; undefined if there is none. */
-export function checkOrigin(
-  { headers }: { readonly headers: { readonly host?: string | undefined; readonly origin?: string | undefined } },
-  rule: OriginRule,
-): 'host' | 'origin' | undefined {
+export function checkOrigin({ headers }: PageRequest, rule: OriginRule): 'host' | 'origin' | undefined {
   const host = headers.host?.toLowerCase();
   // Browsers write the names of some extensions in capital letters.
   const origin = headers.origin?.toLowerCase();

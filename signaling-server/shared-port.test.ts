@@ -12,7 +12,7 @@ import { TestClient } from './test-client.ts';
 async function application(options: ServiceOptions = {}) {
   const server = createServer((_, response) => response.writeHead(418).end());
   const service = new Service(options);
-  const stopSharing = sharePort(server, '/sync/', service);
+  const stopSharing = sharePort(server, '/sync/', () => service);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => {
     service.signaling.close();
@@ -59,6 +59,16 @@ test('[KEEP-51] the hook decides on sockets and on HEAD, and sees no page of ano
   expect(service.metrics()).toContain('tabring_refused_total{reason="hook"} 1');
   const headAs = async (Cookie: string) => (await fetch(url, { method: 'HEAD', headers: { Cookie } })).status;
   expect([await headAs('ada'), await headAs('eve')]).toEqual([200, 403]);
+});
+
+test('[SIG-40] only a page of an allowed origin may read whether its cookie is admitted', async () => {
+  const { url } = await application({ admit: byCookie, origins: ['https://app.example'] });
+  const askFrom = async (Origin: string) => {
+    const { status, headers } = await fetch(url, { method: 'HEAD', headers: { Origin, Cookie: 'eve' } });
+    return [status, headers.get('Access-Control-Allow-Origin'), headers.get('Access-Control-Allow-Credentials')];
+  };
+  expect(await askFrom('https://app.example')).toEqual([403, 'https://app.example', 'true']);
+  expect(await askFrom('https://other.example')).toEqual([403, '*', null]);
 });
 
 test('[KEEP-51] an address has only a limited number of calls of the hook at a time', async () => {

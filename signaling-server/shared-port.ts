@@ -6,6 +6,7 @@ import type { EventEmitter } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { probeHeaders } from '../src/signaling/probe.ts';
+import { corsHeaders } from './origins.ts';
 import type { Service } from './service.ts';
 import { answerWithoutUpgrade } from './upgrades.ts';
 
@@ -23,21 +24,27 @@ function isFromTab({ url = '' }: IncomingMessage, path: string): boolean {
 }
 
 /** Returns a function that leaves all requests to the application again. */
-export function sharePort(server: Server, path: string, { signaling, accounts }: Service): () => void {
+export function sharePort(server: Server, path: string, service: () => Service): () => void {
   const isTabSocket = (request: IncomingMessage): boolean =>
     request.headers.upgrade?.toLowerCase() === 'websocket' && isFromTab(request, path);
 
   function takesUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): boolean {
     if (!isTabSocket(request)) return false;
-    signaling.upgrade(request, socket, head);
+    service().signaling.upgrade(request, socket, head);
     return true;
   }
 
   /** A tab that gets no socket asks by HEAD whether its user must log in ([SIG-40]). */
   function takesRequest(request: IncomingMessage, response: ServerResponse): boolean {
     if (request.method !== 'HEAD' || !isFromTab(request, path)) return false;
-    void Promise.resolve(accounts?.refusalOf(request)).then((status) =>
-      response.writeHead(status ?? 200, { ...probeHeaders, 'Cross-Origin-Resource-Policy': 'cross-origin' }).end(),
+    const { signaling, accounts } = service();
+    const headers = {
+      ...probeHeaders,
+      ...corsHeaders(request, signaling.originRule),
+      'Cross-Origin-Resource-Policy': 'cross-origin',
+    };
+    void Promise.resolve(signaling.isClosed ? 503 : accounts?.refusalOf(request)).then((status) =>
+      response.writeHead(status ?? 200, headers).end(),
     );
     return true;
   }

@@ -37,7 +37,7 @@ interface Upgrade {
 
 export class Signaling {
   readonly #limits: Limits;
-  readonly #rule: OriginRule;
+  readonly originRule: OriginRule;
   readonly #sockets: WebSocketServer;
   readonly #rooms: Rooms<ClientSocket>;
   readonly #dispatcher: Dispatcher<ClientSocket>;
@@ -65,7 +65,7 @@ export class Signaling {
     this.#keeper = keeper;
     this.#limits = limits;
     const machine = hostname().toLowerCase();
-    this.#rule = { ...rule, hosts: [...rule.hosts, machine, `${machine}.local`] };
+    this.originRule = { ...rule, hosts: [...rule.hosts, machine, `${machine}.local`] };
     this.#proxies = proxies;
     this.#addresses = new AddressLimiter(limits);
     this.#rooms = new Rooms(limits);
@@ -109,7 +109,7 @@ export class Signaling {
 
   #welcomeFields(to: ClientSocket, node: string): HostFields {
     // A kept node finds this server's STUN by a name that the operator has given, never by one that a client has sent.
-    const hostHeader = to instanceof Connection ? this.#upgradeOf(to)?.hostHeader : this.#rule.hosts[0];
+    const hostHeader = to instanceof Connection ? this.#upgradeOf(to)?.hostHeader : this.originRule.hosts[0];
     const iceServers = this.#iceServersFor(node, hostHeader);
     const room = this.#rooms.roomOf(to) ?? '';
     return {
@@ -135,7 +135,7 @@ export class Signaling {
 
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     socket.on('error', () => socket.destroy());
-    const refusal = checkOrigin(request, this.#rule);
+    const refusal = checkOrigin(request, this.originRule);
     if (refusal !== undefined) return this.#refuse(socket, refusal, 403);
     if (this.#accounts === undefined) return this.#take(request, socket, head);
     void this.#accounts.refusalOf(request, socket).then((status) => {
@@ -159,6 +159,10 @@ export class Signaling {
       room: this.#rooms.roomOf(connection),
       end: () => connection.close(closeCodes.busy, 'try again later'),
     }));
+  }
+
+  get isClosed(): boolean {
+    return this.#closing;
   }
 
   get #isFull(): boolean {

@@ -3,7 +3,7 @@
  *
  *   keeper.lock        held by the process that may change the folder
  *   restore.lock       held by "tabring restore"
- *   keeper.json        what the server last said of itself, for "tabring status"
+ *   keeper.report      the server's last report, for "tabring status". It is JSON, but nodemon restarts for each *.json
  *   rooms/ID.room      the room's record, with its secret
  *   rooms/ID.spare     a copy of the record, in case that is damaged
  *   rooms/ID.sqlite    the room's node
@@ -45,6 +45,9 @@ const busy = 5;
 
 /** On most disks, a small file takes this much. */
 const blockBytes = 4096;
+
+/** The report's name up to 1.3.0. */
+const earlierReport = 'keeper.json';
 
 export class KeeperFolder {
   readonly path: string;
@@ -148,12 +151,14 @@ export class KeeperFolder {
   }
 
   get report(): KeeperReport | undefined {
-    return read(reportSchema, join(this.path, 'keeper.json'));
+    return read(reportSchema, join(this.path, earlierReport)) ?? read(reportSchema, join(this.path, 'keeper.report'));
   }
 
   /** Throws the system's error. On a full disk, it has then written what fits into the place of the last report. */
   writeReport(report: KeeperReport): void {
-    const path = join(this.path, 'keeper.json');
+    const path = join(this.path, 'keeper.report');
+    const earlier = join(this.path, earlierReport);
+    if (existsSync(earlier)) renameSync(earlier, path);
     const text = JSON.stringify(report);
     try {
       writeFileSync(`${path}.new`, text, { mode: 0o600 });

@@ -80,19 +80,33 @@ export class Keeper implements KeeperPort {
 
   /** Rejects with an error that says what to do if this Node.js cannot run a keeper, or the folder cannot be used. */
   static async open(path: string, settings: KeeperSettings, network: NodeNetwork | false): Promise<Keeper> {
-    sqliteOfNode();
-    const natives = await nativesOfKeeper(network);
-    try {
-      return new Keeper(new KeeperFolder(path), settings, natives);
-    } catch (error) {
-      throw fileError(error, 'write', path);
-    }
+    const keeper = (await Keeper.prepare(path, settings, network))(lockMs);
+    if (keeper !== undefined) return keeper;
+    throw new Error(`another server keeps its rooms in ${path}: stop it, or give this one another folder`);
   }
 
-  private constructor(folder: KeeperFolder, settings: KeeperSettings, natives: HostNatives) {
-    const unlock = folder.lock(lockMs);
-    if (unlock === undefined)
-      throw new Error(`another server keeps its rooms in ${folder.path}: stop it, or give this one another folder`);
+  /** Returns a function that opens the keeper, or returns undefined if another process still has the folder after `waitMs`. */
+  static async prepare(
+    path: string,
+    settings: KeeperSettings,
+    network: NodeNetwork | false,
+  ): Promise<(waitMs: number) => Keeper | undefined> {
+    sqliteOfNode();
+    const natives = await nativesOfKeeper(network);
+    const folder = new KeeperFolder(path);
+    return (waitMs) => {
+      let unlock: (() => void) | undefined;
+      try {
+        unlock = folder.lock(waitMs);
+        return unlock && new Keeper(folder, settings, natives, unlock);
+      } catch (error) {
+        unlock?.();
+        throw fileError(error, 'write', path);
+      }
+    };
+  }
+
+  private constructor(folder: KeeperFolder, settings: KeeperSettings, natives: HostNatives, unlock: () => void) {
     this.#unlock = unlock;
     this.#folder = folder;
     this.#settings = settings;

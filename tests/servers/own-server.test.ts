@@ -5,12 +5,13 @@ import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { KeeperFolder } from '../../cli/keeper/folder.ts';
 import { attachKeeper } from '../../cli/server.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { json, roomSpace } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
-import { Tabring } from './keeper.fixture.ts';
+import { type Served, Tabring } from './keeper.fixture.ts';
 
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-own-server', import.meta.url));
 const folder = join(built, 'rooms');
@@ -37,6 +38,7 @@ const keeper = await attachKeeper(server, {
     return quotas.get(owner) && { owner, quota: quotas.get(owner) };
   },
 });
+process.once('SIGTERM', () => server.close());
 server.listen(0, '127.0.0.1', () => console.log('http://127.0.0.1:' + server.address().port));`;
 
 beforeAll(() => {
@@ -88,6 +90,42 @@ test("[KEEP-52] [KEEP-53] rooms have their owners' quotas, and an ended account 
   expect(await tabring.run('check', server.url, '--signaling', addressOf('ben'))).toMatch(
     /^ok +keeper +links by WebSocket/m,
   );
+});
+
+test('[KEEP-80] [KEEP-81] a second process takes over when the HTTP server of the first closes', async ({ skip }) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  const start = async () => {
+    const server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+    await fetch(`${server.url}/cleo`, { method: 'PUT', body: '{}' });
+    return server;
+  };
+  const signaling = ({ url }: Served): string => `${url}/sync/?user=cleo`;
+  const openTab = (server: Served) =>
+    openNode<unknown>({ page: new URL(server.url), room: 'attic' }, { codec: json(), signaling: signaling(server) });
+  const probe = async (server: Served) => (await fetch(`${signaling(server)}&room=3f9`, { method: 'HEAD' })).status;
+
+  await using first = await start();
+  await using second = await start();
+  {
+    await using tab = await openTab(first);
+    await tab.put('tea', 'green');
+    await tab.keep();
+    expect([await probe(first), await probe(second)]).toEqual([200, 503]);
+    expect(await first.stop('SIGTERM')).toBe(0);
+  }
+  await expect.poll(() => probe(second)).toBe(200);
+  await using later = await openTab(second);
+  await expect.poll(async () => (await later.get('tea')).values).toEqual(['green']);
+});
+
+test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the report of 1.3.0', async ({ skip }) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  const report = { pid: 1, at: Date.now(), hasEnded: true, jumpedAt: 7, rooms: {} };
+  fs.mkdirSync(folder, { recursive: true });
+  fs.writeFileSync(join(folder, 'keeper.json'), JSON.stringify(report));
+  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  expect(new KeeperFolder(folder).report).toMatchObject({ pid: server.pid, jumpedAt: 7 });
+  expect(fs.readdirSync(folder, { recursive: true }).filter((name) => /\.([cm]?js|json)$/.test(`${name}`))).toEqual([]);
 });
 
 test('[KEEP-50] attachKeeper says which argument is wrong', async () => {
