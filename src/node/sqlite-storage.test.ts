@@ -13,6 +13,7 @@ import { expectOfflineList } from './offline-list.fixture.ts';
 import { type OpenSqlite, sqliteOfNode } from './sqlite.ts';
 import { damageTests } from './sqlite-damage.contract.ts';
 import { dayTests } from './sqlite-days.contract.ts';
+import { inlineTests } from './sqlite-inline.contract.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 import { tableTests } from './sqlite-tables.contract.ts';
 import { batchOf } from './writes.fixture.ts';
@@ -77,6 +78,7 @@ if (openSqlite === undefined) {
   describe('the tables', tableTests);
   describe('damaged and shared files', damageTests);
   describe('earlier days', dayTests);
+  describe('inline values', inlineTests);
 
   describe('SQLite', () => {
     const keysOf = async (path: string): Promise<string[]> => {

@@ -16,6 +16,8 @@ import { utf8Of } from '../core/utf8.ts';
 import { sizeOf } from '../core/version/state.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { allDocuments } from '../store/extensions/document-tools.ts';
+import { entryIn } from './arrivals.ts';
+import { hasInlineValues, moveInlineValues } from './inline-values.ts';
 import { isInSchema, numberOf, type Sqlite, usedBytesOf } from './sqlite.ts';
 
 const minuteMs = 60_000;
@@ -54,9 +56,9 @@ const added = `from bytes b where rowid > ifnull((select rowid from bytes b wher
 const ended = `from day_values where until = ${lastDay}`;
 
 /** To delete text or a file adds a value, which is no reason for a second snapshot in the middle of a wipe. */
-const isNoTraceOfDelete = [allDocuments, allRecords]
-  .map((prefix) => `cast(key as text) not glob '${prefix}*'`)
-  .join(' and ');
+const tracesOfDeletes = [allDocuments, allRecords];
+const isNoTraceOfDelete = (key: string): boolean => !tracesOfDeletes.some((prefix) => key.startsWith(prefix));
+const isNoTraceOfDeleteSql = tracesOfDeletes.map((prefix) => `cast(key as text) not glob '${prefix}*'`).join(' and ');
 
 /** Ends the id of a snapshot from a damaged file. A whole copy of that snapshot replaces it. */
 export const salvagedMark = '!';
@@ -97,13 +99,13 @@ export const isChange = (write: Write): write is Extract<Write, { kind: 'key' }>
 
 /** A deleted file or seed leaves a short marker, which may be sealed. So each write counts that leaves its key at most half of its bytes. */
 function hasDelete(sqlite: Sqlite, writes: readonly Write[]): boolean {
-  const halves = 'select sum(length(bytes)) >= 2 * ? as halves from bytes where key = ?';
+  const halves = (key: string, size: number): boolean => {
+    const { live = [] } = entryIn(sqlite.prepare('select entry from entries where key = ?').get(utf8Of(key))) ?? {};
+    return live.length > 0 && sizeOf(live) >= 2 * size;
+  };
   return writes
     .filter(isChange)
-    .some(
-      ({ key, entry, drop }) =>
-        drop.length > 0 && Object(sqlite.prepare(halves).get(sizeOf(entry?.live ?? []), utf8Of(key))).halves,
-    );
+    .some(({ key, entry, drop }) => drop.length > 0 && halves(key, sizeOf(entry?.live ?? [])));
 }
 
 /** In UTC. */
@@ -121,17 +123,20 @@ export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: r
   const hasAny = (values: string): boolean =>
     !isInSchema(sqlite, 'day_values_ended') || numberOf(sqlite, `select exists (select 1 ${values})`) > 0;
   const isRestore = lastAt < rules.restoredAt && rules.restoredAt <= now;
-  if (allows(isRestore ? perMinute.restore : perMinute.edit)) return hasAny(added) || hasAny(ended);
+  if (allows(isRestore ? perMinute.restore : perMinute.edit))
+    return hasAny(added) || hasAny(ended) || hasInlineValues(sqlite);
   // A restore shortens values too, and a further snapshot would show it half done.
   const isRestoring = Math.abs(now - rules.restoredAt) < minuteMs;
   const suspects = writes
     .filter(isChange)
     .filter(({ key, entry }) => !isRestoring || !entry?.live.length || key.startsWith(allRecords));
-  return hasDelete(sqlite, suspects) && allows(perMinute.delete) && hasAny(`${added} and ${isNoTraceOfDelete}`);
+  if (!hasDelete(sqlite, suspects) || !allows(perMinute.delete)) return false;
+  return hasAny(`${added} and ${isNoTraceOfDeleteSql}`) || hasInlineValues(sqlite, isNoTraceOfDelete);
 }
 
 /** Takes a snapshot of the room as it is, which stays for `term` days. That copies no value. */
 export function beginDay(sqlite: Sqlite, term: number, at: number, id = randomId()): void {
+  moveInlineValues(sqlite);
   counting(sqlite, () => {
     const { number, count, size } = isInSchema(sqlite, 'day_values_ended') ? listAdded(sqlite) : listAll(sqlite);
     if (dateOf(timeOf(sqlite, 1)) !== dateOf(at))

@@ -11,8 +11,10 @@ import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from 
 import { utf8Of } from '../core/utf8.ts';
 import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
+import { fromBase64Url } from '../wire/base64-url.ts';
 import { withArrivals } from './arrivals.ts';
 import { type DayRules, dayBytesSql, hasDays, isChange, isDayDue, keepForDays, takeDay } from './days.ts';
+import { moveInlineValues, withInlineValues } from './inline-values.ts';
 import { keyIn, type Sqlite, type Statement, usedBytesSql } from './sqlite.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
@@ -58,6 +60,8 @@ interface KeeperDisk {
   dayRules(): DayRules | undefined;
   /** The checksum of a value, on a host whose disk may alter it. */
   sumOf?(value: Uint8Array): number;
+  /** Whether the host bills each written row. The database then has inline values (inline-values.ts). */
+  readonly billsRows?: boolean;
 }
 
 export class SqlStorage implements StoragePort {
@@ -173,21 +177,32 @@ export class SqlStorage implements StoragePort {
       const name = utf8Of(key);
       const value = prepared(connection, 'select bytes from bytes where key = ? and dot = ?');
       const sumOf = this.#disk.keeper?.sumOf;
-      const row =
-        withEntry || sumOf ? prepared(connection, 'select entry from entries where key = ?').get(name) : undefined;
-      const entry = row === undefined ? undefined : JSON.parse(Object(row).entry);
+      let stored: ReturnType<typeof readEntry>;
+      const entry = () => (stored ??= readEntry(connection, name));
       const values = dots.map(dotName).map((dot) => {
-        const [{ bytes }, sum] = [Object(value.get(name, dot)), entry?.sums?.[dot]];
+        const [{ bytes }, sum] = [Object(value.get(name, dot)), sumOf && entry()?.sums?.[dot]];
         if (sumOf && bytes && sum !== undefined && sumOf(bytes) !== sum) throw alteredValue();
-        return bytes;
+        const inline = bytes === undefined ? entry()?.inline?.[dot] : undefined;
+        return inline === undefined ? bytes : fromBase64Url(inline);
       });
-      return { entry: withEntry ? entry : undefined, values };
+      return { entry: withEntry ? entry() : undefined, values };
     });
   }
 
   async close(): Promise<void> {
     this.#commit();
+    this.#moveInlineValues();
     this.#forget();
+  }
+
+  /** Earlier builds do not read inline values, and an operator may deploy one again. */
+  #moveInlineValues(): void {
+    const connection = this.#connection;
+    try {
+      if (this.#disk.keeper?.billsRows) connection?.transact(false, () => moveInlineValues(connection.sqlite));
+    } catch {
+      // The values stay inline until the database takes writes again.
+    }
   }
 
   async destroy(): Promise<void> {
@@ -311,6 +326,11 @@ function prepared({ sqlite, statements }: Statements, sql: string): Statement {
   return statement;
 }
 
+function readEntry(connection: Connection, name: Uint8Array) {
+  const row = prepared(connection, 'select entry from entries where key = ?').get(name);
+  return row === undefined ? undefined : JSON.parse(Object(row).entry);
+}
+
 /** Earlier days do not count. */
 function usedBytes(connection: Connection): number {
   const bytesOf = (sql: string): number => Number(Object(prepared(connection, `select (${sql}) as bytes`).get()).bytes);
@@ -327,7 +347,7 @@ export function shardsIn(sqlite: Sqlite): ReapedShard[] {
 }
 
 /** Only the keeper needs the times ([SEC-26]) and the checksums ([KEEP-33]). */
-function dated(connection: Connection, write: Write, { sumOf }: KeeperDisk): Write {
+function dated(connection: Connection, write: Write, { sumOf, billsRows }: KeeperDisk): Write {
   if (write.kind !== 'key' || write.entry === undefined) return write;
   const sql = "select entry, iif(json_valid(entry), entry -> 'sums', null) as sums from entries where key = ?";
   const row = prepared(connection, sql).get(utf8Of(write.key));
@@ -335,7 +355,7 @@ function dated(connection: Connection, write: Write, { sumOf }: KeeperDisk): Wri
   for (const [dot, value] of write.values) known[dotName(dot)] = sumOf?.(value);
   const sums = sumOf && Object.fromEntries(write.entry.live.map(({ dot }) => [dotName(dot), known[dotName(dot)]]));
   const entry = { ...withArrivals(write.entry, row), sums };
-  return { ...write, entry };
+  return billsRows ? withInlineValues(connection.sqlite, { ...write, entry }, row) : { ...write, entry };
 }
 
 /** With the code of SQLITE_CORRUPT. */

@@ -4,6 +4,7 @@ import { utf8Of } from '../../../src/core/utf8.ts';
 import { versionAt } from '../../../src/core/version/state.ts';
 import { type DatedEntry, entryIn, mergedEntry } from '../../../src/sqlite/arrivals.ts';
 import { hasDays, keepForDays } from '../../../src/sqlite/days.ts';
+import { inlineValuesIn, moveInlineValues } from '../../../src/sqlite/inline-values.ts';
 import { keyIn } from '../../../src/sqlite/sqlite.ts';
 import { applyKey, type KeyWrite } from '../../../src/sqlite/storage.ts';
 import { fromBase64Url, toBase64Url } from '../../../src/wire/base64-url.ts';
@@ -21,6 +22,7 @@ export function sift(sqlite: ObjectSqlite, until: number): void {
   });
   const setAside = sqlite.prepare('insert into aside select ?, key, dot, bytes from bytes where key = ? and dot = ?');
   sqlite.transact(() => {
+    moveInlineValues(sqlite);
     for (const { key, drop } of writes) for (const dot of drop) setAside.run(Date.now(), utf8Of(key), dotName(dot));
     apply(sqlite, writes);
     sqlite.exec("delete from meta where name != 'dayBytes'");
@@ -38,7 +40,8 @@ export function copyKeys(sqlite: ObjectSqlite, after: string): CopiedKey[] {
       'select dot, bytes from bytes where key = ?',
       row.key,
     );
-    const values = Object.fromEntries(stored.map(({ dot, bytes }) => [dot, toBase64Url(bytes)]));
+    const values = inlineValuesIn(row);
+    for (const { dot, bytes } of stored) values[dot] = toBase64Url(bytes);
     copies.push({ key: keyIn(row), entry: String(row.entry), values });
     for (const text of [String(row.entry), ...Object.values(values)]) length += text.length;
     if (length >= page.length) break;
@@ -53,6 +56,7 @@ export function mergeKeys(sqlite: ObjectSqlite, copies: readonly CopiedKey[]): v
     return writeOf(copy.key, own, mergedEntry(own, entryIn(copy), Number.POSITIVE_INFINITY), copy.values);
   });
   sqlite.transact(() => {
+    moveInlineValues(sqlite);
     apply(sqlite, writes);
     sqlite.exec("update meta set value = json_remove(value, '$.runs') where name = 'alive'");
   });

@@ -95,7 +95,7 @@ export class ObjectDisk implements RoomDisk {
     const sqlite = this.#sqlite;
     const disk: Disk = {
       name: 'the database of this room',
-      keeper: { dayRules },
+      keeper: { dayRules, billsRows: true },
       connect: () => ({
         sqlite,
         statements: new Map(),
