@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { eraseRoom, listRooms, pageLink, revokeInvitation } from '../../src/index.ts';
 import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
+import { cutStories } from './cut-stories.ts';
 import { dayStories } from './day-stories.ts';
 import { everydayStories } from './everyday/stories.ts';
 import { groupStories } from './group-stories.ts';
@@ -41,6 +42,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...groupStories,
   ...lockStories,
   ...sleepStories,
+  ...cutStories,
 
   '[PUT-18] [YJS-3] in a group, edits on a silent line outlast a killed tab': kept(async (world) => {
     await world.found();

@@ -30,7 +30,7 @@ test('[NET-5] the first message on a link is the greeting, and nothing else unti
   expect(inputs.at(-1)).toEqual({ type: 'peer-up', peer: stranger });
   receive(ping(2));
   await turn();
-  expect(wire.raw).toEqual([own, encode(ping(3))]);
+  expect(wire.raw).toEqual([own, encodeGreeting({ ...protocols, heard: true }), encode(ping(3))]);
   expect(wire.sent.at(-1)).toMatchObject({ peer: stranger, lane: 'control' });
 });
 

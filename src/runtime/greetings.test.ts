@@ -37,7 +37,7 @@ test('[NET-5] a link is up for the core when the peer has greeted, and down afte
   expect(told()).toEqual([`greet ${peer}`]);
   expect(greetings.talksWith(peer)).toBe(false);
   expect(hears(same)).toBe(false);
-  expect(told()).toEqual([`up ${peer}`]);
+  expect(told()).toEqual([`answer ${peer}`, `up ${peer}`]);
   expect(greetings.talksWith(peer)).toBe(true);
   expect(greetings.isForCore(peer, message)).toBe(true);
   greetings.down(peer);
@@ -77,7 +77,7 @@ test.each([
   for (let count = 0; count < 30; count++) expect(greetings.isForCore(peer, message)).toBe(false);
   vi.advanceTimersByTime(2000);
   expect(greetings.talksWith(peer)).toBe(false);
-  expect(new Set(told())).toEqual(new Set([`greet ${peer}`]));
+  expect(new Set(told())).toEqual(new Set([`greet ${peer}`, ...(greeting ? [`answer ${peer}`] : [])]));
   expect(alarm()).toContain(peer);
   greetings.down(peer);
   expect(told()).toEqual([]);

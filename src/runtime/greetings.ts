@@ -74,10 +74,10 @@ export class Greetings {
     if (known === undefined) return false;
     const greeting = decodeGreeting(bytes);
     if (greeting !== undefined) {
+      // This node's greeting may be lost. The answer goes first, or the peer would drop the core's first messages.
+      if (!greeting.heard) this.#greet(peer, true);
       const kind = canTalk(this.#own, greeting) ? 'talks' : 'foreign';
       this.#enter(peer, { kind, greeted: true, protocols: greeting, times: 0 });
-      // This node's greeting, sent when the link came up, was lost.
-      if (known.greeted && !greeting.heard) this.#greet(peer, true);
       return false;
     }
     if (known.kind === 'greeting') {

@@ -137,6 +137,7 @@ EventTarget.prototype.addEventListener = function (type, listener, options) {
 export const tabGlobals = [
   'addEventListener',
   'removeEventListener',
+  'dispatchEvent',
   'document',
   'navigator',
   'location',

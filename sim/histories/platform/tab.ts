@@ -34,6 +34,7 @@ export class Tab extends Program {
     this.globals = {
       addEventListener: this.#window.addEventListener.bind(this.#window),
       removeEventListener: this.#window.removeEventListener.bind(this.#window),
+      dispatchEvent: this.#window.dispatchEvent.bind(this.#window),
       document: this.#document,
       navigator,
       location,
