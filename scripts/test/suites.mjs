@@ -83,7 +83,7 @@ const simulation = (sim, ...options) => ({
 // These are for parts whose subject is not Node.js. All others stay on the version that runs the tests, the oldest in CI.
 const quickSim = quickScript('sim', 'scripts/commands/sim.ts');
 const quickVitest = quickScript('test:unit', 'node_modules/vitest/vitest.mjs', 'run');
-const quickE2e = quickScript('test:e2e', 'node_modules/@playwright/test/cli.js', 'test', '-c', 'e2e');
+const quickE2e = quickScript('test:e2e', 'scripts/test/newer-playwright.mjs', 'test', '-c', 'e2e');
 
 /** @type {Part} */
 const plantedBugs = {
