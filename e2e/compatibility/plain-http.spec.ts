@@ -31,20 +31,18 @@ const alarmsOf = async (tab: Tab): Promise<string[]> => (await tab.view()).alarm
 
 test('[ID-3] a tab that is reloaded five times is one node with its data, and leaves no ghost', async ({ cluster }) => {
   const [other] = await cluster.open(1);
-  const [first] = await cluster.open(1, { url: cluster.shop });
+  const [tab] = await cluster.open(1, { url: cluster.shop });
   const hasLocks = (): unknown => 'locks' in navigator;
-  expect(await first.page.evaluate(hasLocks)).toBe(false);
+  expect(await tab.page.evaluate(hasLocks)).toBe(false);
   await cluster.agreed();
-  await first.put('key', 'before');
-  let tab = first;
+  await tab.put('key', 'before');
+  const idBefore = tab.id;
   const times: number[] = [];
   for (let load = 0; load < 5; load++) {
     const from = performance.now();
-    cluster.forget(tab);
-    await tab.page.reload();
-    tab = await cluster.adopt(tab.page);
+    await cluster.reload(tab);
     times.push(Math.round(performance.now() - from));
-    expect(tab.id).toBe(first.id);
+    expect(tab.id).toBe(idBefore);
   }
   figure(`a reloaded page was its node again after ${times.join(', ')} ms`);
   await cluster.agreed();

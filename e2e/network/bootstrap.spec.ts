@@ -49,13 +49,12 @@ test('[SIG-7] without the server, two new tabs of a browser become one ring, als
   await first.put('key', 'value');
   expect((await second.get('key')).values).toEqual(['value']);
 
-  cluster.forget(second);
-  await second.page.reload();
-  const again = await cluster.adopt(second.page);
-  expect(again.id).toBe(second.id);
-  figure(`without the server two tabs met in ${Math.min(...met)} ms, and ${await metAfter(again)} ms after a reload`);
+  const idBefore = second.id;
+  await cluster.reload(second);
+  expect(second.id).toBe(idBefore);
+  figure(`without the server two tabs met in ${Math.min(...met)} ms, and ${await metAfter(second)} ms after a reload`);
   await cluster.agreed();
-  expect((await again.put('key', 'new')).acks).toHaveLength(2);
+  expect((await second.put('key', 'new')).acks).toHaveLength(2);
 });
 
 test('[API-3] a room that is left while it opens leaves no socket, no worker and no database', async ({ cluster }) => {

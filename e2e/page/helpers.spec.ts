@@ -25,9 +25,7 @@ test('four marked helpers join a new room, and leave with their items for a real
   expect(JSON.stringify((await first.get('cart/main')).values)).not.toContain('loaf');
 
   // The room has never had another tab, so the helpers return after a reload.
-  cluster.forget(first);
-  await page.reload();
-  const reloaded = await cluster.adopt(page);
+  await cluster.reload(first);
   await expect(health).toHaveText('5 tabs connected');
   await expect.poll(() => itemsOf(page)).toEqual(['honey']);
   await openDetails(page);
@@ -51,7 +49,7 @@ test('four marked helpers join a new room, and leave with their items for a real
   const second = nth(await cluster.open(1, { url: page.url() }), 0);
   await expect(page.getByTestId('simulated')).toBeHidden();
   await cluster.agreed();
-  for (const tab of [reloaded, second]) {
+  for (const tab of [first, second]) {
     await expect.poll(() => itemsOf(tab.page)).toEqual(['honey', 'milk', 'pear']);
     await expect(tab.page.getByTestId('item-count')).toHaveText('4 items');
     await expect(tab.page.getByTestId('health')).toHaveText('2 tabs connected');

@@ -32,10 +32,9 @@ test('[HOST-3] the address bar is the invitation on each page of the room, and e
   await page.goBack();
   await expect(page).toHaveURL(link);
 
-  cluster.forget(guest);
-  await page.reload();
-  const again = await cluster.adopt(page);
-  expect(again.id).toBe(guest.id);
+  const idBefore = guest.id;
+  await cluster.reload(guest);
+  expect(guest.id).toBe(idBefore);
   const popup = page.waitForEvent('popup');
   await page.getByRole('link', { name: 'Open another tab' }).click();
   const opened = await cluster.adopt(await popup);

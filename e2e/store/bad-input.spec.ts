@@ -246,12 +246,11 @@ test('[SIG-4] a stranger that claims to be each tab ends no link, keeps no tab o
   // A reloaded tab is the same node at once, whichever client waits for its place.
   const reloaded = nth(tabs, 0);
   const squatters = setInterval(() => void claim(reloaded.id, 'a squatter').catch(() => undefined), 50);
-  cluster.forget(reloaded);
-  await reloaded.page.reload();
-  const again = await cluster.adopt(reloaded.page);
-  await cluster.until(async () => expect((await again.view()).signaling).toBe('open'));
+  const idBefore = reloaded.id;
+  await cluster.reload(reloaded);
+  await cluster.until(async () => expect((await reloaded.view()).signaling).toBe('open'));
   clearInterval(squatters);
-  expect(again.id).toBe(reloaded.id);
+  expect(reloaded.id).toBe(idBefore);
   await cluster.open(1);
   await expectUnaffected(cluster, 'newcomer');
 });

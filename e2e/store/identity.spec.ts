@@ -45,7 +45,7 @@ test('[ID-1] [VER-1] a tab opened by a tab, with a copy of its session, is a nod
 test('[VER-1] after each opening, a tab writes under another name, and replaces its earlier writes', async ({
   cluster,
 }) => {
-  let [tab] = await cluster.open(1);
+  const [tab] = await cluster.open(1);
   if (tab === undefined) throw new Error('a tab');
   const dots: string[] = [];
   const write = async (tab: Tab, value: string): Promise<void> => {
@@ -57,9 +57,7 @@ test('[VER-1] after each opening, a tab writes under another name, and replaces 
   };
   await write(tab, 'load 0');
   for (let load = 1; load <= 5; load++) {
-    cluster.forget(tab);
-    await tab.page.reload();
-    tab = await cluster.adopt(tab.page);
+    await cluster.reload(tab);
     await write(tab, `load ${load}`);
   }
   const context = tab.page.context();
@@ -76,15 +74,14 @@ test('[VER-1] after each opening, a tab writes under another name, and replaces 
 test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epoch', async ({ cluster }) => {
   const [tab] = await cluster.open(1);
   await tab.put('key', 'before');
-  cluster.forget(tab);
-  await tab.page.reload();
-  const again = await cluster.adopt(tab.page);
-  expect(again.id).toBe(tab.id);
-  expect(again.epoch).toBeGreaterThan(tab.epoch);
-  const got = await again.get('key');
+  const { id, epoch } = tab;
+  await cluster.reload(tab);
+  expect(tab.id).toBe(id);
+  expect(tab.epoch).toBeGreaterThan(epoch);
+  const got = await tab.get('key');
   expect(got.values).toEqual(['before']);
-  await again.put('key', 'after', { context: got.context });
-  expect((await again.get('key')).values).toEqual(['after']);
+  await tab.put('key', 'after', { context: got.context });
+  expect((await tab.get('key')).values).toEqual(['after']);
 });
 
 test('[ID-1] [STO-6] no tab takes the node of another open tab, even after site data was cleared', async ({

@@ -144,12 +144,11 @@ test('[SEC-3] the link of a room is replaced while its tabs write, and the old l
   expect((await late.get('pantry')).found).toBe('never');
   expect((await late.view()).links).toEqual([]);
 
-  cluster.forget(second);
-  await second.page.reload();
-  const again = await cluster.adopt(second.page);
-  expect(again.id).toBe(second.id);
+  const idBefore = second.id;
+  await cluster.reload(second);
+  expect(second.id).toBe(idBefore);
   const invited = await cluster.openIn(away.page.context(), { url });
-  for (const tab of [again, invited]) expect((await tab.get('pantry')).values).toEqual(['saffron']);
-  const notes = await again.getAll(acks.map((_, at) => `note ${at}`));
+  for (const tab of [second, invited]) expect((await tab.get('pantry')).values).toEqual(['saffron']);
+  const notes = await second.getAll(acks.map((_, at) => `note ${at}`));
   expect(notes.filter(({ values }, at) => values[0] !== at)).toEqual([]);
 });
