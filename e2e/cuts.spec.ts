@@ -152,7 +152,9 @@ test('one press splits the whole room, also for later tabs, and one Heal unites 
   }
 });
 
-test('Heal reaches a tab that was alone on its side and was reloaded meanwhile', async ({ cluster }) => {
+test('Heal reaches a tab that was alone on its side and was reloaded meanwhile', { tag: '@all' }, async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(3, { url: cluster.shop });
   await cluster.agreed();
   const banner = ({ page }: Tab) => page.getByTestId('cut-banner');

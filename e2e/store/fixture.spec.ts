@@ -92,7 +92,10 @@ test('[FIX-2] without the server, a reloaded tab is offline and syncs when it is
   await expectItems(ben, 'bread', 'tea');
 });
 
-test('[FIX-3] an idle tab is synced only with the writes that it has missed in a short cut', async ({ ring, url }) => {
+test('[FIX-3] an idle tab is synced only with the writes that it has missed in a short cut', { tag: '@all' }, async ({
+  ring,
+  url,
+}) => {
   const [ada, ben] = await twoDevices(ring, url);
   await ring.cut([ada, ring.keeper], [ben]);
   await add(ada, 'tea');
@@ -103,7 +106,10 @@ test('[FIX-3] an idle tab is synced only with the writes that it has missed in a
   );
 });
 
-test('[FIX-3] after a heal, a tab is synced only with the writes of its closed sibling', async ({ ring, url }) => {
+test('[FIX-3] after a heal, a tab is synced only with the writes of its closed sibling', { tag: '@all' }, async ({
+  ring,
+  url,
+}) => {
   const [ada] = await ring.open(1, { url });
   const other = await ring.openIn(ada.page.context(), { url: ada.page.url() });
   await ring.cut([ada, ring.keeper], [other]);

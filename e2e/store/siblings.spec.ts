@@ -86,7 +86,9 @@ test('[VER-6] a blind writer raises an alarm at 25 siblings, and is refused at 1
   await everywhere(undefined);
 });
 
-test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press ends them', async ({ cluster }) => {
+test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press ends them', { tag: '@all' }, async ({
+  cluster,
+}) => {
   const [first] = await cluster.open(1, { url: cluster.shop });
   const [second] = await cluster.open(1);
   await cluster.agreed();
@@ -106,9 +108,9 @@ test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press e
   for (const tab of [first, second]) expect((await tab.get('notes', { r: 2 })).values).toEqual([kept]);
 });
 
-test('[VER-2] the ring shows two versions written apart as siblings, and one press merges them', async ({
-  cluster,
-}) => {
+test('[VER-2] the ring shows two versions written apart as siblings, and one press merges them', {
+  tag: '@all',
+}, async ({ cluster }) => {
   const [first] = await cluster.open(1, { url: cluster.shop });
   const [second] = await cluster.open(1);
   await cluster.agreed();

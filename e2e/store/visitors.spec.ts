@@ -93,7 +93,7 @@ test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and 
   expect((await member.view()).members).toHaveLength(5);
 });
 
-test('[MEM-7] one press lets all visitors take part', async ({ cluster }) => {
+test('[MEM-7] one press lets all visitors take part', { tag: '@all' }, async ({ cluster }) => {
   const [member] = await cluster.open(1, { url: cluster.shop });
   await cluster.open(4);
   await cluster.agreed();

@@ -165,38 +165,38 @@ test('[SYNC-2] [SYNC-5] the writes of two tabs are unsynced until another browse
   }
 });
 
-test('[SIG-32] a host without a signaling server is named, but not one whose server is away', async ({
-  context,
-  files,
-  html,
-}, info) => {
-  const named =
-    /^SignalingError: there is no signaling server at .*signaling: false.*tabring serve.*Cloudflare Workers/;
-  const page = await newTab(context, files.url);
-  for (const status of [404, 405, 200]) {
-    files.status = status;
-    expect(await open(await load(page, files.url), {})).toMatch(named);
-  }
-  files.status = 502;
-  expect(await open(await load(page, files.url), {})).toBe('open');
-  // That node is a member now, and opens whatever the host answers.
-  files.status = 404;
-  expect(await open(await load(page, files.url), {})).toBe('open');
-  const alarm = () => page.evaluate(() => tabring.view().alarms.find(({ code }) => code === 'signaling')?.message);
-  await expect.poll(alarm).toMatch(/^there is no signaling server/);
+test(
+  '[SIG-32] a host without a signaling server is named, but not one whose server is away',
+  { tag: '@all' },
+  async ({ context, files, html }, info) => {
+    const named =
+      /^SignalingError: there is no signaling server at .*signaling: false.*tabring serve.*Cloudflare Workers/;
+    const page = await newTab(context, files.url);
+    for (const status of [404, 405, 200]) {
+      files.status = status;
+      expect(await open(await load(page, files.url), {})).toMatch(named);
+    }
+    files.status = 502;
+    expect(await open(await load(page, files.url), {})).toBe('open');
+    // That node is a member now, and opens whatever the host answers.
+    files.status = 404;
+    expect(await open(await load(page, files.url), {})).toBe('open');
+    const alarm = () => page.evaluate(() => tabring.view().alarms.find(({ code }) => code === 'signaling')?.message);
+    await expect.poll(alarm).toMatch(/^there is no signaling server/);
 
-  const file = info.outputPath('page.html');
-  await writeFile(file, html);
-  const fromDisk = await Promise.all([
-    newTab(context, pathToFileURL(file).href),
-    newTab(context, pathToFileURL(file).href),
-  ]);
-  expect(await open(fromDisk[0], {})).toMatch(named);
-  for (const each of fromDisk) expect(await open(each, { signaling: false })).toBe('open');
-  await agreed(fromDisk);
-});
+    const file = info.outputPath('page.html');
+    await writeFile(file, html);
+    const fromDisk = await Promise.all([
+      newTab(context, pathToFileURL(file).href),
+      newTab(context, pathToFileURL(file).href),
+    ]);
+    expect(await open(fromDisk[0], {})).toMatch(named);
+    for (const each of fromDisk) expect(await open(each, { signaling: false })).toBe('open');
+    await agreed(fromDisk);
+  },
+);
 
-test('[SIG-30] two documents of Firefox form a ring without a server', async ({ files }) => {
+test('[SIG-30] two documents of Firefox form a ring without a server', { tag: '@all' }, async ({ files }) => {
   const reason = Firefox.unavailable();
   if (reason !== undefined) return skip(reason);
   await using firefox = await Firefox.start();

@@ -41,13 +41,12 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
       'web/picture/',
       'web/replay/',
     ],
-    ...tests('sim/world', 'absurd', 'longest'),
+    ...tests('sim/world', 'absurd'),
     ...tests('src/collection/item', 'item.property', 'page-loads'),
-    ...tests('src/store', 'aborted-opening', 'large-reads', 'reopening.property'),
+    ...tests('src/store', 'aborted-opening', 'reopening.property'),
     ...tests('src/store', 'store-load', 'store-outages', 'store-visits'),
     ...tests('src/wire', 'codec.property'),
     ...tests('web/shop', 'cart-session', 'helper-shopping'),
-    ...tests('web/state', 'room-model'),
     // Real tabs.
     ...['e2e/compatibility/', 'e2e/faults/', 'e2e/store/'],
     ...specs('e2e', 'cuts'),
@@ -61,7 +60,11 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
   all: [
     ...['sim/experiments/', 'sim/histories/shop/', 'tests/robustness/siege/'],
     ...tests('sim/run', 'shrink'),
-    // Other browsers and networks.
+    // The largest values and messages.
+    ...tests('sim/world', 'longest'),
+    ...tests('src/store', 'large-reads'),
+    // Other browsers, networks and proxies.
+    ...tests('tests/servers', 'keeper-behind-proxy', 'proxies'),
     ...specs('e2e/compatibility', 'browsers'),
     ...specs('e2e/faults', 'namespaces', 'network'),
     ...specs('e2e/network', 'bootstrap', 'cloud', 'internet', 'keeper', 'local-network-access', 'no-route'),
@@ -69,6 +72,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     // Load, and the wording of errors.
     ...specs('e2e/store', 'bad-input', 'large-values', 'many-visitors', 'unresponsive'),
     // The demo in each theme, language and size.
+    ...tests('web/state', 'room-model'),
     ...specs('e2e/page', 'accessibility', 'budgets', 'classroom', 'docs-site', 'first-screen', 'invitations'),
     ...specs('e2e/page', 'languages', 'lessons', 'links', 'log', 'not-started', 'outages', 'page', 'phone'),
     ...specs('e2e/page', 'picture', 'regressions', 'ring', 'room-counts', 'scenes', 'status'),
