@@ -1,8 +1,8 @@
 /** Files on links of a limited speed, in visits that end halfway. */
 import { expect, test } from 'vitest';
 import { exportRoom, openSync } from '../index.ts';
-import { newDisk, until, within } from '../store/store.fixture.ts';
-import { MemoryHub } from '../testing/index.ts';
+import { newDisk, optionsOn, until, within } from '../store/store.fixture.ts';
+import { MemoryHub, MemoryStorage } from '../testing/index.ts';
 import { chunksOn, close, device, digestAt, digestOf, keeperOn, onLine, pass, photo, room } from './files.fixture.ts';
 import { locateFile, openTransfers } from './index.ts';
 import { chunkBytes } from './limits.ts';
@@ -150,4 +150,35 @@ test('[BLOB-8] an export without the keeper names the file whose bytes it lacks'
   await keeperOn(hub, kept);
   await pass(3000);
   expect(await within(exported())).toEqual({ failed: 0 });
+});
+
+test('[NET-30] slow readers share one window of the keeper, and each gets its file once and at full speed', async () => {
+  const [hub, kept] = [new MemoryHub(), newDisk()];
+  const [transport, bytesPerMs] = [hub.transport(), 50];
+  const send = transport.send.bind(transport);
+  const freeAt = new Map<string, number>();
+  const bytes = { sent: 0, queued: 0, mostQueued: 0 };
+  transport.send = (peer, given, lane) => {
+    if (lane !== 'bulk') return send(peer, given, lane);
+    const [message, now] = [given.slice(), performance.now()];
+    const arrivesAt = Math.max(freeAt.get(peer) ?? 0, now) + Math.ceil(message.length / bytesPerMs);
+    freeAt.set(peer, arrivesAt);
+    bytes.sent += message.length;
+    bytes.queued += message.length;
+    bytes.mostQueued = Math.max(bytes.mostQueued, bytes.queued);
+    setTimeout(() => {
+      bytes.queued -= message.length;
+      send(peer, message, lane);
+    }, arrivesAt - now);
+  };
+  await keeperOn(hub, kept, { ports: { ...optionsOn(hub, kept).ports, transport, storage: new MemoryStorage(kept) } });
+  const { a, devices } = await room(9, hub);
+  const file = await within(a.files.put(photo(8)));
+  await within(openSync(a.store).whenSynced());
+  await close(a);
+  const reads = Promise.all(devices.slice(1).map(({ files }) => files.get(file)));
+  const blobs = await within(reads, (1.1 * file.size) / bytesPerMs);
+  expect(blobs.map(({ size }) => size)).toEqual(Array(8).fill(file.size));
+  expect(bytes.sent / file.size).toBeCloseTo(8, 0);
+  expect(bytes.mostQueued).toBeLessThan(0.6 * bytes.sent);
 });

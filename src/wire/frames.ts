@@ -43,9 +43,6 @@ const longest = (flag: number): number => (flag === bulkFlag ? limits.messageByt
 /** Milliseconds without a chunk after which a message is given up, while others come on its link. */
 const stalledMs = 60_000;
 
-/** Sent messages of a busy lane are dropped this many at a time. */
-const sentKept = 64;
-
 interface Outgoing {
   readonly bytes: Uint8Array;
   readonly kind: FrameKind;
@@ -55,9 +52,7 @@ interface Outgoing {
 
 interface Queue {
   readonly flag: 0 | 1;
-  waiting: Outgoing[];
-  /** Index of the message that leaves next: taking from the front of a long list would be slow. */
-  head: number;
+  readonly waiting: Outgoing[];
   bytes: number;
 }
 
@@ -65,8 +60,8 @@ interface Queue {
 const frame = new Uint8Array(limits.frameBytes);
 
 export class FrameWriter {
-  readonly #control: Queue = { flag: 0, waiting: [], head: 0, bytes: 0 };
-  readonly #bulk: Queue = { flag: bulkFlag, waiting: [], head: 0, bytes: 0 };
+  readonly #control: Queue = { flag: 0, waiting: [], bytes: 0 };
+  readonly #bulk: Queue = { flag: bulkFlag, waiting: [], bytes: 0 };
 
   /** Bytes of messages that have not left yet. */
   get bytes(): number {
@@ -91,16 +86,17 @@ export class FrameWriter {
   }
 }
 
-/** Writes records of one lane into the frame. Returns where they end. */
+/** Writes records of one lane into the frame, and releases the messages that they complete. Returns where the records end. */
 function fill(queue: Queue, from: number): number {
   let at = from;
+  let completed = 0;
   for (;;) {
-    const message = queue.waiting[queue.head];
+    const message = queue.waiting[completed];
     if (message === undefined) break;
     const left = message.bytes.length - message.sent;
     const room = frame.length - at - headerBytes;
     // A message that fits into a frame of its own is not split: a chunk costs the other side a copy.
-    if (room <= 0 || (left > room && at > 0 && left <= limits.frameBytes - headerBytes)) return at;
+    if (room <= 0 || (left > room && at > 0 && left <= limits.frameBytes - headerBytes)) break;
 
     const length = Math.min(left, room);
     writeHeader(at, queue.flag, message, length);
@@ -109,16 +105,10 @@ function fill(queue: Queue, from: number): number {
     message.sent += length;
     message.parts++;
     queue.bytes -= length;
-    if (message.sent === message.bytes.length) queue.head++;
-    if (queue.head >= sentKept) dropSent(queue);
+    if (message.sent === message.bytes.length) completed++;
   }
-  dropSent(queue);
+  if (completed > 0) queue.waiting.splice(0, completed);
   return at;
-}
-
-function dropSent(queue: Queue): void {
-  queue.waiting.splice(0, queue.head);
-  queue.head = 0;
 }
 
 function writeHeader(at: number, lane: 0 | 1, message: Outgoing, length: number): void {

@@ -61,7 +61,7 @@ export interface SharedParts {
     bringsKeysOf(peer: NodeId): boolean;
     isBehindHub(peer: NodeId): boolean;
   };
-  readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;
+  readonly lines: Pick<Lines, 'isOverdue' | 'carried' | 'answerInTurn'>;
   readonly rest: {
     defers(peer: NodeId): boolean;
     readonly defersAll: boolean;

@@ -9,8 +9,9 @@ import type { Calls } from '../calls.ts';
 import type { Times } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import { limits, SLOWEST } from '../limits.ts';
-import type { Message } from '../message.ts';
+import type { Message, MessageOf } from '../message.ts';
 import type { Send } from '../ready.ts';
+import { AnswerQueue, type LongAnswer } from './answer-queue.ts';
 import { CarriedValues } from './carried-values.ts';
 import { lengthOf } from './contents.ts';
 import { Line, SHORT_BYTES } from './line.ts';
@@ -47,6 +48,7 @@ export class Lines {
   readonly carried: CarriedValues;
   readonly #parts: Parts;
   readonly #lines = new Map<NodeId, Line>();
+  readonly #answers = new AnswerQueue();
   /** The peers that may be due for a marker at the end of this step. */
   readonly #toMark = new Set<NodeId>();
 
@@ -74,6 +76,12 @@ export class Lines {
     const transitMs = id === undefined ? 0 : (line?.transitOf(id) ?? 0);
     const answeredBy = dueAt + transitMs + unseenMs;
     return env.now >= answeredBy && (isAck || !line?.isBringing(answeredBy));
+  }
+
+  /** Sends the answer when the link to the peer has room for it. Markers show the progress only of a direct link. */
+  answerInTurn(peer: NodeId, answer: LongAnswer): void {
+    if (this.#parts.nextHop(peer) === peer) this.#answers.add(peer, answer);
+    else answer.send(() => undefined);
   }
 
   /** The messages of a step as they leave. `mayWait`: the driver gathers them, and a marker would end that ([BATCH-2]). */
@@ -118,14 +126,21 @@ export class Lines {
   heard(from: NodeId, message: Message): void {
     const { env, nextHop } = this.#parts;
     if (nextHop(from) !== from) return;
-    if (message.type === 'pong') this.#lines.get(from)?.ponged(message, env.now);
+    if (message.type === 'pong') this.#ponged(from, message);
     else if (message.type === 'ping') this.#lineTo(from).pinged(message, env.now);
     else this.carried.note(from, message, { arrivedAt: env.now });
+  }
+
+  #ponged(peer: NodeId, pong: MessageOf<'pong'>): void {
+    const line = this.#lines.get(peer);
+    line?.ponged(pong, this.#parts.env.now);
+    this.#answers.progressed(peer, (id) => line?.transitOf(id) !== Number.POSITIVE_INFINITY);
   }
 
   /** The link has closed, and its messages are gone. */
   lost(peer: NodeId): void {
     this.#lines.delete(peer);
+    this.#answers.lost(peer);
     this.carried.lost(peer);
   }
 

@@ -190,7 +190,15 @@ export class ReplicaAnswers {
     });
   }
 
-  #load(from: NodeId, { id, key, dots, stores }: MessageOf<'load'>): void {
+  #load(from: NodeId, message: MessageOf<'load'>): void {
+    const { self, limits, lines, placement } = this.#env;
+    const bytes = Math.min(sizeOf(this.#replica.state(message.key).live), limits.partBytes);
+    if (from === self || !placement.isKept(self) || bytes <= limits.answerBytes) this.#sendValues(from, message);
+    else lines.answerInTurn(from, { id: message.id, bytes, send: (sent) => this.#sendValues(from, message, sent) });
+  }
+
+  /** `sent`: for an answer that has waited for its turn. That takes the bulk lane even if it is short, since a marker must follow it. */
+  #sendValues(from: NodeId, { id, key, dots, stores }: MessageOf<'load'>, sent?: () => void): void {
     const { out } = this.#env;
     const { carried } = this.#env.lines;
     const isAsked = ({ dot }: { dot: readonly [string, number] }): boolean => dots.some((other) => sameDot(other, dot));
@@ -207,9 +215,10 @@ export class ReplicaAnswers {
       // Watchers ask, too: versions that replaced those asked for are sent only once they are on disk ([WATCH-2]).
       const write = asked.length < dots.length ? this.#replica.uncommitted(key) : undefined;
       const answer = { type: 'loaded', id, ...partOf(state, versions), ...(stores && { key }) } as const;
-      if (write === undefined && found.some((version) => carried.isUnderWay(from, key, version)))
+      if (write === undefined && (sent || found.some((version) => carried.isUnderWay(from, key, version))))
         out.sendBehind(from, answer);
       else out.send(from, answer, write);
+      sent?.();
     });
   }
 

@@ -1,0 +1,62 @@
+/**
+ * The long answers that a kept node owes to its readers ([NET-30]). An answer is in memory until its link has carried it, and each reader
+ * asks for a whole window at once. So the readers share one window, and a further request waits here, before its values are read.
+ *
+ * The invariant: an answer waits only for earlier answers to the same reader, so a slow reader holds up no other.
+ * Tests: src/files/slow-lines.test.ts.
+ */
+import type { NodeId } from '../ids.ts';
+import { limits } from '../limits.ts';
+
+/** A reader's least share, two chunks of a file: one is on the link while the pong for the other returns. */
+const LEAST_BYTES = 524_288;
+/** Several windows of the shortest long answers. Further requests are dropped, and time out at their reader. */
+const WAITING_MAX = 256;
+
+export interface LongAnswer {
+  /** That of the request. */
+  readonly id: number;
+  readonly bytes: number;
+  /** Reads the values and sends them in the bulk lane. Calls `sent` in the step in which they leave. */
+  send(sent: () => void): void;
+}
+
+interface Reader {
+  readonly waiting: LongAnswer[];
+  readonly underWay: Map<LongAnswer, 'reading' | 'sent'>;
+}
+
+export class AnswerQueue {
+  readonly #readers = new Map<NodeId, Reader>();
+
+  add(peer: NodeId, answer: LongAnswer): void {
+    const reader: Reader = this.#readers.get(peer) ?? { waiting: [], underWay: new Map() };
+    this.#readers.set(peer, reader);
+    if (reader.waiting.length < WAITING_MAX) reader.waiting.push(answer);
+    this.#fill(reader);
+  }
+
+  /** The link to the peer has made progress. */
+  progressed(peer: NodeId, hasArrived: (id: number) => boolean): void {
+    const reader = this.#readers.get(peer);
+    if (reader === undefined) return;
+    for (const [answer, stage] of reader.underWay)
+      if (stage === 'sent' && hasArrived(answer.id)) reader.underWay.delete(answer);
+    this.#fill(reader);
+    if (reader.underWay.size === 0) this.#readers.delete(peer);
+  }
+
+  lost(peer: NodeId): void {
+    this.#readers.delete(peer);
+  }
+
+  #fill({ waiting, underWay }: Reader): void {
+    const share = Math.max(LEAST_BYTES, limits.windowBytes / this.#readers.size);
+    while ([...underWay.keys()].reduce((sum, { bytes }) => sum + bytes, 0) < share) {
+      const answer = waiting.shift();
+      if (answer === undefined) return;
+      underWay.set(answer, 'reading');
+      answer.send(() => underWay.set(answer, 'sent'));
+    }
+  }
+}
