@@ -65,7 +65,7 @@ import {
   isObject,
 } from './validation.ts';
 import { type HoldPort, holdPort } from './watches/hold-prefix.ts';
-import { termsOfWatch } from './watches/lent-values.ts';
+import { cipherOfWatch } from './watches/lent-values.ts';
 import { checkedWatch, type PrefixSource, watchPrefix } from './watches/watch-prefix.ts';
 import { watchValues } from './watches/watch-values.ts';
 
@@ -237,7 +237,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const source: PrefixSource<T> = {
       driver: parts.driver,
       codec,
-      ...termsOfWatch(parts.cipher, options),
+      cipher: cipherOfWatch(parts.cipher, options),
       session: parts.requests.session,
       unsynced: this[attachments].unsynced(),
       isUnsyncedOnDisk: (entry) => parts.isUnsyncedOnDisk(entry),

@@ -18,8 +18,6 @@ export interface KeyVersions {
   readonly values: readonly Uint8Array[];
   readonly dots: readonly string[];
   readonly context: Context;
-  /** Of a watch that makes the context when it is first read. */
-  readonly makeContext?: () => Context;
   /** Set if `values` lacks some, since they do not decrypt. */
   readonly error?: DecodeError;
 }
@@ -41,7 +39,7 @@ export function storedItemOf(key: string, versions: KeyVersions): StoredItem {
   return versions.error === undefined ? stored : storedItemIn(key, stateOf(key, stored));
 }
 
-/** It keeps no reference to its `KeyVersions`, so that decrypted bytes can be freed. */
+/** A watch makes a context when it is first read. An item keeps only that getter, so that the bytes of the values can be freed. */
 class WatchedItem implements StoredItem {
   readonly texts: readonly string[];
   readonly dots: readonly string[];
@@ -51,7 +49,7 @@ class WatchedItem implements StoredItem {
     this.texts = versions.values.map(textIn);
     // The copy of the dots has no spare room, which would take more memory than they do.
     this.dots = versions.dots.slice();
-    this.#context = versions.makeContext ?? versions.context;
+    this.#context = Object.getOwnPropertyDescriptor(versions, 'context')?.get ?? versions.context;
   }
 
   get context(): Context {

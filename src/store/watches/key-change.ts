@@ -11,50 +11,27 @@ import { decodedValue, decodeErrorOf } from '../requests/answers.ts';
 export interface Decoding<T> {
   readonly codec: Codec<T>;
   readonly cipher: Cipher;
-  /** The watcher is a collection (lent-values.ts). */
-  readonly isLent?: boolean;
-}
-
-/** An application may spread or clone a change, so its context is an own property. */
-function plainChange<T>(makeContext: () => Context): KeyChange<T> {
-  let assigned: Context | undefined;
-  return {
-    values: [],
-    dots: [],
-    get context() {
-      return assigned ?? makeContext();
-    },
-    set context(other) {
-      assigned = other;
-    },
-  };
-}
-
-/** An engine makes such an object far sooner than one with a getter of its own. */
-class LentChange<T> implements KeyChange<T> {
-  readonly values: T[] = [];
-  readonly dots: string[] = [];
-  readonly makeContext: () => Context;
-
-  constructor(makeContext: () => Context) {
-    this.makeContext = makeContext;
-  }
-
-  get context(): Context {
-    return this.makeContext();
-  }
 }
 
 /** `checked`: for a state that may be damaged. */
 export function changeOf<T>(
   key: string,
   state: KeyState<Version>,
-  { codec, cipher, isLent }: Decoding<T>,
+  { codec, cipher }: Decoding<T>,
   checked?: (state: KeyState<Version>) => KeyContext,
 ): KeyChange<T> {
   let context: Context | undefined;
-  const makeContext = (): Context => (context ??= encodeToken(key, checked?.(state) ?? state));
-  const change: KeyChange<T> = isLent ? new LentChange(makeContext) : plainChange(makeContext);
+  const change: KeyChange<T> = {
+    values: [],
+    dots: [],
+    get context() {
+      context ??= encodeToken(key, checked?.(state) ?? state);
+      return context;
+    },
+    set context(other) {
+      context = other;
+    },
+  };
   const causes: unknown[] = [];
   for (const version of state.live) {
     try {

@@ -16,7 +16,5 @@ export const borrowing = (bytes: ByteStore): ByteStore => ({
 const lending: Cipher = { ...plain, open: (_, stored) => stored };
 
 /** Decrypting makes new bytes anyway. */
-export function termsOfWatch(cipher: Cipher, options: object): { cipher: Cipher; isLent: boolean } {
-  const isLent = borrowsValues in options;
-  return { isLent, cipher: isLent && cipher === plain ? lending : cipher };
-}
+export const cipherOfWatch = (cipher: Cipher, options: object): Cipher =>
+  cipher === plain && borrowsValues in options ? lending : cipher;
