@@ -26,8 +26,6 @@ export interface Preference {
 /** The lists of a ring that are known so far: a memo of pure functions. */
 interface Lists {
   readonly preferences: (Preference | undefined)[];
-  /** In a small ring, partitions whose walks meet the members in the same order share one list. */
-  readonly byOrder: Map<string, Preference>;
   /** The members that wait for the second round of a walk: those on probation, unless all are. */
   readonly late: ReadonlySet<NodeId>;
   /** The partitions of which each node is a primary, in order. */
@@ -46,7 +44,6 @@ function listsOf(ring: Ring): Lists {
   const late = [...ring.members].flatMap(([node, { onProbation }]) => (onProbation ? [node] : []));
   const lists: Lists = {
     preferences: ring.owners.map(() => undefined),
-    byOrder: new Map(),
     late: new Set(late.length < ring.members.size ? late : []),
     partitions: undefined,
   };
@@ -56,26 +53,8 @@ function listsOf(ring: Ring): Lists {
 
 export function preferenceOf(ring: Ring, partition: Partition): Preference {
   const { preferences } = listsOf(ring);
-  preferences[partition] ??=
-    ring.members.size <= FEW_MEMBERS ? sharedList(ring, partition) : new PreferenceList(ring, partition);
+  preferences[partition] ??= new PreferenceList(ring, partition);
   return preferences[partition];
-}
-
-/** With more members, few partitions have the same order. */
-const FEW_MEMBERS = 5;
-
-function sharedList(ring: Ring, partition: Partition): Preference {
-  const { owners, members, partitions } = ring;
-  const met: NodeId[] = [];
-  for (let at = 0; at < partitions && met.length < members.size; at++) {
-    const owner = owners[(partition + at) % partitions] ?? '';
-    if (!met.includes(owner)) met.push(owner);
-  }
-  const { byOrder } = listsOf(ring);
-  const order = met.join();
-  const list = byOrder.get(order) ?? new PreferenceList(ring, partition);
-  byOrder.set(order, list);
-  return list;
 }
 
 class PreferenceList implements Preference {
