@@ -57,8 +57,8 @@ export class Outbox {
   }
 
   /** The message must not overtake any earlier one to this peer. */
-  sendBehind(to: NodeId, message: Message): void {
-    this.#effects.sends.push({ to, message, isBulk: true });
+  sendBehind(to: NodeId, message: Message, after?: number): void {
+    this.#effects.sends.push({ to, message, isBulk: true, ...(after !== undefined && { after }) });
   }
 
   reply(id: number, reply: ClientReply): void {

@@ -215,8 +215,8 @@ export class ReplicaAnswers {
       // Watchers ask, too: versions that replaced those asked for are sent only once they are on disk ([WATCH-2]).
       const write = asked.length < dots.length ? this.#replica.uncommitted(key) : undefined;
       const answer = { type: 'loaded', id, ...partOf(state, versions), ...(stores && { key }) } as const;
-      if (write === undefined && (sent || found.some((version) => carried.isUnderWay(from, key, version))))
-        out.sendBehind(from, answer);
+      if (sent || (write === undefined && found.some((version) => carried.isUnderWay(from, key, version))))
+        out.sendBehind(from, answer, write);
       else out.send(from, answer, write);
       sent?.();
     });
