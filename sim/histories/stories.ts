@@ -12,6 +12,7 @@ import { lockStories } from './lock-stories.ts';
 import { type Page, roomName, storedAfterMs } from './page.ts';
 import { sleep, within } from './platform/clock.ts';
 import { rescueStories } from './rescue-stories.ts';
+import { retryStories } from './retry-stories.ts';
 import { sleepStories } from './sleep-stories.ts';
 import { kept, type Story, unkept } from './story.ts';
 import type { World } from './world.ts';
@@ -42,6 +43,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...groupStories,
   ...lockStories,
   ...sleepStories,
+  ...retryStories,
   ...cutStories,
 
   '[PUT-18] [YJS-3] in a group, edits on a silent line outlast a killed tab': kept(async (world) => {

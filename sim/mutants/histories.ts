@@ -10,6 +10,26 @@ export const histories: readonly Mutant[] = [
     inHistories: { check: 'kept-unread', story: '[KEEP-14] phones that unlock together read the kept puts' },
   },
   {
+    name: 'histories: retries wake the keeper twice a minute',
+    file: 'retry-policy.ts',
+    find: 'retries < quickRetries',
+    replace: 'true',
+    inHistories: {
+      check: 'stays-awake',
+      story: '[RETRY-3] [RETRY-5] a room sleeps while a shown photo is missing, which shows when its phone returns',
+    },
+  },
+  {
+    name: 'histories: a keeper does not announce free space',
+    file: 'repair/free-space.ts',
+    find: '!rest.isAsleep(peer)',
+    replace: 'false',
+    inHistories: {
+      check: 'stays-unsynced',
+      story: '[RETRY-2] [RETRY-5] a full room sleeps, and takes the refused keys when another device frees space',
+    },
+  },
+  {
     name: 'histories: an heir drops the data of a closed tab',
     file: 'repair/inheritance.ts',
     find: 'states.map(',

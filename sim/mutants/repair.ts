@@ -62,8 +62,8 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a write that a full disk refused is never sent again',
     file: 'repair/refusing-peers.ts',
-    find: 'return this.#env.now < (this.#pauses.get(peer)?.until ?? Number.NEGATIVE_INFINITY);',
-    replace: 'return this.#pauses.has(peer);',
+    find: 'if (pausedAt === undefined) return false;',
+    replace: 'if (refusals >= 0) return this.#breakers.has(peer);',
     test: 'sim/scenarios/hints.test.ts',
   },
   {

@@ -4,12 +4,13 @@
  */
 import type { Context, Receipt, Versions } from '../api/api.ts';
 import { ClosedError, DecodeError, KeyError, SiblingsTooLargeError } from '../api/errors.ts';
+import { ReadRetries } from '../store/extensions/read-retries.ts';
 import { type Edit, KeyEdits } from './key-edits.ts';
 import type { KeyStore } from './key-store.ts';
 import { Registry } from './registry.ts';
 
-/** Milliseconds until a key is read again that could not be read, or was out of reach. */
-const retryMs = 3000;
+/** Milliseconds until a key is read whose watcher has not reported an edit. */
+const editCheckMs = 3000;
 
 /** The last thing that the watcher has learnt. */
 export type Reading =
@@ -49,7 +50,8 @@ class SharedWatch {
   readonly #store: KeyStore<unknown>;
   readonly #key: string;
   readonly #end = new AbortController();
-  #retry: ReturnType<typeof setTimeout> | undefined;
+  /** Set while the key cannot be read, or is out of reach. */
+  #retries: ReadRetries | undefined;
   #editCheck: ReturnType<typeof setTimeout> | undefined;
 
   static of(store: KeyStore<unknown>, key: string): SharedWatch {
@@ -66,7 +68,7 @@ class SharedWatch {
 
   close(): void {
     this.#end.abort();
-    clearTimeout(this.#retry);
+    this.#retries?.stop();
     clearTimeout(this.#editCheck);
   }
 
@@ -105,8 +107,13 @@ class SharedWatch {
   /** `retry` runs later, unless there is another reading until then. */
   #publish(reading: Reading, retry: (() => Promise<void>) | undefined): void {
     if (this.#end.signal.aborted) return;
-    clearTimeout(this.#retry);
-    if (retry !== undefined) this.#retry = setTimeout(retry, retryMs);
+    if (retry === undefined) {
+      this.#retries?.stop();
+      this.#retries = undefined;
+    } else {
+      this.#retries ??= new ReadRetries(this.#store);
+      this.#retries.schedule([this.#key], () => void retry());
+    }
     this.reading = reading;
     this.edits.read(reading);
     this.#tell();
@@ -116,7 +123,7 @@ class SharedWatch {
     const { reading, edits } = this;
     if (this.#end.signal.aborted) return;
     clearTimeout(this.#editCheck);
-    if (edits.awaitsReading) this.#editCheck = setTimeout(() => this.#readEdits(), retryMs);
+    if (edits.awaitsReading) this.#editCheck = setTimeout(() => this.#readEdits(), editCheckMs);
     if (reading === undefined) return;
     // A listener may make an edit.
     for (const listener of this.listeners) listener(this.withEdits(reading), edits.error);

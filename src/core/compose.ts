@@ -55,6 +55,7 @@ import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
 import { ChunkHandOff } from './repair/chunk-hand-off.ts';
 import { Forgetting } from './repair/forgetting.ts';
+import { FreeSpace } from './repair/free-space.ts';
 import { HandOff } from './repair/hand-off.ts';
 import { Hints } from './repair/hints.ts';
 import { Inheritance } from './repair/inheritance.ts';
@@ -247,6 +248,7 @@ export function compose(options: NodeOptions) {
     answers,
     handOff,
     refusing,
+    freeSpace: new FreeSpace(env),
     writer,
     budget,
     loads,
@@ -283,7 +285,7 @@ export function compose(options: NodeOptions) {
       isWriting: (key) => heldPuts.isWriting(key) || puts.isWriting(key) || putPages.isWriting(key),
       refill: (owner, key, known) => refills.add(owner, key, known),
       isRefilling: (owner, key) => outgoing.has(owner, key, 'repair'),
-      isRefusing: (owner) => refusing.isPaused(owner),
+      refusing,
       uploads: new FileUploads({ env, refusing, unsynced, refills }),
       isPulling: (key) => pulls.isUnderWay(env.placement.partitionOf(key)),
     }),

@@ -401,7 +401,7 @@ export type Relayed =
       /** For each of the asker's `runs`, how many of its first keys are left out of `entries`, since they are the same here. */
       readonly omitted?: readonly number[];
     }
-  /** Asks for these keys; each comes as a `store`. */
+  /** Asks for these keys; each comes as a `store`. Without keys, it says that the sender's disk may have space again ([RETRY-2]). */
   | {
       readonly type: 'want';
       readonly id: number;

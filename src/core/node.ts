@@ -263,8 +263,9 @@ export class RingNode {
         // With a prefix, a client asks for all keys, which a node knows only when it has read its disk ([KEY-8]).
         if (message.prefix !== undefined) return loader.whenAllKnown(() => syncAnswers.receive(from, message));
         return syncAnswers.receive(from, message);
-      case 'descend':
       case 'want':
+        return message.keys.length > 0 ? syncAnswers.receive(from, message) : this.#reactions.peerHasSpace(from);
+      case 'descend':
       case 'synced':
         return syncAnswers.receive(from, message);
       case 'compared':
@@ -322,7 +323,8 @@ export class RingNode {
   /** An answer goes to the part that asked. If the call has ended, the answer is dropped. */
   #answer(from: NodeId, answer: Answer): void {
     const { env, callers, refusing, budget } = this.#parts;
-    if (answer.type === 'stored') refusing.clear(from);
+    // A keeper takes edits while it refuses files.
+    if (answer.type === 'stored' && !env.placement.isKept(from)) refusing.resume(from);
     budget.answered(answer.id, from);
     env.calls.answered(answer.id, from);
     const purpose = env.calls.purpose(answer.id);

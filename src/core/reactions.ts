@@ -7,7 +7,7 @@ import type { Subsystems } from './compose.ts';
 import type { NodeId } from './ids.ts';
 import type { MessageOf, StatusReport } from './message.ts';
 import { foundedAt } from './ring/history.ts';
-import { keptNodesOf } from './ring/kept.ts';
+import { keeperZone, keptNodesOf } from './ring/kept.ts';
 import type { SlicedWork } from './slices.ts';
 import type { Opened, StoredEntries } from './storage.ts';
 
@@ -133,13 +133,26 @@ export class Reactions {
     const changes = complete ? replica.changesOf(write) : [];
     const undone = complete ? [] : replica.changesOf(write);
     this.#parts.rest.keysChanged(changes);
-    if (undone.length > 0) this.#parts.rest.stir();
+    // A tab must fetch the refused keys again. Tabs bring them to a keeper unasked.
+    if (undone.length > 0 && env.zone !== keeperZone) this.#parts.rest.stir();
     replica.ended(write, complete, env.now);
     this.#parts.unsynced.writeEnded(write, undone);
     this.#parts.feeds.stored(changes);
     this.#parts.holds.writeEnded(write, complete);
     // After the replica: the comparison that follows a pull needs the trees with this write.
     this.#parts.pulls.writeEnded(write, complete);
+    if (complete) this.#parts.freeSpace.committed(changes);
+    else this.#parts.freeSpace.refused(undone);
+    if (undone.length > 0) this.#parts.sync.diskRefused();
+  }
+
+  /** The peer's disk may take the copies that it has refused. Hints and unsynced keys follow by their own timers. */
+  peerHasSpace(peer: NodeId): void {
+    const { refusing, sync, prefixWatches } = this.#parts;
+    if (refusing.refusalsOf(peer) === 0) return;
+    refusing.resume(peer);
+    sync.compareNow(peer);
+    prefixWatches.compareWith(peer);
   }
 
   /** A link has come up, or carries answers again. The peer may have missed any `status` until now. */
@@ -476,9 +489,9 @@ export class Reactions {
 
   /** Repeats or gives up the sends and writes that are overdue. */
   #retryTransfers(): void {
-    const { watches, holds, chunks, lines, uplink, outgoing } = this.#parts;
+    const { watches, refusing, holds, chunks, lines, uplink, outgoing } = this.#parts;
     watches.remind();
-    for (const part of [holds, chunks, lines, uplink, outgoing]) part.tick();
+    for (const part of [refusing, holds, chunks, lines, uplink, outgoing]) part.tick();
   }
 
   /** The witnesses come first: a new keeper makes keys unsynced again, and the node is then not in step. */

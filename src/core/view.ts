@@ -166,6 +166,8 @@ export interface SyncView {
   readonly heardAt: number | undefined;
   /** The present wall time in ms by the clock of another device, if one has told it. */
   readonly otherWall: number | undefined;
+  /** How often in a row the keeper's disk has refused this node's copies. */
+  readonly keeperRefusals: number;
   /** The nodes that are not known to be on this device, and have not left. `unseenMs` is Infinity if this node has never met one. */
   readonly others: readonly {
     readonly id: NodeId;
@@ -184,6 +186,7 @@ export function syncViewOf({
   detector,
   membership,
   uptime,
+  refusing,
 }: Subsystems): SyncView {
   const nodes = new Set([...env.ring.members.keys(), ...env.ring.out, ...env.reach.reached()]);
   const others = [...nodes]
@@ -202,6 +205,7 @@ export function syncViewOf({
     freshness: freshness.state,
     heardAt: freshness.heardAt,
     otherWall: uptime.otherWall(env.now),
+    keeperRefusals: devices.keeper === undefined ? 0 : refusing.refusalsOf(devices.keeper),
     others,
   };
 }

@@ -1,9 +1,12 @@
 /** The URL of a file while a component shows it: the part that React and Lit share ([BLOB-9]). */
+import { chunkKey } from '../core/file-keys.ts';
 import type { Store } from '../index.ts';
+import { ReadRetries } from '../store/extensions/read-retries.ts';
 import type { FileProgress, FileReference } from './api.ts';
 import { FileError } from './errors.ts';
+import { recordKey } from './keys.ts';
+import { chunkBytes } from './limits.ts';
 import { openFiles } from './open-files.ts';
-import { pause } from './transfer.ts';
 
 /** A file as a component sees it. Without a store or a reference, all fields are undefined. */
 export interface FileUrl {
@@ -17,8 +20,8 @@ export interface FileUrl {
 
 export const noFile: FileUrl = { url: undefined, error: undefined, progress: undefined };
 
-/** In ms. The pause between two attempts doubles up to `most`, which leaves a visit of 20 s several attempts. */
-const retry = { least: 500, most: 4000 };
+const mayPass = (error: unknown): boolean =>
+  error instanceof FileError && (error.reason === 'unreachable' || error.reason === 'deleted');
 
 /** Calls `show` with each new state, until the returned function is called. */
 export function showFile(store: Store<unknown>, reference: FileReference, show: (state: FileUrl) => void): () => void {
@@ -27,20 +30,27 @@ export function showFile(store: Store<unknown>, reference: FileReference, show: 
   const tell = (state: Partial<FileUrl>): void => {
     if (!signal.aborted) show({ ...noFile, ...state });
   };
-  const load = async (): Promise<void> => {
-    let error: unknown;
-    const onProgress = (progress: FileProgress): void => tell({ progress, error });
-    for (let ms = retry.least; ; ms = Math.min(2 * ms, retry.most)) {
-      try {
-        return tell({ url: await openFiles(store).url(reference, { signal, onProgress }) });
-      } catch (failure) {
-        if (!(failure instanceof FileError && ['unreachable', 'deleted'].includes(failure.reason))) throw failure;
-        error = failure;
-        tell({ error });
+  let retries: ReadRetries | undefined;
+  const load = async (lastError?: unknown): Promise<void> => {
+    let nextChunk: string[] = [];
+    const onProgress = (progress: FileProgress): void => {
+      nextChunk = [chunkKey(reference.id, Math.floor(progress.loaded / chunkBytes))];
+      tell({ progress, error: lastError });
+    };
+    try {
+      tell({ url: await openFiles(store).url(reference, { signal, onProgress }) });
+    } catch (error) {
+      tell({ error });
+      if (mayPass(error) && !signal.aborted) {
+        retries ??= new ReadRetries(store);
+        return retries.schedule([recordKey(reference.id), ...nextChunk], () => void load(error));
       }
-      await pause(ms, signal);
     }
+    retries?.stop();
   };
-  load().catch((error: unknown) => tell({ error }));
-  return () => shown.abort();
+  void load();
+  return () => {
+    shown.abort();
+    retries?.stop();
+  };
 }

@@ -6,6 +6,7 @@
  */
 
 import { fileOf, isChunk } from '../core/file-keys.ts';
+import { wakingRetryDelay } from '../core/retry-policy.ts';
 import { type NodeView, releasePrefix, type Store } from '../index.ts';
 import type { Entry } from './catalog.ts';
 import { deleteFile, freeChunks } from './delete.ts';
@@ -15,7 +16,6 @@ import { read, type Transfer, withTransfer } from './transfer.ts';
 
 /** In ms. A sweep waits from this long to twice as long, so that the deleting tab, or one other tab, does the work. */
 const sweepAfterMs = 2000;
-const retryAfterMs = 30_000;
 /** In ms. A closed tab that was opened again has had this long to pass on its manifests. */
 const inheritedAfterMs = 5000;
 
@@ -32,11 +32,16 @@ export class Sweeper {
   /** The uploads of closed tabs of this browser profile, and when their node was last seen to wait for an heir. */
   readonly #orphans = new Map<string, number>();
   #timer: ReturnType<typeof setTimeout> | undefined;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+  #retries = 0;
   #lastSweep = Promise.resolve();
 
   constructor(store: Store<unknown>) {
     this.#store = store;
-    store.closed.addEventListener('abort', () => clearTimeout(this.#timer));
+    store.closed.addEventListener('abort', () => {
+      clearTimeout(this.#timer);
+      clearTimeout(this.#retry);
+    });
     store.addEventListener('membership', () => this.#noteOrphans());
     store.addEventListener('change', ({ detail: { key } }) => {
       if (isChunk(key) && this.#isDeleted(key)) this.#sweepIn(sweepAfterMs);
@@ -79,7 +84,17 @@ export class Sweeper {
   #sweep(failed: readonly string[]): void {
     this.#lastSweep = this.#lastSweep
       .then(() => withTransfer(this.#store, {}, (transfer) => this.#free(transfer, failed)))
-      .catch(() => this.#sweepIn(retryAfterMs));
+      .then(
+        () => this.#swept(true),
+        () => this.#swept(false),
+      );
+  }
+
+  /** The retry has its own timer, so that it delays no sweep after a further deletion. */
+  #swept(isComplete: boolean): void {
+    clearTimeout(this.#retry);
+    if (isComplete || this.#store.closed.aborted) this.#retries = 0;
+    else this.#retry = setTimeout(() => this.#sweepIn(sweepAfterMs), wakingRetryDelay(this.#retries++));
   }
 
   async #free(transfer: Transfer, failed: readonly string[]): Promise<void> {

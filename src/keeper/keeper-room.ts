@@ -72,6 +72,8 @@ export class KeeperRoom {
   #node: RoomNode | undefined;
   /** As the last node has left the storage. */
   #usedBytes: number | undefined;
+  /** The same; 0 unless the room was at its limit. */
+  #overflows = 0;
   /** Resolves when all earlier runs have closed their files. */
   #ended: Promise<void> = Promise.resolve();
   /** The runs that have not. */
@@ -127,12 +129,12 @@ export class KeeperRoom {
 
   /** Whether the node has refused a write because the room is at its limit. */
   get isFull(): boolean {
-    return this.#run?.storage.isAtLimit ?? false;
+    return this.#run?.storage.isAtLimit ?? this.overflows > 0;
   }
 
-  /** How often it has done so since it was opened. */
+  /** How often it has done so since it was opened. The count outlasts the node while its tabs stay. */
   get overflows(): number {
-    return this.#run?.storage.overflows ?? 0;
+    return this.#run?.storage.overflows ?? (this.hasSleepingTabs ? this.#overflows : 0);
   }
 
   /** Undefined until a node has opened. */
@@ -179,6 +181,7 @@ export class KeeperRoom {
     const run = this.#run;
     if (run === undefined) return;
     this.#usedBytes = run.storage.usedBytes;
+    this.#overflows = this.isFull ? this.overflows : 0;
     if ((this.view()?.keys ?? this.record.keys) !== this.record.keys) this.#save();
     else this.saveIfDue();
     run.stop.abort();
@@ -352,9 +355,8 @@ export class KeeperRoom {
       needed: () => this.#host.needed(this),
       quiet: () => {
         if (this.silentMs === 0) return;
-        // Only the open node can tell its tabs why it refuses their writes ([SYNC-9]).
-        const isRefusing = this.isFull || this.problem() !== undefined;
-        if (!isRefusing || this.links.live.length === 0) this.#host.quiet(this);
+        // Only the open node notices that a failing disk works again.
+        if (this.problem() === undefined || this.links.live.length === 0) this.#host.quiet(this);
       },
     });
     return this.#node;

@@ -125,6 +125,8 @@ function careForKeeper(parts: StoreParts, wish: KeepWish): KeeperCare {
     transport: parts.host.ports.transport,
     now: () => parts.driver.deadlines.now(),
     reachesKeeper: () => parts.node.syncView().others.some(isKeeper),
+    refusedCopies: () => parts.node.syncView().keeperRefusals,
+    closed: parts.driver.closed,
     unsynced: () => parts.attachments.unsynced().size,
     lost: (isWanted: boolean) => void parts.driver.request({ kind: 'keeper-lost', isWanted }).catch(() => undefined),
     changed: () => parts.sync.changed(),

@@ -167,6 +167,7 @@ export const walls = {
       'src/sync',
       'src/store/{open-store,store,server-of-page,settings,validation}.ts',
       'src/store/requests/answers.ts',
+      'src/store/extensions/read-retries.ts',
     ],
     tests: [
       'src/bindings/{react,lit}.ts',
@@ -199,8 +200,8 @@ export const walls = {
     imports: [
       'src/index.ts',
       'src/async/subscribers.ts',
-      'src/core/{file-keys,client-requests}.ts',
-      'src/store/extensions/{attachments,document-tools,file-port,free-offer,up-to-date}.ts',
+      'src/core/{file-keys,client-requests,retry-policy}.ts',
+      'src/store/extensions/{attachments,document-tools,file-port,free-offer,read-retries,up-to-date}.ts',
       hashes,
     ],
     tests: [

@@ -6,10 +6,11 @@
  * Scenarios: sim/scenarios/holds.test.ts. docs/decisions/holding.md has the reasons.
  */
 
-import { backoff } from '../backoff.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { HoldRequest } from '../client-requests.ts';
 import type { PrefixView, ViewListener } from '../prefix/prefix-clients.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
+import { retryDelay, wakingRetryDelay } from '../retry-policy.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Alive, StoredEntries } from '../storage.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
@@ -17,14 +18,15 @@ import { Hold, type HoldParts } from './hold.ts';
 import { type HoldReason, LastingPrefixes } from './lasting-prefixes.ts';
 
 interface Parts extends HoldParts {
+  readonly env: HoldParts['env'] & Needs<'rest'>;
   readonly loader: Pick<EntryLoader, 'whenKnown' | 'whenAllKnown' | 'hasAllOf'>;
   /** Writes the node's note, with `toStore`. */
   note(): void;
   released(prefix: string): void;
 }
 
-/** In ms. A disk that is nearly full takes the node's small notes, and refuses the same keys again. */
-const RESTORE_PAUSE = { least: 1000, most: 60_000 };
+/** In ms. If the disk refuses nothing for so long after the holds have made up for a refusal, it has recovered. */
+const RECOVERED_MS = 60_000;
 
 /** A reply that waits for a write. */
 interface Wait {
@@ -47,8 +49,8 @@ export class Holds {
   #isDiskBehind = false;
   /** The number of values that the disk had lost by then. */
   #losses = 0;
-  /** When the holds may next make up for it, and how often they have done so in a row. */
-  #restore = { at: 0, retries: 0 };
+  /** When the holds have last made up for it, and how often before that. Undefined once the disk has recovered. */
+  #restore: { readonly at: number; readonly retries: number } | undefined;
   /** Whether this node was in the ring when it began to leave. */
   #leavesRing: boolean | undefined;
 
@@ -251,14 +253,21 @@ export class Holds {
     this.#parts.firstKeys.tick();
     for (const wait of this.#waits) if (wait.until !== undefined && env.now >= wait.until) this.#endWait(wait, false);
     const isBehind = this.#isDiskBehind || this.#losses !== replica.losses.count;
-    if (!isBehind || !replica.isOpen || replica.isRefusing || env.now < this.#restore.at) return;
-    const retries = env.now < this.#restore.at + RESTORE_PAUSE.most ? this.#restore.retries + 1 : 0;
-    this.#restore = { at: env.now + backoff(RESTORE_PAUSE, retries), retries };
+    if (!isBehind && this.#restore && env.now >= this.#restore.at + RECOVERED_MS) this.#restore = undefined;
+    if (!isBehind || !replica.isOpen || replica.isRefusing || !this.#mayRestore) return;
+    this.#restore = { at: env.now, retries: this.#restore ? this.#restore.retries + 1 : 0 };
     this.#isDiskBehind = false;
     this.#losses = replica.losses.count;
     if (this.#holds.size > 0) note();
     for (const [prefix, hold] of this.#holds) env.slices.begin(`restore ${prefix}`, hold.restore());
     this.reassign();
+  }
+
+  /** A disk that is nearly full takes the node's small notes, and refuses the same keys again. */
+  get #mayRestore(): boolean {
+    const { now, reach, rest } = this.#parts.env;
+    const delay = reach.linked().some((peer) => rest.isAsleep(peer)) ? wakingRetryDelay : retryDelay;
+    return this.#restore === undefined || now >= this.#restore.at + delay(this.#restore.retries);
   }
 
   /** A key is no longer `heldOnly` if this node owns it, or has to hand it over since it is released. */

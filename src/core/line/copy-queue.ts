@@ -49,6 +49,9 @@ export const isLong = (copy: Copy): boolean => classOf(copy) >= LONG;
 /** Short copies go first, and within a class the awaited ones. */
 const rankOf = (copy: Copy): number => 2 * classOf(copy) + (copy.isAwaited ? 0 : 1);
 
+const shortestFirst = (copies: ReadonlyMap<string, Copy>): Copy[] =>
+  [...copies.values()].sort((a, b) => a.bytes - b.bytes);
+
 const WINDOW = {
   /** One copy is on the link while the one before is being committed. */
   leastCopies: 2,
@@ -125,11 +128,15 @@ export class CopyQueue {
     return removed;
   }
 
-  /** The copies that fit into the window, up to the length `longest`. They are under way from now on. */
-  take(mostBytes: number, longest: number): Copy[] {
+  /**
+   * The copies that fit into the window, up to the length `longest`. They are under way from now on.
+   * `mostCopies` is finite for a peer that is short of space. The shortest copies then go first, since deletions make room for the others.
+   */
+  take(mostBytes: number, longest: number, mostCopies = Number.POSITIVE_INFINITY): Copy[] {
     const taken: Copy[] = [];
     for (const copies of this.#waiting) {
-      for (const copy of copies.values()) {
+      for (const copy of Number.isFinite(mostCopies) ? shortestFirst(copies) : copies.values()) {
+        if (this.#underWay.size >= mostCopies) return taken;
         if (copy.bytes > longest || !this.#hasRoom(copy, mostBytes)) return taken;
         if (this.#underWay.has(copy.key)) continue;
         copies.delete(copy.key);

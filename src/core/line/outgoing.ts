@@ -43,7 +43,7 @@ interface Parts {
   readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;
   readonly uplink: Pick<Uplink, 'longestFor' | 'begin'>;
   readonly values: Pick<ValueReader, 'read'>;
-  readonly refusing: { refused(peer: NodeId): void };
+  readonly refusing: { refused(peer: NodeId): void; stored(peer: NodeId): void; windowOf(peer: NodeId): number };
   stateOf(key: string): KeyState;
   isAwaited(key: string): boolean;
   takesOffers(peer: NodeId): boolean;
@@ -110,14 +110,14 @@ export class Outgoing implements CallOwner {
   stepped(): void {
     if (!this.#hasChanged) return;
     this.#hasChanged = false;
-    const { env, uplink } = this.#parts;
+    const { env, uplink, refusing } = this.#parts;
     // All peers share this node's uplink, and a kept node passes long values on.
     const feedsKeptNode = [...this.#queues].some(
       ([peer, { hasLongCopies }]) => hasLongCopies && env.placement.isKept(peer),
     );
     for (const [to, queue] of [...this.#queues]) {
       const longest = feedsKeptNode && !env.placement.isKept(to) ? env.limits.answerBytes : uplink.longestFor(to);
-      const copies = queue.take(env.reach.windowTo(to), longest);
+      const copies = queue.take(env.reach.windowTo(to), longest, refusing.windowOf(to));
       // The peer that has waited longest gets the next turn.
       if (copies.some(isLong) && this.#queues.delete(to)) this.#queues.set(to, queue);
       for (const copy of copies) this.#begin(to, queue, copy);
@@ -206,6 +206,7 @@ export class Outgoing implements CallOwner {
     const { env, stateOf } = this.#parts;
     const { to, queue, copy, state, lacksValue } = transfer;
     const outcome = { kind: 'stored', state, lacksValue } as const;
+    this.#parts.refusing.stored(to);
     if (!lacksValue) env.unsynced.committed(to, copy.key, state.seen);
     const next = queue.waiting(copy.key);
     const isNeedless = next !== undefined && satisfies(copy, next) && merge(state, stateOf(copy.key)) === state;

@@ -247,6 +247,10 @@ export class PrefixWatch {
     for (const source of this.#sources.values()) source.compareAgain();
   }
 
+  compareWith(peer: NodeId): void {
+    if (this.#sink.kind === 'replica') this.#sources.get(peer)?.compareAll();
+  }
+
   // What the watch asks
 
   #goOn(): void {

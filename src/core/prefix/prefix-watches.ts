@@ -69,6 +69,11 @@ export class PrefixWatches {
     for (const source of this.#atHolder(peer)) source.renewNow();
   }
 
+  /** Makes the holds find again what the peer lacks. */
+  compareWith(peer: NodeId): void {
+    for (const watch of this.#owners.keys()) watch.compareWith(peer);
+  }
+
   isCheckingHolder(peer: NodeId): boolean {
     return this.#atHolder(peer).some(({ isCurrent, isSilent }) => !isCurrent && !isSilent);
   }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { RefusingPeers } from './refusing-peers.ts';
 
 const peer = 'aaaaaaaaaaaa';
+const awake = { defers: () => false, asleepUntil: () => Number.NEGATIVE_INFINITY };
 
 /** How long the peer is held back after a refusal at this time. */
 function pause(refusing: RefusingPeers, env: { now: number }, now: number): number {
@@ -12,7 +13,7 @@ function pause(refusing: RefusingPeers, env: { now: number }, now: number): numb
 }
 
 test('[STO-11] a peer whose disk refuses gets pauses that double, up to half a minute', () => {
-  const env = { now: 0 };
+  const env = { now: 0, rest: awake };
   const refusing = new RefusingPeers(env);
   const pauses: number[] = [];
   for (let now = 0; pauses.length < 7; now += 100_000) pauses.push(pause(refusing, env, now));
@@ -20,7 +21,7 @@ test('[STO-11] a peer whose disk refuses gets pauses that double, up to half a m
 });
 
 test('[STO-11] refusals of what was sent together count as one, and an accepted copy ends the pause', () => {
-  const env = { now: 0 };
+  const env = { now: 0, rest: awake };
   const refusing = new RefusingPeers(env);
   const isPausedAt = (now: number): boolean => {
     env.now = now;
@@ -28,6 +29,17 @@ test('[STO-11] refusals of what was sent together count as one, and an accepted 
   };
   for (env.now of [0, 10, 20]) refusing.refused(peer);
   expect([999, 1000].map(isPausedAt)).toEqual([true, false]);
-  refusing.clear(peer);
+  refusing.stored(peer);
   expect(pause(refusing, env, 5000)).toBe(1000);
+});
+
+test('[RETRY-1] after three retries, a sleeping keeper is left alone for minutes, or until it wakes', () => {
+  let wokeAt = Number.POSITIVE_INFINITY;
+  const env = { now: 0, rest: { defers: () => true, asleepUntil: () => wokeAt } };
+  const refusing = new RefusingPeers(env);
+  const seconds = Array.from({ length: 8 }, () => pause(refusing, env, env.now) / 1000);
+  expect(seconds).toEqual([1, 2, 4, 300, 600, 1200, 1800, 1800]);
+  refusing.refused(peer);
+  wokeAt = ++env.now;
+  expect(refusing.isPaused(peer)).toBe(false);
 });

@@ -151,6 +151,19 @@ export class Sync {
     }
   }
 
+  /** The peers drop their other copies after a refusal, so no comparison waits for them. The next regular round asks again. */
+  diskRefused(): void {
+    for (const peer of this.#busyRounds.keys()) this.#due.delete(peer);
+    for (const session of [...this.#sessions.values()]) {
+      if (session.wanted.size === 0) continue;
+      for (const key of session.wanted.keys()) session.lacked.add(this.#replica.place(key).partition);
+      for (const [partition, { want }] of exchangesOf(session))
+        if (want.splice(0).length > 0) session.lacked.add(partition);
+      session.wanted.clear();
+      this.#pump(session);
+    }
+  }
+
   /** Storage was opened again: comparisons under way are void. */
   clear(): void {
     this.#sessions.clear();
@@ -299,7 +312,8 @@ export class Sync {
     session.stages.set(partition, exchange);
     session.moved ||= push.length > 0 || exchange.want.length > 0;
     // While the disk refuses writes, nothing is asked for: it would be the same keys again and again.
-    if (this.#replica.isRefusing && exchange.want.splice(0).length > 0) session.lacked.add(partition);
+    const isRefusing = this.#replica.isRefusing || session.lacked.size > 0;
+    if (isRefusing && exchange.want.splice(0).length > 0) session.lacked.add(partition);
     if (push.length > 0 && this.#refusing.isPaused(session.peer)) exchange.result = 'refused';
     else for (const wanted of push) this.#push(session, partition, exchange, wanted);
     this.#pump(session);
@@ -434,8 +448,10 @@ export class Sync {
     const pause = backoff({ least: times.syncAgain, most: times.syncInterval }, rounds);
     if (!moved) this.#busyRounds.delete(peer);
     else this.#busyRounds.set(peer, rounds + 1);
+    const isRefused = lacked.size > 0 || this.#refusing.isPaused(peer);
     // A comparison that became due during the round is not put off.
-    if ((moved || this.#leavesKeptNodePartial(session)) && !this.#due.has(peer)) this.#due.set(peer, now + pause);
+    if (((moved && !isRefused) || this.#leavesKeptNodePartial(session)) && !this.#due.has(peer))
+      this.#due.set(peer, now + pause);
     this.#begin(peer);
   }
 

@@ -39,7 +39,7 @@ const KEYS_UNDER_WAY = 16;
 const ROUNDS_FOR_OWNERS = 4;
 
 interface Parts {
-  readonly env: Needs<'out' | 'timers' | 'placement' | 'reach' | 'crowd' | 'storing'>;
+  readonly env: Needs<'out' | 'timers' | 'placement' | 'reach' | 'crowd' | 'storing' | 'rest'>;
   readonly replica: Replica;
   readonly loader: Pick<EntryLoader, 'whenAllKnown'>;
   readonly devices: Devices;
@@ -55,8 +55,7 @@ interface Parts {
   refill(owner: NodeId, key: string, known: readonly Dot[]): void;
   /** Whether such a refill has not ended yet. */
   isRefilling(owner: NodeId, key: string): boolean;
-  /** Whether the owner's disk has just refused a write ([STO-11]). */
-  isRefusing(owner: NodeId): boolean;
+  readonly refusing: { isPaused(peer: NodeId): boolean; restart(peer: NodeId): void };
   /** Whether this node is copying the key's partition in pages ([AE-7]). */
   isPulling(key: string): boolean;
 }
@@ -106,8 +105,8 @@ export class Confirmations {
 
   /** A put that is under way brings the key by itself. */
   #send(witness: NodeId, key: string, known: readonly Dot[] = []): void {
-    const { env, unsynced, uploads, refill, isRefusing, isWriting } = this.#parts;
-    if (unsynced.stateOf(key).seen.length === 0 || isRefusing(witness) || isWriting(key)) return;
+    const { env, unsynced, uploads, refill, refusing, isWriting } = this.#parts;
+    if (unsynced.stateOf(key).seen.length === 0 || refusing.isPaused(witness) || isWriting(key)) return;
     if (uploads.covers(key)) uploads.send(witness, key, known);
     else if (env.storing.isOwner(witness, key)) refill(witness, key, known);
   }
@@ -121,8 +120,8 @@ export class Confirmations {
 
   /** If all other owners of a key stay away, as those of lost phones do, the next member keeps a copy until they have it ([XFER-1]). */
   #sendToStandIn(witness: NodeId, { page, rounds }: Asking): void {
-    const { env, devices, unsynced, uploads, refill, isRefilling, isRefusing, isWriting } = this.#parts;
-    if (devices.by !== 'devices' || rounds < ROUNDS_FOR_OWNERS || isRefusing(witness)) return;
+    const { env, devices, unsynced, uploads, refill, isRefilling, refusing, isWriting } = this.#parts;
+    if (devices.by !== 'devices' || rounds < ROUNDS_FOR_OWNERS || refusing.isPaused(witness)) return;
     const isAtHand = (node: NodeId): boolean => env.reach.isUsable(node) && devices.isWitness(node);
     for (const { key } of page) {
       if (!unsynced.keys.has(key) || uploads.covers(key) || isWriting(key) || isRefilling(witness, key)) continue;
@@ -186,7 +185,9 @@ export class Confirmations {
 
   /** A witness that takes no questions gets the key at once, since its rounds are rare. */
   #tellOf(key: string, peer: NodeId, asking: Asking): void {
-    const { devices, unsynced } = this.#parts;
+    const { devices, unsynced, refusing, isWritingHeld } = this.#parts;
+    // A new edit may fit where a file did not.
+    if (!devices.isHere(peer) && !isWritingHeld(key)) refusing.restart(peer);
     if (!devices.answers(peer)) this.#send(peer, key);
     else if (!devices.isHere(peer) || !unsynced.keys.get(key)?.isHeard) asking.queue.add(key);
   }
@@ -201,7 +202,8 @@ export class Confirmations {
   }
 
   #ask(peer: NodeId, asking: Asking): void {
-    const { env, devices, unsynced } = this.#parts;
+    const { env, devices, unsynced, refusing } = this.#parts;
+    if (!devices.isHere(peer) && refusing.isPaused(peer)) return;
     if (asking.until > 0 && env.now >= asking.until) this.#giveUpPage(asking);
     if (asking.until === 0 && env.now >= asking.roundAt) this.#beginRound(peer, asking);
     if (asking.until === 0 && devices.answers(peer)) this.#sendPage(peer, asking);
@@ -227,10 +229,18 @@ export class Confirmations {
     asking.roundAt = devices.isHere(peer) ? Number.POSITIVE_INFINITY : env.now + pauseMs;
     let underWay = 0;
     for (const key of keys.keys()) {
-      if (unsynced.files.isAt(peer, key)) continue;
+      if (unsynced.files.isAt(peer, key) || this.#isRoutine(peer, key)) continue;
       const isLong = sizeOf(replica.state(key).live) > SHORT_BYTES;
       if (!isRefilling(peer, key) || (isLong && underWay++ < KEYS_UNDER_WAY)) asking.queue.add(key);
     }
+  }
+
+  /** If this node lacks the writes, its question cannot bring them to the witness. A tab that has named them also reports their arrival. */
+  #isRoutine(peer: NodeId, key: string): boolean {
+    const { env, devices, unsynced } = this.#parts;
+    const { seen = [], isHeard } = unsynced.keys.get(key) ?? {};
+    const mayWait = !devices.isHere(peer) && (isHeard ? env.rest.defers(peer) : env.rest.isAsleep(peer));
+    return mayWait && !includes(unsynced.stateOf(key).seen, seen);
   }
 
   #sendPage(peer: NodeId, asking: Asking): void {

@@ -11,7 +11,9 @@
 import type { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { ServerTrouble } from '../../api/server-trouble.ts';
+import { onUserActivity } from '../../async/user-activity.ts';
 import { backoff } from '../../core/backoff.ts';
+import { loginRetryDelay } from '../../core/retry-policy.ts';
 import { serverClock } from '../../secret/server-clock.ts';
 import type { ClientMessage } from '../../signaling/client-messages.ts';
 import { type PeerName, parseServerMessage, type Signal } from '../../signaling/protocol.ts';
@@ -115,6 +117,7 @@ export class SignalingClient {
   #trouble: SignalingError | undefined;
   #serverTrouble: ServerTrouble | undefined;
   #refusals = { count: 0, since: 0 };
+  #userActedAt = 0;
   #isAway = false;
   /** Whether the page itself forbids the server: waiting is no use. */
   #isForbidden = false;
@@ -135,7 +138,21 @@ export class SignalingClient {
       this.#stopped.signal,
       (directive) => this.#lost({ kind: 'policy', directive }),
     );
+    onUserActivity(this.#stopped.signal, () => this.#userActed());
     this.#connect(events.offer?.());
+  }
+
+  #userActed(): void {
+    const waitsLong = this.#refusedDelayMs > retryMs.most;
+    this.#userActedAt = performance.now();
+    if (waitsLong) this.check();
+  }
+
+  /** The least delay after a refusal that only a login or the operator can end ([RETRY-4]). */
+  get #refusedDelayMs(): number {
+    const { count, since } = this.#refusals;
+    const mayPass = count === 0 || this.#serverTrouble === 'down' || this.#trouble?.reason === 'taken';
+    return mayPass ? 0 : loginRetryDelay(performance.now() - Math.max(since, this.#userActedAt));
   }
 
   /** Names the joining node, once it is known. The first socket, which takes a few round trips, is on its way before that. */
@@ -373,7 +390,8 @@ export class SignalingClient {
     if (welcomed && performance.now() - this.#welcomedAt > steadyMs) this.#failures = 0;
     const isFirst = welcomed && this.#failures === 0;
     this.#closeSockets();
-    const delay = withJitter(Math.min(this.#hurriedDelayMs, backoff(retryMs, this.#failures)));
+    const usualMs = Math.min(this.#hurriedDelayMs, backoff(retryMs, this.#failures));
+    const delay = withJitter(Math.max(usualMs, this.#refusedDelayMs));
     this.#failures = Math.min(this.#failures + 1, 10);
     this.#timer = setTimeout(() => this.#retry(), delay);
     if (!isFirst) this.#setState('connecting');

@@ -5,6 +5,7 @@ import type { KeeperLink, TransportPort } from '../../api/ports.ts';
 import type { Context } from '../../api/request-options.ts';
 import type { Search } from '../../core/client-requests.ts';
 import type { RingNode } from '../../core/node.ts';
+import { keeperZone } from '../../core/ring/kept.ts';
 import { copiedWrites } from '../../core/version/copy.ts';
 import type { KeyContext } from '../../core/version/state.ts';
 import type { Driver } from '../../runtime/driver.ts';
@@ -32,6 +33,11 @@ export interface FilePort extends Pick<RingNode, 'chunks' | 'unsentOf' | 'isAske
   /** The wall time in ms by the clock of another device, if one has told it. */
   otherWall(): number | undefined;
   keeper(): KeeperLink | undefined;
+  /** The peers that answer. */
+  reached(): NodeId[];
+  reachesKeeper(): boolean;
+  /** Calls the listener when the key's owners report other versions, or another quorum. Returns a function that ends this. */
+  onChange(key: string, listener: () => void): () => void;
 }
 
 export const createFilePort = (
@@ -58,6 +64,24 @@ export const createFilePort = (
   isPassing: () => node().env.options.join === 'visit',
   otherWall: () => node().syncView().otherWall,
   keeper: () => transport.keeper?.(),
+  reached() {
+    const { reach } = node().env;
+    return reach.reached().filter((peer) => reach.isUsable(peer));
+  },
+  reachesKeeper: () =>
+    node()
+      .syncView()
+      .others.some(({ zone, isReached }) => isReached && zone === keeperZone),
+  onChange(key, listener) {
+    if (driver.closed.aborted) return () => undefined;
+    let last: string | undefined;
+    return driver.watch(key, (reply) => {
+      if (reply.kind !== 'watch') return;
+      const state = JSON.stringify([reply.outcome.siblings.map(({ dot }) => dot), reply.outcome.quorum]);
+      if (state !== last) listener();
+      last = state;
+    });
+  },
   chunks: () => node().chunks(),
   unsentOf: (file) => node().unsentOf(file),
   isAskedToHold: (prefix) => node().isAskedToHold(prefix),

@@ -8,16 +8,17 @@ import type { StoreOptions } from '../../api/api.ts';
 import { KeepError } from '../../api/errors.ts';
 import { isReplaced } from '../../api/link-replaced.ts';
 import type { KeeperLink, TransportPort } from '../../api/ports.ts';
+import { onUserActivity } from '../../async/user-activity.ts';
 import type { Alarm } from '../../core/alarms.ts';
-import { backoff } from '../../core/backoff.ts';
+import { loginRetryDelay, retryDelay, wakingRetryDelay } from '../../core/retry-policy.ts';
 import { describeValue } from '../validation.ts';
 import { isToken } from './keep.ts';
 import { keepError, refusalError } from './keeper-errors.ts';
 
 /** In ms. */
 const wait = {
-  /** After a refusal. */
-  again: { least: 2000, most: 60_000 },
+  /** A user who acts after so long may be about to log in. */
+  idle: 30_000,
   /** For the application's token, and the server's answer. */
   answer: 15_000,
   /** For the link to a keeper that has the room. */
@@ -32,6 +33,9 @@ interface Host {
   readonly transport: TransportPort;
   now(): number;
   reachesKeeper(): boolean;
+  /** How often in a row the keeper's disk has refused this node's copies. */
+  refusedCopies(): number;
+  readonly closed: AbortSignal;
   unsynced(): number;
   /** The server's keeper does not have the room. */
   lost(isWanted: boolean): void;
@@ -43,9 +47,14 @@ export class KeeperCare {
   readonly #wish: KeepWish;
   #askAt = 0;
   #refusals = 0;
+  #refusedCopies = 0;
+  /** When the user has last acted, or the server had last refused nothing. */
+  #activeAt = 0;
   #hasToldLoss = false;
   /** The keeper's count of refused writes: its last one, and that at the last time when it had all keys. */
   readonly #overflows = { last: 0, past: 0 };
+  /** Holds until all keys are kept, or the link ends. A further question would wake the room, whose new node has refused nothing yet. */
+  #isAtLimit = false;
   /** Since when the keeper has been linked, or not, without a key becoming synced. */
   #standstill = { since: 0, isReached: false, unsynced: 0 };
   trouble: { readonly kind: 'refused' | 'full'; readonly alarm: Alarm } | undefined;
@@ -53,6 +62,19 @@ export class KeeperCare {
   constructor(host: Host, wish: KeepWish) {
     this.#host = host;
     this.#wish = wish;
+    onUserActivity(host.closed, () => this.#userActed());
+  }
+
+  #userActed(): void {
+    const now = this.#host.now();
+    if (this.trouble && now - this.#activeAt >= wait.idle) this.#askSoon();
+    this.#activeAt = now;
+  }
+
+  /** The answer may be another one now, unless the room's secret was replaced. */
+  #askSoon(): void {
+    if (Number.isFinite(this.#askAt)) this.#askAt = 0;
+    this.#refusals = 0;
   }
 
   /** Runs when links change, when a first key becomes unsynced, and once a second. */
@@ -60,16 +82,20 @@ export class KeeperCare {
     const host = this.#host;
     const keeper = host.transport.keeper?.();
     if (keeper === undefined) return;
-    if (host.transport.signaling() !== 'open' || keeper.state === 'none') return this.#disconnected(keeper);
     const isReached = host.reachesKeeper();
+    this.#isAtLimit &&= isReached;
+    if (host.transport.signaling() !== 'open' || keeper.state === 'none') return this.#disconnected(keeper);
     const stillMs = this.#stillMs(isReached);
     // After a new secret, the server may say so before the linked keeper has followed.
     const isUnkept = keeper.state === 'offered' && !isReached;
     if (isUnkept && !this.#hasToldLoss && !isReplaced(host.transport)) host.lost(isWished(this.#wish));
     this.#hasToldLoss = isUnkept;
     if (isReached && host.unsynced() === 0) return this.#allIsKept();
+    const refusedCopies = host.refusedCopies();
+    if (refusedCopies > this.#refusedCopies && this.trouble === undefined) this.#askSoon();
+    this.#refusedCopies = refusedCopies;
     const isDue = isReached
-      ? keeper.state === 'kept' && stillMs >= wait.progress
+      ? keeper.state === 'kept' && stillMs >= wait.progress && !this.#isAtLimit
       : isWished(this.#wish) && (isUnkept ? this.#isWorthKeeping : stillMs >= wait.link);
     if (isDue && host.now() >= this.#askAt) void this.#ask(keeper, isReached);
   }
@@ -83,6 +109,8 @@ export class KeeperCare {
     this.#askAt = 0;
     this.#refusals = 0;
     this.#overflows.past = this.#overflows.last;
+    this.#refusedCopies = 0;
+    this.#isAtLimit = false;
     this.#report(undefined);
   }
 
@@ -98,6 +126,7 @@ export class KeeperCare {
     const before = this.#standstill;
     const hasMoved =
       isReached !== before.isReached || (isReached && (unsynced < before.unsynced || before.unsynced === 0));
+    if (isReached !== before.isReached) this.#askSoon();
     this.#standstill = { since: hasMoved ? now : before.since, isReached, unsynced };
     return now - this.#standstill.since;
   }
@@ -114,14 +143,22 @@ export class KeeperCare {
     }
     const { refusal, overflows = 0 } = answer;
     // A keeper that has opened the room again counts from 0.
-    const hasOverflowed = overflows > 0 && overflows !== this.#overflows.past;
+    const hasOverflowed = overflows > 0 && (overflows !== this.#overflows.past || this.#refusedCopies > 0);
     this.#overflows.last = overflows;
     let error = 'error' in answer ? answer.error : undefined;
     if (refusal !== undefined) error = refusalError(refusal);
-    else if (isReached && hasOverflowed && host.unsynced() > 0) error = keepError('too-large');
-    this.#askAt =
-      refusal === 'replaced' ? Number.POSITIVE_INFINITY : host.now() + backoff(wait.again, this.#refusals++);
+    else if (isReached && hasOverflowed && host.unsynced() > 0) {
+      error = keepError('too-large');
+      this.#isAtLimit = true;
+    }
+    this.#askAt = refusal === 'replaced' ? Number.POSITIVE_INFINITY : host.now() + this.#nextDelay(isReached);
     this.#report(error);
+  }
+
+  #nextDelay(isReached: boolean): number {
+    const [now, retries] = [this.#host.now(), ++this.#refusals];
+    if (retries === 1) this.#activeAt = now;
+    return isReached ? wakingRetryDelay(retries) : Math.max(retryDelay(retries), loginRetryDelay(now - this.#activeAt));
   }
 
   async #token(): Promise<string | undefined> {

@@ -1,0 +1,81 @@
+/** Tabs that wait for space, a photo or a readable value. The room sleeps meanwhile, and the wait ends with its cause. */
+import assert from 'node:assert/strict';
+import { listenToKey } from '../../src/bindings/shared-watch.ts';
+import { abandonUpload, expectSleep, limitRoom, showPhotos } from './idle.ts';
+import type { Page, PageOptions } from './page.ts';
+import { sleep, until } from './platform/clock.ts';
+import { kept, type Story } from './story.ts';
+import type { World } from './world.ts';
+
+const putLong = ({ tab, store }: Page, key: string, length: number) => tab.do(() => store.put(key, '.'.repeat(length)));
+
+/** Bo's ballast fills half of the room. Ada has more items than fit into the rest. */
+async function fullRoom(world: World, options?: PageOptions) {
+  await limitRoom(world, 300_000);
+  const bo = await world.open(await world.found(), undefined, options);
+  await putLong(bo, 'ballast', 150_000);
+  await world.synced(bo);
+  const ada = await world.open(world.addDevice(), undefined, options);
+  for (let at = 0; at < 30; at++) await putLong(ada, `item/${at}`, 5000);
+  await expectSleep(world);
+  assert.equal(ada.state.keeper, 'full');
+  return { ada, bo };
+}
+
+export const retryStories: Readonly<Record<string, Story>> = {
+  '[RETRY-2] [RETRY-5] a full room sleeps, and takes the refused keys when another device frees space': kept(
+    async (world) => {
+      const { ada, bo } = await fullRoom(world);
+      // The wake has caused an attempt before there is space.
+      const ballast = await bo.tab.do(() => bo.store.get('ballast'));
+      await sleep(4000);
+      assert.equal(ada.state.keeper, 'full');
+      await bo.tab.do(() => ballast && bo.store.delete('ballast', { context: ballast.context }));
+      await world.synced(ada, 4000);
+      assert.ok(await until(() => ada.state.keeper === 'connected', 2000));
+    },
+  ),
+
+  '[RETRY-1] [SYNC-9] an idle tab in a full room tries a few keys in ten minutes, and goes on saying why': kept(
+    async (world) => {
+      // The end of a probation would change the ring, and so wake the room.
+      const { ada, bo } = await fullRoom(world, { join: 'now' });
+      await bo.tab.close();
+      await expectSleep(world);
+      const { wakes } = world.server;
+      let refusals = 0;
+      world.wiretap.listeners.push((_node, _input, { sends }) => {
+        refusals += sends.filter(({ message }) => message.type === 'refused').length;
+      });
+      assert.ok(!(await until(() => ada.state.keeper !== 'full', 600_000)));
+      assert.ok(world.server.wakes - wakes <= 2 && refusals <= 4, `${refusals} refusals`);
+      await limitRoom(world, 1_000_000);
+      await world.synced(ada, 10_000);
+    },
+  ),
+
+  '[RETRY-3] [RETRY-5] a room sleeps while a shown photo is missing, which shows when its phone returns': kept(
+    async (world) => {
+      const tablet = await world.open(await world.found());
+      const { device, photo } = await abandonUpload(world);
+      const photos = showPhotos(tablet);
+      await expectSleep(world);
+      assert.equal(Object(photos.get(photo.name)?.error).reason, 'unreachable');
+      await world.synced(await world.open(device));
+      assert.ok(await until(() => photos.get(photo.name)?.url !== undefined, 5000));
+    },
+  ),
+
+  '[RETRY-3] a room sleeps while a shown key cannot be decoded, which shows when it is replaced': kept(
+    async (world) => {
+      const [ada, bo] = [await world.open(await world.found()), await world.open(world.addDevice())];
+      const receipt = await bo.tab.do(() => bo.store.bytes.put('key', Uint8Array.of(123)));
+      const states: string[] = [];
+      ada.tab.call(() => listenToKey(ada.store, 'key', ({ state }) => states.push(state)));
+      await expectSleep(world);
+      assert.equal(states.at(-1), 'failed');
+      await bo.tab.do(() => receipt && bo.store.put('key', 1, { context: receipt.context }));
+      assert.ok(await until(() => states.at(-1) === 'ready', 2000));
+    },
+  ),
+};

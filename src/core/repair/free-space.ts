@@ -1,0 +1,27 @@
+/** Tells the peers when a disk that has refused a write may have space again ([RETRY-2]). They pause until then: see refusing-peers.ts. */
+import type { Needs } from '../capabilities/needs.ts';
+import type { StoredChange } from '../replica/key-writes.ts';
+import { sizeOf } from '../version/state.ts';
+
+const shrinks = ({ before, after }: StoredChange): boolean => sizeOf(after?.live ?? []) < sizeOf(before?.live ?? []);
+
+export class FreeSpace {
+  readonly #env: Needs<'out' | 'reach' | 'rest'>;
+  /** `all`: the disk has even refused a write without keys. A disk that is nearly full still takes those. */
+  #refuses: 'nothing' | 'keys' | 'all' = 'nothing';
+
+  constructor(env: Needs<'out' | 'reach' | 'rest'>) {
+    this.#env = env;
+  }
+
+  refused(changes: readonly StoredChange[]): void {
+    if (this.#refuses !== 'all') this.#refuses = changes.length === 0 ? 'all' : 'keys';
+  }
+
+  committed(changes: readonly StoredChange[]): void {
+    const { out, reach, rest } = this.#env;
+    if (this.#refuses === 'nothing' || (this.#refuses === 'keys' && !changes.some(shrinks))) return;
+    this.#refuses = 'nothing';
+    for (const peer of reach.linked()) if (!rest.isAsleep(peer)) out.send(peer, { type: 'want', id: 0, keys: [] });
+  }
+}

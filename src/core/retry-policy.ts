@@ -1,0 +1,24 @@
+/**
+ * When to try again after a definite refusal, or after "no node has it" ([RETRY-1]). The caller waits for an event that could change
+ * the answer. These delays, all in ms, are the fallback for changes that no event reports. docs/decisions/retries.md lists the callers.
+ */
+import { backoff } from './backoff.ts';
+
+const firstMs = 1000;
+const lastMs = 30_000;
+/** These retries are over before the room falls asleep. */
+const quickRetries = 3;
+const firstWakeMs = 300_000;
+const lastWakeMs = 1_800_000;
+
+/** The delay after so many retries, if the next one wakes no keeper. */
+export const retryDelay = (retries: number): number => backoff({ least: firstMs, most: lastMs }, retries);
+
+/** The delay after so many retries, if the next one would wake the keeper or keep it awake. */
+export const wakingRetryDelay = (retries: number): number =>
+  retries < quickRetries
+    ? retryDelay(retries)
+    : backoff({ least: firstWakeMs, most: lastWakeMs }, retries - quickRetries);
+
+/** The least delay if the server has refused a tab. No event reports a login, but one gets less likely the longer the user is idle. */
+export const loginRetryDelay = (idleMs: number): number => Math.min(firstWakeMs, idleMs / 10);
