@@ -4,7 +4,6 @@ import { createServer as createSecureServer } from 'node:https';
 import { isIPv6, type ListenOptions } from 'node:net';
 import type { Certificate } from './certificate.ts';
 import { HttpLimiter } from './http-limiter.ts';
-import { collectGarbageWhenIdle } from './memory.ts';
 import { pageHandler } from './page.ts';
 import { Service, type ServiceOptions } from './service.ts';
 import { StaticFiles } from './static-files.ts';
@@ -91,8 +90,6 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     ownFiles?.close();
     throw error;
   }
-  // A collection of a keeper's heap would stop all its rooms ([SLEEP-7]).
-  const stopCollecting = options.keeper ? () => undefined : collectGarbageWhenIdle(server);
   const address = server.address();
   const boundPort = address !== null && typeof address === 'object' ? address.port : port;
   const place = stunPlace(options.stun ?? {}, host, boundPort);
@@ -113,7 +110,6 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     stun,
     async close() {
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-      stopCollecting();
       signaling.close();
       server.closeAllConnections();
       await Promise.all([closed, stunServer?.close()]);
