@@ -52,7 +52,7 @@ export interface StoreOptions<T> {
    */
   app?: string;
   /**
-   * The `ws://` or `wss://` address of the signaling server ([SIG-1]); default: the address in the page's
+   * The URL of the signaling server ([SIG-1]): `ws(s)://`, `http(s)://`, or relative to the page. Default: the address in the page's
    * `<meta name="tabring-signaling">`, else the root of the page's own server ([SIG-45]). Stored data of a room
    * without a secret belongs to this host and path: with another address, the tab is a new node.
    *

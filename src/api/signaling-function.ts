@@ -7,9 +7,11 @@ export type SignalingFunction = () => string | URL | Promise<string | URL>;
 /** Rejects with a SignalingError, which does not quote the address: that may have a token. */
 export async function addressFrom(signaling: SignalingFunction): Promise<URL> {
   try {
-    const address = String(await signaling());
-    if (isSocketAddress(address)) return new URL(address);
-    throw new TypeError('it must return a ws:// or wss:// address');
+    const given = await signaling();
+    // A result without a slash is most likely the token alone.
+    const address = /[/:]/.test(String(given)) && socketAddressOf(given);
+    if (address) return address;
+    throw new TypeError("it must return a URL, such as 'wss://shop.example/?token=…' or '/sync/?token=…'");
   } catch (cause) {
     throw Object.assign(failed(cause instanceof Error ? cause.message : String(cause)), { cause });
   }
@@ -22,10 +24,20 @@ export function throwUnanswered(): never {
 const failed = (why: string): SignalingError =>
   new SignalingError('refused', `signaling() has failed (${why}): check the network, the login, and that function`);
 
-export function isSocketAddress(given: unknown): boolean {
+/** A host without a scheme, such as `shop.example`, would be taken for a file of the page's folder. */
+const bareHost = /^[\w-]+(\.[\w-]+)+(:\d+)?([/?#]|$)/;
+
+/** The ws: or wss: form of a URL that may be relative to the page or worker ([SIG-45]). Undefined if it names no server. */
+export function socketAddressOf(given: unknown): URL | undefined {
+  const text = String(given).trim();
+  const isRelative = typeof given === 'string' && text !== '' && !bareHost.test(text);
+  // The URL of a worker from a blob contains that of its origin.
+  const base = globalThis.document?.baseURI ?? globalThis.location?.href?.replace(/^blob:(?=http)/, '');
   try {
-    return ['ws:', 'wss:'].includes(new URL(String(given)).protocol);
+    const address = new URL((isRelative && base ? new URL(text, base) : new URL(text)).href.replace(/^http/, 'ws'));
+    address.hash = '';
+    return ['ws:', 'wss:'].includes(address.protocol) ? address : undefined;
   } catch {
-    return false;
+    return undefined;
   }
 }

@@ -59,7 +59,7 @@ function serverOf(signaling: NonNullable<Options['signaling']>): string | boolea
   if (typeof signaling === 'function') return true;
   if (signaling === false) return false;
   try {
-    const { host, pathname } = new URL(signaling, globalThis.location?.href);
+    const { host, pathname } = new URL(signaling, globalThis.document?.baseURI ?? globalThis.location?.href);
     return host + pathname;
   } catch {
     return String(signaling);

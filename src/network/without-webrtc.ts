@@ -9,9 +9,15 @@ import { channelConnections } from './links/channel-connection.ts';
 import type { Roster } from './links/roster.ts';
 import { type MakeConnection, webRtcConnections } from './webrtc/connection.ts';
 
-const message =
+const ofPage =
   'This browser has no WebRTC, and no server keeps this room, so this tab cannot reach other devices. If the device is in Lockdown Mode, ' +
   'exclude this website from it. Otherwise check whether a setting or an extension turns WebRTC off.';
+
+const ofWorker =
+  'A worker has no WebRTC, and no server keeps this room, so this store cannot reach other devices. Pass `keep: true` and use a server ' +
+  'with a keeper, or open the store in a page.';
+
+const message = 'WorkerGlobalScope' in globalThis ? ofWorker : ofPage;
 
 const unsupported = (): UnsupportedError => new UnsupportedError('RTCPeerConnection', message);
 

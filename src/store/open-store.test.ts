@@ -155,7 +155,7 @@ test('[API-3] a signal that closes a store leaves no unhandled rejection', async
 });
 
 test.each([
-  [{}, /ports\.transport must be .*tabring\/testing.* RTCPeerConnection/],
+  [{}, /ports\.\w+ must be .*tabring\/testing.* (WebSocket|indexedDB)/],
   [{ storge: new MemoryStorage() }, /ports must not have "storge": did you mean storage/],
   [{ transport: new MemoryHub().transport() }, /ports\.storage must be .* indexedDB/],
   [{ transport: new MemoryHub() }, /ports\.transport must be an object with start\(\)/],

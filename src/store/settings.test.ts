@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoreOptions } from '../api/api.ts';
 import { createSecret } from '../secret/keys.ts';
 import { parseClientMessage } from '../signaling/client-messages.ts';
@@ -27,7 +27,7 @@ test('R and W that are not given fit a smaller N', () => {
 
 test.each([
   [{ room: '' }, /room/],
-  [{ signaling: 'http://localhost' }, /signaling/],
+  [{ signaling: 'ftp://localhost' }, /signaling/],
   [{ signaling: 'nonsense' }, /signaling/],
   [{ weight: 0 }, /weight/],
   [{ zone: 'z'.repeat(257) }, /zone/],
@@ -63,6 +63,26 @@ test('the signaling server is the root of the server that the page came from, un
   expect(() => asGiven({ room: 'r' })).toThrow(/^there is no signaling server .*file:.*three ways out/);
   expect(asGiven({ room: 'r', signaling: false })).toMatchObject({ signaling: false });
   vi.unstubAllGlobals();
+});
+
+test.each<[string, unknown, string | undefined]>([
+  ['https://shop.example/list/', '/sync/?key=1', 'wss://shop.example/sync/?key=1'],
+  ['https://shop.example/list/#/r/x', './', 'wss://shop.example/list/'],
+  ['https://shop.example/list/', 'sync', 'wss://shop.example/list/sync'],
+  ['https://shop.example/', '//signal.example', 'wss://signal.example/'],
+  ['https://shop.example/', new URL('http://localhost:7420/#/r/x'), 'ws://localhost:7420/'],
+  ['blob:https://shop.example/4711', '/sync/', 'wss://shop.example/sync/'],
+  ['chrome-extension://clipper/work.js', 'https://shop.example', 'wss://shop.example/'],
+  ['chrome-extension://clipper/work.js', '/sync/', undefined],
+  ['https://shop.example/', '127.0.0.1:7420', undefined],
+  ['https://shop.example/', '', undefined],
+  ['https://shop.example/', null, undefined],
+])('[SIG-45] at %s, the option %j names the server %s', (page, signaling, server) => {
+  vi.stubGlobal('location', new URL(page));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const read = () => asGiven(Object({ room: 'r', signaling })).signaling;
+  if (server === undefined) expect(read).toThrow('signaling must be a URL');
+  else expect(read()).toBe(server);
 });
 
 test('with a transport and a storage of its own a store needs no signaling server; the page’s storage is named after it', () => {

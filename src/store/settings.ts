@@ -3,7 +3,7 @@ import type { Codec, StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { iceRefusal, iceServersIn, iceServersRule } from '../api/ice-servers.ts';
 import { NoSignalingServer } from '../api/no-signaling-server.ts';
-import { isSocketAddress } from '../api/signaling-function.ts';
+import { socketAddressOf } from '../api/signaling-function.ts';
 import { isSignal } from '../async/on-abort.ts';
 import { defaultOptions, type NodeOptions } from '../core/config.ts';
 import { isStoreId } from '../core/ids.ts';
@@ -80,8 +80,8 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
       (ports?.transport && ports.storage) !== undefined ||
       given === false ||
       typeof given === 'function' ||
-      isSocketAddress(given),
-    'a ws:// or wss:// address, a function that returns one, or false for a room without a server',
+      (isAbsolute(given) && socketAddressOf(given) !== undefined),
+    "a URL such as 'wss://shop.example' or '/sync/', a function that returns one, or false for a room without a server",
   ],
   secret: [
     isSecret,
@@ -126,7 +126,7 @@ export function asGiven<T>(options: StoreOptions<T>): StoreOptions<T> {
     const value: unknown = optionOf(options, name as keyof StoreOptions<T>);
     if (value === undefined) return [];
     if (name === 'iceServers') return [[name, copied(value)]];
-    return [[name, name === 'signaling' && value !== false && typeof value !== 'function' ? String(value) : value]];
+    return [[name, name === 'signaling' ? resolved(value) : value]];
   });
   // Without a prototype, an option that was left out is undefined, whatever scripts have added to all objects.
   const given = { __proto__: null, room: '', signaling: serverOfPage(), ...Object.fromEntries(entries) };
@@ -134,6 +134,14 @@ export function asGiven<T>(options: StoreOptions<T>): StoreOptions<T> {
     if (name in given && !isSo(Reflect.get(given, name), given))
       throw name === 'signaling' && optionOf(options, name) === undefined ? withoutDefault(must) : wrong(name, must);
   return given;
+}
+
+const isAbsolute = (address: unknown): boolean => /^wss?:/.test(String(address));
+
+/** A relative URL is resolved once, since the page's router may change its base. */
+function resolved(signaling: unknown): unknown {
+  if (signaling === false || typeof signaling === 'function') return signaling;
+  return String(isAbsolute(signaling) ? signaling : (socketAddressOf(signaling) ?? signaling));
 }
 
 /** The error for a host that has no default for `signaling`. */
@@ -188,12 +196,9 @@ function replicationOf(given: { n?: number; r?: number; w?: number }): StoreSett
   return { n, r, w };
 }
 
-/** A page needs no WebRTC in a kept room ([LINK-8]). Any other host without it needs a transport of its own. */
-const linkFeatures = (): string[] => ('document' in globalThis ? ['WebSocket'] : ['RTCPeerConnection', 'WebSocket']);
-
 /** For each port, one of its methods, and the browser features that it replaces. */
 const portsOf = (signaling: StoreOptions<unknown>['signaling']) => ({
-  transport: signaling === false ? ['start', 'BroadcastChannel'] : ['start', ...linkFeatures()],
+  transport: ['start', signaling === false ? 'BroadcastChannel' : 'WebSocket'],
   storage: ['open', 'indexedDB'],
   clock: ['wakeAt', 'setTimeout'],
 });
