@@ -150,7 +150,8 @@ test('[KEEP-51] [KEEP-52] [KEEP-53] the hook gives rooms their owners and quotas
   expect(rooms).toEqual([{ id: expect.any(String), app: '', room: 'kitchen', owner: 'ada' }]);
   expect(await ada.put('late', 'late')).not.toMatchObject({ kept: true });
   await expect(TestClient.open(as('ada').url)).rejects.toThrow('403');
-  expect((await fetch(`${as('ada').url}&room=abc`, { method: 'HEAD' })).status).toBe(403);
+  const probe = await fetch(`${as('ada').url}&room=abc`, { method: 'HEAD', headers: { Origin: 'tauri://localhost' } });
+  expect([probe.status, probe.headers.get('Access-Control-Allow-Origin')]).toEqual([403, 'tauri://localhost']);
   expect(await ask(rooms[0].id, { method: 'DELETE' })).toBe(true);
   expect([await ask('ada'), await ask('ben')]).toMatchObject([[], [{ room: 'garden' }]]);
   expect((await workerd.stored()).includes('darjeeling')).toBe(false);

@@ -38,7 +38,7 @@ export function createWorker<Bindings extends KeeperEnvironment>(
         const objects = new Objects(environment);
         return { originRule: objects.settings.originRule, upgrade: () => route(request, objects, hook) };
       };
-      return (hook && (await refuseProbe(request, hook))) ?? serve(request, environment, configure);
+      return (hook && (await refuseProbe(request, hook, environment))) ?? serve(request, environment, configure);
     },
   };
 }

@@ -8,8 +8,11 @@ import { labelOf } from '../../../src/secret/successor.ts';
 import { linkRequestIn } from '../../../src/signaling/link-request.ts';
 import { probeHeaders } from '../../../src/signaling/probe.ts';
 import { type Account, type Admit, askHook } from '../../admit.ts';
+import { corsHeaders } from '../../origins.ts';
 import { labelIn } from '../front.ts';
 import { answer } from '../page.ts';
+import type { Environment } from '../platform.ts';
+import { readSettings } from '../settings.ts';
 import { forObject } from '../upgrade.ts';
 import type { Place } from './calls.ts';
 import { logFailure, type Objects } from './objects.ts';
@@ -23,9 +26,16 @@ const refusals = {
 };
 
 /** A browser hides the status of a refused socket, so the tab asks again by HEAD. Undefined for other requests, and if the hook admits it. */
-export async function refuseProbe(request: Request, admit: Admit): Promise<Response | undefined> {
+export async function refuseProbe(
+  request: Request,
+  admit: Admit,
+  environment: Environment,
+): Promise<Response | undefined> {
   const status = request.method === 'HEAD' && labelIn(request) !== 'none' && (await askHook(admit, request));
-  return typeof status === 'number' ? answer(request, status, '', probeHeaders) : undefined;
+  if (typeof status !== 'number') return undefined;
+  const headers = { host: new URL(request.url).host, origin: request.headers.get('Origin') ?? undefined };
+  const cors = corsHeaders({ headers }, readSettings(environment).originRule);
+  return answer(request, status, '', { ...probeHeaders, ...cors });
 }
 
 export async function route(request: Request, objects: Objects, admit: Admit | undefined): Promise<Response> {

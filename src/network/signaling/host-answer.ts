@@ -4,7 +4,7 @@ import { probeType } from '../../signaling/probe.ts';
 export type HostAnswer =
   /** No network, or no host. */
   | 'none'
-  /** A server of Tabring, or a host of another origin, whose answer a page cannot read. */
+  /** A server of Tabring, or a host of another origin that names no trouble. */
   | 'server'
   | 'redirect'
   | 'login'
@@ -19,7 +19,7 @@ const answerMs = 3000;
 export async function askHost(url: URL): Promise<HostAnswer> {
   const address = httpAddressOf(url);
   const page = globalThis.location;
-  if (page !== undefined && page.origin !== address.origin) return kindOf(await ask(address, { mode: 'no-cors' }));
+  if (page !== undefined && page.origin !== address.origin) return askOtherOrigin(address);
   const response = await ask(address, { redirect: 'manual' });
   const answer = kindOf(response);
   // With credentials, the browser would ask its user for the password at each try.
@@ -27,6 +27,13 @@ export async function askHost(url: URL): Promise<HostAnswer> {
   if (page === undefined || wouldPrompt || answer === 'none' || answer === 'server') return answer;
   // The user may be logged in, and the trouble be behind the proxy.
   return kindOf(await ask(address, { redirect: 'manual', credentials: 'same-origin' }));
+}
+
+/** A server with a hook lets the pages of its allowed origins read the status. They send their cookies, as with a socket. */
+async function askOtherOrigin(address: URL): Promise<HostAnswer> {
+  if (kindOf(await ask(address, { mode: 'no-cors' })) === 'none') return 'none';
+  const answer = kindOf(await ask(address, { redirect: 'manual', credentials: 'include' }));
+  return answer === 'login' || answer === 'busy' || answer === 'down' ? answer : 'server';
 }
 
 function kindOf(response: Response | undefined): HostAnswer {

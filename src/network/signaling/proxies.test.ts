@@ -83,6 +83,25 @@ test.each<[string, string | undefined, Proxy]>([
   expect([client.state, client.serverTrouble]).toEqual(['open', undefined]);
 });
 
+test.each<[string, string, Proxy]>([
+  ['403', 'login', says(403)],
+  ['503 behind a valid login', 'down', ({ credentials }) => says(credentials === 'include' ? 503 : 403)()],
+  ['200', 'refused', says(200)],
+  ['an answer that the page may not read', 'refused', fails],
+])('[SIG-40] with %s from another origin, the trouble is %s', async (_, trouble, proxy) => {
+  vi.stubGlobal('location', new URL('https://app.example/'));
+  const { client } = behind((request, url) => (request.mode === 'no-cors' ? { type: 'opaque' } : proxy(request, url)));
+  await pass(1000);
+  expect(client.serverTrouble).toBe(trouble);
+});
+
+test('[SIG-43] a function may return an address relative to the page', async () => {
+  admitted = 'wss://old.example/sync/?token=1';
+  const { client } = behind(fails, () => '/sync/?token=1');
+  await pass(100);
+  expect(client.state).toBe('open');
+});
+
 test('[SIG-40] the client does not make the browser ask for a password', async () => {
   const proxy = vi.fn<Proxy>(says(401, { 'WWW-Authenticate': 'Basic' }));
   behind(proxy);
