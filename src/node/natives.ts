@@ -44,9 +44,15 @@ export async function nativesOf(
   }
 }
 
+/** Bundlers must leave this import to Node.js: the package is optional, and has a native addon. */
+function importPolyfill(): Promise<typeof import('node-datachannel/polyfill')> {
+  const specifier = `${library}/polyfill`;
+  return import(/* webpackIgnore: true */ /* @vite-ignore */ specifier);
+}
+
 /** Rejects with an UnsupportedError that says how to get the package. */
 export async function loadWebRtc(): Promise<WebRtc> {
-  const { RTCPeerConnection, RTCSessionDescription, RTCIceCandidate } = await import('node-datachannel/polyfill').catch(
+  const { RTCPeerConnection, RTCSessionDescription, RTCIceCandidate } = await importPolyfill().catch(
     (error: unknown) => {
       const { code, message }: { code?: unknown; message?: unknown } = Object(error);
       const isMissing = code === 'ERR_MODULE_NOT_FOUND' && String(message).includes(`'${library}'`);

@@ -133,7 +133,6 @@ test('are-the-types-wrong finds nothing, but that there is no CommonJS', async (
   const result = await checkPackage(createPackageFromTarballData(await readFile(tarball())));
   if (result.types === false) throw new Error('no types');
   expect(Object.keys(result.entrypoints)).toContain('./vite');
-  const isOfOldNode = (problem: Problem) =>
-    'resolutionKind' in problem && ['node10', 'node16-cjs'].includes(problem.resolutionKind);
+  const isOfOldNode = (problem: Problem) => 'resolutionKind' in problem && problem.resolutionKind === 'node16-cjs';
   expect(result.problems.filter((problem) => !isOfOldNode(problem))).toEqual([]);
 });
