@@ -88,7 +88,8 @@ export class UnknownOutcomeError extends TabringError {
 
 /**
  * A delete without a context has found no version of its key, and nodes that may have one are out of reach ([DEL-9]). Nothing was
- * written. Delete the key again later, or pass the context of an earlier get.
+ * written. Delete the key again later, or pass the context of an earlier get. A script in memory also gets it if it reaches no
+ * node from which to load data, or to which to hand its own.
  */
 export class UnreachableError extends TabringError {
   override readonly name = 'UnreachableError';

@@ -11,6 +11,7 @@ import { onAbort } from '../async/on-abort.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { isChunk } from '../core/file-keys.ts';
 import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { waitForPrefixes } from './loaded-prefixes.ts';
 import { openNode } from './open-node.ts';
 import type { Opening } from './read-arguments.ts';
 
@@ -26,6 +27,8 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
   const opening = new AbortController();
   const stopAborting = onAbort([signal], (reason) => opening.abort(reason));
   const store = await openNode(invitation, { join: 'visit', ...rest, signal: opening.signal }).finally(stopAborting);
+
+  waitForPrefixes(store, options.signalingTimeoutMs ?? Number.POSITIVE_INFINITY);
 
   const closeAtOnce = store.close;
   let closing: Promise<void> | undefined;

@@ -120,6 +120,13 @@ test('[HOST-32] edits of a collection that wait at the close reach the room, or 
   expect(warned).toHaveLength(1);
 });
 
+test("[HOST-34] a collection of a store in memory opens with the room's items", async () => {
+  await using member = await openNode(linkTo('reads'));
+  await (await openCollection(member, 'list/')).set('tea', { done: false });
+  await using script = await openStore(linkTo('reads'));
+  expect((await openCollection(script, 'list/')).get('tea')).toEqual({ done: false });
+});
+
 test('[HOST-32] close delivers the hints of a visitor, and rejects if their owner stays away', async () => {
   await using member = await openNode(linkTo('hints'), { codec });
   const open = () => openStore(linkTo('hints'), { codec, whenAlone: 'reject' });

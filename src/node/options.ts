@@ -23,7 +23,10 @@ export interface NodeStoreOptions<T> extends Omit<StoreOptions<T>, 'room' | 'sig
    * other node has taken. 'reject': both the opening and such a `close()` reject with an UnreachableError.
    */
   whenAlone?: 'warn' | 'reject';
-  /** How long a new node waits for the signaling server before it rejects with a SignalingError; default 10,000. `Infinity`: for ever. */
+  /**
+   * How long a new node waits for the signaling server before it rejects with a SignalingError; default 10,000. `Infinity`: for ever.
+   * In memory, a collection, a document or the list of files waits as long for a member, and then fails with an UnreachableError.
+   */
   signalingTimeoutMs?: number;
   /**
    * The page that this node names to the signaling server, which admits only known pages ([SIG-10]). Default: the origin of the link, or

@@ -3,6 +3,7 @@
  * The invariant: each ticket that the model has taken is settled exactly once.
  */
 import type { ByteStore, Receipt } from '../../api/api.ts';
+import { UnreachableError } from '../../api/errors.ts';
 import { Pacer } from '../../async/pacing.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { CollectionSnapshot } from '../api.ts';
@@ -139,6 +140,8 @@ export class CollectionDriver {
       }
     } catch (error) {
       if (signal.aborted) return;
+      // A node in memory could not load the items, so `start` rejects ([HOST-34]).
+      if (error instanceof UnreachableError) return this.stop(error);
       this.#setStatus('offline');
       this.#events.watchFailed(error);
     }

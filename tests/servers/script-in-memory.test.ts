@@ -1,0 +1,54 @@
+/** A script without a disk opens the data of a room, in simulated time. */
+import { expect, test, vi } from 'vitest';
+import { Doc } from 'yjs';
+import { openFiles } from '../../src/files/index.ts';
+import { openCollection, UnreachableError } from '../../src/index.ts';
+import { waitForPrefixes } from '../../src/node/loaded-prefixes.ts';
+import { open, ring, within } from '../../src/store/store.fixture.ts';
+import { TabringProvider } from '../../src/yjs/index.ts';
+
+const items = new Map(Array.from({ length: 50 }, (_, at) => [`card ${at}`, { at }]));
+
+async function scriptInRoom(patienceMs = 10_000) {
+  const { hub, a: member } = await ring(1);
+  const cards = await within(openCollection(member, 'card/'));
+  await within(Promise.all([...items].map(([id, item]) => cards.set(id, item))));
+  const notes = new TabringProvider(member, 'notes', new Doc());
+  notes.doc.getText().insert(0, 'tea');
+  await within(notes.destroy());
+  const script = await open(hub, undefined, { join: 'visit' });
+  waitForPrefixes(script, patienceMs);
+  const read = async () => {
+    await using collection = await openCollection(script, 'card/');
+    return [collection.snapshot().status, new Map(collection.snapshot().items)];
+  };
+  return { script, read, members: [member.view().self.id] };
+}
+
+test("[HOST-34] a collection and a document open with the room's content", async () => {
+  const { script, read } = await scriptInRoom();
+  expect(await within(read())).toEqual(['live', items]);
+  const { doc } = new TabringProvider(script, 'notes', new Doc());
+  expect(await within(doc.whenLoaded.then(() => doc.getText().toString()))).toBe('tea');
+});
+
+test('[HOST-34] without a member in reach, only data that the script has loaded opens', async () => {
+  using _ = vi.spyOn(console, 'warn').mockReturnValue();
+  const { script, read, members } = await scriptInRoom();
+  await within(read());
+  script.faults.cut(members);
+  const notes = new TabringProvider(script, 'notes', new Doc());
+  notes.on('error', () => undefined);
+  const openings = [openCollection(script, 'list/'), notes.whenSynced, openFiles(script).list()];
+  await within(Promise.all(openings.map((opening) => expect(opening).rejects.toThrow(UnreachableError))));
+  expect(await within(read())).toEqual(['offline', items]);
+});
+
+test('[HOST-34] an opening outlasts an outage that is shorter than its patience', async () => {
+  const { script, read, members } = await scriptInRoom(Number.POSITIVE_INFINITY);
+  script.faults.cut(members);
+  const reading = read();
+  await vi.advanceTimersByTimeAsync(40_000);
+  script.faults.heal(members);
+  expect(await within(reading)).toEqual(['live', items]);
+});
