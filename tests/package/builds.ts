@@ -6,11 +6,11 @@ import { run, runWith } from './empty.ts';
 import { project, root } from './pack.ts';
 
 /** Those whose packages the project of all consumers has. */
-type Template = 'list' | 'board';
+type Template = 'list' | 'board' | 'accounts';
 
 export async function copyTemplate(template: Template): Promise<string> {
   const folder = await mkdtemp(join(project(), `${template}-`));
-  const filter = (path: string): boolean => !['node_modules', 'dist'].includes(basename(path));
+  const filter = (path: string): boolean => !['node_modules', 'dist', '.data'].includes(basename(path));
   await cp(join(root, 'examples', template), folder, { recursive: true, filter });
   return folder;
 }

@@ -1,0 +1,58 @@
+// Users, sessions and lists. Your application has its own users and sessions, and adds the invitations and their members.
+import { randomUUID, scrypt, timingSafeEqual } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
+import { promisify } from 'node:util';
+import { createInvitation } from 'tabring/node';
+
+export const sessionMs = 30 * 24 * 3600 * 1000;
+
+mkdirSync('.data', { recursive: true, mode: 0o700 });
+writeFileSync('.data/.gitignore', '*\n');
+const database = new DatabaseSync('.data/accounts.sqlite');
+database.exec(`
+  pragma busy_timeout = 5000;
+  create table if not exists users (name text primary key, salt text, hash blob, room text, secret text);
+  create table if not exists guests (owner text, guest text, primary key (owner, guest));
+  create table if not exists sessions (token text primary key, name text, ends integer);
+`);
+
+const sql = (text) => database.prepare(text);
+const hashOf = (password, salt) => promisify(scrypt)(password, salt, 32);
+const findUser = (name) => sql('select * from users where name = ?').get(name);
+const tokenIn = (cookies) => /(?:^|; )session=([\w-]+)/.exec(cookies ?? '')?.[1] ?? '';
+
+/** Creates an account, and the invitation of its list. Returns false if the name is taken. */
+export async function signUp(name, password) {
+  const salt = randomUUID();
+  const hash = await hashOf(password, salt);
+  const { room, secret } = createInvitation('list');
+  return sql('insert or ignore into users values (?, ?, ?, ?, ?)').run(name, salt, hash, room, secret).changes > 0;
+}
+
+/** Returns the token of a new session, or undefined if the name or the password is wrong. */
+export async function logIn(name, password) {
+  const user = findUser(name);
+  if (!user || !timingSafeEqual(user.hash, await hashOf(password, user.salt))) return undefined;
+  const token = randomUUID();
+  sql('insert into sessions values (?, ?, ?)').run(token, name, Date.now() + sessionMs);
+  return token;
+}
+
+export const logOut = (cookies) => sql('delete from sessions where token = ?').run(tokenIn(cookies));
+
+export const userOf = (cookies) =>
+  sql('select name from sessions where token = ? and ends > ?').get(tokenIn(cookies), Date.now())?.name;
+
+/** The user's own list, then the lists that others have shared with the user. */
+export const listsOf = (name) =>
+  sql(`select name as owner, room, secret from users
+       where name = :name or name in (select owner from guests where guest = :name)
+       order by name <> :name, name`).all({ name });
+
+/** Returns false if the guest has no account. */
+export function share(owner, guest) {
+  if (!findUser(guest)) return false;
+  sql('insert or ignore into guests values (?, ?)').run(owner, guest);
+  return true;
+}

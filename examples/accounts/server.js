@@ -1,0 +1,50 @@
+import { createServer } from 'node:http';
+import express from 'express';
+import { attachKeeper } from 'tabring/server';
+import { listsOf, logIn, logOut, sessionMs, share, signUp, userOf } from './accounts.js';
+
+const app = express().set('trust proxy', 'loopback').use(express.static('dist'), express.json());
+const server = createServer(app);
+
+const keeper = await attachKeeper(server, {
+  folder: '.data/rooms',
+  path: '/sync/',
+  admit(request) {
+    const user = userOf(request.headers.get('Cookie'));
+    // All tabs of a browser share its cookie. A tab of the previous user must not connect as the next one.
+    const isOwnTab = user === new URL(request.url).searchParams.get('user');
+    return isOwnTab && { owner: user, quota: { rooms: 5, roomBytes: 50_000_000 } };
+  },
+});
+
+app.post('/api/login', async ({ body: { name, password, isNew } = {}, secure }, response) => {
+  if (typeof name !== 'string' || !/^\S{1,64}$/.test(name) || typeof password !== 'string' || password.length < 8)
+    return response.status(400).send('Enter a name without spaces, and a password of at least 8 characters.');
+  if (isNew && !(await signUp(name, password))) return response.status(409).send('This name is taken. Choose another.');
+  const token = await logIn(name, password);
+  if (!token) return response.status(401).send('The name or the password is wrong.');
+  response.cookie('session', token, { httpOnly: true, sameSite: 'lax', secure, maxAge: sessionMs }).end();
+});
+
+app.use('/api', (request, response, next) => {
+  request.user = userOf(request.headers.cookie);
+  response.set('Cache-Control', 'no-store');
+  if (request.user) next();
+  else response.status(401).send('Your session has ended. Reload the page, and log in.');
+});
+
+app.get('/api/account', ({ user }, response) => response.json({ user, lists: listsOf(user) }));
+
+app.post('/api/share', ({ user, body }, response) => {
+  if (share(user, String(body?.guest))) response.end();
+  else response.status(404).send('No account has this name.');
+});
+
+app.post('/api/logout', ({ user, headers }, response) => {
+  logOut(headers.cookie);
+  keeper.disconnect(user); // the user's other devices connect again
+  response.clearCookie('session').end();
+});
+
+server.listen(process.env.PORT ?? 3000, '127.0.0.1', () => console.log(`http://127.0.0.1:${server.address().port}`));
+process.once('SIGTERM', () => server.close());

@@ -1,0 +1,3 @@
+import { precache } from 'tabring/vite';
+
+export default { plugins: [precache()], build: { chunkSizeWarningLimit: 1000 } };
