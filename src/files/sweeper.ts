@@ -7,17 +7,15 @@
 
 import { fileOf, isChunk } from '../core/file-keys.ts';
 import { wakingRetryDelay } from '../core/retry-policy.ts';
-import { type NodeView, releasePrefix, type Store } from '../index.ts';
+import { releasePrefix, type Store } from '../index.ts';
 import type { Entry } from './catalog.ts';
 import { deleteFile, freeChunks } from './delete.ts';
 import { chunksOf, recordKey, uploaderOf } from './keys.ts';
 import { recordIn } from './record.ts';
-import { read, type Transfer, withTransfer } from './transfer.ts';
+import { attached, read, type Transfer, withTransfer } from './transfer.ts';
 
 /** In ms. A sweep waits from this long to twice as long, so that the deleting tab, or one other tab, does the work. */
 const sweepAfterMs = 2000;
-/** In ms. A closed tab that was opened again has had this long to pass on its manifests. */
-const inheritedAfterMs = 5000;
 
 /** The chunks of a restore may reach this node before its manifest does ([BACK-3]). */
 async function isRestored(transfer: Transfer, id: string): Promise<boolean> {
@@ -29,8 +27,6 @@ export class Sweeper {
   readonly uploads = new Set<string>();
   readonly #store: Store<unknown>;
   #entries: ReadonlyMap<string, Entry> = new Map();
-  /** The uploads of closed tabs of this browser profile, and when their node was last seen to wait for an heir. */
-  readonly #orphans = new Map<string, number>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #retries = 0;
@@ -42,7 +38,7 @@ export class Sweeper {
       clearTimeout(this.#timer);
       clearTimeout(this.#retry);
     });
-    store.addEventListener('membership', () => this.#noteOrphans());
+    store.addEventListener('membership', () => this.#sweepInherited());
     store.addEventListener('change', ({ detail: { key } }) => {
       if (isChunk(key) && this.#isDeleted(key)) this.#sweepIn(sweepAfterMs);
     });
@@ -51,7 +47,7 @@ export class Sweeper {
   /** Takes a result of `catalogOf`. */
   take(entries: ReadonlyMap<string, Entry>, mayFree: boolean): void {
     this.#entries = entries;
-    this.#noteOrphans();
+    this.#sweepInherited();
     if (mayFree) this.#sweepIn(sweepAfterMs);
   }
 
@@ -61,15 +57,10 @@ export class Sweeper {
     this.#sweep([id]);
   }
 
-  #noteOrphans(): void {
-    const unfinished = [...this.#entries].filter(([, { state }]) => state === 'uploading');
-    if (unfinished.length === 0 || this.#store.closed.aborted) return;
-    const { heirOf } = this.#store.view();
-    for (const [id] of unfinished) {
-      if (!heirOf.some(({ node }) => node === uploaderOf(id))) continue;
-      this.#orphans.set(id, performance.now());
-      this.#sweepIn(sweepAfterMs);
-    }
+  #sweepInherited(): void {
+    for (const [id, { state }] of this.#entries)
+      if (state === 'uploading' && attached(this.#store).files().hasInherited(uploaderOf(id)))
+        this.#sweepIn(sweepAfterMs);
   }
 
   #sweepIn(ms: number): void {
@@ -98,14 +89,12 @@ export class Sweeper {
   }
 
   async #free(transfer: Transfer, failed: readonly string[]): Promise<void> {
-    this.#noteOrphans();
-    const view = this.#store.view();
     const due = new Set(failed);
     for (const [id, entry] of this.#entries) {
       if (entry.state === 'deleted' && transfer.port.isAskedToHold(chunksOf(id)))
         await releasePrefix(this.#store, chunksOf(id));
-      if (entry.state === 'deleted' ? entry.hasSiblings : entry.state === 'uploading' && this.#isAbandoned(id, view))
-        due.add(id);
+      if (entry.state === 'deleted' && entry.hasSiblings) due.add(id);
+      if (entry.state === 'uploading' && (await this.#isAbandoned(transfer, id))) due.add(id);
     }
     for (const id of due) if (failed.includes(id) || !(await isRestored(transfer, id))) await deleteFile(transfer, id);
     const left = transfer.port.chunks().filter((key) => this.#isDeleted(key));
@@ -119,15 +108,11 @@ export class Sweeper {
     return this.#entries.get(fileOf(chunkKey) ?? '')?.state === 'deleted';
   }
 
-  #isAbandoned(id: string, { self, members, visitors }: NodeView): boolean {
+  async #isAbandoned(transfer: Transfer, id: string): Promise<boolean> {
     const uploader = uploaderOf(id);
-    if (uploader === self.id) return !this.uploads.has(id);
-    const seenAt = this.#orphans.get(id);
-    if (seenAt === undefined) return false;
-    // An heir removes the node from the ring after it has taken over all its data.
-    const isInRing = members.some((member) => member.id === uploader && member.status !== 'left');
-    if (performance.now() - seenAt >= inheritedAfterMs) return !isInRing && !visitors.includes(uploader);
-    this.#sweepIn(sweepAfterMs);
-    return false;
+    if (uploader === attached(this.#store).self()) return !this.uploads.has(id);
+    if (!transfer.port.hasInherited(uploader)) return false;
+    // The catalog may not show an inherited manifest yet.
+    return recordIn((await read(transfer, recordKey(id), 'here')).values)?.state === 'uploading';
   }
 }

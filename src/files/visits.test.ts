@@ -17,6 +17,7 @@ import {
   room,
   stalling,
 } from './files.fixture.ts';
+import { attached } from './transfer.ts';
 
 const visitMs = 20_000;
 const offline = ({ disk }: Pick<Device, 'disk'>) => device(new MemoryHub(), disk);
@@ -222,6 +223,12 @@ test('[BLOB-5] an heir frees the upload of a closed tab, once it has that tab’
   await pass(30_000);
   expect(chunksOn(b.disk)).toHaveLength(2);
   asHeir.mockRestore();
+  // Another tab has locked the database, and is slow to read it. The manifest may be there.
   await within(b.store.remove(node));
+  await pass(30_000);
+  expect(chunksOn(b.disk)).toHaveLength(2);
+  const port = attached(b.store).files();
+  vi.spyOn(attached(b.store), 'files').mockReturnValue({ ...port, hasInherited: (other) => other === node });
+  b.store.dispatchEvent(new Event('membership'));
   await until(() => chunksOn(b.disk).length === 0, visitMs);
 });

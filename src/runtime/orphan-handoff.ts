@@ -29,6 +29,8 @@ export interface OrphanHandoffHost {
 }
 
 export class OrphanHandoff {
+  /** The nodes whose data this tab has committed, and whose databases are gone. */
+  readonly inherited = new Set<NodeId>();
   readonly #host: OrphanHandoffHost;
   /** Since when each node has been free; undefined before the first scan. */
   #freeSince: Map<NodeId, number> | undefined;
@@ -95,7 +97,9 @@ export class OrphanHandoff {
   async #takeOver(node: NodeId): Promise<void> {
     try {
       const orphan = await this.#host.orphans.lock(node);
-      if (orphan !== undefined) await this.#host.inherit(node, orphan);
+      if (orphan === undefined) return;
+      await this.#host.inherit(node, orphan);
+      this.inherited.add(node);
     } catch (error) {
       if (!this.#host.closed.aborted) console.warn('The data of a closed tab could not be handed over yet.', error);
     }

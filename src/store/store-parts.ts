@@ -92,7 +92,14 @@ export class StoreParts {
     this.attachments = createAttachments(
       () => this.opened,
       this.driver,
-      () => createFilePort(this.driver, this.requests, () => this.node, host.ports.transport),
+      () =>
+        createFilePort(
+          this.driver,
+          this.requests,
+          () => this.node,
+          host.ports.transport,
+          (node) => this.orphanHandoff?.inherited.has(node) === true,
+        ),
       days,
       () => ({ keys: this.node.keys, alarms: this.#alarms() }),
     );

@@ -33,6 +33,8 @@ export interface FilePort extends Pick<RingNode, 'chunks' | 'unsentOf' | 'isAske
   /** The wall time in ms by the clock of another device, if one has told it. */
   otherWall(): number | undefined;
   keeper(): KeeperLink | undefined;
+  /** Whether this tab has taken over all data of that closed tab ([ID-2]). */
+  hasInherited(node: NodeId): boolean;
   /** The peers that answer. */
   reached(): NodeId[];
   reachesKeeper(): boolean;
@@ -45,7 +47,9 @@ export const createFilePort = (
   requests: KeyRequests,
   node: () => RingNode,
   transport: TransportPort,
+  hasInherited: FilePort['hasInherited'],
 ): FilePort => ({
+  hasInherited,
   putLocally: (key, value, context, signal) =>
     requests.write(key, value ?? new Uint8Array(), value === undefined, { context, signal, isLocal: true }),
   putCopyLocally: (key, value, state, signal) =>
