@@ -1,6 +1,7 @@
 /**
  * `sent-once`: the bytes of long values that a node sends a peer are hardly more than those that were new to the peer ([NET-18]).
  * A value is new once, unless the peer's disk has had it for a while, or the peer has sent it and keeps a copy. A get may fetch it once more.
+ * A value that the peer's disk has refused is new again; `stays-awake` bounds such retries.
  */
 import { type Dot, dotName, type NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
@@ -19,8 +20,8 @@ const NEWS_MS = 2000;
 interface Count {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The values that the sender has sent on the link. */
-  readonly names: Set<string>;
+  /** The values that the sender has sent on the link, each with its last message. */
+  readonly names: Map<string, Message>;
   /** Those that it has got by the link. A tab that only coordinates a put keeps no copy, and may become an owner later. */
   readonly got: Set<string>;
   sentBytes: number;
@@ -54,16 +55,21 @@ export class SentOnceChecker {
       for (const { key, dot } of longValuesIn(input.message))
         this.#count(id, input.from).got.add(`${key} ${dotName(dot)}`);
     for (const { to, message } of sends) {
+      if (message.type === 'refused') this.#refused(this.#count(to, id), message.id);
       if (!this.#nodes.get(to)?.isLinkedTo(id) || message.type === 'relay') continue;
       for (const value of longValuesIn(message)) this.#sent(this.#count(id, to), value, message);
     }
+  }
+
+  #refused({ names }: Count, id: number): void {
+    for (const [name, message] of names) if (message.type === 'store' && message.id === id) names.delete(name);
   }
 
   #count(from: NodeId, to: NodeId): Count {
     const count = this.#counts.get(`${from} ${to}`) ?? {
       from,
       to,
-      names: new Set<string>(),
+      names: new Map<string, Message>(),
       got: new Set<string>(),
       sentBytes: 0,
       newBytes: 0,
@@ -73,7 +79,7 @@ export class SentOnceChecker {
     return count;
   }
 
-  #sent(count: Count, { key, dot, size }: LongValue, { type }: Message): void {
+  #sent(count: Count, { key, dot, size }: LongValue, message: Message): void {
     if (key === undefined) return;
     const name = `${key} ${dotName(dot)}`;
     const peer = this.#nodes.get(count.to);
@@ -81,9 +87,9 @@ export class SentOnceChecker {
     const isStored = peer?.knows(key, dot);
     const comesBack = count.got.has(name) && (isStored || peer?.holds(key));
     if ((isStored && !isRecent) || comesBack || count.names.has(name))
-      count.lastOld = `${key} in a '${type}' at ${time()}`;
+      count.lastOld = `${key} in a '${message.type}' at ${time()}`;
     else count.newBytes += size;
-    count.names.add(name);
+    count.names.set(name, message);
     count.sentBytes += size;
   }
 

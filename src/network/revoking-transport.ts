@@ -10,6 +10,7 @@ import { isReplaced, linkReplaced } from '../api/link-replaced.ts';
 import { type KeeperLink, type Revocation, reachesRoom, type TransportHandlers } from '../api/ports.ts';
 import { sleep } from '../async/sleep.ts';
 import type { NodeId } from '../core/ids.ts';
+import { retryDelay } from '../core/retry-policy.ts';
 import { keysIn, type Lineage, lacksOf, toTold, voucherOf, withReplaced } from '../secret/lineage.ts';
 import type { RoomSecrets } from '../secret/room-secrets.ts';
 import { admissionOf } from '../secret/sealed-secret.ts';
@@ -35,6 +36,8 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
   #isLooking = false;
   /** The keeper's lineage and this device's at the last repetition that the keeper has answered. */
   #repeated: { readonly to: Lineage; readonly own: Lineage } | undefined;
+  /** How often in a row the keeper has failed to store a secret, and when it may be asked again, by `performance.now()`. */
+  #refused = { times: 0, until: 0 };
   #changed = (): void => undefined;
 
   constructor(secrets: RoomSecrets, make: MakeSecretTransport<LinkTransport>, wantsKeeper: boolean) {
@@ -140,6 +143,7 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
     if (isRetired || this.#isAnyTabRevoking) await this.#secrets.readIntent();
     if (!isRetired && current.keeperRequests?.state === 'none' && this.#secrets.record.wasKept) return;
     if (!isRetired && current.keeperRequests?.hasRoom && this.#secrets.announced) await this.#secrets.dropAnnounced();
+    if (!isRetired && performance.now() < this.#refused.until) return;
     if (this.#pending !== undefined) await this.#complete(this.secret(), this.#pending);
     else if (isRetired && this.#secrets.announced) await this.#completeRotation(this.#secrets.announced);
     else if (isRetired) await this.#secrets.disk.stranded?.();
@@ -180,10 +184,20 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
       ...toTold(record),
       isRepeated: true,
     }));
+    this.#noteOutcome(outcome);
     if (outcome === undefined || outcome === 'failed') return;
     this.#repeated = repeated;
     if (outcome === 'taken') keeper.kept();
     this.#changed();
+  }
+
+  /** The old secret works until the keeper has the new one, so these retries never wait for minutes. */
+  #noteOutcome(outcome: Outcome | 'unkept' | undefined): void {
+    const { times } = this.#refused;
+    this.#refused =
+      outcome === 'failed'
+        ? { times: times + 1, until: performance.now() + retryDelay(times) }
+        : { times: 0, until: 0 };
   }
 
   /** It can be repeated. */
@@ -225,6 +239,7 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
       ...toTold(withReplaced(secrets.record, secrets.keyOf(), serverClock.now())),
       isRepeated: false,
     }));
+    this.#noteOutcome(outcome);
     if (outcome === 'taken') secrets.noteKept();
     return outcome === 'unkept' ? 'taken' : outcome;
   }

@@ -238,6 +238,27 @@ describe('with a keeper', () => {
     expect([server.tokens, codesOf(ann)]).toEqual([['old', 'good'], []]);
   });
 
+  test('[RETRY-4] a refused room is asked for ever more rarely, and soon after the user logs in', async ({
+    onTestFinished,
+  }) => {
+    const page = new EventTarget();
+    vi.stubGlobal('document', new EventTarget());
+    vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const server = new Server();
+    server.answer = (token) => (token === 'good' ? {} : { refusal: 'token' });
+    const keep = vi.fn().mockResolvedValue(undefined);
+    const ann = await server.tab({ keep });
+    await pass(1_200_000);
+    keep.mockClear();
+    await pass(240_000);
+    expect(keep.mock.calls.length).toBeLessThanOrEqual(2);
+    page.dispatchEvent(new Event('pointerdown'));
+    await pass(2000);
+    keep.mockResolvedValue('good');
+    await until(() => stateOf(ann).keeper === 'connected', 8000);
+  });
+
   test('[SYNC-9] a keeper that takes no more writes is full, until it takes them again', async () => {
     const server = new Server();
     const ann = await server.tab({ keep: true });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { RefusingPeers } from './refusing-peers.ts';
 
 const peer = 'aaaaaaaaaaaa';
+const room = { ring: { members: new Map() }, reach: { isDirect: () => true } };
 const awake = { defers: () => false, asleepUntil: () => Number.NEGATIVE_INFINITY };
 
 /** How long the peer is held back after a refusal at this time. */
@@ -13,7 +14,7 @@ function pause(refusing: RefusingPeers, env: { now: number }, now: number): numb
 }
 
 test('[STO-11] a peer whose disk refuses gets pauses that double, up to half a minute', () => {
-  const env = { now: 0, rest: awake };
+  const env = { ...room, now: 0, rest: awake };
   const refusing = new RefusingPeers(env);
   const pauses: number[] = [];
   for (let now = 0; pauses.length < 7; now += 100_000) pauses.push(pause(refusing, env, now));
@@ -21,7 +22,7 @@ test('[STO-11] a peer whose disk refuses gets pauses that double, up to half a m
 });
 
 test('[STO-11] refusals of what was sent together count as one, and an accepted copy ends the pause', () => {
-  const env = { now: 0, rest: awake };
+  const env = { ...room, now: 0, rest: awake };
   const refusing = new RefusingPeers(env);
   const isPausedAt = (now: number): boolean => {
     env.now = now;
@@ -35,7 +36,7 @@ test('[STO-11] refusals of what was sent together count as one, and an accepted 
 
 test('[RETRY-1] after three retries, a sleeping keeper is left alone for minutes, or until it wakes', () => {
   let wokeAt = Number.POSITIVE_INFINITY;
-  const env = { now: 0, rest: { defers: () => true, asleepUntil: () => wokeAt } };
+  const env = { ...room, now: 0, rest: { defers: () => true, asleepUntil: () => wokeAt } };
   const refusing = new RefusingPeers(env);
   const seconds = Array.from({ length: 8 }, () => pause(refusing, env, env.now) / 1000);
   expect(seconds).toEqual([1, 2, 4, 300, 600, 1200, 1800, 1800]);

@@ -8,12 +8,15 @@
 
 import type { NodeId } from '../ids.ts';
 import { retryDelay, wakingRetryDelay } from '../retry-policy.ts';
+import { keeperZone } from '../ring/kept.ts';
 
 /** After so many acks in a row, the peer is like any other. */
 const TRUSTED_AFTER = 64;
 
 interface Env {
   readonly now: number;
+  readonly ring: { readonly members: ReadonlyMap<NodeId, { readonly zone: string }> };
+  readonly reach: { isDirect(peer: NodeId): boolean };
   readonly rest: { defers(peer: NodeId): boolean; asleepUntil(peer: NodeId): number };
 }
 
@@ -69,13 +72,15 @@ export class RefusingPeers {
   }
 
   isPaused(peer: NodeId): boolean {
-    const { now, rest } = this.#env;
+    const { now, ring, reach, rest } = this.#env;
     const { pausedAt, refusals = 0 } = this.#breakers.get(peer) ?? {};
     if (pausedAt === undefined) return false;
     // A keeper that has slept has forgotten its refusal, and would not announce free space.
     const wokeAt = rest.asleepUntil(peer);
     if (wokeAt > pausedAt && wokeAt <= now) return false;
-    return now < pausedAt + (rest.defers(peer) ? wakingRetryDelay : retryDelay)(refusals - 1);
+    // Only linked peers hear the keeper's announcement.
+    const isKeeper = ring.members.get(peer)?.zone === keeperZone && reach.isDirect(peer);
+    return now < pausedAt + (isKeeper || rest.defers(peer) ? wakingRetryDelay : retryDelay)(refusals - 1);
   }
 
   refusalsOf(peer: NodeId): number {

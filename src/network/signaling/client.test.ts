@@ -635,3 +635,24 @@ test.each([
   signaling.stop();
   expect(offer).toHaveBeenCalledTimes(answers ? 2 : 1);
 });
+
+test('[RETRY-4] a tab that the server refuses tries ever more rarely, and at once when its user acts', async () => {
+  const page = new EventTarget();
+  vi.stubGlobal('document', new EventTarget());
+  vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+  const { signaling } = client(true);
+  const socketsIn = async (seconds: number): Promise<number> => {
+    const before = FakeSocket.all.length;
+    for (let left = seconds; left > 0; left--) {
+      await vi.advanceTimersByTimeAsync(1000);
+      if (last().readyState === 0) last().ends();
+    }
+    return FakeSocket.all.length - before;
+  };
+  await socketsIn(3000);
+  expect([2, 3]).toContain(await socketsIn(600));
+  page.dispatchEvent(new Event('pointerdown'));
+  expect(last().readyState).toBe(0);
+  expect(await socketsIn(30)).toBeGreaterThan(5);
+  signaling.stop();
+});

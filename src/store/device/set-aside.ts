@@ -5,6 +5,7 @@
  * The invariant: a database is deleted only when the node has committed its trusted part, and nothing else is left or the user has decided.
  */
 import type { RingNode } from '../../core/node.ts';
+import { wakingRetryDelay } from '../../core/retry-policy.ts';
 import type { StoredEntries } from '../../core/storage.ts';
 import { mayLackOwnWrite } from '../../core/sync-note.ts';
 import { type KeyState, lacks, merge, nothing } from '../../core/version/state.ts';
@@ -17,9 +18,6 @@ import { sifterOf } from './sifting.ts';
 
 /** In ms. A node that has not caught up with the room by then sifts by what it knows. */
 const catchUpMs = 5000;
-
-/** In ms, after a sifting that has failed. */
-const againMs = 10_000;
 
 interface Host {
   readonly driver: Driver;
@@ -36,6 +34,7 @@ export class SetAside {
   count = 0;
   /** When to sift again after a failure, by the node's clock. */
   #againAt = Number.POSITIVE_INFINITY;
+  #retries = 0;
   /** The databases and the reach at the last sifting. Another one can find more only if these change. */
   #siftedAt = '';
   #work: Promise<unknown> = Promise.resolve();
@@ -101,7 +100,7 @@ export class SetAside {
   }
 
   async #siftAll(databases: readonly { readonly name: string }[]): Promise<void> {
-    this.#againAt = this.#host.driver.deadlines.now() + againMs;
+    this.#againAt = this.#host.driver.deadlines.now() + wakingRetryDelay(this.#retries++);
     const room = databases.length === 0 ? new Map() : await this.#statesInRoom();
     const left = new Set<string>();
     const errors: unknown[] = [];
@@ -117,6 +116,7 @@ export class SetAside {
     this.#host.changed();
     if (errors.length > 0) throw errors[0];
     this.#againAt = Number.POSITIVE_INFINITY;
+    this.#retries = 0;
   }
 
   /** Resolves with the keys of which more is left. */
