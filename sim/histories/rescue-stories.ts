@@ -198,6 +198,31 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     expectNone(page, ofFinder);
   }),
 
+  '[SEC-22] an own delete in a database that is set aside outlasts a silent line': kept(async (world) => {
+    const [ada, ben, phone] = [await world.found(), world.addDevice(), world.addDevice()];
+    world.retire(phone);
+    await world.visit(ada, ({ tab, store }) => tab.do(() => store.put('key', 1)));
+    await Promise.all([ben, phone].map((device) => world.visit(device, () => sleep(5000))));
+    await world.backUpKeeper();
+    await revoke(world, ada);
+    await world.restoreKeeper();
+    await Promise.all([ben, phone].map((device) => world.visit(device, () => sleep(5000))));
+    await meet(world, ada);
+    ben.line.state = 'offline';
+    await world.visit(ben, ({ tab, store }) => tab.do(() => store.delete('key')));
+    ben.line.state = 'up';
+    world.ledger.moving.add(ben);
+    await world.open(ben, world.invitation, { join: 'visit' });
+    // The tab learns of the revocation, but cannot ask for the room's keys any more.
+    await sleep(400);
+    ben.line.state = 'silent';
+    await sleep(30_000);
+    await world.pass(1);
+    const { tab, store } = await world.open(ben);
+    await sleep(15_000);
+    assert.equal((await tab.do(() => store.get('key')))?.found, 'deleted');
+  }),
+
   '[SEC-22] data that is set aside comes along when the user agrees': unkept(async (world) => {
     const [ben, cleo] = [await world.found(), world.addDevice()];
     const ada = world.addDevice();

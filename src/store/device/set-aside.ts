@@ -6,6 +6,7 @@
  */
 import type { RingNode } from '../../core/node.ts';
 import { wakingRetryDelay } from '../../core/retry-policy.ts';
+import { keepersOf } from '../../core/ring/kept.ts';
 import type { StoredEntries } from '../../core/storage.ts';
 import { mayLackOwnWrite } from '../../core/sync-note.ts';
 import { type KeyState, lacks, merge, nothing } from '../../core/version/state.ts';
@@ -101,14 +102,16 @@ export class SetAside {
 
   async #siftAll(databases: readonly { readonly name: string }[]): Promise<void> {
     this.#againAt = this.#host.driver.deadlines.now() + wakingRetryDelay(this.#retries++);
-    const room = databases.length === 0 ? new Map() : await this.#statesInRoom();
+    const room = databases.length === 0 ? { states: new Map(), lacksKeeper: false } : await this.#statesInRoom();
     const left = new Set<string>();
     const errors: unknown[] = [];
     for (const { name } of databases)
       await this.#host.nodes
         .drain(name, async (data) => {
-          const keys = await this.#sift(data, room, this.#decided.get(name));
+          const keys = await this.#sift(data, room.states, this.#decided.get(name));
           for (const key of keys) left.add(key);
+          // An own delete counts as trusted only when the room is known to have the deleted version.
+          if (room.lacksKeeper && !this.#decided.has(name)) return false;
           return keys.length === 0;
         })
         .catch((error: unknown) => errors.push(error));
@@ -140,16 +143,20 @@ export class SetAside {
     return left;
   }
 
-  /** The states of all keys at the nodes within reach. */
-  async #statesInRoom(): Promise<Map<string, KeyState>> {
+  /** The states of all keys at the nodes within reach. `lacksKeeper`: the room has a keeper, which has not answered in time. */
+  async #statesInRoom(): Promise<{ states: Map<string, KeyState>; lacksKeeper: boolean }> {
+    const keepers = keepersOf(this.#host.node.env.ring);
+    let lacksKeeper = false;
     const states = new Map<string, KeyState>();
     for (let after: string | undefined = ''; after !== undefined; ) {
       const reply = await this.#host.driver.request({ kind: 'keys', prefix: '', after });
-      const pages = [...expectReply(reply, 'keys').listed.values()];
+      const { listed } = expectReply(reply, 'keys');
+      lacksKeeper ||= keepers.length > 0 && !keepers.some((keeper) => listed.has(keeper));
+      const pages = [...listed.values()];
       for (const entry of pages.flatMap(({ entries }) => entries))
         states.set(entry.key, merge<KeyState['live'][number]>(states.get(entry.key) ?? nothing, entry));
       [after] = pages.flatMap(({ entries, more }) => (more ? (entries.at(-1)?.key ?? []) : [])).sort();
     }
-    return states;
+    return { states, lacksKeeper };
   }
 }
