@@ -1,10 +1,4 @@
-/**
- * One room of the keeper, and its node ([KEEP-10]):
- *
- *   asleep ──a tab arrives or speaks──► opening ──the server has welcomed the node──► open ──the room is quiet──► asleep
- *
- * The invariant: the room has one node at a time. A tab that arrives while the node closes waits for the next one.
- */
+/** One room of the keeper: its record, its files and its node ([KEEP-10]). room-life.ts decides when the node opens and closes. */
 
 import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
@@ -16,13 +10,12 @@ import { messageOf } from './message-of.ts';
 import type { RoomRecord } from './record.ts';
 import { type DayHost, RoomDays } from './room-days.ts';
 import type { RoomDisk } from './room-disk.ts';
+import { type Outcome, RoomLife } from './room-life.ts';
 import type { RoomLinks } from './room-links.ts';
 import { type NodeHost, RoomNode } from './room-node.ts';
 import { derivedOf, keyOf, lineageIn, nameAtServer, withSecret } from './same-room.ts';
 import { storageProblem } from './storage-problem.ts';
 
-/** In ms. A node that has failed is not opened again sooner. */
-const againMs = 5000;
 /** In ms. The record of an open room is written at this interval, so that the room does not count as unused after a crash. */
 const saveMs = 3_600_000;
 /** The same while the room sleeps with tabs. */
@@ -51,6 +44,7 @@ interface Run {
   readonly storage: SqlStorage;
   /** Resolves when tabs need not wait for this node any longer; undefined from then on. */
   joining: Promise<void> | undefined;
+  joined(): void;
   store: Store<Uint8Array> | undefined;
   isRevoked?: true;
   isDamaged?: true;
@@ -67,21 +61,25 @@ export class KeeperRoom {
   usedAt: number;
   /** The size of the database when it was last looked at. */
   bytes: number;
-  #run: Run | undefined;
+  readonly #life = new RoomLife<Run>({
+    newRun: () => this.#newRun(),
+    live: (run) => this.#live(run),
+    stop: (run) => {
+      run.stop.abort();
+      run.joined();
+    },
+    restore: () => this.#restore(),
+  });
   /** Undefined until the room is first used. */
   #node: RoomNode | undefined;
   /** As the last node has left the storage. */
   #usedBytes: number | undefined;
   /** The same; 0 unless the room was at its limit. */
   #overflows = 0;
-  /** Resolves when all earlier runs have closed their files. */
-  #ended: Promise<void> = Promise.resolve();
-  /** The runs that have not. */
-  #unended = 0;
-  #isRestoring = false;
   /** False once the database was found to have data. */
   #mayBeBlank = true;
-  #failure: { readonly message: string; readonly at: number } | undefined;
+  /** Why the room has last failed; undefined once its file opens again. */
+  #failure: string | undefined;
   /** Why the disk has refused the record; undefined if it has the record. */
   #unsaved: string | undefined;
 
@@ -103,6 +101,10 @@ export class KeeperRoom {
 
   get #roomBytes(): number {
     return this.record.roomBytes ?? this.#host.roomBytes;
+  }
+
+  get #run(): Run | undefined {
+    return this.#life.run;
   }
 
   get isAwake(): boolean {
@@ -152,14 +154,13 @@ export class KeeperRoom {
   /** The reason why the room cannot be stored, apart from its limit. */
   problem(view = this.view()): string | undefined {
     const alarms = view?.alarms.filter(({ code }) => !(this.isFull && code === 'storage-full'));
-    return this.#failure?.message ?? this.#unsaved ?? alarms?.map(storageProblem).find(Boolean);
+    return this.#failure ?? this.#unsaved ?? alarms?.map(storageProblem).find(Boolean);
   }
 
   /** Opens the node. Returns what a tab must wait for, if anything. */
   wake(): Promise<void> | undefined {
     this.usedAt = Date.now();
-    const mayOpen = this.#failure === undefined || Date.now() - this.#failure.at >= againMs;
-    if (this.#run === undefined && mayOpen) this.#begin();
+    this.#life.wake();
     this.#requireNode().called();
     return this.#run?.joining;
   }
@@ -167,43 +168,43 @@ export class KeeperRoom {
   /** Closes the node. The links that can outlast it stay ([SLEEP-1]). */
   sleep(): void {
     this.#node?.links.suspend();
-    this.#stop();
+    this.#noteUse();
+    void this.#life.stop();
   }
 
   /** Closes the node and all links. Resolves when the node's files are closed. */
   close(): Promise<void> {
     this.#node?.links.closeParked();
-    this.#stop();
-    return this.#ended;
+    this.#noteUse();
+    return this.#life.stop();
   }
 
-  #stop(): void {
+  /** Keeps the figures of a node that is about to close. */
+  #noteUse(): void {
     const run = this.#run;
     if (run === undefined) return;
     this.#usedBytes = run.storage.usedBytes;
     this.#overflows = this.isFull ? this.overflows : 0;
     if ((this.view()?.keys ?? this.record.keys) !== this.record.keys) this.#save();
     else this.saveIfDue();
-    run.stop.abort();
-    this.#run = undefined;
   }
 
   /** Closes the node, and merges the backups of "tabring restore" ([KEEP-31]). Tabs that arrive meanwhile wait. */
   restore(): void {
-    if (this.#isRestoring) return;
-    this.#isRestoring = true;
-    this.#unended += 1;
-    this.#ended = this.close().then(async () => {
-      try {
-        this.#install();
-        await this.#disk.mergeBackups?.(this.record);
-        this.#install();
-      } catch (error) {
-        this.#failed(`cannot be restored: ${messageOf(error)}`);
-      }
-      this.#isRestoring = false;
-      this.#unended -= 1;
-    });
+    this.#noteUse();
+    if (this.#life.restore()) this.#node?.links.closeParked();
+  }
+
+  async #restore(): Promise<Outcome> {
+    try {
+      this.#install();
+      await this.#disk.mergeBackups?.(this.record);
+      this.#install();
+      return 'done';
+    } catch (error) {
+      this.#failed(`cannot be restored: ${messageOf(error)}`);
+      return 'failed';
+    }
   }
 
   #install(): void {
@@ -228,7 +229,7 @@ export class KeeperRoom {
   /** Whether the node is closed, and nobody has ever written to the room, replaced its secret, or spent a token on it. */
   isBlank(): boolean {
     const { keys, former, token } = this.record;
-    if (this.#unended > 0 || keys > 0 || former !== undefined || token !== undefined) return false;
+    if (!this.#life.isClosed || keys > 0 || former !== undefined || token !== undefined) return false;
     // After a crash, the record's count is too low.
     this.#mayBeBlank &&= this.#disk.isBlank?.() ?? false;
     return this.#mayBeBlank;
@@ -243,8 +244,8 @@ export class KeeperRoom {
 
   /** Returns whether it has looked at the file. It does not while the node opens or closes. */
   sweepDays(): boolean {
-    const isOpen = this.#run?.store !== undefined;
-    if ((this.#unended > 0 && !isOpen) || !this.#days.isSweepDue) return false;
+    const isOpen = this.#life.state === 'open';
+    if ((!this.#life.isClosed && !isOpen) || !this.#days.isSweepDue) return false;
     this.#days.sweep(isOpen);
     this.bytes = this.#disk.bytes();
     return true;
@@ -261,7 +262,7 @@ export class KeeperRoom {
     }
   }
 
-  #begin(): void {
+  #newRun(): Run {
     const damaged = (): void => {
       run.isDamaged = true;
       this.#failed('its file is damaged: the keeper heals it when the room opens again');
@@ -270,20 +271,19 @@ export class KeeperRoom {
     };
     const dayRules = () => this.#days.rules();
     const storage = this.#disk.storage(this.#roomBytes, { damaged, dayRules });
-    const run: Run = { stop: new AbortController(), storage, joining: undefined, store: undefined };
-    this.#run = run;
-    this.#unended += 1;
-    run.joining = new Promise((resolve) => {
-      const joined = (): void => {
-        run.joining = undefined;
-        resolve();
-      };
-      this.#ended = this.#ended.then(() => this.#live(run, joined)).finally(joined);
+    let resolveJoining = (): void => undefined;
+    const joining = new Promise<void>((resolve) => {
+      resolveJoining = resolve;
     });
+    const joined = (): void => {
+      run.joining = undefined;
+      resolveJoining();
+    };
+    const run: Run = { stop: new AbortController(), storage, joining, joined, store: undefined };
+    return run;
   }
 
-  /** Runs the node until it is stopped, or fails. Never rejects. */
-  async #live(run: Run, joined: () => void): Promise<void> {
+  async #live(run: Run): Promise<Outcome> {
     const { signal } = run.stop;
     try {
       signal.throwIfAborted();
@@ -292,19 +292,20 @@ export class KeeperRoom {
       await this.#merge();
       signal.throwIfAborted();
       this.#days.beforeOpening();
-      await using store = await this.#open(run, joined);
+      await using store = await this.#open(run);
       run.store = store;
+      this.#life.opened();
       this.#days.serve(store, run.storage, () => run.isRevoked === true);
       if (!store.closed.aborted) await new Promise((resolve) => onAbort([store.closed], resolve));
       throw store.closed.reason;
     } catch (error) {
       if (!signal.aborted) this.#failed(messageOf(error));
     }
+    const outcome = signal.aborted && !run.isDamaged ? 'done' : 'failed';
     await run.storage.close();
     this.#disk.closed?.(run.store !== undefined && !run.isDamaged);
-    this.#unended -= 1;
-    if (this.#run === run) this.#run = undefined;
     this.bytes = this.#disk.bytes();
+    return outcome;
   }
 
   /** An installation that was cut short ends first: the check would take its missing file for damage. */
@@ -338,8 +339,8 @@ export class KeeperRoom {
     this.#rename(record);
   }
 
-  async #open(run: Run, joined: () => void): Promise<Store<Uint8Array>> {
-    const { storage, stop } = run;
+  async #open(run: Run): Promise<Store<Uint8Array>> {
+    const { storage, stop, joined } = run;
     // The token is read first: a file that cannot be used fails here, before the server hears of the node.
     const { token } = storage;
     this.#failure = undefined;
@@ -388,9 +389,9 @@ export class KeeperRoom {
   }
 
   #failed(message: string): void {
-    if (message !== this.#failure?.message) this.#host.log(this.id, message);
+    if (message !== this.#failure) this.#host.log(this.id, message);
     this.#node?.links.closeParked();
-    this.#failure = { message, at: Date.now() };
+    this.#failure = message;
     this.#host.troubled?.(this);
   }
 }
