@@ -12,8 +12,8 @@ export interface Server extends AsyncDisposable {
   readonly pid: number;
   /** The rooms in its memory. */
   openRooms(): Promise<number>;
-  /** The room's phone returns. Resolves when it is in step with the server. */
-  enter(room: number): Promise<Phone>;
+  /** The room's phone returns. Resolves when it is in step with the server. `isBehind`: it has the list as it was first filled. */
+  enter(room: number, isBehind?: boolean): Promise<Phone>;
 }
 
 /** Fills the folder with rooms, and starts a new server on them. */

@@ -60,10 +60,9 @@ export const hocuspocus: Contender = async (folder, rooms, items) => {
   const { Y, Provider }: Client = await import(pathToFileURL(join(folder, 'client.mjs')).href);
   const stored = new Map<number, Uint8Array>();
 
-  async function open(url: string, room: number) {
+  async function open(url: string, room: number, known = stored.get(room)) {
     const document = new Y.Doc();
     const list = document.getMap<Yjs.Map<unknown>>('list');
-    const known = stored.get(room);
     if (known) Y.applyUpdate(document, known);
     else for (const at of upTo(items)) list.set(`item-${at}`, new Y.Map(Object.entries(itemAt(at))));
     const provider = new Provider({ url, name: `room-${room}`, document });
@@ -87,6 +86,7 @@ export const hocuspocus: Contender = async (folder, rooms, items) => {
     await inEachRoom(rooms, async (room) => (await open(first.url, room)).close());
     await until(async () => (await first.openRooms()) === 0);
   }
+  const filled = new Map(stored);
   const server = await serve(folder);
-  return { ...server, enter: (room) => open(server.url, room) };
+  return { ...server, enter: (room, isBehind) => open(server.url, room, (isBehind ? filled : stored).get(room)) };
 };

@@ -1,9 +1,10 @@
 /**
  * `npm run bench -- keeper-cost`: what a server pays for each room, beside Hocuspocus. Each room has a list and one returning phone.
+ * An *edit* follows a pause. A *visit* opens the list and edits it. A *catch-up* is the visit of a phone that has missed two edits.
  * It needs Linux, and Node.js 24.
  *
  *   --rooms N,…   a run for each number of rooms (50,500)
- *   --items N     of each list (200)
+ *   --items N,…   and for each length of the lists (200)
  *   --seconds N   how long the rest is measured (30)
  *   --only NAME   tabring or hocuspocus
  */
@@ -23,8 +24,9 @@ const { values } = parseArgs({
     only: { type: 'string' },
   },
 });
-const [sizes, items, seconds] = [values.rooms.split(',').map(Number), Number(values.items), Number(values.seconds)];
-if (![...sizes, items, seconds].every((number) => Number.isInteger(number) && number > 0))
+const numbersIn = (text: string): number[] => text.split(',').map(Number);
+const [sizes, lengths, seconds] = [numbersIn(values.rooms), numbersIn(values.items), Number(values.seconds)];
+if (![...sizes, ...lengths, seconds].every((number) => Number.isInteger(number) && number > 0))
   throw new RangeError('--rooms, --items and --seconds must be whole numbers above 0');
 const contenders = Object.entries({ tabring, hocuspocus }).filter(([name]) => name === (values.only ?? name));
 if (contenders.length === 0) throw new RangeError('--only must be tabring or hocuspocus');
@@ -55,22 +57,24 @@ async function measure(server: Server, rooms: number): Promise<number[]> {
   await inEachRoom(rooms, async (room) => phones[room]?.close());
   await allClosed();
 
-  const visitMs = await spentOn(async () => {
-    await inEachRoom(rooms, async (room) => {
-      const phone = await server.enter(room);
-      await phone.edit();
-      await phone.close();
+  const visit = (isBehind: boolean) =>
+    spentOn(async () => {
+      await inEachRoom(rooms, async (room) => {
+        const phone = await server.enter(room, isBehind);
+        await phone.edit();
+        await phone.close();
+      });
+      await allClosed();
     });
-    await allClosed();
-  });
-  return [restMs / seconds, restMb, visitMs, editMs];
+  return [restMs / seconds, restMb, editMs, await visit(false), await visit(true)];
 }
 
-console.log(row(['for each room', 'rest ms/s', 'rest MB', 'visit ms', 'edit ms']));
+console.log(row(['rooms × items', 'rest ms/s', 'rest MB', 'edit ms', 'visit ms', 'catch-up ms']));
 for (const rooms of sizes)
-  for (const [name, start] of contenders)
-    await withFolder(1_800_000, async (folder) => {
-      await using server = await start(folder, rooms, items);
-      const sums = await measure(server, rooms);
-      console.log(row([`${name}, ${rooms} rooms`, ...sums.map((sum) => (sum / rooms).toPrecision(3))]));
-    });
+  for (const items of lengths)
+    for (const [name, start] of contenders)
+      await withFolder(1_800_000, async (folder) => {
+        await using server = await start(folder, rooms, items);
+        const sums = await measure(server, rooms);
+        console.log(row([`${name}, ${rooms} × ${items}`, ...sums.map((sum) => (sum / rooms).toPrecision(3))]));
+      });

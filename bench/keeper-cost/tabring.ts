@@ -37,8 +37,10 @@ export const tabring: Contender = async (folder, rooms, items) => {
   {
     await using first = await serve();
     const { store, sync, list } = await open(first, 0);
-    await Promise.all(upTo(items).map((at) => list.set(`item-${at}`, itemAt(at))));
-    await until(() => sync.snapshot().saved === 'server');
+    for (const left = upTo(items); left.length > 0; ) {
+      await Promise.all(left.splice(0, 500).map((at) => list.set(`item-${at}`, itemAt(at))));
+      await until(() => sync.snapshot().saved === 'server');
+    }
     await store.close();
     await first.stop('SIGTERM');
   }
@@ -51,11 +53,15 @@ export const tabring: Contender = async (folder, rooms, items) => {
     kept.save(id, { ...record, secret: keeperSecretOf(secret) });
   }
 
+  const firstFile = join(folder, 'first.sqlite');
+  copyFileSync(fileOf(0), firstFile);
+
   const server = await serve();
   return {
     ...server,
     openRooms: () => server.metric('tabring_kept_rooms_open'),
-    async enter(room) {
+    async enter(room, isBehind) {
+      if (isBehind) copyFileSync(firstFile, fileOf(room));
       const { store, sync, list } = await open(server, room);
       await until(() => sync.snapshot().freshness === 'current' && list.snapshot().items.size === items);
       return {
