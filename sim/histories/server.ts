@@ -7,6 +7,7 @@ import { keeperSettings } from '../../cli/keeper/settings.ts';
 import { limitsWith } from '../../signaling-server/limits.ts';
 import { Proxies } from '../../signaling-server/proxies.ts';
 import { Signaling } from '../../signaling-server/signaling.ts';
+import { Replica } from '../../src/core/replica/replica.ts';
 import { OpenRooms } from '../../src/keeper/open-rooms.ts';
 import { Line } from './platform/line.ts';
 import { callingProgram, type Machine, Program, runningProgram } from './platform/program.ts';
@@ -35,6 +36,14 @@ OpenRooms.prototype.wake = function (room, address) {
   seen.rooms.add(room);
   if (!room.isAwake) seen.wakes += 1;
   return wake.call(this, room, address);
+};
+
+/** By process, how often a node has loaded all its entries. */
+const loads = new WeakMap<object, number>();
+const { complete } = Replica.prototype;
+Replica.prototype.complete = function () {
+  loads.set(callingProgram(), (loads.get(callingProgram()) ?? 0) + 1);
+  return complete.call(this);
 };
 
 export class Server implements Machine {
@@ -69,6 +78,11 @@ export class Server implements Machine {
   /** Since the last start. */
   get wakes(): number {
     return this.#woken?.wakes ?? 0;
+  }
+
+  /** How many of these wakes have loaded all entries of their room. */
+  get loads(): number {
+    return (this.program && loads.get(this.program)) ?? 0;
   }
 
   /** All rooms sleep, whatever they are doing, as at the limit of open rooms. */

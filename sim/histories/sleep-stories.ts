@@ -7,11 +7,11 @@ import { clock, sleep, within } from './platform/clock.ts';
 import { kept, type Story } from './story.ts';
 import type { World } from './world.ts';
 
-async function until(what: string, mostMs: number, isSo: () => boolean): Promise<void> {
+export async function until(what: string, mostMs: number, isSo: () => boolean): Promise<void> {
   for (const end = clock.now + mostMs; !isSo(); await sleep(50)) assert.ok(clock.now < end, `not in time: ${what}`);
 }
 
-const asleep = ({ server }: World, mostMs = 40_000) => until('the room sleeps', mostMs, () => server.isAsleep);
+export const asleep = ({ server }: World, mostMs = 40_000) => until('the room sleeps', mostMs, () => server.isAsleep);
 
 /** Two phones with presence in a room that sleeps. A third member is away. */
 async function restingPair(world: World, hasUdp: boolean) {

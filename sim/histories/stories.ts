@@ -15,6 +15,7 @@ import { rescueStories } from './rescue-stories.ts';
 import { retryStories } from './retry-stories.ts';
 import { sleepStories } from './sleep-stories.ts';
 import { kept, type Story, unkept } from './story.ts';
+import { wakeStories } from './wake-stories.ts';
 import type { World } from './world.ts';
 
 const photoBytes = 600_000;
@@ -43,6 +44,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...groupStories,
   ...lockStories,
   ...sleepStories,
+  ...wakeStories,
   ...retryStories,
   ...cutStories,
 

@@ -81,6 +81,7 @@ import { OwnRuns } from './unsynced/keeper-runs.ts';
 import { SecondHand } from './unsynced/second-hand.ts';
 import { Unsynced } from './unsynced/unsynced.ts';
 import { Uptime } from './uptime.ts';
+import { Waking } from './waking.ts';
 
 export type Subsystems = ReturnType<typeof compose>;
 
@@ -107,7 +108,7 @@ export function compose(options: NodeOptions) {
       hubRole.entered(key, origin);
     },
   });
-  const loader = new EntryLoader(env.disk, replica, entrance);
+  const loader = new EntryLoader(env.disk, replica, entrance, () => env.out.notice({ kind: 'needs-entries' }));
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing, (peer, partition) => freshness.compared(peer, partition));
   const values = new ValueReader(env, replica, loader);
@@ -167,8 +168,8 @@ export function compose(options: NodeOptions) {
   });
   Object.assign(sources, { ...peers, replica, devices, unsynced, holds } satisfies Sources);
   const noteAlive = (): number | undefined => {
-    const authors = [handOff, holds, peers.attendance, peers.runs, unsynced, freshness, secondHand];
-    return writeNote({ env, uptime, replica, authors });
+    const authors = [handOff, holds, peers.attendance, peers.runs, unsynced, freshness, secondHand, waking];
+    return writeNote({ env, uptime, loader, authors });
   };
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
 
@@ -192,7 +193,8 @@ export function compose(options: NodeOptions) {
   const inspections = new Inspections(env, loads);
   const searches = new Searches({ env, loads, replica });
   const listings = new Listings(env, loader);
-  const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
+  const forgetting = new Forgetting(env, replica, loader, (key) => answers.notify(key));
+  const waking = new Waking({ env, replica, loader, forgetting, feeds, subscriptions, holds, runs: peers.runs });
   const olderBuilds = new OlderBuilds({ env, replica, forgetting });
   const hints = new Hints(env, replica, outgoing, refusing);
   const pulls: Pulls = new Pulls(env, replica, handOff, {
@@ -207,7 +209,7 @@ export function compose(options: NodeOptions) {
       return prefixWatches.isFillingReplica || firstKeys.areAwaited;
     },
   };
-  const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, holders, olderBuilds);
+  const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, holders, olderBuilds, loader);
   const syncAnswers = new SyncAnswers(env, replica, outgoing, handOff, forgetting, pulls, holders, olderBuilds);
   const freshness: Freshness = new Freshness({
     env,
@@ -296,6 +298,7 @@ export function compose(options: NodeOptions) {
     topics: new Topics(env, watches, replica),
     presence: new PresenceExchange(env, peers.detector),
     forgetting,
+    waking,
     olderBuilds,
     reapedSync: new ReapedSync(env, replica, forgetting, {
       isHolder: (peer) => subscriptions.isHolder(peer),

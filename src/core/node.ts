@@ -69,6 +69,7 @@ export class RingNode {
     this.#parts.confirmations.stepped();
     this.#parts.freshness.stepped();
     this.#parts.outgoing.stepped();
+    if (input.type === 'wake' && input.isLast) this.#reactions.closing();
     const taken = out.take(timers.next);
     return {
       ...taken,
@@ -130,7 +131,7 @@ export class RingNode {
       case 'hidden':
         return this.#reactions.visibilityChanged(input.hidden);
       case 'wake':
-        if (input.isLast) this.#reactions.closing();
+        if (input.isLast) this.#reactions.mayEnd();
         return this.#reactions.wallIs(input.wall);
       default:
         input satisfies never;
@@ -244,8 +245,11 @@ export class RingNode {
           this.#parts.offers.receive(from, message, (store) => this.#asked(from, store)),
         );
       case 'store-page':
-      case 'fetch-page':
-        return this.#parts.pageAnswers.receive(from, message);
+      case 'fetch-page': {
+        const take = (): void => this.#parts.pageAnswers.receive(from, message);
+        if (replica.summary === undefined) return take();
+        return loader.whenEachKnown('keys' in message ? message.keys : message.states.map(({ key }) => key), take);
+      }
       case 'changed':
         return watches.receive(from, message);
       case 'prefix-watch':
@@ -258,6 +262,8 @@ export class RingNode {
         return this.#parts.prefixWatches.receive(from, message);
       case 'compare':
         this.#reactions.roomHasRun(message.uptime);
+        if (replica.summary && syncAnswers.needsTrees(message))
+          return loader.whenAllKnown(() => syncAnswers.receive(from, message));
         return syncAnswers.receive(from, message);
       case 'list':
         // With a prefix, a client asks for all keys, which a node knows only when it has read its disk ([KEY-8]).
@@ -278,8 +284,7 @@ export class RingNode {
       case 'presence':
         return this.#parts.presence.receive(from, message);
       case 'pull':
-        if (message.partitions.length > 0) return this.#parts.pullAnswers.receive(from, message);
-        return loader.whenAllKnown(() => this.#parts.pullAnswers.sendFirstKeys(from, message.id));
+        return this.#pulled(from, message);
       case 'page':
         this.#parts.firstKeys.receive(from, message);
         return this.#parts.pulls.receive(from, message);
@@ -292,6 +297,13 @@ export class RingNode {
       default:
         return this.#askedOfMembers(from, message);
     }
+  }
+
+  #pulled(from: NodeId, pull: MessageOf<'pull'>): void {
+    const { replica, loader, pullAnswers } = this.#parts;
+    if (pull.partitions.length === 0) loader.whenAllKnown(() => pullAnswers.sendFirstKeys(from, pull.id));
+    else if (replica.summary) loader.whenAllKnown(() => pullAnswers.receive(from, pull));
+    else pullAnswers.receive(from, pull);
   }
 
   #askedOfMembers(
@@ -494,6 +506,6 @@ export class RingNode {
 
   /** Merkle root of a partition, '' if it is empty. For checkers. */
   root(partition: Partition): string {
-    return this.#parts.replica.forest.root(partition);
+    return this.#parts.replica.root(partition);
   }
 }

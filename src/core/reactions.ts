@@ -5,6 +5,7 @@
  */
 import type { Subsystems } from './compose.ts';
 import type { NodeId } from './ids.ts';
+import { validSummary } from './keeper-note.ts';
 import type { MessageOf, StatusReport } from './message.ts';
 import { foundedAt } from './ring/history.ts';
 import { keeperZone, keptNodesOf } from './ring/kept.ts';
@@ -89,6 +90,8 @@ export class Reactions {
     this.#parts.feeds.reopened();
     if (isFirst) this.#parts.holds.opened(opened.alive);
     else this.#parts.holds.reopened();
+    const summary = more ? validSummary(opened) : undefined;
+    if (summary) this.#parts.waking.opened(summary, isFirst);
     env.slices.begin('load', this.#load());
     puts.diskOpened();
     this.ringMayHaveChanged();
@@ -378,7 +381,7 @@ export class Reactions {
   roomHasRun(ms: number): void {
     const { env, uptime, replica, forgetting, membership } = this.#parts;
     if (this.#ahead !== undefined) this.#ahead = Math.max(this.#ahead, ms - env.now);
-    if (!replica.isOpen) return;
+    if (!replica.hasRoots) return;
     // Clocks that differ by less are in step. But all nodes must have the same day ([DEL-2]).
     const before = env.clocks.uptime;
     const jump = uptime.learnt(ms, env.now, env.clocks.dayOf(ms) > env.clocks.day ? 0 : env.times.alive);
@@ -406,7 +409,7 @@ export class Reactions {
 
   #followCalendar(): void {
     const { env, uptime, replica } = this.#parts;
-    const ms = replica.isOpen ? uptime.byCalendar(env.now) : undefined;
+    const ms = replica.hasRoots ? uptime.byCalendar(env.now) : undefined;
     if (ms !== undefined) this.roomHasRun(ms);
   }
 
@@ -423,6 +426,7 @@ export class Reactions {
     if (membership.digest === this.#digest) return;
     this.#digest = membership.digest;
     this.#parts.rest.letPass();
+    this.#parts.waking.ringChanged();
     replica.repartition(env.ring.partitions);
     this.#ringsMayHaveUnited();
     this.#parts.unsynced.witnessesMayHaveChanged();
@@ -622,9 +626,8 @@ export class Reactions {
     this.#parts.heldPuts.flush();
   }
 
-  /** The node closes after this step. */
+  /** The node's last step ends. No key changes after this. */
   closing(): void {
-    this.mayEnd();
     if (this.#parts.runs.end()) this.noteAlive();
   }
 

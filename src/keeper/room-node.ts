@@ -4,11 +4,11 @@
  */
 import type { KeeperServer } from '../../signaling-server/keeper-port.ts';
 import type { Store } from '../api/api.ts';
-import type { StoragePort, TransportPort } from '../api/ports.ts';
+import type { TransportPort } from '../api/ports.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { keeperZone } from '../core/ring/kept.ts';
 import { transportOf } from '../network/room-transport.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import type { SqlStorage } from '../sqlite/storage.ts';
 import { openStore } from '../store/open-store.ts';
 import { type HostNatives, keeperNatives } from './natives.ts';
 import type { RoomRecord } from './record.ts';
@@ -26,7 +26,7 @@ const times = {
   stay: 6500,
   /** The same after the last tab. */
   idle: 400,
-  /** A wake costs more with each key, and with each tab beyond the second. So such a room stays open for longer. */
+  /** A wake costs more with each key that it loads, and with each tab beyond the second. So such a room stays open for longer. */
   perKey: 0.5,
   perTab: 2000,
   /** A sleep that ends sooner was not worth its wake. The next node then stays open for `restless`. */
@@ -52,7 +52,7 @@ interface NodeEvents {
 
 interface Opening {
   readonly record: Pick<RoomRecord, 'app' | 'room' | 'secret'>;
-  readonly storage: StoragePort;
+  readonly storage: SqlStorage;
   /** The node's own, for the server ([SIG-4]). */
   readonly token: string;
   /** Closes the node. */
@@ -107,7 +107,7 @@ export class RoomNode {
     );
     try {
       const store = await openStore({ ...place, zone: keeperZone, join: 'now', ports: { transport, storage }, signal });
-      if (!store.closed.aborted) this.#watch(store, transport, isRestless ? times.restless : times.stay);
+      if (!store.closed.aborted) this.#watch(store, transport, storage, isRestless ? times.restless : times.stay);
       return store;
     } catch (error) {
       transport.stop();
@@ -115,7 +115,7 @@ export class RoomNode {
     }
   }
 
-  #watch(store: Store<Uint8Array>, transport: TransportPort, stayMs: number): void {
+  #watch(store: Store<Uint8Array>, transport: TransportPort, storage: SqlStorage, stayMs: number): void {
     this.#transport = transport;
     this.#changedAt = performance.now();
     store.addEventListener('change', () => {
@@ -124,7 +124,7 @@ export class RoomNode {
     const timer = setInterval(() => {
       // The node would ping such a tab without end. The tab calls again when it wakes ([NET-20]).
       for (const { isFrozen, socket } of this.links.live) if (isFrozen) socket.close();
-      if (this.#isQuiet(store, stayMs)) this.#events.quiet();
+      if (this.#isQuiet(storage.loadedKeys, stayMs)) this.#events.quiet();
     }, times.look);
     onAbort([store.closed], () => {
       clearInterval(timer);
@@ -133,13 +133,12 @@ export class RoomNode {
     });
   }
 
-  #isQuiet(store: Store<Uint8Array>, stayMs: number): boolean {
+  #isQuiet(loadedKeys: number, stayMs: number): boolean {
     const { silentMs } = this;
     if (silentMs === undefined) return false;
     const tabs = this.links.live.length;
     const calmMs = performance.now() - Math.max(this.#changedAt, this.links.changedAt, this.#calledAt);
-    const keys = attachmentsOf(store)?.condition().keys ?? 0;
-    const isCalmFor = (ms: number): boolean => calmMs >= Math.max(ms, keys * times.perKey);
+    const isCalmFor = (ms: number): boolean => calmMs >= Math.max(ms, loadedKeys * times.perKey);
     if (tabs > 0) return silentMs >= times.silence && isCalmFor(stayMs + Math.max(0, tabs - 2) * times.perTab);
     const { idleMs } = this.#host;
     return idleMs === undefined ? isCalmFor(times.idle) : calmMs >= Math.max(times.idle, idleMs);

@@ -103,6 +103,33 @@ if (openSqlite === undefined) {
       expect(acked.filter((key) => !kept.has(key))).toEqual([]);
     });
 
+    test.each([
+      { since: 'nothing', runs: ['a'], loaded: 0 },
+      { since: 'a merge', loaded: 1 },
+      { since: 'a write', runs: ['a'], loaded: 2 },
+      { since: 'a write after an opening on a full disk', runs: ['a'], loaded: 2 },
+    ])('[WAKE-2] with $since since its summary, a file opens with $loaded entries', async ({ since, runs, loaded }) => {
+      let refusals = 0;
+      const storage = new SqliteStorage(join(folder(), 'node.sqlite'), (path) => {
+        const sqlite = openSqlite(path);
+        const exec = sqlite.exec.bind(sqlite);
+        sqlite.exec = (sql) => {
+          if (sql === 'commit' && refusals-- > 0) throw Object.assign(new Error('the disk is full'), { errcode: 13 });
+          exec(sql);
+        };
+        return sqlite;
+      });
+      const reopen = () => storage.close().then(() => storage.open(() => undefined));
+      const { epoch } = await reopen();
+      const alive = { uptime: 0, at: 0, summary: { epoch }, ...(runs && { runs }) };
+      await storage.write(batchOf('first'));
+      await storage.write({ id: 2, strict: false, writes: [{ kind: 'alive', alive }] });
+      refusals = Number(since.includes('full'));
+      if (since.includes('write')) await reopen().then(() => storage.write(batchOf('second')));
+      expect((await reopen()).entries).toHaveLength(loaded);
+      await storage.close();
+    });
+
     test('[COLL-2] a list works offline after a reopening', async () => {
       const path = join(folder(), 'node.sqlite');
       await expectOfflineList(() => new SqliteStorage(path, openSqlite));

@@ -13,6 +13,7 @@ import { Batcher, type Released } from '../core/batching/batcher.ts';
 import { ClientLoad, isBatchable, isLongPut } from '../core/batching/client-load.ts';
 import type { ClientReply, ClientRequest, WatchPrefixRequest } from '../core/client-requests.ts';
 import type { NodeId } from '../core/ids.ts';
+import { validSummary } from '../core/keeper-note.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Input, Notice, OwnPresence, Ready, Send } from '../core/ready.ts';
@@ -90,6 +91,8 @@ export class Driver {
   #isCrowd = false;
   /** The inputs `opened` that wait in the queue. Until the core has taken them, its writes are meant for a lost database. */
   #unseenOpenings = 0;
+  /** The entries that stay on disk until the node asks for them ([WAKE-1]). */
+  #deferredRest: Stored['rest'];
   #isBulkEnding = false;
   /** When the transport was started. */
   #startedAt = 0;
@@ -224,7 +227,13 @@ export class Driver {
     this.#unseenOpenings += 1;
     this.#failWrites(this.#batcher.takeWrites());
     this.#inputs.feed({ type: 'opened', opened, more: rest !== undefined });
-    if (rest) void this.#disk.readRest(rest, opened.alive?.holds !== undefined);
+    this.#deferredRest = validSummary(opened) && rest;
+    if (rest && !this.#deferredRest) void this.#disk.readRest(rest, opened.alive?.holds !== undefined);
+  }
+
+  #readDeferredRest(): void {
+    if (this.#deferredRest) void this.#disk.readRest(this.#deferredRest);
+    this.#deferredRest = undefined;
   }
 
   /** The next database must not get them: its entries are read already, so the core would not know of them ([STO-2]). */
@@ -466,6 +475,7 @@ export class Driver {
     for (const notice of ready.notices) {
       if (notice.kind === 'membership') this.cuts.update();
       if (notice.kind === 'members-reached') this.#resolveReached(this.#unlinked);
+      else if (notice.kind === 'needs-entries') this.#readDeferredRest();
       else this.#events.notice(notice);
     }
   }

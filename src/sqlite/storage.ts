@@ -7,6 +7,7 @@
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import { isChunk } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
+import { validSummary } from '../core/keeper-note.ts';
 import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { lastShards } from '../runtime/last-shards.ts';
@@ -68,6 +69,8 @@ export class SqlStorage implements StoragePort {
   readonly #disk: Disk;
   #connection: Connection | undefined;
   #gathering: Group | undefined;
+  /** The opening's epoch, if the disk has refused it. No key may change without it ([WAKE-2]). */
+  #unsavedEpoch: Write[] = [];
   #onLost: () => void = () => undefined;
 
   readonly #maxBytes: number;
@@ -75,6 +78,8 @@ export class SqlStorage implements StoragePort {
   isAtLimit = false;
   /** How often that has happened. */
   overflows = 0;
+  /** How many entries were read in pages. */
+  loadedKeys = 0;
 
   /** Values that would take the database above `maxBytes` are refused, as by a full disk. */
   constructor(disk: Disk, maxBytes: number) {
@@ -87,27 +92,29 @@ export class SqlStorage implements StoragePort {
     this.#onLost = onLost;
     return this.#try((connection) => {
       const epoch = Number(this.note('epoch') ?? 0) + 1;
+      this.#unsavedEpoch = [{ kind: 'epoch', epoch }];
       try {
-        this.#write(connection, [{ kind: 'epoch', epoch }], [], false);
+        this.#write(connection, [], [], false);
       } catch (error) {
         // A full disk stops only writes ([KEEP-34]). An epoch may repeat, since the names of writers are random too.
         if (!this.#disk.mayLackSpace(error)) throw error;
       }
-      const rest = this.#readPages(connection);
-      const { value = [], done } = rest.next();
       const known = ['history', 'alive'].flatMap((name) => {
         const text = this.note(name);
         return text === undefined ? [] : [[name, JSON.parse(text)]];
       });
+      const notes = Object.fromEntries(known);
+      const rest = this.#readPages(connection);
+      const first = validSummary({ epoch, alive: notes.alive }) ? undefined : rest.next().value;
       const reaped = shardsIn(connection.sqlite);
       return {
         storeId: this.#noteOnce('storeId', randomId),
         epoch,
         history: [],
-        ...Object.fromEntries(known),
+        ...notes,
         ...(reaped.length > 0 && { reaped }),
-        entries: value,
-        ...(!done && value.length === keysAtOnce && { rest: later(rest) }),
+        entries: first ?? [],
+        ...((first === undefined || first.length === keysAtOnce) && { rest: later(rest) }),
       };
     });
   }
@@ -246,12 +253,14 @@ export class SqlStorage implements StoragePort {
     const keepsDays = keeper && writes.some(isChange) && this.#prepareDays(connection, writes);
     const isNote = shards.length === 0 && writes.every(({ kind }) => kind === 'alive' || kind === 'epoch');
     connection.transact(isStrict, () => {
+      for (const write of this.#unsavedEpoch) apply(connection, write);
       if (keepsDays) keepForDays(connection.sqlite, writes);
       const before = isNote || this.#maxBytes === Number.POSITIVE_INFINITY ? undefined : usedBytes(connection);
       for (const write of writes) apply(connection, keeper ? dated(connection, write, keeper) : write);
       for (const shard of shards) put(connection, `reaped ${shard.shard}`, JSON.stringify(shard));
       if (before !== undefined) this.#checkLimit(writes, before, usedBytes(connection));
     });
+    this.#unsavedEpoch = [];
   }
 
   /** Returns whether the file keeps days. A new day has its own transaction, so a full room does not make it at each refused write. */
@@ -296,6 +305,7 @@ export class SqlStorage implements StoragePort {
     for (let after: unknown = ''; ; ) {
       if (this.#connection !== connection) throw notOpen();
       const rows = this.#try(() => page.all(after, keysAtOnce)).map((row) => Object(row));
+      this.loadedKeys += rows.length;
       yield rows.map((row) => [keyIn(row), JSON.parse(row.entry)] as const);
       if (rows.length < keysAtOnce) return undefined;
       after = rows.at(-1).key;

@@ -5,7 +5,8 @@
  */
 
 import { bytesOf } from '../core/bytes.ts';
-import type { Alive, Entry, ReapedShard } from '../core/storage.ts';
+import type { KeeperNote } from '../core/keeper-note.ts';
+import type { Entry, ReapedShard } from '../core/storage.ts';
 import { parse } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import {
@@ -82,9 +83,28 @@ export const storedSchemas = {
 
 const { meta, entry, value } = storedSchemas;
 
+/** No browser's database has the further fields. */
+const keeperNote = v.object({
+  ...meta.alive.entries,
+  peerRuns: v.exactOptional(v.array(v.strictTuple([nodeId, runs]))),
+  summary: v.exactOptional(
+    v.object({
+      epoch: counter,
+      size: counter,
+      roots: v.array(v.pipe(v.string(), v.regex(/^([0-9a-f]{16})?$/))),
+      oldest: v.number(),
+      prefixes: v.array(v.object({ prefix: keyOrNone, plain: counter, exact: counter })),
+      subscriptions: v.array(
+        v.object({ node: nodeId, id: counter, prefix: keyOrNone, holds: v.boolean(), since: counter, seq: counter }),
+      ),
+    }),
+  ),
+});
+
 /** Each is undefined for unsound data. An entry of an earlier build is upgraded as it is read. */
 export const soundEntry = (stored: unknown): Entry | undefined => parse(entry, stored) ?? earlierEntry(stored);
 export const soundValue = (stored: unknown): Uint8Array | undefined => parse(value, bytesOf(stored));
 export const isKey = (stored: unknown): stored is string => v.is(key, stored);
 export const soundShard = (stored: unknown): ReapedShard | undefined => parse(meta.reaped, stored);
-export const soundAlive = (stored: unknown): Alive | undefined => parse(meta.alive, stored);
+export const soundAlive = (stored: unknown): KeeperNote | undefined =>
+  parse(keeperNote, stored) ?? parse(meta.alive, stored);

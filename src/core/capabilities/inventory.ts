@@ -13,7 +13,7 @@ export interface InventorySources {
     };
   };
   readonly replica: {
-    readonly isOpen: boolean;
+    readonly hasRoots: boolean;
     readonly size: number;
     readonly forest: { has(partition: Partition): boolean; partitions(): readonly Partition[] };
     partitionsOutsideTrees(): Iterable<Partition>;
@@ -33,9 +33,9 @@ export class Inventory {
     this.#sources = sources;
   }
 
-  /** Whether some entries of the storage are not loaded yet: they may be of any partition ([STO-7]). */
+  /** Whether some entries of the storage are neither loaded nor in a summary: they may be of any partition ([STO-7]). */
   get isReading(): boolean {
-    return !this.#sources.replica.isOpen;
+    return !this.#sources.replica.hasRoots;
   }
 
   /** Whether this node has more keys than one page of a pull takes ([AE-7]). */

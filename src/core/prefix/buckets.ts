@@ -7,6 +7,7 @@
  * The invariant: a range without a key has the checksums 0, and one without a live version has the plain checksum 0.
  */
 import { dotName } from '../ids.ts';
+import type { PrefixSums } from '../keeper-note.ts';
 import type { BucketRange } from '../prefix-messages.ts';
 import { md5Of } from '../utf8.ts';
 import type { KeyContext } from '../version/state.ts';
@@ -41,6 +42,14 @@ function hashesOf(key: string, { seen, live }: KeyContext): Hashes {
     plain: live.length === 0 ? 0 : hashOf(versions),
     exact: hashOf(`${seen.map(([writer, , spans]) => `${writer} ${spans.join()}`).join()};${versions}`),
   };
+}
+
+/** The checksums of a whole prefix after one of its keys has changed. */
+export function sumsAfter(sums: PrefixSums, key: string, before?: KeyContext, after?: KeyContext): PrefixSums {
+  const removed = before ? hashesOf(key, before) : noHashes;
+  const added = after ? hashesOf(key, after) : noHashes;
+  const sumOf = (kind: keyof Hashes): number => add(sums[kind], differenceOf(added[kind], removed[kind]));
+  return { prefix: sums.prefix, plain: sumOf('plain'), exact: sumOf('exact') };
 }
 
 /** Buckets are also summed in groups of so many, since a source sums up its ranges for each page that it sends. */

@@ -8,12 +8,21 @@ export interface Feed {
   readonly buckets: Pick<Buckets, 'checksum' | 'keysIn' | 'usedIn'>;
   /** False until the feed has loaded its keys. */
   readonly isReady: boolean;
+  /** Set while a ready feed has only its summary and the keys that have changed, and no `buckets` ([WAKE-1]). */
+  readonly unread?: UnreadKeys | undefined;
   state(key: string): KeyState<Told>;
   /** Calls `then` with those of these versions whose values are there, at once or in a later step. */
   read(key: string, versions: readonly Told[], then: (found: readonly Version[]) => void): void;
   /** `completeness` stays the same object until it changes. */
   summary(): SourceSummary;
   close(): void;
+}
+
+export interface UnreadKeys {
+  /** Calls `then` when `state` knows these keys. */
+  load(keys: readonly string[], then: () => void): void;
+  /** The listener hears when the feed has its buckets. */
+  loadAll(): void;
 }
 
 export interface FeedListener {

@@ -24,6 +24,10 @@ export function openingChecksums(buckets: Feed['buckets']): number[] {
 /** A third of the bytes. One difference in 65,536 is then left to the comparison. */
 export const shortened = (checksum: number): number => checksum % 2 ** 16;
 
+/** Whether the ranges add up to the feed's checksum, so that most likely none of them differs. */
+export const addUpTo = (checksums: readonly number[], feed: Feed): boolean =>
+  checksums.reduce((sum, checksum) => shortened(sum + checksum), 0) === shortened(feed.summary().exact ?? 0);
+
 /** Adds the keys of the ranges that differ. Returns false if they are too many. */
 export function addDifferences(page: Page, feed: Feed, checksums: readonly number[]): boolean {
   if (BUCKETS % checksums.length !== 0) return false;

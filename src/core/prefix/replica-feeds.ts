@@ -5,6 +5,7 @@
 
 import type { Needs } from '../capabilities/needs.ts';
 import type { Partition } from '../ids.ts';
+import type { PrefixSums } from '../keeper-note.ts';
 import type { Told } from '../message.ts';
 import type { Completeness, SourceSummary } from '../prefix-messages.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
@@ -17,8 +18,8 @@ import type { SlicedWork } from '../slices.ts';
 import type { Entry } from '../storage.ts';
 import { dateOf } from '../version/seen.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
-import { Buckets } from './buckets.ts';
-import type { Feed, FeedListener, Feeds } from './feed.ts';
+import { Buckets, sumsAfter } from './buckets.ts';
+import type { Feed, FeedListener, Feeds, UnreadKeys } from './feed.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
 import { hasValue } from './sink.ts';
 
@@ -53,9 +54,11 @@ export class ReplicaFeeds implements Feeds {
   readonly #env: Env;
   readonly #replica: Replica;
   readonly #values: ValueReader;
-  readonly #loader: Pick<EntryLoader, 'whenAllKnown'>;
+  readonly #loader: EntryLoader;
   readonly #isComplete: (partition: Partition) => boolean;
   readonly #indexes = new Map<string, Index>();
+  /** By prefix, the checksums from the room's summary. They serve until the prefix is indexed ([WAKE-1]). */
+  readonly #sums = new Map<string, PrefixSums>();
   /** Where the entries on their way to the disk have come from, if that decides whether they are pushed. */
   readonly #origins = new WeakMap<Entry, Origin['way']>();
   /** Kept between two calls of `update`, since it is costly while partitions move. */
@@ -66,7 +69,7 @@ export class ReplicaFeeds implements Feeds {
     env: Env,
     replica: Replica,
     values: ValueReader,
-    loader: Pick<EntryLoader, 'whenAllKnown'>,
+    loader: EntryLoader,
     isComplete: (partition: Partition) => boolean,
   ) {
     this.#env = env;
@@ -78,8 +81,16 @@ export class ReplicaFeeds implements Feeds {
 
   open(prefix: string, listener: FeedListener): Feed {
     const index = this.#indexes.get(prefix) ?? this.#newIndex(prefix);
+    const sums = this.#sums;
+    const unread: UnreadKeys = {
+      load: (keys, then) => this.#loader.whenEachKnown(keys, then),
+      loadAll: () => this.#loader.loadAll(),
+    };
     index.listeners.add(listener);
     return {
+      get unread() {
+        return sums.has(prefix) ? unread : undefined;
+      },
       get buckets() {
         return index.buckets;
       },
@@ -95,6 +106,25 @@ export class ReplicaFeeds implements Feeds {
     };
   }
 
+  resume(prefixes: readonly PrefixSums[]): void {
+    for (const sums of prefixes) this.#sums.set(sums.prefix, sums);
+    this.#loader.ifEverLoaded(() => {
+      for (const prefix of this.#sums.keys()) if (!this.#indexes.has(prefix)) this.#sums.delete(prefix);
+    });
+  }
+
+  /** Loaded entries have the last word, so no error in a summary outlasts them. */
+  toStore(): PrefixSums[] {
+    if (!this.#replica.isOpen) return [...this.#sums.values()];
+    return [...this.#indexes.values()]
+      .filter(({ prefix, isReady }) => isReady && !this.#sums.has(prefix))
+      .map(({ prefix, buckets }) => ({
+        prefix,
+        plain: buckets.checksum(allBuckets),
+        exact: buckets.checksum(allBuckets, true),
+      }));
+  }
+
   /** The state on disk, with the dates in memory. A watcher would keep dates that this node is just correcting ([DEL-2]). */
   #stateOf(key: string): KeyState {
     const stored = this.#replica.storedEntry(key) ?? nothing;
@@ -107,13 +137,17 @@ export class ReplicaFeeds implements Feeds {
   }
 
   #newIndex(prefix: string): Index {
-    const index: Index = { prefix, listeners: new Set(), isHeld: false, buckets: new Buckets(), isReady: false };
+    const isReady = this.#sums.has(prefix);
+    const index: Index = { prefix, listeners: new Set(), isHeld: false, buckets: new Buckets(), isReady };
     this.#indexes.set(prefix, index);
+    if (isReady) this.update();
     this.#fill(index);
     return index;
   }
 
   #summaryOf({ prefix, buckets }: Index): SourceSummary {
+    const sums = this.#sums.get(prefix);
+    if (sums) return { checksum: sums.plain, exact: sums.exact, completeness: this.#completeness };
     const owned = ownedRanges(this.#env.ring, this.#env.self);
     const isHeld = this.#env.holds.covers(prefix);
     return {
@@ -126,6 +160,7 @@ export class ReplicaFeeds implements Feeds {
 
   /** Storage was opened again, and may have other keys. */
   reopened(): void {
+    this.#sums.clear();
     for (const index of this.#indexes.values()) {
       index.buckets = new Buckets();
       index.isReady = false;
@@ -135,7 +170,8 @@ export class ReplicaFeeds implements Feeds {
   }
 
   #fill(index: Index): void {
-    this.#loader.whenAllKnown(() => {
+    if (!index.isReady) this.#loader.loadAll();
+    this.#loader.ifEverLoaded(() => {
       if (index === this.#indexes.get(index.prefix))
         this.#env.slices.begin(`index ${index.prefix}`, this.#indexAll(index));
     });
@@ -155,6 +191,7 @@ export class ReplicaFeeds implements Feeds {
     // A watcher would fetch the deletions that this node is just forgetting, and remember them anew ([DEL-11]).
     while (this.#env.slices.isUnderWay('forget')) yield;
     index.isReady = true;
+    this.#sums.delete(index.prefix);
     this.update();
     tell(index);
   }
@@ -174,6 +211,7 @@ export class ReplicaFeeds implements Feeds {
 
   /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */
   stored(changes: readonly StoredChange[]): void {
+    for (const change of changes) this.#addToSums(change);
     for (const index of this.#indexes.values()) {
       const keys: string[] = [];
       const held: string[] = [];
@@ -192,9 +230,14 @@ export class ReplicaFeeds implements Feeds {
     for (const { after } of changes) if (after) this.#origins.delete(after);
   }
 
+  #addToSums({ key, before, after }: StoredChange): void {
+    for (const [prefix, sums] of this.#sums)
+      if (key.startsWith(prefix)) this.#sums.set(prefix, sumsAfter(sums, key, before, after));
+  }
+
   /** Tells the listeners if the ring, what this node lacks of it, or what it holds, has changed. */
   update(): void {
-    if (this.#indexes.size === 0 || !this.#replica.isOpen) return;
+    if (this.#indexes.size === 0 || !this.#replica.hasRoots) return;
     const ring = this.#env.ring.hash;
     const partial = partitionsOf(this.#env.ring, this.#env.self).filter((each) => !this.#isComplete(each));
     const isSame = ring === this.#completeness.ring && partial.join() === this.#completeness.partial.join();

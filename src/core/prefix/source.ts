@@ -182,11 +182,14 @@ export class Source {
     return Number.isFinite(until) && until > this.#sleptUntil;
   }
 
-  /** Subscribes again. The source stays synced: it lacks only the changes that have just woken the keeper, and a comparison follows. */
+  /** Renews the subscription. The source stays synced: the watcher lacks only the changes that have just woken the keeper. */
   resume(): void {
     this.#sleptUntil = this.#env.now;
     this.#isResuming = this.isSynced;
+    this.#seq = -1;
     this.#renew();
+    // Those changes may still be on their way, so the next renewal checks. A new subscription is compared in any case ([WAKE-3]).
+    this.needsCheck = false;
   }
 
   /** Renews the lease, and repeats a query that has no answer. */

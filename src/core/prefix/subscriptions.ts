@@ -7,6 +7,7 @@
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
+import type { SavedSubscription } from '../keeper-note.ts';
 import { statesIn } from '../line/contents.ts';
 import { SHORT_BYTES } from '../line/line.ts';
 import type { Uplink } from '../line/uplink.ts';
@@ -14,7 +15,7 @@ import type { Message, MessageOf } from '../message.ts';
 import type { SourceSummary } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Feed, Feeds } from './feed.ts';
-import { addDifferences } from './first-page.ts';
+import { addDifferences, addUpTo } from './first-page.ts';
 import { KnownStates } from './known-states.ts';
 import { deltaOf, type Naming, Page } from './page.ts';
 import { answerQuery } from './queries.ts';
@@ -54,6 +55,12 @@ interface Subscriber {
   since: number | undefined;
   /** Whether it has yet to confirm that page. */
   isBeginning: boolean;
+  /** Of the last page. */
+  seq: number;
+  /** Whether it is from before the keeper's sleep, and has not renewed since. Its changes are noted, and wait ([WAKE-3]). */
+  isDormant: boolean;
+  /** Its query that waits for the feed's buckets. */
+  query: MessageOf<'prefix-fetch'> | undefined;
   /** The keys that have changed and are not sent yet, the oldest first. */
   readonly changed: Set<string>;
   /** Whether these keys go as soon as they can. Otherwise other nodes bring them sooner, and they wait for the next tick ([PREFIX-12]). */
@@ -82,6 +89,9 @@ function newsFor({ known, topic, isBeginning }: Subscriber, keys: readonly strin
   return known && !isBeginning ? keys.filter((key) => !known.includes(key, topic.feed.state(key))) : keys;
 }
 
+/** A first page with differences needs the feed's buckets. */
+const isReadyFor = ({ topic: { feed }, checksums }: Subscriber): boolean => feed.isReady && !(checksums && feed.unread);
+
 export class Subscriptions {
   readonly #env: Env;
   readonly #replica: Pick<Replica, 'reaped'>;
@@ -96,6 +106,26 @@ export class Subscriptions {
     this.#env = env;
     this.#replica = replica;
     this.#feeds = feeds;
+  }
+
+  toStore(): SavedSubscription[] {
+    const all = [...this.#topics].flatMap(({ isShared, subscribers }) => (isShared ? [] : [...subscribers]));
+    return all.flatMap(
+      ({ node, id, topic: { prefix }, holds = false, known, since, seq, changed, unconfirmed, isDormant }) => {
+        const isUpToDate = since !== undefined && changed.size === 0 && unconfirmed === undefined;
+        return isUpToDate && known && !isDormant ? [{ node, id, prefix, holds, since, seq }] : [];
+      },
+    );
+  }
+
+  /** No key has changed since `toStore`, so the subscriptions keep their `since`. */
+  resume(saved: readonly SavedSubscription[]): void {
+    const { now, times } = this.#env;
+    for (const { node, since, seq, ...asked } of saved) {
+      const subscriber = this.#begin(node, { ...asked, shared: false, deltas: true });
+      if (subscriber?.topic.feed.isReady)
+        Object.assign(subscriber, { since, seq, until: now + times.watchLease, isBeginning: false, isDormant: true });
+    }
   }
 
   receive(from: NodeId, message: MessageOf<'prefix-watch' | 'prefix-confirm' | 'prefix-fetch'>): void {
@@ -115,6 +145,7 @@ export class Subscriptions {
     const subscriber = known ?? this.#begin(node, message);
     if (subscriber === undefined) return this.#env.out.send(node, { type: 'prefix-refused', id });
     subscriber.until = this.#env.now + lease;
+    subscriber.isDormant = false;
     subscriber.isAsking = true;
     this.#push(subscriber);
   }
@@ -126,21 +157,27 @@ export class Subscriptions {
   /** Undefined at a limit. */
   #begin(
     node: NodeId,
-    { id, prefix, shared, holds, checksums, deltas }: MessageOf<'prefix-watch'>,
+    { id, prefix, shared, holds, checksums, deltas }: Omit<MessageOf<'prefix-watch'>, 'type' | 'lease'>,
   ): Subscriber | undefined {
     const ofNode = this.#subscribers.get(node) ?? new Map<number, Subscriber>();
     const topic = ofNode.size < this.#env.limits.watches ? this.#topicOf(prefix, shared) : undefined;
     if (topic === undefined) return undefined;
+    const { unread } = topic.feed;
+    const isEqual = unread && checksums && addUpTo(checksums, topic.feed);
+    if (checksums && !isEqual) unread?.loadAll();
     const subscriber: Subscriber = {
       node,
       id,
       topic,
       holds,
-      checksums,
+      checksums: isEqual ? undefined : checksums,
       known: deltas && node !== this.#env.self ? new KnownStates() : undefined,
       until: 0,
       since: undefined,
       isBeginning: true,
+      seq: 0,
+      isDormant: false,
+      query: undefined,
       changed: new Set(),
       isDue: false,
       pushedAt: 0,
@@ -247,6 +284,7 @@ export class Subscriptions {
     if (subscriber.since !== undefined) for (const key of keys) subscriber.changed.add(key);
     subscriber.isDue ||= subscriber.changed.size > 0 && keys.some((key) => !this.#hasSoonerSource(subscriber, key));
     this.#push(subscriber);
+    if (subscriber.query) this.#fetch(subscriber, subscriber.query);
   }
 
   /** A watcher that owns the key gets a put at the same time as this node. Other watchers get it from the first owner. */
@@ -270,13 +308,15 @@ export class Subscriptions {
   #push(subscriber: Subscriber, isBrief = false): void {
     const { id, topic, changed, known, unconfirmed } = subscriber;
     const { feed } = topic;
+    const isReady = isReadyFor(subscriber);
     // A page that only says that the feed is loading must not cost the first real one a round trip.
-    const isOutdated = typeof unconfirmed === 'object' && unconfirmed.message.since === undefined && feed.isReady;
-    if (unconfirmed !== undefined && !isOutdated) return;
-    const summary = feed.isReady ? feed.summary() : undefined;
+    const isOutdated = typeof unconfirmed === 'object' && unconfirmed.message.since === undefined && isReady;
+    if (subscriber.isDormant || (unconfirmed !== undefined && !isOutdated)) return;
+    const summary = isReady ? feed.summary() : undefined;
     const isNews = summary !== undefined && (subscriber.since === undefined || differs(summary, subscriber.told));
     if (!subscriber.isDue && !subscriber.isAsking && !isNews) return;
-    const seq = this.#env.calls.nextId();
+    const seq = Math.max(this.#env.calls.nextId(), subscriber.seq + 1);
+    subscriber.seq = seq;
     if (summary) subscriber.since ??= seq;
     const page = this.#firstPage(subscriber) ?? this.#newPage(subscriber);
     for (const key of changed) {
@@ -311,7 +351,7 @@ export class Subscriptions {
   #firstPage(subscriber: Subscriber): Page | undefined {
     const env = this.#env;
     const { checksums, topic } = subscriber;
-    if (checksums === undefined || !topic.feed.isReady) return undefined;
+    if (checksums === undefined || !isReadyFor(subscriber)) return undefined;
     subscriber.checksums = undefined;
     const hasAll = env.holds.covers(topic.prefix) || outside(ownedRanges(env.ring, env.self)).length === 0;
     const page = this.#newPage(subscriber);
@@ -328,7 +368,20 @@ export class Subscriptions {
     };
   }
 
-  #fetch(subscriber: Subscriber, { seq, query }: MessageOf<'prefix-fetch'>): void {
+  #fetch(subscriber: Subscriber, message: MessageOf<'prefix-fetch'>): void {
+    const { unread } = subscriber.topic.feed;
+    const { query } = message;
+    subscriber.query = undefined;
+    if (unread === undefined) return this.#answer(subscriber, message);
+    if (query.kind === 'keys') {
+      const keys = query.keys.map(([key]) => key);
+      return unread.load(keys, () => this.#answer(subscriber, message));
+    }
+    subscriber.query = message;
+    unread.loadAll();
+  }
+
+  #answer(subscriber: Subscriber, { seq, query }: MessageOf<'prefix-fetch'>): void {
     const { limits, out } = this.#env;
     const { second } = this.#env.clocks;
     const { carried } = this.#env.lines;

@@ -7,6 +7,7 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
+import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import { noJump } from '../replica/retention.ts';
 import type { SlicedWork } from '../slices.ts';
@@ -20,6 +21,7 @@ const RECORDS_AT_ONCE = 2000;
 export class Forgetting {
   readonly #env: Env;
   readonly #replica: Replica;
+  readonly #loader: Pick<EntryLoader, 'loadAll'>;
   readonly #changed: (key: string) => void;
   /** The second before which this node has forgotten, or is about to. It moves each day, and with `reapMemory` ([CFG-1]). */
   #oldest: number | undefined;
@@ -29,10 +31,24 @@ export class Forgetting {
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
 
   /** `changed`: tells the watchers of a key that it has lost a version. */
-  constructor(env: Env, replica: Replica, changed: (key: string) => void) {
+  constructor(env: Env, replica: Replica, loader: Pick<EntryLoader, 'loadAll'>, changed: (key: string) => void) {
+    this.#loader = loader;
     this.#env = env;
     this.#replica = replica;
     this.#changed = changed;
+  }
+
+  /** The second before which all entries have forgotten. Undefined if any of them may need another look. */
+  get finishedUpTo(): number | undefined {
+    const { slices, limits } = this.#env;
+    const isBusy = slices.isUnderWay('forget') || slices.isUnderWay('purge');
+    return isBusy || this.#replica.retention.writersMax !== limits.writersMax ? undefined : this.#oldest;
+  }
+
+  /** The last node on this disk had come so far. */
+  resume(oldest: number): void {
+    this.#oldest = oldest;
+    this.#replica.retention.oldest = oldest;
   }
 
   /** Entries may have too many writers now, so `catchUp` looks at all of them again. */
@@ -71,9 +87,11 @@ export class Forgetting {
   /** Begins to forget what is due today. Returns whether that is done. */
   catchUp(): boolean {
     const { clocks, slices } = this.#env;
-    if (!this.#replica.isOpen) return false;
+    if (!this.#replica.hasRoots) return false;
     const oldest = this.#oldestOn(clocks.day);
     if (oldest !== this.#oldest) {
+      this.#loader.loadAll();
+      if (!this.#replica.isOpen) return false;
       this.#oldest = oldest;
       slices.begin('forget', this.#forget(oldest));
     }
@@ -83,6 +101,7 @@ export class Forgetting {
   /** The reaped set has grown: removes the versions that it names ([REAP-2]). While entries are loading, `catchUp` does that later. */
   purge(): void {
     if (this.#replica.isOpen) this.#env.slices.begin('purge', this.#purgeAll());
+    else this.#oldest = undefined;
   }
 
   *#purgeAll(): SlicedWork {

@@ -53,6 +53,11 @@ export class SyncAnswers {
     this.#older = older;
   }
 
+  /** Whether the answer needs more than the roots. */
+  needsTrees({ roots }: MessageOf<'compare'>): boolean {
+    return roots.some(([partition, root]) => root !== this.#replica.root(partition));
+  }
+
   receive(from: NodeId, message: MessageOf<'compare' | 'descend' | 'list' | 'want' | 'synced'>): void {
     // The comparison began before this node's storage was opened again ([STO-7]): the peer begins another one.
     if (message.type !== 'compare' && !this.#replica.isOpen) return;
@@ -75,11 +80,12 @@ export class SyncAnswers {
 
   #compare(from: NodeId, { id, roots: told, brief, strict, partial = [] }: MessageOf<'compare'>): void {
     const env = this.#env;
-    const { forest, isOpen } = this.#replica;
-    if (isOpen && (!this.#forgetting.catchUp() || this.#holders.isFillingReplica)) return this.#putOff(from, id);
+    const replica = this.#replica;
+    const { forest, hasRoots } = replica;
+    if (hasRoots && (!this.#forgetting.catchUp() || this.#holders.isFillingReplica)) return this.#putOff(from, id);
     // A node that is still loading answers that all partitions are foreign, whatever their roots.
-    const roots = brief?.partitions.map((each) => [each, isOpen ? forest.root(each) : ''] as const) ?? told;
-    if (brief && isOpen && brief.digest !== digestOfRoots(roots))
+    const roots = brief?.partitions.map((each) => [each, hasRoots ? replica.root(each) : ''] as const) ?? told;
+    if (brief && hasRoots && brief.digest !== digestOfRoots(roots))
       return env.out.send(from, { type: 'compared', id, needsRoots: true, differ: [], foreign: [] });
     this.#handOff.doubts(partial);
     this.#pulls.offered(
@@ -89,10 +95,10 @@ export class SyncAnswers {
     const differ: { partition: Partition; branches: readonly string[] }[] = [];
     const foreign: Partition[] = [];
     for (const [partition, root] of roots) {
-      if (!this.#env.placement.owns(partition) || !isOpen) foreign.push(partition);
+      if (!this.#env.placement.owns(partition) || !hasRoots) foreign.push(partition);
       // The peer asks again for a foreign partition, and sends nothing of it meanwhile.
       else if (this.#pulls.isUnderWay(partition)) foreign.push(partition);
-      else if (root === forest.root(partition)) this.#handOff.learnt(partition, from, !partial.includes(partition));
+      else if (root === replica.root(partition)) this.#handOff.learnt(partition, from, !partial.includes(partition));
       else differ.push({ partition, branches: forest.branches(partition) });
     }
     this.#handOff.comparing(

@@ -22,6 +22,7 @@ import type { Dot, NodeId, Partition } from '../ids.ts';
 import type { CopyOutcome } from '../line/copy-queue.ts';
 import type { Outgoing } from '../line/outgoing.ts';
 import type { Listed, MessageOf, WantedKey } from '../message.ts';
+import type { EntryLoader } from '../replica/entry-loader.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import type { Replica } from '../replica/replica.ts';
 import { dateOf } from '../version/seen.ts';
@@ -51,6 +52,9 @@ const SIDE_BY_SIDE = 48;
 /** Up to this many roots cost less than the round trip after a digest that differs ([AE-15]). */
 const FEW_ROOTS = 16;
 
+/** For this many rounds in a row, a node with a summary takes a difference for a write that is on its way ([WAKE-3]). */
+const PATIENT_ROUNDS = 2;
+
 export class Sync {
   readonly #env: Env;
   readonly #replica: Replica;
@@ -61,6 +65,7 @@ export class Sync {
   readonly #pulls: Pulls;
   readonly #holders: Holders;
   readonly #older: ChunksInTrees;
+  readonly #loader: Pick<EntryLoader, 'whenAllKnown'>;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
@@ -80,7 +85,9 @@ export class Sync {
     pulls: Pulls,
     holders: Holders,
     older: ChunksInTrees,
+    loader: Pick<EntryLoader, 'whenAllKnown'>,
   ) {
+    this.#loader = loader;
     this.#env = env;
     this.#replica = replica;
     this.#outgoing = outgoing;
@@ -172,7 +179,7 @@ export class Sync {
   /** `isLikelyEqual`: the comparison may begin with a digest of the roots. */
   #begin(peer: NodeId, isLikelyEqual = !this.#busyRounds.has(peer)): void {
     const { now, out, calls } = this.#env;
-    if (this.#sessions.has(peer) || !this.#env.reach.isUsable(peer) || !this.#replica.isOpen) return;
+    if (this.#sessions.has(peer) || !this.#env.reach.isUsable(peer) || !this.#replica.hasRoots) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
     if (this.#holders.isFillingReplica) return;
     this.#due.delete(peer);
@@ -185,7 +192,7 @@ export class Sync {
     const session = newComparison({ id: calls.nextId(), peer, revisions, toHandOver, isBrief, heardAt: now });
     this.rounds += 1;
     this.#sessions.set(peer, session);
-    const roots = partitions.map((partition) => [partition, this.#replica.forest.root(partition)] as const);
+    const roots = partitions.map((partition) => [partition, this.#replica.root(partition)] as const);
     out.send(peer, {
       type: 'compare',
       id: session.id,
@@ -251,6 +258,16 @@ export class Sync {
       this.#cover(session, partition);
     }
     const known = differ.filter(({ partition }) => session.revisions.has(partition));
+    if (known.length === 0 || this.#replica.isOpen) return this.#descend(session, known);
+    const isInUse = known.every(({ partition }) => this.#replica.summary?.used.has(partition));
+    session.moved = isInUse && (this.#busyRounds.get(session.peer) ?? 0) < PATIENT_ROUNDS;
+    if (session.moved) return this.#end(session);
+    this.#loader.whenAllKnown(() => {
+      if (this.#sessions.get(session.peer) === session) this.#descend(session, known);
+    });
+  }
+
+  #descend(session: Comparison, known: MessageOf<'compared'>['differ']): void {
     this.#pulls.offered(
       session.peer,
       known.map(({ partition }) => partition),

@@ -1,6 +1,7 @@
 /**
  * Loads the entries of the storage while the node already works ([STO-7]): some come with the opening, the
  * rest in parts after it. The prefixes of lists come first, and a key that a request needs is read out of turn.
+ * A keeper that wakes with a summary *defers* the rest until some work needs all keys ([WAKE-1]).
  * The invariant: the node neither answers for a key nor writes to it before it knows what storage has of it.
  * Scenarios: sim/scenarios/opening.test.ts.
  */
@@ -24,10 +25,18 @@ export class EntryLoader {
   readonly #waiting = new Map<string, (() => void)[]>();
   /** The work that waits until all keys are known. */
   readonly #waitingForAll: (() => void)[] = [];
+  readonly #askForRest: () => void;
+  #isDeferred = false;
   /** Counts the entries that have come from storage. */
   loaded = 0;
 
-  constructor(disk: Pick<Disk, 'read'>, replica: Replica, entrance: Pick<Entrance, 'enter'>) {
+  constructor(
+    disk: Pick<Disk, 'read'>,
+    replica: Replica,
+    entrance: Pick<Entrance, 'enter'>,
+    askForRest = (): void => undefined,
+  ) {
+    this.#askForRest = askForRest;
     this.#entrance = entrance;
     this.#disk = disk;
     this.#replica = replica;
@@ -39,6 +48,22 @@ export class EntryLoader {
     this.#prefixes = [];
     this.#more = more;
     this.#isReady = false;
+    this.#isDeferred = false;
+  }
+
+  /** The driver reads no further entries until `loadAll`. */
+  defer(): void {
+    this.#isDeferred = true;
+  }
+
+  loadAll(): void {
+    if (this.#isDeferred) this.#askForRest();
+    this.#isDeferred = false;
+  }
+
+  /** Whether the entries are on their way from the disk. */
+  get isLoading(): boolean {
+    return !this.#replica.isOpen && !this.#isDeferred;
   }
 
   add(entries: StoredEntries, more: boolean, completes?: string): void {
@@ -99,14 +124,34 @@ export class EntryLoader {
     else this.#read(key, [run]);
   }
 
+  /** Runs this when all these keys are known. Only a node with a summary reads them out of turn. */
+  whenEachKnown(keys: readonly string[], run: () => void): void {
+    if (this.#replica.summary === undefined) return this.whenAllKnown(run);
+    const unknown = new Set(keys.filter((key) => !this.isKnown(key)));
+    if (unknown.size === 0) return run();
+    for (const key of [...unknown])
+      this.whenKnown(key, () => {
+        unknown.delete(key);
+        // The storage may have been opened again meanwhile.
+        if (unknown.size === 0) this.whenEachKnown(keys, run);
+      });
+  }
+
   /** Runs this at once, or when all entries are loaded. */
   whenAllKnown(run: () => void): void {
+    this.loadAll();
+    this.ifEverLoaded(run);
+  }
+
+  /** The same, but deferred entries stay on disk. */
+  ifEverLoaded(run: () => void): void {
     if (this.#replica.isOpen) run();
     else this.#waitingForAll.push(run);
   }
 
   #read(key: string, runs: (() => void)[]): void {
     this.#waiting.set(key, runs);
+    this.#replica.summary?.used.add(this.#replica.place(key).partition);
     this.#disk.read({ key, dots: [], withEntry: true }, ({ entry }) => {
       // The key has come with the other entries meanwhile, and may have been dropped again: this answer is outdated.
       if (this.#waiting.get(key) !== runs) return;

@@ -112,7 +112,7 @@ export class KeyIndex {
   }
 }
 
-const isUncounted = (entry: Entry | undefined): boolean => entry?.live.length === 0 || entry?.heldOnly === true;
+export const isUncounted = (entry: Entry | undefined): boolean => entry?.live.length === 0 || entry?.heldOnly === true;
 
 function include(keys: Set<string>, key: string, isIn: boolean): void {
   if (isIn) keys.add(key);

@@ -106,6 +106,14 @@ export class MerkleForest {
 
 export const digestOfRoots = (roots: readonly (readonly [Partition, string])[]): string => digest(roots.join());
 
+/** The root with this key's hash added, or removed if the root has it. */
+export function toggledRoot(root: string, key: string, canonical: string): string {
+  const sum = hashOf(key, canonical, 0);
+  sum.high ^= Number.parseInt(root.slice(0, 8) || '0', 16);
+  sum.low ^= Number.parseInt(root.slice(8) || '0', 16);
+  return sum.high === 0 && sum.low === 0 ? '' : hexOf(sum);
+}
+
 const noHash = (): Hash => ({ high: 0, low: 0, count: 0 });
 
 const newBranch = (): Branch => ({ high: 0, low: 0, count: 0, keys: new Map() });

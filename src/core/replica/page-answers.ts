@@ -32,6 +32,7 @@ export class PageAnswers {
     this.#entrance = entrance;
   }
 
+  /** A node with a summary must know the page's keys. */
   receive(from: NodeId, message: MessageOf<'store-page' | 'fetch-page'>): void {
     if (message.type === 'store-page') this.#store(from, message);
     else this.#fetch(from, message);
@@ -52,7 +53,7 @@ export class PageAnswers {
 
   #canStore(states: readonly PagedState[]): boolean {
     const replica = this.#replica;
-    if (!replica.isOpen || new Set(states.map(({ key }) => key)).size < states.length) return false;
+    if (!replica.hasRoots || new Set(states.map(({ key }) => key)).size < states.length) return false;
     // A write of the key that is under way may have the put already, and may still fail. But the ack waits for one write only.
     const isBeingWritten = ({ key }: PagedState): boolean => replica.uncommitted(key) !== undefined;
     const isFull = (put: PagedState): boolean => hasTooManySiblings(replica.state(put.key), put, this.#env.limits);
@@ -60,7 +61,7 @@ export class PageAnswers {
   }
 
   #fetch(from: NodeId, { id, keys }: MessageOf<'fetch-page'>): void {
-    const chosen = this.#replica.isOpen ? this.#fitting(keys) : [];
+    const chosen = this.#replica.hasRoots ? this.#fitting(keys) : [];
     const states: KeyedState[] = [];
     let unread = chosen.length;
     const answer = (): void => {

@@ -24,6 +24,7 @@ import { KeyWrites } from './key-writes.ts';
 import { Losses } from './losses.ts';
 import { ReapedSet } from './reaped-set.ts';
 import { Refusals, refusalMs } from './refusals.ts';
+import type { ReplicaSummary } from './replica-summary.ts';
 import { noJump, Retention } from './retention.ts';
 import { hasRole, type KeptFor, onlyHeld, roleAfter } from './role.ts';
 import { StoredPartitions } from './stored-partitions.ts';
@@ -72,6 +73,8 @@ export class Replica {
   readonly #settled = new Set<string>();
   /** Counts the openings of the storage. */
   epoch = 0;
+  /** Stands in for the entries of a keeper until all are loaded: see waking.ts. */
+  summary: ReplicaSummary | undefined;
 
   /** `second`: how long the room has run, in seconds. */
   constructor(out: Outbox, limits: Limits, second: () => number = () => 0) {
@@ -87,6 +90,7 @@ export class Replica {
   /** Storage was opened: writes on their way to the old one are void. The entries of the new one follow, see entry-loader.ts. */
   open(epoch: number, partitions: number): void {
     this.#open = false;
+    this.summary = undefined;
     this.epoch = epoch;
     this.index.clear(partitions);
     for (const part of [this.writes, this.partitions, this.losses, this.#refusals, this.#settled]) part.clear();
@@ -119,11 +123,21 @@ export class Replica {
       yield;
     }
     this.#open = true;
+    this.summary = undefined;
     this.#settled.clear();
   }
 
   get isOpen(): boolean {
     return this.#open;
+  }
+
+  /** Whether `root` and `size` cover all entries, loaded or not. */
+  get hasRoots(): boolean {
+    return this.#open || this.summary !== undefined;
+  }
+
+  root(partition: Partition): string {
+    return this.summary?.roots[partition] ?? this.forest.root(partition);
   }
 
   /** The partitions of keys that the forest does not have: hints, and keys on their way to the disk. */
@@ -312,6 +326,8 @@ export class Replica {
     this.reaped.ended(write, complete);
     this.partitions.ended(write, complete);
     if (complete) this.lastWritten = write;
+    if (complete && this.summary)
+      for (const change of this.changesOf(write)) this.summary.stored(this.place(change.key).partition, change);
     if (complete) this.writes.written(write);
     else for (const [key, believed] of this.writes.failed(write)) this.#refused(key, believed, now);
   }
@@ -349,7 +365,7 @@ export class Replica {
   }
 
   get size(): number {
-    return this.index.size;
+    return this.summary?.size ?? this.index.size;
   }
 
   get isEmpty(): boolean {

@@ -13,6 +13,10 @@ import { MerkleForest } from './merkle.ts';
 
 const isInTree = ({ hintFor, heldOnly }: Entry): boolean => hintFor.length === 0 && !heldOnly;
 
+/** The text by which a tree has this entry; undefined if it is in no tree. */
+export const textInTree = (key: string, entry: Entry | undefined): string | undefined =>
+  entry && isInTree(entry) && !isChunk(key) ? textOf(entry) : undefined;
+
 export class StoredPartitions {
   readonly forest = new MerkleForest();
   readonly #index: Pick<KeyIndex, 'place'>;
@@ -43,7 +47,7 @@ export class StoredPartitions {
   setInTree(key: string, entry: Entry | undefined): void {
     if (isChunk(key)) return;
     const { partition, leaf } = this.#index.place(key);
-    this.forest.set(partition, leaf, key, entry && isInTree(entry) ? textOf(entry) : undefined);
+    this.forest.set(partition, leaf, key, textInTree(key, entry));
   }
 
   /** The key has changed on disk. */

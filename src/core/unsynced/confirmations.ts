@@ -41,7 +41,7 @@ const ROUNDS_FOR_OWNERS = 4;
 interface Parts {
   readonly env: Needs<'out' | 'timers' | 'placement' | 'reach' | 'crowd' | 'storing' | 'rest'>;
   readonly replica: Replica;
-  readonly loader: Pick<EntryLoader, 'whenAllKnown'>;
+  readonly loader: Pick<EntryLoader, 'whenEachKnown'>;
   readonly devices: Devices;
   readonly unsynced: Unsynced;
   readonly uploads: FileUploads;
@@ -267,8 +267,9 @@ export class Confirmations {
   }
 
   receive(from: NodeId, message: MessageOf<'unsynced' | 'confirmed'>): void {
-    if (message.type === 'confirmed') this.#confirmed(from, message);
-    else this.#parts.loader.whenAllKnown(() => this.#asked(from, message));
+    if (message.type === 'confirmed') return this.#confirmed(from, message);
+    const keys = [...message.states, ...message.copies].map(({ key }) => key);
+    this.#parts.loader.whenEachKnown(keys, () => this.#asked(from, message));
   }
 
   #asked(from: NodeId, { states, copies }: MessageOf<'unsynced'>): void {

@@ -3,17 +3,22 @@
  * its closing, and has a random name. The keeper notes that name as its last write. A device notes the run that has confirmed its keys.
  *
  * The invariant: if a disk names a run, it has all that the keeper has confirmed in that run. A backup from before or during the run does not.
+ * Each wake needs its own name, since a backup may be of any sleep. So that wakes push no absent device's run out, the keeper also
+ * keeps the last runs of each peer.
  * Tests: src/sync/restored-keeper.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
+import type { KeeperNote } from '../keeper-note.ts';
 import type { MessageOf } from '../message.ts';
 import { keeperZone } from '../ring/kept.ts';
-import type { Alive } from '../storage.ts';
 import { RUNS_MAX } from '../sync-note.ts';
 
 /** Stands for any run of a keeper of an earlier build, and for the runs that an earlier build has not noted. */
 const UNNAMED = [''];
+
+/** The keeper remembers this many runs of this many peers. A tab may end before it has noted its last run. */
+const REMEMBERED = { peers: 256, runs: 2 };
 
 /** The keeper's side. In any other node, it does nothing. */
 export class OwnRuns {
@@ -21,6 +26,9 @@ export class OwnRuns {
   /** The latest first. */
   #ended: readonly string[] = [];
   #present: string | undefined;
+  #peerRuns: NonNullable<KeeperNote['peerRuns']> = [];
+  /** The peers that have heard of the present run, the latest last. */
+  readonly #met = new Set<NodeId>();
   /** The peers that have got the ended runs. */
   readonly #told = new Set<NodeId>();
 
@@ -32,31 +40,53 @@ export class OwnRuns {
     return this.#present !== undefined;
   }
 
-  opened(alive: Alive | undefined): void {
+  get hasEnded(): boolean {
+    return !this.isRunning && this.#ended.length > 0;
+  }
+
+  opened(alive: KeeperNote | undefined): void {
     const { zone, options, random } = this.#env;
     if (zone !== keeperZone || options.syncedBy === undefined) return;
     this.#ended = alive?.runs?.slice(0, RUNS_MAX - 1) ?? [];
+    this.#peerRuns = (alive?.runs && alive.peerRuns) ?? [];
     this.#present = random.name();
+    this.#met.clear();
     this.#told.clear();
   }
 
   /** The node takes no further step. Returns whether it has to write its note. */
   end(): boolean {
-    if (this.#present === undefined) return false;
-    this.#ended = [this.#present, ...this.#ended];
+    const run = this.#present;
+    if (run === undefined) return false;
+    const met = [...this.#met].map((peer) => [peer, [run, ...this.#runsOf(peer)].slice(0, REMEMBERED.runs)] as const);
+    const absent = this.#peerRuns.filter(([peer]) => !this.#met.has(peer));
+    this.#peerRuns = [...met.reverse(), ...absent].slice(0, REMEMBERED.peers);
+    this.#ended = [run, ...this.#ended];
     this.#present = undefined;
     return true;
   }
 
-  toStore(): Pick<Alive, 'runs'> {
-    return this.#ended.length > 0 ? { runs: this.#ended } : {};
+  toStore(): Pick<KeeperNote, 'runs' | 'peerRuns'> {
+    return this.#ended.length > 0 ? { runs: this.#ended, peerRuns: this.#peerRuns } : {};
+  }
+
+  #runsOf(peer: NodeId): readonly string[] {
+    return this.#peerRuns.find(([node]) => node === peer)?.[1] ?? [];
+  }
+
+  /** The likeliest first. A tab that takes over a closed one also relies on that tab's run. */
+  #endedFor(peer: NodeId): string[] {
+    const ofOthers = this.#peerRuns.flatMap(([, runs]) => runs).slice(0, RUNS_MAX / 2);
+    return [...new Set([...this.#runsOf(peer), ...ofOthers, ...this.#ended])].slice(0, RUNS_MAX - 1);
   }
 
   /** Only the first `status` has the ended runs. If it is lost, the device asks about all its keys. */
   saysTo(peer: NodeId): Pick<MessageOf<'status'>, 'runs'> {
     if (this.#present === undefined) return {};
-    const ended = this.#told.has(peer) ? [] : this.#ended;
+    const ended = this.#told.has(peer) ? [] : this.#endedFor(peer);
     this.#told.add(peer);
+    this.#met.add(peer);
+    for (const first of this.#met) if (this.#met.size > REMEMBERED.peers) this.#met.delete(first);
     return { runs: [this.#present, ...ended] };
   }
 

@@ -1,0 +1,96 @@
+/** What a keeper's room reads when it wakes, and when it must not trust its summary. */
+import assert from 'node:assert/strict';
+import { cpSync } from 'node:fs';
+import type { Page } from './page.ts';
+import { sleep } from './platform/clock.ts';
+import { asleep, until } from './sleep-stories.ts';
+import { kept, type Story } from './story.ts';
+import type { World } from './world.ts';
+
+/** After a shorter sleep, the room would stay awake for longer. */
+const rested = (world: World) => asleep(world).then(() => sleep(6000));
+
+const current = (page: Page) => until('the tab is current', 10_000, () => page.state.freshness === 'current');
+
+/** Runs `act` in the sleeping room, and returns how often the keeper has loaded all entries until its next sleep. */
+async function loadsOf(world: World, act: () => Promise<unknown>): Promise<number> {
+  await rested(world);
+  const { loads, wakes } = world.server;
+  await act();
+  await sleep(1000);
+  await asleep(world);
+  assert.ok(world.server.wakes > wakes, 'the room has not woken');
+  return world.server.loads - loads;
+}
+
+const showsSoon = async (page: Page, editing: ReturnType<Page['add']>): Promise<void> => {
+  const edit = await editing;
+  await until('the edit is shown', 1000, () => page.shown.has(edit));
+};
+
+const editsBeside = (join: 'now' | 'visit'): Story =>
+  kept(async (world) => {
+    const ada = await world.open(await world.found(), undefined, { join: 'now' });
+    const bo = await world.open(world.addDevice(), undefined, { join });
+    await ada.addPhoto(1000);
+    await sleep(10_000);
+    const firstId = (): string => [...ada.items.keys()][0] ?? '';
+    const acts = {
+      add: () => showsSoon(bo, ada.add()),
+      rename: () => showsSoon(ada, bo.rename(firstId())),
+      delete: () => ada.delete(firstId()),
+      typing: async () => {
+        for (let left = 10; left > 0; left--) await Promise.all([ada.type(), sleep(200)]);
+      },
+      paste: () => showsSoon(bo, ada.type(5000)),
+      photo: () => ada.addPhoto(20_000),
+      put: () => ada.tab.do(() => ada.store.put('plain', 1)),
+      get: async () => assert.deepEqual((await bo.tab.do(() => bo.store.get('plain')))?.values, [1]),
+    };
+    for (const [name, act] of Object.entries(acts)) assert.equal(await loadsOf(world, act), 0, name);
+    assert.deepEqual(bo.shown, ada.shown);
+  });
+
+export const wakeStories: Readonly<Record<string, Story>> = {
+  '[WAKE-1] [WAKE-3] no edit beside another member loads the room': editsBeside('now'),
+  '[WAKE-1] [WAKE-3] no edit beside a visitor loads the room': editsBeside('visit'),
+
+  '[WAKE-1] a visit loads the room only if the device has missed a write': kept(async (world) => {
+    const [ada, bo] = [await world.found(), world.addDevice()];
+    for (const device of [ada, bo, ada]) await world.visit(device, () => sleep(5000));
+    const write = (page: Page) => current(page).then(() => page.add());
+    assert.equal(await loadsOf(world, () => world.visit(ada, write)), 0);
+    const read = (page: Page) => current(page).then(() => assert.equal(page.items.size, 2));
+    assert.equal(await loadsOf(world, () => world.visit(bo, read)), 1);
+  }),
+
+  '[WAKE-2] a keeper that is killed right after a wake does not trust its summary': kept(async (world) => {
+    const bo = await world.found();
+    const ada = await world.open(world.addDevice());
+    await world.visit(bo, () => sleep(5000));
+    await rested(world);
+    const edit = await ada.add();
+    await world.synced(ada);
+    world.server.program?.kill();
+    await ada.tab.close();
+    await world.server.start();
+    await world.visit(bo, (page) => current(page).then(() => assert.ok(page.shown.has(edit))));
+  }),
+
+  '[WAKE-2] [SYNC-12] a device refills a keeper whose folder is put back to an earlier sleep': kept(async (world) => {
+    const ada = await world.open(await world.found());
+    await rested(world);
+    world.backedUpAt = 0;
+    cpSync(world.server.folder, `${world.server.folder}.backup`, { recursive: true });
+    // No checksum covers the bytes of a photo.
+    const photo = await ada.addPhoto(20_000);
+    await rested(world);
+    await world.restoreKeeper();
+    await sleep(20_000);
+    await ada.tab.close();
+    await world.visit(world.addDevice(), async (page) => {
+      await current(page);
+      assert.ok(await page.openPhoto(photo));
+    });
+  }),
+};

@@ -1,0 +1,50 @@
+/** The fields that only a keeper adds to its node's note. Earlier builds ignore them, and drop them with their first note. */
+import type { NodeId } from './ids.ts';
+import type { Alive, Opened } from './storage.ts';
+
+export interface KeeperNote extends Alive {
+  /** The last runs in which each peer was linked, the latest first. Valid only beside `runs` ([SYNC-12]). */
+  readonly peerRuns?: readonly (readonly [peer: NodeId, runs: readonly string[]])[];
+  /** Only the last note of a run has it. */
+  readonly summary?: RoomSummary;
+}
+
+/** All that the next node needs to compare with its peers before it has read any entry ([WAKE-1]). */
+export interface RoomSummary {
+  /** The opening whose last write this is. */
+  readonly epoch: number;
+  /** The number of keys with a value. */
+  readonly size: number;
+  /** The Merkle root of each partition. */
+  readonly roots: readonly string[];
+  /** The second before which all entries have forgotten their replaced writes ([DEL-2]). */
+  readonly oldest: number;
+  readonly prefixes: readonly PrefixSums[];
+  readonly subscriptions: readonly SavedSubscription[];
+}
+
+/** The two checksums of all keys of a watched prefix. */
+export interface PrefixSums {
+  readonly prefix: string;
+  readonly plain: number;
+  readonly exact: number;
+}
+
+/** A subscriber that has confirmed every change. `seq`: its last page. */
+export interface SavedSubscription {
+  readonly node: NodeId;
+  readonly id: number;
+  readonly prefix: string;
+  readonly holds: boolean;
+  readonly since: number;
+  readonly seq: number;
+}
+
+/**
+ * The summary, if no entry can have changed since it was written ([WAKE-2]). A node that has opened the disk since then has raised the
+ * epoch. A restore, a merge and a healing remove `runs`.
+ */
+export function validSummary({ epoch, alive }: Pick<Opened, 'epoch' | 'alive'>): RoomSummary | undefined {
+  const note: KeeperNote | undefined = alive;
+  return note?.runs !== undefined && note.summary?.epoch === epoch - 1 ? note.summary : undefined;
+}

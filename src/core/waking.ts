@@ -1,0 +1,75 @@
+/**
+ * Lets a keeper's node work without loading its entries ([WAKE-1]). The node's last note has a *summary* of the room. The next node
+ * reads only the keys that requests name, updates the summary with each commit, and answers the usual comparisons from it.
+ *
+ *   opened with a summary ─► reads single keys ─ a comparison finds a difference, or work needs all keys ─► loads all entries
+ *
+ * The invariant: a summary replaces the work of hashing, and never a comparison. Tests: sim/histories/wake-stories.ts.
+ */
+import type { Facts } from './capabilities/facts.ts';
+import type { KeeperNote, RoomSummary } from './keeper-note.ts';
+import type { ReplicaFeeds } from './prefix/replica-feeds.ts';
+import type { Subscriptions } from './prefix/subscriptions.ts';
+import type { Forgetting } from './repair/forgetting.ts';
+import type { EntryLoader } from './replica/entry-loader.ts';
+import type { Replica } from './replica/replica.ts';
+import { ReplicaSummary } from './replica/replica-summary.ts';
+import { partitionsOf } from './ring/preference.ts';
+
+interface Parts {
+  readonly env: Facts;
+  readonly replica: Replica;
+  readonly loader: EntryLoader;
+  readonly forgetting: Forgetting;
+  readonly feeds: ReplicaFeeds;
+  readonly subscriptions: Subscriptions;
+  readonly holds: { readonly count: number };
+  readonly runs: { readonly hasEnded: boolean };
+}
+
+export class Waking {
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** The storage has left its entries unread. `isFirst`: the node has had no other storage before. */
+  opened(summary: RoomSummary, isFirst: boolean): void {
+    const { replica, loader, forgetting, feeds, subscriptions } = this.#parts;
+    loader.defer();
+    if (!isFirst || !this.#ownsAll(summary.roots.length)) return loader.loadAll();
+    replica.summary = new ReplicaSummary(summary);
+    forgetting.resume(summary.oldest);
+    feeds.resume(summary.prefixes);
+    subscriptions.resume(summary.subscriptions);
+  }
+
+  ringChanged(): void {
+    const { replica, loader, feeds } = this.#parts;
+    if (replica.summary === undefined || this.#ownsAll(replica.summary.roots.length)) return;
+    replica.summary = undefined;
+    loader.loadAll();
+    feeds.reopened();
+  }
+
+  /** A node with unfinished work on its entries leaves no summary, so the next node finds that work. */
+  toStore(): Pick<KeeperNote, 'summary'> {
+    const { env, replica, forgetting, feeds, subscriptions, holds, runs } = this.#parts;
+    if (!runs.hasEnded || !this.#ownsAll(env.ring.partitions)) return {};
+    const oldest = forgetting.finishedUpTo;
+    const isBusy = replica.isRefusing || [...replica.underWay()].length + replica.hints.size + holds.count > 0;
+    if (oldest === undefined || isBusy) return {};
+    const { epoch, size } = replica;
+    const roots = env.ring.owners.map((_, partition) => replica.root(partition));
+    return {
+      summary: { epoch, size, roots, oldest, prefixes: feeds.toStore(), subscriptions: subscriptions.toStore() },
+    };
+  }
+
+  /** A summary does not say which keys a node would have to hand over. */
+  #ownsAll(partitions: number): boolean {
+    const { ring, self } = this.#parts.env;
+    return ring.partitions === partitions && partitionsOf(ring, self).length === partitions;
+  }
+}
