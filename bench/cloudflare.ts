@@ -1,20 +1,28 @@
 /**
- * `npm run bench -- cloudflare` counts what Cloudflare would bill for a household, on workerd: the table of docs/operation/cloudflare.md. Nodes in this process stand for
- * phones. Each event begins with all objects out of memory, and ends when none has a timer. A month is a sum of such events.
+ * `npm run bench -- cloudflare` counts what Cloudflare would bill for a household, a typist and a class, on workerd: the tables of docs/operation/cloudflare.md. Nodes in this process stand for
+ * phones. Unless it says otherwise, an event begins with all objects out of memory, and ends when none has a timer. A month, an hour and a lesson are sums of such events.
+ *
+ *   --only NAME   household, typing or lesson
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { Doc } from 'yjs';
 import { type Usage, Workerd } from '../e2e/support/workerd.ts';
 import { TestClient } from '../signaling-server/test-client.ts';
-import { openFiles } from '../src/files/index.ts';
-import { createSealedSecret, openCollection, openSync } from '../src/index.ts';
+import { type FileReference, openFiles } from '../src/files/index.ts';
+import { createSealedSecret, openCollection, openSync, type Store } from '../src/index.ts';
 import { nameAtServer } from '../src/keeper/same-room.ts';
 import { addressOf } from '../src/network/namespace.ts';
+import type { OpenNodeOptions } from '../src/node/open-node.ts';
 import { MemoryStorage } from '../src/testing/index.ts';
-import { openTab } from '../tests/servers/kept-tabs.fixture.ts';
+import { TabringProvider } from '../src/yjs/index.ts';
+import { openTab, type Place } from '../tests/servers/kept-tabs.fixture.ts';
 
 const items = 200;
 const days = 30;
+const pupils = 30;
+const photos = 10;
 
 /** With the free plan's amount for a day. Cloudflare counts 20 messages as a request, and 128 MB for each object. */
 const units: Record<string, { of(usage: Usage): number; readonly free: number }> = {
@@ -25,10 +33,14 @@ const units: Record<string, { of(usage: Usage): number; readonly free: number }>
   'GB-s': { of: (usage) => (usage.awakeMs / 1000) * 0.128, free: 13_000 },
 };
 
+const workloads = { household, typing, lesson };
+const { only } = parseArgs({ options: { only: { type: 'string' } } }).values;
+if (only !== undefined && !(only in workloads)) throw new RangeError('--only must be household, typing or lesson');
+
 const workerd = await Workerd.start({ hasKeeper: true, variables: { TABRING_KEEPER_DAYS: 14 } });
-const place = { room: '~kitchen', secret: createSealedSecret() };
-const disks = { ada: new MemoryStorage(), ben: new MemoryStorage() };
-const month = Object.values(units).map((unit) => ({ ...unit, sum: 0 }));
+const stores: Store<unknown>[] = [];
+const closeAll = () => Promise.all(stores.splice(0).map((store) => store.close()));
+const totals = Object.values(units).map((unit) => ({ ...unit, sum: 0 }));
 
 function print(...cells: (string | number)[]): void {
   const texts = cells.map((cell) => cell.toLocaleString('en', { maximumFractionDigits: Number(cell) < 100 ? 1 : 0 }));
@@ -36,7 +48,7 @@ function print(...cells: (string | number)[]): void {
 }
 
 async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  for (const end = Date.now() + 90_000; !(await holds()); await sleep(100))
+  for (const end = Date.now() + 300_000; !(await holds()); await sleep(100))
     if (Date.now() > end) throw new Error(`waited in vain until ${what}`);
 }
 
@@ -48,21 +60,50 @@ async function rest(): Promise<Usage> {
   return workerd.usage();
 }
 
-async function count(event: string, times: number, happen: () => Promise<unknown>): Promise<void> {
-  const before = await rest();
-  await happen();
-  const after = await rest();
-  print(event, times, ...month.map(({ of }) => of(after) - of(before)));
-  for (const unit of month) unit.sum += times * (unit.of(after) - unit.of(before));
+const now = (): Promise<Usage> => workerd.usage();
+
+async function count<T>(
+  event: string,
+  times: number,
+  happen: () => Promise<T>,
+  { from = rest, to = rest } = {},
+): Promise<T> {
+  const before = await from();
+  const result = await happen();
+  const after = await to();
+  print(event, times, ...totals.map(({ of }) => of(after) - of(before)));
+  for (const unit of totals) unit.sum += times * (unit.of(after) - unit.of(before));
+  return result;
 }
 
-async function open(name: keyof typeof disks) {
+/** Ends a table with its sums, and with how many of them fit into so many days of the free plan. */
+function printTotals(title: string, plural: string, days: number): void {
+  print(`**${title}**`, '', ...totals.map(({ sum }) => sum));
+  print(`the free plan in ${days === 1 ? 'a day' : `${days} days`}`, '', ...totals.map(({ free }) => free * days));
+  print(`such ${plural} in the free plan`, '', ...totals.map(({ free, sum }) => Math.floor((free * days) / sum)));
+  for (const unit of totals) unit.sum = 0;
+  console.log();
+}
+
+/** The same name opens the same phone again. */
+function newRoom() {
+  const place = { room: '~kitchen', secret: createSealedSecret() };
+  const disks: Record<string, MemoryStorage> = {};
+  const open = (name: string, join?: 'auto') => {
+    disks[name] ??= new MemoryStorage();
+    return openPhone(place, name, { storage: disks[name], ...(join && { join }) });
+  };
+  return { place, open };
+}
+
+async function openPhone(place: Place, name: string, options: OpenNodeOptions<unknown>) {
   const store = await openTab(workerd, place, {
     keep: true,
-    storage: disks[name],
+    ...options,
     zone: name,
-    token: () => name.repeat(8),
+    token: () => name.padEnd(24, 'x'),
   });
+  stores.push(store);
   const list = await openCollection(store, 'todo/');
   await until('the list is live', () => list.snapshot().status === 'live');
   const saved = () => openSync(store).whenSynced();
@@ -71,7 +112,8 @@ async function open(name: keyof typeof disks) {
   return { store, saved, edit, [Symbol.asyncDispose]: () => store.close() };
 }
 
-try {
+async function household(): Promise<void> {
+  const { place, open } = newRoom();
   print('event', 'in a month', ...Object.keys(units));
   await count(`a new room with ${items} items, and its second phone`, 1, async () => {
     await using ada = await open('ada');
@@ -107,9 +149,60 @@ try {
     await client.hear();
     client.socket.close();
   });
-  print('**the month**', '', ...month.map(({ sum }) => sum));
-  print(`the free plan in ${days} days`, '', ...month.map(({ free }) => free * days));
-  print('such households in the free plan', '', ...month.map(({ free, sum }) => Math.floor((free * days) / sum)));
+  printTotals('the month', 'households', days);
+}
+
+async function typing(): Promise<void> {
+  const { open } = newRoom();
+  const doc = new Doc();
+  const openNotes = async (name: string, doc: Doc) => {
+    const provider = new TabringProvider((await open(name)).store, 'notes', doc);
+    await provider.whenSynced;
+    return provider;
+  };
+  print('event', 'in an hour', ...Object.keys(units));
+  const [{ awareness }, reader] = await count(
+    'a new room with a writer and a reader',
+    1,
+    async () => [await openNotes('ada', doc), await openNotes('ben', new Doc())] as const,
+  );
+  await count('3 minutes at 5 letters a second, with a cursor', 20, async () => {
+    const [letters, begunAt] = [900, Date.now()];
+    for (let at = 0; at < letters; at++) {
+      await sleep(Math.max(0, begunAt + 200 * at - Date.now()));
+      doc.getText().insert(at, 'some words'.charAt(at % 10));
+      awareness.setLocalStateField('cursor', at);
+    }
+    await until('the reader has the text', () => reader.doc.getText().length === letters);
+  });
+  printTotals('the hour', 'hours', 1);
+}
+
+async function lesson(): Promise<void> {
+  const { open } = newRoom();
+  const [files, group]: [FileReference[], Awaited<ReturnType<typeof open>>[]] = [[], []];
+  print('event', 'in a lesson', ...Object.keys(units));
+  await count(`a new room with 30 items and ${photos} photos of 300 kB`, 1, async () => {
+    const teacher = await open('teacher');
+    for (let at = 0; at < photos; at++)
+      files.push(await openFiles(teacher.store).put(new Blob([randomBytes(300_000)])));
+    await Promise.all(Array.from({ length: 30 }, (_, item) => teacher.edit(item)));
+  });
+  await count(`${pupils} pupils arrive, and open all photos`, 1, async () => {
+    for (let at = 0; at < pupils; at++) group.push(await open(`pupil${at}`, 'auto'));
+    for (const { store } of group) await Promise.all(files.map((file) => openFiles(store).get(file)));
+  });
+  // The room stays awake from one minute to the next.
+  const work = () =>
+    Promise.all([sleep(60_000), ...group.map(({ edit }, at) => sleep((60_000 * at) / pupils).then(() => edit(at)))]);
+  await count('the first minute, in which each pupil edits an item', 1, work, { to: now });
+  await count('a further such minute', 44, work, { from: now, to: now });
+  await count('all leave', 1, closeAll, { from: now });
+  printTotals('the lesson', 'lessons', 1);
+}
+
+try {
+  for (const [name, run] of Object.entries(workloads)) if (name === (only ?? name)) await run().finally(closeAll);
 } finally {
   await workerd.close();
 }
