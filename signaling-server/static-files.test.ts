@@ -51,9 +51,12 @@ async function read(url: string, headers: Record<string, string> = {}): Promise<
 
 const notFound = '404 Not found\n';
 
-test('links to files and folders are followed, and dangling or circular links are not found', async () => {
+test('links to files and folders are followed, and dangling or circular links are not found', async ({ skip }) => {
   await write({ 'real/a.txt': 'a' });
-  await symlink('real/a.txt', join(dist, 'link.txt'));
+  await symlink('real/a.txt', join(dist, 'link.txt')).catch((error) => {
+    skip(process.platform === 'win32' && error.code === 'EPERM', 'Windows allows symlinks only in Developer Mode');
+    throw error;
+  });
   await symlink('real', join(dist, 'linked'));
   await symlink('nowhere', join(dist, 'dangling.txt'));
   await symlink('self.txt', join(dist, 'self.txt'));

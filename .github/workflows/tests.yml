@@ -18,7 +18,11 @@ concurrency:
 jobs:
   # As a contributor runs it: an ordinary user, with the Chrome that the machine has.
   short:
-    runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15, windows-2022]
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@v5
@@ -28,10 +32,15 @@ jobs:
         with:
           node-version: 20
       - run: npm test
+      - name: npm start serves the demo
+        shell: bash
+        run: |
+          npm start -- --port 8080 &
+          curl --fail --silent --show-error --retry 60 --retry-delay 3 --retry-connrefused http://localhost:8080/
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: short-results
+          name: short-results-${{ matrix.os }}
           path: test-results
           retention-days: 7
 
