@@ -17,6 +17,8 @@ export interface TraceEvent {
   from: NodeId;
   /** The receiver of a message; otherwise this node. */
   to: NodeId;
+  /** Set if the message does not travel directly: the keeper or the member that passes it on. */
+  via?: NodeId;
   /**
    * The number of the request of this tab that caused it; undefined if none did. If several gets of a key run at once, a message may have
    * the number of the later one.

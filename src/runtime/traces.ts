@@ -86,15 +86,24 @@ export class Traces {
   }
 
   /** Only while `isRead`. */
-  sent(at: number, to: NodeId, message: Message): void {
+  sent(at: number, to: NodeId, message: Message, via?: NodeId): void {
     // A relayed message is told as one between its two ends. Its gateway tells a 'relay'.
-    if (message.type === 'relay' && message.to) return this.sent(at, message.to, message.message);
-    this.#passed({ at, kind: 'sent', name: message.type, from: this.#self, to }, message);
+    if (message.type === 'relay' && message.to) return this.sent(at, message.to, message.message, to);
+    this.#passed({ at, kind: 'sent', name: message.type, from: this.#self, to, ...(via && { via }) }, message);
+    if (message.type !== 'store') return;
+    // So is each copy of a put that the hub is to pass on ([GROUP-4]).
+    const { also = [], standIns = [], ...store } = message;
+    for (const tab of also) {
+      const hintFor = standIns.filter(({ by }) => by === tab).map((hint) => hint.for);
+      this.sent(at, tab, { ...store, hintFor }, to);
+    }
   }
 
-  #received(at: number, from: NodeId, message: Message): void {
-    if (message.type === 'relay' && message.from) return this.#received(at, message.from, message.message);
-    this.#passed({ at, kind: 'received', name: message.type, from, to: this.#self }, message);
+  #received(at: number, from: NodeId, message: Message, via?: NodeId): void {
+    if (message.type === 'relay' && message.from) return this.#received(at, message.from, message.message, from);
+    const passing = { at, kind: 'received', name: message.type, from, to: this.#self, ...(via && { via }) } as const;
+    if (message.type !== 'prefix-changed' || message.states.length === 0) return this.#passed(passing, message);
+    for (const { key, live } of message.states) this.#emit({ ...passing, key, dots: names(live) });
   }
 
   #stepped(at: number, input: Input, ready: Ready): void {
