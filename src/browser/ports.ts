@@ -43,6 +43,7 @@ import { answerRollCalls, isRunning } from './identity/roll-call.ts';
 import { remember } from './identity/web-storage.ts';
 import { copiesOf } from './indexeddb/copies.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
+import { resumeOffline } from './offline-note.ts';
 import type { Room } from './room.ts';
 import { presumeRoom } from './rooms.ts';
 import { setAsideNodesOf } from './set-aside-nodes.ts';
@@ -70,7 +71,9 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   const { evicted, closed, onHurry, checkMark } = awaitEviction(database, here);
   const stopAnswering = answerRollCalls(node);
   const cutNotices = cutNoticesOf(node);
+  const released = new AbortController();
   const release = (): void => {
+    released.abort();
     cutNotices.end();
     stopAnswering();
     closedHere.add(node);
@@ -122,7 +125,10 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     release,
     starts,
     onHidden,
-    offerFaults,
+    offerFaults(port) {
+      resumeOffline(node, port, released.signal);
+      offerFaults(port);
+    },
     guardEdits: editGuardOf(database),
   };
 }

@@ -9,8 +9,10 @@ import type { Receipt } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { ClosedError, KeyError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
+import { onAbort } from '../async/on-abort.ts';
 import { Subscribers } from '../async/subscribers.ts';
 import { attachmentsOf } from '../store/extensions/attachments.ts';
+import type { OpenCollection } from '../store/extensions/open-collection.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
 import type { CollectionOptions, CollectionSnapshot, FullCollection, FullCollectionSnapshot } from './api.ts';
 import { type Edit, needsItem } from './editing/edit.ts';
@@ -126,6 +128,23 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       storeClosed: (reason) => this.#stop(reason),
     });
     bindMethods(this);
+    this.#register(attachmentsOf(store)?.collections());
+  }
+
+  #register(all: Set<OpenCollection> | undefined): void {
+    const open: OpenCollection = {
+      prefix: this.#prefix,
+      snapshot: this.snapshot,
+      invalid: this.invalid,
+      conflicts: (id) => this.#lens.conflicts(id),
+      input: (id) => this.#lens.input(id),
+      siblings: (id) => this.#driver.model.siblingsOf(id),
+      set: this.set,
+      patch: this.patch,
+      delete: this.delete,
+    };
+    all?.add(open);
+    onAbort([this.#ender.signal], () => all?.delete(open));
   }
 
   snapshot(): FullCollectionSnapshot<T> {

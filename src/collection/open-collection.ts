@@ -50,7 +50,7 @@ export async function openLiveCollection(
   const checked = checkedOptions(options);
   store.closed.throwIfAborted();
   // Each collection has a prefix watch ([PREFIX-9]), whose refusal would come only after the opening.
-  if ((attachmentsOf(store)?.collections() ?? 0) >= limits.prefixWatches)
+  if ((attachmentsOf(store)?.collections().size ?? 0) >= limits.prefixWatches)
     throw new OverloadedError(`${limits.prefixWatches} collections of this store are open: close some, or share them`);
   warnOfOverlap(store, prefix);
   return LiveCollection.open(store, prefix, checked);

@@ -1,6 +1,11 @@
-/** Importing this module lets restores and `freeUnusedFiles` read documents. package.json lists it and its importers in `sideEffects`. */
+/** Importing this module lets restores, `freeUnusedFiles` and the inspector read documents. package.json lists it and its importers in `sideEffects`. */
 import { provideDocumentTools } from '../store/extensions/document-tools.ts';
+import { plainTextOf } from './plain-text.ts';
 import { compareDocument } from './restore-document.ts';
-import { contentOf } from './stored-document.ts';
+import { contentOf, docOf, logOf } from './stored-document.ts';
 
-provideDocumentTools({ compare: compareDocument, contentOf });
+provideDocumentTools({
+  compare: compareDocument,
+  contentOf,
+  textOf: (prefix, values) => plainTextOf(docOf(logOf(prefix, values))),
+});

@@ -16,7 +16,7 @@ export class UnsyncedEdits {
   begin(flush: () => Promise<void>): void {
     if (this.#stopFlushing) return;
     const attachments = attachmentsOf(this.#store);
-    this.#stopFlushing = attachments?.beforeClose(flush, 'edit');
+    this.#stopFlushing = attachments?.beforeClose(flush);
     attachments?.unsynced().count(this.#prefix, 1, 'edit');
   }
 

@@ -55,6 +55,12 @@ export class ItemLens<T> {
     return stored !== undefined && andThen(this.check(id, stored), ({ error }) => error !== undefined);
   }
 
+  /** The schema's input for the item that the model shows. */
+  input(id: string): Fields | undefined {
+    const stored = this.#model.items.get(id);
+    return stored && this.#read(id, stored).fields;
+  }
+
   /** The conflicts of the model under the names of this version, and those between versions. */
   conflicts(id: string): Record<string, unknown[]> {
     const stored = this.#model.items.get(id) ?? {};

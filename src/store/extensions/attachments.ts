@@ -7,6 +7,7 @@ import { UnsyncedKeys } from '../../sync/unsynced-keys.ts';
 import { borrowing } from '../watches/lent-values.ts';
 import type { DayPort } from './day-port.ts';
 import type { FilePort } from './file-port.ts';
+import type { OpenCollection } from './open-collection.ts';
 import type { RoomIdentity } from './room-identity.ts';
 
 /** The key under which a store has its attachments. A copy of the store, such as a component's, has the same ones. */
@@ -38,9 +39,9 @@ export interface Attachments {
   days(): DayPort;
   borrowing: typeof borrowing;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
-  beforeClose(flush: Flush, of?: 'collection' | 'edit'): () => void;
-  /** The number of collections that are open: each has one flush. */
-  collections(): number;
+  beforeClose(flush: Flush): () => void;
+  /** Each collection is in this set while it is open. */
+  collections(): Set<OpenCollection>;
   /** Calls `end` after the flushes ([COLL-12]): at once if none has anything to wait for. */
   flushThen(end: () => Promise<void>): Promise<void>;
 }
@@ -59,7 +60,8 @@ export function createAttachments(
   condition: () => Condition,
 ): Attachments {
   const { closed, alarms } = driver;
-  const flushes = new Map<Flush, 'collection' | 'edit'>();
+  const flushes = new Set<Flush>();
+  const collections = new Set<OpenCollection>();
   const unsynced = new UnsyncedKeys();
   return {
     storeId: () => opened().storeId,
@@ -71,13 +73,13 @@ export function createAttachments(
     files,
     days: () => days,
     borrowing,
-    beforeClose(flush, of = 'collection') {
-      flushes.set(flush, of);
+    beforeClose(flush) {
+      flushes.add(flush);
       return () => void flushes.delete(flush);
     },
-    collections: () => [...flushes.values()].filter((of) => of === 'collection').length,
+    collections: () => collections,
     flushThen(end) {
-      const waits = [...flushes.keys()].flatMap((flush) => flush() ?? []);
+      const waits = [...flushes].flatMap((flush) => flush() ?? []);
       if (waits.length === 0) return end();
       return abortable(Promise.all(waits), closed, AbortSignal.timeout(flushMs)).then(end, end);
     },

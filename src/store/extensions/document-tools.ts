@@ -1,4 +1,4 @@
-/** The work on Yjs documents that restores and files need. `tabring/yjs` provides it when it loads, so that no other entry needs Yjs. */
+/** The work on Yjs documents that restores, files and the inspector need. `tabring/yjs` provides it when it loads, so that no other entry needs Yjs. */
 import type { Store } from '../../api/api.ts';
 
 export const allDocuments = 'yjs/';
@@ -22,6 +22,8 @@ interface DocumentTools {
   compare(prefix: string, saved: DocumentValues, present: DocumentValues): DocumentComparison;
   /** All texts and values that the document shows. Undefined if some of its updates cannot be read. */
   contentOf(prefix: string, values: DocumentValues): string | undefined;
+  /** The content as plain text, for people. */
+  textOf(prefix: string, values: DocumentValues): string;
 }
 
 /** It is global, since the inspector has its own copy of the package. */

@@ -53,6 +53,7 @@ const portOf = (parts: StoreParts): FaultPort => ({
     await parts.otherTabs?.copying;
   },
   keys: () => [...parts.node.held()].map(({ key }) => key).filter((key) => !isChunk(key)),
+  holds: (prefix) => parts.node.env.holds.covers(prefix),
   versions(key) {
     const { node } = parts;
     const { self, holds } = node.env;
