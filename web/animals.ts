@@ -105,13 +105,15 @@ interface OtherNames {
   readonly typed?: ReadonlyMap<NodeId, string> | undefined;
   readonly simulated: readonly NodeId[];
   readonly kept: readonly NodeId[];
+  /** The kept nodes that the server runs. */
+  readonly keepers?: readonly NodeId[];
 }
 
 /**
  * The one name of each node. Helpers and kept nodes have no animals, so that they are not taken for tabs. If several of these nodes
  * have the same typed name, each one's animal tells them apart.
  */
-export function nameNodes(ids: readonly NodeId[], { typed, simulated, kept }: OtherNames): Names {
+export function nameNodes(ids: readonly NodeId[], { typed, simulated, kept, keepers }: OtherNames): Names {
   const byAnimal = nameMembers(ids.map((id) => ({ id })));
   const bearers = tally(ids.flatMap((id) => typed?.get(id) ?? []));
   return (id) => {
@@ -121,7 +123,7 @@ export function nameNodes(ids: readonly NodeId[], { typed, simulated, kept }: Ot
       return { ...renamed({ ...animal, code: `H${number}` }, msg(str`Helper ${number}`)), note: msg('simulated') };
     }
     if (kept.includes(id)) {
-      const name = msg('Kept node');
+      const name = keepers?.includes(id) ? msg('Keeper') : msg('Kept node');
       const unique = kept.length > 1 ? `${name} ${kept.toSorted().indexOf(id) + 1}` : name;
       return { ...renamed(animal, unique), isKept: true };
     }

@@ -53,13 +53,13 @@ export function listed(names: readonly string[], most = 3): string {
 /** An amount in cents. */
 export const price = (minor: number): string => money().format(minor / 100);
 
-const sizes = ['kB', 'MB', 'GB', 'TB'] as const;
+const sizes = ['B', 'kB', 'MB', 'GB', 'TB'] as const;
 
-/** "73.7 kB", "1.4 MB" */
+/** "70 B", "73.7 kB", "1.4 MB" */
 export function bytes(amount: number): string {
-  const thousands = Math.floor(Math.log10(Math.max(1000, amount)) / 3);
-  const at = Math.min(thousands, sizes.length);
-  return `${upToOneDigit().format(amount / 1000 ** at)} ${sizes[at - 1]}`;
+  const thousands = Math.floor(Math.log10(Math.max(1, amount)) / 3);
+  const at = Math.min(thousands, sizes.length - 1);
+  return `${upToOneDigit().format(amount / 1000 ** at)} ${sizes[at]}`;
 }
 
 export const share = (part: number): string => percent().format(part);

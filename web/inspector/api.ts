@@ -11,7 +11,7 @@ export interface InspectorElement extends HTMLElement {
 
 /** The options of `mountInspector`. */
 export interface InspectorOptions {
-  /** Whether the panel is open at first; default false. */
+  /** Whether the panel is open at first; default false. After a reload, it is as the user left it. */
   open?: boolean | undefined;
   /** Whether the open panel stands beside the page, rather than over it; default false. A button of the panel changes that. */
   dock?: boolean | undefined;

@@ -5,7 +5,7 @@
  * The root element shrinks, and the body scrolls in it. The root's `translate` makes fixed elements keep to the root, not to the window.
  */
 
-export const dock = { width: '400px', height: '55dvh', isNarrow: '(width < 800px)' } as const;
+export const dock = { width: 'clamp(400px, 42vw, 760px)', height: '55dvh', isNarrow: '(width < 800px)' } as const;
 
 const pageStyles = `
   @media screen {

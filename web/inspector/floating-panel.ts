@@ -1,13 +1,16 @@
 /**
  * A button in a corner of the page, and the inspector in a panel above it. Invariant: the page's layout and styles stay as they are
  * unless the panel is open and docked, or the button stands below the page.
- * The inspector is loaded only when the panel first opens, or has to follow faults of the room.
+ * The inspector is loaded only when the panel first opens, has to follow faults of the room, or keeps the tab offline.
  */
+import { isNotedOffline } from '../../src/browser/offline-note.ts';
 import type { Store } from '../../src/index.ts';
+import { selfOf } from '../../src/store/extensions/attachments.ts';
 import type { InspectorOptions } from './api.ts';
 import { dock, makeRoom } from './dock.ts';
 import { adoptStyles } from './element.ts';
 import { freeSpot, spacing } from './free-spot.ts';
+import { savedState, saveState } from './saved-state.ts';
 
 const placeAttribute = 'data-tabring-inspector';
 /** In ms. No event reports that a control of the page has moved. */
@@ -18,7 +21,7 @@ const styles = `
   * { box-sizing: border-box; }
   .panel {
     position: fixed; z-index: 2147483647; inset: ${spacing.edge}px ${spacing.edge}px calc(${spacing.edge}px + var(--spot) * ${spacing.spot}px) auto;
-    width: min(440px, 100% - 32px);
+    width: min(560px, 100% - 32px);
     display: flex; flex-direction: column-reverse; gap: 8px; direction: ltr; pointer-events: none;
   }
   .panel[data-below] { position: static; clear: both; grid-column: 1 / -1; width: auto; padding-block: 16px; }
@@ -38,6 +41,12 @@ const styles = `
   button:focus-visible { outline: 3px solid #12684f; outline-offset: 2px; box-shadow: 0 0 0 2px #fff; }
   button[data-cut] { background: #f1c063; color: #1d211f; }
   button[data-cut]::before { border-color: currentColor transparent; }
+  /* The button may be out of sight, below the page. */
+  .cut { position: fixed; z-index: 2147483646; inset: 0; border: 3px solid #f1c063; pointer-events: none; }
+  .cut::before {
+    content: attr(data-text); display: block; width: fit-content; margin: auto; padding: 0 12px 3px; border-radius: 0 0 8px 8px;
+    background: #f1c063; color: #1d211f; font: 600 12px system-ui, sans-serif;
+  }
   tabring-inspector {
     flex: 0 1 800px; min-height: 0;
     overflow: auto; overscroll-behavior: contain; border-radius: 16px; box-shadow: 0 8px 40px rgb(0 0 0 / 28%);
@@ -49,7 +58,7 @@ const styles = `
   [data-docked] tabring-inspector { flex: 1 1 0; box-shadow: none; }
   [data-docked] button:not(:focus-visible) { box-shadow: none; }
   @media ${dock.isNarrow} { .panel[data-docked] { inset: 100% 0 auto; width: auto; height: ${dock.height}; } }
-  @media print { .panel { display: none; } }
+  @media print { .panel, .cut { display: none; } }
 `;
 
 /** The buttons of several stores stand above each other. */
@@ -69,17 +78,22 @@ export function addFloatingPanel(store: Store<unknown>, options: InspectorOption
   adoptStyles(root, styles);
 
   const button = document.createElement('button');
+  const cutFrame = Object.assign(document.createElement('div'), { className: 'cut', ariaHidden: 'true' });
   const showCut = (isCut: boolean): void => {
-    button.textContent = isCut ? 'Tabring inspector: cut off' : 'Tabring inspector';
+    const state = isNotedOffline(selfOf(store)) ? 'offline' : 'cut off';
+    button.textContent = isCut ? `Tabring inspector: ${state}` : 'Tabring inspector';
     button.toggleAttribute('data-cut', isCut);
+    cutFrame.setAttribute('data-text', `Tabring: ${state}`);
+    cutFrame.hidden = !isCut;
   };
-  showCut(false);
+  const wasOffline = isNotedOffline(selfOf(store));
+  showCut(wasOffline);
   const docker = document.createElement('button');
   const buttons = Object.assign(document.createElement('div'), { className: 'buttons' });
   const panel = Object.assign(document.createElement('div'), { className: 'panel', lang: 'en' });
   buttons.append(button, docker);
   panel.append(buttons);
-  root.append(panel);
+  root.append(cutFrame, panel);
 
   const inspector = document.createElement('tabring-inspector');
   inspector.store = store;
@@ -96,29 +110,34 @@ export function addFloatingPanel(store: Store<unknown>, options: InspectorOption
   // The button stays while it is pressed.
   const looking = setInterval(() => document.hidden || button.matches(':active') || avoidControls(), lookMs);
 
-  let docks = options.dock === true;
+  const saved = savedState(`panel/${place}`, { isOpen: options.open === true, docks: options.dock === true });
+  let { docks } = saved;
   let giveBack: (() => void) | undefined;
   const show = (isOpen: boolean): void => {
     button.ariaExpanded = String(isOpen);
     docker.textContent = docks ? 'Undock' : 'Dock';
     docker.hidden = !isOpen;
     inspector.hidden = !isOpen;
-    if ((isOpen || inspector.roomFaults) && !inspector.parentNode) panel.append(inspector);
+    if ((isOpen || wasOffline || inspector.roomFaults) && !inspector.parentNode) panel.append(inspector);
     giveBack?.();
     giveBack = panel.toggleAttribute('data-docked', isOpen && docks) ? makeRoom() : undefined;
     avoidControls();
   };
-  show(options.open === true);
+  const choose = (isOpen: boolean): void => {
+    saveState(`panel/${place}`, { isOpen, docks });
+    show(isOpen);
+  };
+  show(saved.isOpen);
   docker.addEventListener('click', () => {
     docks = !docks;
-    show(true);
+    choose(true);
   });
-  button.addEventListener('click', () => show(inspector.hidden === true));
+  button.addEventListener('click', () => choose(inspector.hidden === true));
   root.addEventListener('keydown', (event) => {
     if (!(event instanceof KeyboardEvent) || event.key !== 'Escape' || event.defaultPrevented || inspector.hidden)
       return;
     event.stopPropagation();
-    show(false);
+    choose(false);
     button.focus();
   });
 

@@ -1,18 +1,21 @@
 /**
  * The content of `<tabring-inspector>`. The demo has a session, an address, a status line and colours of its own. In any other page,
- * the frame supplies all four. Invariant: it changes nothing outside of itself but the store, and that only at a press.
+ * the frame supplies all four. Invariant: it changes nothing outside of itself but the store and its saved state, and those only at a press.
  */
 import { msg } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import type { Store } from '../../src/index.ts';
+import { selfOf } from '../../src/store/extensions/attachments.ts';
 import type { Choice, Chooser, Inspected } from '../ring/inspected.ts';
-import '../ring/view.ts';
+import { panelNamed } from '../ring/view.ts';
 import type { Announcement, Announcer } from '../shell/announce.ts';
 import '../shell/announce.ts';
 import { FocusKeeper } from '../shell/focus-keeper.ts';
 import { base, controls } from '../theme/shared.ts';
 import { isStore } from './element.ts';
 import { frameStyles } from './frame-styles.ts';
+import { savedState, saveState } from './saved-state.ts';
 import { alarmList, statusLine } from './status-line.ts';
 import { StoreFollower } from './store-follower.ts';
 
@@ -24,6 +27,11 @@ export interface Demo {
 
 /** An application's first question is what it has stored, and where. */
 const firstChoice: Choice = { show: 'key' };
+
+function savedChoice(store: Store<unknown>): Choice {
+  const { show, ...rest } = savedState(`view/${selfOf(store)}`, { show: '', key: '', node: '', find: '' });
+  return { ...rest, show: panelNamed(show) ?? 'key' };
+}
 
 class Frame extends LitElement {
   static override properties = {
@@ -43,7 +51,8 @@ class Frame extends LitElement {
   readonly #observers = [new ResizeObserver(this.#wake), new IntersectionObserver(this.#wake)];
   readonly #chooser: Chooser = {
     choose: (choice) => {
-      this.choice = choice;
+      this.choice = { ...firstChoice, ...choice };
+      if (isStore(this.store)) saveState(`view/${selfOf(this.store)}`, this.choice);
     },
   };
 
@@ -72,7 +81,7 @@ class Frame extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (this.demo) return;
-    if (changed.has('store')) this.choice = firstChoice;
+    if (changed.has('store') && isStore(this.store)) this.choice = savedChoice(this.store);
     if (changed.has('store') || changed.has('roomFaults')) this.#follow();
     // The inspector has the colour scheme of the page. If the page names none, it has that of the system.
     const shell = this.parentNode instanceof ShadowRoot ? this.parentNode.host : this;
@@ -134,8 +143,7 @@ const notice = (text: string) => html`<p class="empty soft" role="status">${text
 function keepTyping(event: Event): void {
   const isLeaving = event instanceof KeyboardEvent && ['Tab', 'Escape'].includes(event.key);
   const [target] = event.composedPath();
-  if (!isLeaving && (target instanceof HTMLInputElement || target instanceof HTMLSelectElement))
-    event.stopPropagation();
+  if (!isLeaving && target instanceof Element && target.matches('input, select, textarea')) event.stopPropagation();
 }
 
 customElements.define('tb-frame', Frame);

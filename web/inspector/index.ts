@@ -1,5 +1,5 @@
 /**
- * An inspector for the store of any page: keys and where they are, devices, writes, links and alarms. Importing this module defines
+ * An inspector for the store of any page: its data and where that is, devices, writes, links and alarms. Importing this module defines
  * the element `<tabring-inspector>`. On a server it does nothing.
  *
  * @module
@@ -11,7 +11,8 @@ import { addFloatingPanel } from './floating-panel.ts';
 
 export type { InspectorElement, InspectorOptions };
 
-defineInspector(() => import('./frame.ts'));
+// The demo has the frame too, but not the view of an application's data.
+defineInspector(() => Promise.all([import('./frame.ts'), import('./data/data-view.ts')]));
 
 /**
  * Adds a button to a corner of the page, which opens the inspector in a panel. Returns a function that removes both. Without

@@ -1,9 +1,11 @@
 /**
  * The cuts that the inspector has made in an application's store. Invariant: they end with the inspector, since nothing else on the
- * page could end them.
+ * page could end them. Only "Go offline" survives a reload.
  */
 import { type CutRule, faultPortOf } from '../../src/api/fault-port.ts';
+import { isNotedOffline, noteOffline, onOfflineNote } from '../../src/browser/offline-note.ts';
 import type { NodeId, Store } from '../../src/index.ts';
+import { selfOf } from '../../src/store/extensions/attachments.ts';
 
 type Faults = Store<unknown>['faults'];
 
@@ -23,6 +25,18 @@ export class OwnCuts {
     store.addEventListener('membership', () => this.#stayOffline(), { signal: this.#closing.signal });
   }
 
+  /** Goes offline if the tab was before its reload, and from then on agrees with other inspectors of the store. */
+  resume(): void {
+    const self = selfOf(this.#store);
+    const agree = (isOffline: boolean): void => {
+      if (isOffline === this.isOffline) return;
+      if (isOffline) this.goOffline();
+      else this.heal();
+    };
+    agree(isNotedOffline(self));
+    onOfflineNote(self, agree, { signal: this.#closing.signal });
+  }
+
   get isCut(): boolean {
     return this.isOffline || this.#nodes.size > 0;
   }
@@ -35,8 +49,7 @@ export class OwnCuts {
 
   readonly heal: Faults['heal'] = (nodes) => {
     if (nodes?.length === 0) return;
-    this.isOffline = false;
-    faultPortOf(this.#store)?.unfollow(this.#rule);
+    this.#endOffline();
     for (const node of nodes ?? [...this.#nodes]) this.#nodes.delete(node);
     this.#store.faults.heal(nodes);
     this.#changed();
@@ -48,13 +61,22 @@ export class OwnCuts {
     // A link may be cut in one direction so far.
     if (this.#nodes.size > 0) this.cut([...this.#nodes]);
     this.#stayOffline();
+    noteOffline(selfOf(this.#store), true);
     this.#changed();
   }
 
   dispose(): void {
     this.#closing.abort();
+    if (this.#store.closed.aborted) return;
+    this.#endOffline();
+    this.heal([...this.#nodes]);
+  }
+
+  #endOffline(): void {
+    if (!this.isOffline) return;
+    this.isOffline = false;
     faultPortOf(this.#store)?.unfollow(this.#rule);
-    if (!this.#store.closed.aborted) this.heal([...this.#nodes]);
+    noteOffline(selfOf(this.#store), false);
   }
 
   /** Cuts new nodes, and links that their other end has healed. */

@@ -5,16 +5,19 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { Inspected } from '../ring/inspected.ts';
 import { alarmText, alarmTitle } from '../state/alarm-words.ts';
 import type { RoomModel } from '../state/room-model.ts';
+import { isAway, keeperAmong } from '../state/room-tabs.ts';
 import { counted, named } from '../state/room-words.ts';
+import { count } from '../words.ts';
 import type { OwnCuts } from './own-cuts.ts';
 
 /** The first fact that applies, and the server if it is away. */
-function sentenceOf({ view, open, reached, missing, cut, isSplitting }: RoomModel): string {
+function sentenceOf({ view, tabs, open, reached, missing, cut, isSplitting }: RoomModel): string {
   if (isSplitting) return msg('The room splits in two halves.');
   if (cut) return msg(str`Cut off from ${named(cut.there)}`);
   const isAlone = open.tabs.length === 1 && open.count === 1;
+  const connected = keeperAmong(tabs) ? msg(str`${count(reached.count, 'tab')} and the keeper`) : counted(reached);
   return [
-    isAlone ? msg('Only this tab') : msg(str`${counted(reached)} connected`),
+    isAlone ? msg('Only this tab') : msg(str`${connected} connected`),
     ...(missing.tabs.length > 0 ? [msg(str`${named(missing)} out of reach`)] : []),
     ...(view.signaling === 'closed' || view.signaling === 'connecting'
       ? [msg('the signaling server cannot be reached')]
@@ -22,8 +25,10 @@ function sentenceOf({ view, open, reached, missing, cut, isSplitting }: RoomMode
   ].join('; ');
 }
 
-const isWell = ({ view, missing }: RoomModel): boolean =>
-  missing.tabs.length === 0 && view.alarms.length === 0 && (view.signaling === 'open' || view.signaling === 'off');
+const isWell = ({ view, tabs, missing }: RoomModel): boolean =>
+  missing.tabs.every((tab) => isAway(tab) && keeperAmong(tabs)) &&
+  view.alarms.length === 0 &&
+  (view.signaling === 'open' || view.signaling === 'off');
 
 export function statusLine({ model, cutControl }: Inspected, ownCuts: OwnCuts) {
   const sentence = ownCuts.isOffline ? msg('Offline: changes stay in this tab for now') : sentenceOf(model);

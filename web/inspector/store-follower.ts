@@ -28,7 +28,10 @@ export class StoreFollower {
   session: Inspected | undefined;
   readonly ownCuts: OwnCuts;
   readonly #host: FollowerHost;
-  readonly #parts: Omit<Inspected, 'view' | 'model' | 'names' | 'cuts'>;
+  readonly #parts: Omit<Inspected, 'view' | 'model' | 'names' | 'cuts' | 'embedded'>;
+  readonly #roomFaults: boolean;
+  /** Set while the inspector is shown. */
+  #showing: AbortController | undefined;
   readonly #closing = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #takenAt = -leastGapMs;
@@ -37,13 +40,13 @@ export class StoreFollower {
 
   constructor(store: Store<unknown>, roomFaults: boolean, host: FollowerHost) {
     this.#host = host;
+    this.#roomFaults = roomFaults;
     this.ownCuts = new OwnCuts(store, () => {
       host.cutChanged(this.ownCuts.isCut);
       this.refresh();
     });
     const commands = commandStoreOf(store, this.ownCuts, roomFaults);
     this.#parts = {
-      embedded: { roomFaults },
       // A store does not tell the name of its room.
       room: '',
       store,
@@ -57,6 +60,7 @@ export class StoreFollower {
     const { signal } = this.#closing;
     for (const type of ['membership', 'alarm']) store.addEventListener(type, this.refresh, { signal });
     store.closed.addEventListener('abort', () => this.#end(), { signal });
+    this.ownCuts.resume();
     this.refresh();
   }
 
@@ -69,10 +73,11 @@ export class StoreFollower {
 
   dispose(): void {
     this.#closing.abort();
+    this.#rest();
     clearTimeout(this.#timer);
-    const { cutControl, outages, eventLog } = this.#parts;
+    const { cutControl, outages } = this.#parts;
     cutControl.release();
-    for (const part of [cutControl, outages, eventLog, this.ownCuts]) part.dispose();
+    for (const part of [cutControl, outages, this.ownCuts]) part.dispose();
     this.#host.cutChanged(false);
   }
 
@@ -80,6 +85,12 @@ export class StoreFollower {
     this.dispose();
     this.session = undefined;
     this.#host.sessionChanged();
+  }
+
+  #rest(): void {
+    this.#parts.eventLog.dispose();
+    this.#showing?.abort();
+    this.#showing = undefined;
   }
 
   #takeIn(ms: number): void {
@@ -91,7 +102,9 @@ export class StoreFollower {
     this.#isViewDue = false;
     this.#takenAt = performance.now();
     const { store, cutControl, outages, eventLog } = this.#parts;
-    if (!this.#host.isShown()) return eventLog.dispose();
+    if (!this.#host.isShown()) return this.#rest();
+    this.#showing ??= new AbortController();
+    const embedded = { roomFaults: this.#roomFaults, hidden: this.#showing.signal };
     const view = store.view();
     const cuts = cutControl.state(view);
     const model = roomModel(view, {
@@ -100,7 +113,7 @@ export class StoreFollower {
       writerOf: (actor) => eventLog.writers.get(actor),
       now: this.#takenAt,
     });
-    this.session = { ...this.#parts, view, model, names: model.names, cuts };
+    this.session = { ...this.#parts, embedded, view, model, names: model.names, cuts };
     this.#host.sessionChanged();
     this.#takeIn(refreshMs);
   }

@@ -37,7 +37,13 @@ export function shares(nodes: readonly SceneNode[], { seats, inner, outer, piece
       ${colored('part', node.slot, spanPath(seat.arc, inner, outer, true))}
     </g>`;
   });
-  if (arcs.length > 0) return arcs;
+  // A kept node stores every key, so its line goes all the way round.
+  const kept = nodes.find((node) => node.isKept && isThere(node));
+  const whole =
+    kept && pieces.length === 1
+      ? svg`<circle class="whole" data-slot=${kept.slot} r=${Math.max(0, inner - 6)}/>`
+      : nothing;
+  if (arcs.length > 0) return [...arcs, whole];
   return pieces.map(
     (piece) => svg`<path class="quiet" transform=${moved(piece.shift)} d=${spanPath(piece, inner, outer)}/>`,
   );

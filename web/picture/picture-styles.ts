@@ -27,6 +27,7 @@ export const pictureStyles = css`
   canvas .bad { color: var(--tb-bad); }
   .quiet { fill: var(--tb-sunken); }
   .part { fill: var(--node); }
+  .whole { fill: none; stroke: var(--node); stroke-width: 5; }
   [data-pale] { opacity: 0.38; }
   .copy { fill: var(--node); }
   .cut { fill: none; stroke: var(--tb-warn); stroke-width: 1.6; stroke-linecap: round; pointer-events: none; }

@@ -1,7 +1,10 @@
-/** The devices of the room, each with its nodes and the time at which this device last saw it. */
+/** The devices of the room, each with its nodes, and how this tab reaches it or when it last did. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
 import { type NodeId, openSync, type SyncDevice } from '../../src/index.ts';
+import { relayOf } from '../state/reachability.ts';
+import type { RoomModel } from '../state/room-model.ts';
+import { keeperAmong } from '../state/room-tabs.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import { dateAndTime, roughlyAgo } from '../words.ts';
 import type { Inspected } from './inspected.ts';
@@ -37,7 +40,7 @@ class DeviceList extends LitElement {
   }
 
   protected override render() {
-    const { store, view } = this.session;
+    const { store, view, model } = this.session;
     const others = openSync(store).devices().toSorted(byNearness);
     const shown = this.isWhole || others.length <= firstRows + 1 ? others : others.slice(0, firstRows);
     const own = view.members
@@ -47,7 +50,7 @@ class DeviceList extends LitElement {
     return html`<h2 id="devices">${msg('Devices')}</h2>
       <ul data-testid="devices" aria-labelledby="devices">
         ${this.#row([...new Set([view.self.id, ...own])], html`<span class="soft">${msg('this device')}</span>`)}
-        ${shown.map((device) => this.#row(device.nodes, lastSeen(device)))}
+        ${shown.map((device) => this.#row(device.nodes, device.isReached ? html`<span class="reached">${pathTo(device, model)}</span>` : lastSeen(device)))}
       </ul>
       ${shown.length < others.length ? html`<button class="plain compact" @click=${() => (this.isWhole = true)}>${msg(str`Show the other ${others.length - shown.length}`)}</button>` : nothing}`;
   }
@@ -64,10 +67,20 @@ const byNearness = (a: SyncDevice, b: SyncDevice): number =>
   (a.isReached ? 0 : (b.seenAt ?? 0) - (a.seenAt ?? 0)) ||
   (a.id < b.id ? -1 : 1);
 
-function lastSeen({ isReached, seenAt }: SyncDevice) {
-  if (isReached) return html`<span class="reached">${msg('connected')}</span>`;
+function pathTo({ nodes, isKeeper }: SyncDevice, { view, tabs, reached, names }: RoomModel): string {
+  if (isKeeper) return msg('connected');
+  const relays = reached.tabs.filter(({ id }) => nodes.includes(id)).map(({ id }) => relayOf(id, view));
+  if (relays.includes(undefined)) return msg('connected directly');
+  const [relay] = relays;
+  if (relay === undefined) return msg('connected');
+  return relay === keeperAmong(tabs)?.id
+    ? msg('connected through the server')
+    : msg(str`connected through ${names(relay).name}`);
+}
+
+function lastSeen({ seenAt }: SyncDevice) {
   if (seenAt === undefined) return html`<span class="soft">${msg('not met yet')}</span>`;
-  return html`<span class="soft" title=${dateAndTime(seenAt)}>${msg(str`last seen ${roughlyAgo(Date.now() - seenAt)}`)}</span>`;
+  return html`<span class="soft" title=${dateAndTime(seenAt)}>${msg('not reached')}, ${msg(str`last seen ${roughlyAgo(Date.now() - seenAt)}`)}</span>`;
 }
 
 customElements.define('tb-devices', DeviceList);

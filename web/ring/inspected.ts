@@ -19,7 +19,11 @@ export interface Inspected
     | 'classroom'
   > {
   /** Set in an application's page. The application opens and closes its store, so the view offers nothing that ends the node. */
-  readonly embedded?: { readonly roomFaults: boolean };
+  readonly embedded?: {
+    readonly roomFaults: boolean;
+    /** Aborts when the inspector is no longer shown. All reading ends then. */
+    readonly hidden: AbortSignal;
+  };
 }
 
 /** Whether the view offers faults that other tabs follow. */
@@ -28,7 +32,7 @@ export const hasRoomFaults = ({ authority, embedded }: Inspected): boolean =>
 
 export type Choice = Pick<RingRoute, 'key' | 'node' | 'show' | 'stop' | 'own' | 'owners' | 'find'>;
 
-/** Keeps the choice for the view: the demo in its address, the inspector of an application in memory. */
+/** Keeps the choice for the view: the demo in its address, the inspector of an application in `sessionStorage`. */
 export interface Chooser {
   /** `isGlance`: the same key or tab is shown in another way, which is no step in the browser's history. */
   choose(choice: Choice, isGlance: boolean): void;

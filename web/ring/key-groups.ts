@@ -29,6 +29,8 @@ export function groupOf(key: string, prefix: string): string {
   return id === undefined ? (documentIn(key) ?? key) : recordKey(id);
 }
 
+export const isGroup = (key: string): boolean => key === documentIn(key) || key === recordKey(fileIn(key) ?? '');
+
 /** Undefined if the key stands for no group. */
 export async function groupRow(store: Store<unknown>, key: string): Promise<GroupRow | undefined> {
   if (key === documentIn(key)) return documentRow(store, key);

@@ -13,7 +13,7 @@ import { documentIn } from './key-groups.ts';
 import { firstKeys, type KeyRow, rowOf, storedHere, unsyncedRows } from './key-rows.ts';
 import { nodeList, nodeListStyles } from './node-list.ts';
 
-const firstRows = 6;
+const firstRows = { demo: 6, application: 20 };
 const furtherRows = 40;
 /** The list is read again after a change that this tab has seen, and otherwise after `idleMs`. */
 const leastGapMs = 1000;
@@ -67,7 +67,7 @@ class KeyList extends LitElement {
 
   constructor() {
     super();
-    this.rows = firstRows;
+    this.rows = firstRows.demo;
     updateWhenLocaleChanges(this);
   }
 
@@ -78,7 +78,7 @@ class KeyList extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('beginning')) this.rows = firstRows;
+    if (changed.has('beginning')) this.rows = this.session.embedded ? firstRows.application : firstRows.demo;
     const { store, view, model, eventLog } = this.session;
     const { unsynced } = openSync(store).snapshot();
     const news = [view.keys, view.ring.hash, model.reached.tabs.length, unsynced, eventLog.events.at(-1)?.seq].join();
@@ -134,7 +134,7 @@ class KeyList extends LitElement {
     if (!keys) return html`<p class="small soft">${msg('Looking for keys…')}</p>`;
     const none = beginning ? msg('No stored key begins like this.') : msg('Nothing is stored yet.');
     const state = openSync(this.session.store).snapshot();
-    return html`${keys.length > 0 ? html`<p class="summary small soft" data-testid="unsynced-keys">${summaryOf(state)}</p>` : nothing}
+    return html`${keys.length > 0 && !this.session.embedded ? html`<p class="summary small soft" data-testid="unsynced-keys">${summaryOf(state)}</p>` : nothing}
       <ul data-testid="keys" aria-label=${msg('Keys')} ?hidden=${keys.length === 0}>${repeat(
         keys.slice(0, rows),
         (key) => key,
@@ -147,7 +147,7 @@ class KeyList extends LitElement {
 
   #row(key: string, state: SyncState) {
     const row = this.#read.get(key);
-    const type = key === documentIn(key) ? 'choose-prefix' : 'choose-key';
+    const type = key === documentIn(key) && !this.session.embedded ? 'choose-prefix' : 'choose-key';
     const choose = () => this.dispatchEvent(new CustomEvent(type, { detail: key }));
     return html`<li><button @click=${choose}>
       <span class="what ${this.session.embedded ? 'whole' : ''}"><bdi class="key mono">${shortened(row?.name ?? key, 100)}</bdi> <bdi class="value mono soft">${row?.text}</bdi></span>
@@ -172,7 +172,7 @@ class KeyList extends LitElement {
 }
 
 /** What is true of all keys. */
-function summaryOf({ saved, unsynced, keeper }: SyncState): string {
+export function summaryOf({ saved, unsynced, keeper }: SyncState): string {
   if (saved === 'checking') return msg('Looking for unsynced keys…');
   if (saved === 'server') return msg('All changes of this device are on the server.');
   if (saved === 'devices') return msg('All changes of this device are also on another one.');

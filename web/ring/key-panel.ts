@@ -19,6 +19,7 @@ class KeyPanel extends LitElement {
     keyName: { attribute: false },
     placement: { attribute: false },
     met: { attribute: false },
+    hasNoField: { attribute: false },
     replicas: { state: true },
     typed: { state: true },
     isRefused: { state: true },
@@ -28,6 +29,8 @@ class KeyPanel extends LitElement {
   declare placement: Placement | undefined;
   /** While the reader steps through the walk: how many stops it has met. */
   declare met: number | undefined;
+  /** Set if the parent names the chosen key, and leads back from it. */
+  declare hasNoField: boolean | undefined;
   declare replicas: readonly ReplicaState[] | undefined;
   /** The text in the field, from the first letter until a key is chosen. */
   declare typed: string | undefined;
@@ -105,6 +108,7 @@ class KeyPanel extends LitElement {
 
   protected override render() {
     const { session, keyName, typed, placement } = this;
+    if (this.hasNoField) return keyName && placement ? this.#details(keyName, placement) : nothing;
     const text = typed ?? keyName ?? '';
     // The key may also come from a typed address.
     const problem = this.isRefused || (keyName && typed === undefined) ? keyProblem(text) : undefined;

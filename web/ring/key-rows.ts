@@ -6,7 +6,7 @@ import { bytes, count } from '../words.ts';
 import { type HeldVersion, holdingOf } from './held-versions.ts';
 import { documentIn, groupOf, groupRow } from './key-groups.ts';
 import { valuesOf } from './stored-values.ts';
-import { valueText } from './value-text.ts';
+import { mergedItem, valueText } from './value-text.ts';
 
 interface Preview {
   /** The siblings that it shows. */
@@ -25,6 +25,7 @@ export interface KeyRow extends Preview {
 
 /** A longer value is not fetched for the list. */
 const previewBytes = 4096;
+const previewSiblings = 10;
 /** In characters. */
 const previewLength = { text: 1000, hex: 80 };
 
@@ -73,11 +74,18 @@ async function previewOf(
   if (known?.dots === dots) return known;
   const [only, another] = siblings;
   if (!only || only.deleted) return { dots, text: only ? msg('a deletion') : '' };
-  if (another) return { dots, text: msg(str`${count(siblings.length, 'version')}, written apart`) };
+  if (another) return { dots, text: await siblingsText(store, key, siblings) };
   if (only.bytes > previewBytes || documentIn(key)) return { dots, text: bytes(only.bytes) };
   const value = (await valuesOf(store, key)).get(only.dot);
   // The key may have been written again meanwhile.
   return value === undefined ? { dots: '', text: known?.text ?? '' } : { dots, text: previewText(value) };
+}
+
+async function siblingsText(store: Store<unknown>, key: string, siblings: readonly HeldVersion[]): Promise<string> {
+  const isShort = siblings.length <= previewSiblings && siblings.every(({ bytes }) => bytes <= previewBytes);
+  const values = isShort ? await valuesOf(store, key) : undefined;
+  const item = mergedItem(siblings.map(({ dot }) => values?.get(dot)));
+  return item ? previewText(item) : msg(str`${count(siblings.length, 'version')}, written apart`);
 }
 
 function previewText(value: unknown): string {

@@ -4,11 +4,13 @@ import { html, nothing } from 'lit';
 import { takersOf } from '../picture/band.ts';
 import { isThere, type SceneNode } from '../picture/scene.ts';
 
-export function legend(primaries: readonly (readonly string[])[], nodes: readonly SceneNode[]) {
+export function legend(primaries: readonly (readonly string[])[], nodes: readonly SceneNode[], hasShares: boolean) {
+  const kept = hasShares ? nodes.find((node) => node.isKept && isThere(node)) : undefined;
   const there = new Set(nodes.filter(isThere).map(({ id }) => id));
   const takers = new Set(takersOf(primaries, there));
   const areAllAway = takers.has('stand-ins') || takers.has('none');
   return html`<div class="legend">
+    ${kept ? html`<span><i data-slot=${kept.slot}></i>${kept.name}: ${msg('every key')}</span>` : nothing}
     ${takers.has('some') ? html`<span><i></i>${msg('an owner is away')}</span>` : nothing}
     ${areAllAway ? html`<span><i class="worse"></i>${msg('all owners are away')}</span>` : nothing}
   </div>`;

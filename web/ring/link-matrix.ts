@@ -4,10 +4,10 @@
  */
 import type { NodeDigest, NodeId } from '../../src/index.ts';
 
-export type CellState = 'open' | 'one-way' | 'cut' | 'connecting' | 'closed' | 'unknown';
+export type CellState = 'open' | 'relayed' | 'one-way' | 'cut' | 'connecting' | 'closed' | 'unknown';
 
 export interface Cell {
-  /** `one-way`: cut in this direction only. */
+  /** `one-way`: cut in this direction only. `relayed`: the keeper or a member passes the messages on. */
   readonly state: CellState;
   /** Neither end has said it for a while. */
   readonly isOld: boolean;
@@ -34,15 +34,20 @@ function wayOf(from: NodeId, to: NodeId, digests: Digests): Way {
   const current = ends.filter((each) => each.at > at - oldMs);
   const links = current.flatMap(({ end, way }) => end?.[way] ?? []);
   const broken = (['cut', 'closed', 'connecting'] as const).find((state) => links.includes(state));
-  const isProven = links.length === 2 || current.some(({ end }) => end?.status === 'up' || end?.status === 'hidden');
-  return { state: broken ?? (isProven ? 'open' : 'unknown'), at };
+  const ups = current.flatMap(({ end }) => (end ? [end.status === 'up' || end.status === 'hidden'] : []));
+  if (!ups.includes(false) && (broken === 'closed' || broken === 'connecting')) return { state: 'relayed', at };
+  return { state: broken ?? (ups.includes(true) || links.length === 2 ? 'open' : 'unknown'), at };
 }
 
 const find = (digest: NodeDigest | undefined, node: NodeId) => digest?.members.find(({ id }) => id === node);
 
-/** `now`: on the clock of `performance.now()`. */
-export function cellOf(from: NodeId, to: NodeId, digests: Digests, now: number): Cell {
+/** `now`: on the clock of `performance.now()`. The `keeper` relays between all tabs that it reaches, and these are not asked. */
+export function cellOf(from: NodeId, to: NodeId, digests: Digests, now: number, keeper?: NodeId): Cell {
   const { state, at } = wayOf(from, to, digests);
+  if (state === 'unknown' && at === 0 && keeper !== undefined) {
+    const legs = [cellOf(from, keeper, digests, now), cellOf(keeper, to, digests, now)];
+    if (legs.every((leg) => leg.state === 'open')) return { state: 'relayed', isOld: legs.some(({ isOld }) => isOld) };
+  }
   const isOneWay = state === 'cut' && wayOf(to, from, digests).state !== 'cut';
   return { state: isOneWay ? 'one-way' : state, isOld: state !== 'unknown' && now - at > oldMs };
 }

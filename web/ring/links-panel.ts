@@ -6,7 +6,8 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { NodeDigest, NodeId } from '../../src/index.ts';
-import { isPresent } from '../state/reachability.ts';
+import { isPresent, relayOf } from '../state/reachability.ts';
+import { isAway, keeperAmong } from '../state/room-tabs.ts';
 import { base, controls, nodes, tables } from '../theme/shared.ts';
 import { ago, listed, milliseconds } from '../words.ts';
 import type { Inspected } from './inspected.ts';
@@ -15,6 +16,7 @@ import { linksStyles } from './links-styles.ts';
 
 const shapes = {
   open: svg`<circle cx="8" cy="8" r="3.500" fill="currentColor"/>`,
+  relayed: svg`<circle cx="8" cy="8" r="3"/><path d="M1 8h4M11 8h4"/>`,
   'one-way': svg`<path d="M1.500 8h7M6 5l3 3-3 3M12.500 3v10"/>`,
   cut: svg`<path d="M4 4l8 8M12 4l-8 8"/>`,
   connecting: svg`<circle cx="8" cy="8" r="4.500" stroke-dasharray="2.500 2.200"/>`,
@@ -22,8 +24,11 @@ const shapes = {
   unknown: svg`<path d="M5.800 6a2.200 2.200 0 1 1 3 2c-.6.3-.8.6-.8 1.300M8 12v.1"/>`,
 };
 
-const words = (): Readonly<Record<CellState, string>> => ({
-  open: msg('open'),
+type Words = Readonly<Record<CellState, string>>;
+
+const wordsOf = (hasKeeper: boolean): Words => ({
+  open: hasKeeper ? msg('direct') : msg('open'),
+  relayed: hasKeeper ? msg('through the server') : msg('relayed'),
   'one-way': msg('cut one way'),
   cut: msg('cut'),
   connecting: msg('connecting'),
@@ -62,23 +67,30 @@ export class LinksPanel extends LitElement {
     const { session } = this;
     if (!session) return nothing;
     const { you: self, tabs } = session.model;
-    const others = tabs.filter(({ member, isYou }) => member && isPresent(member) && !isYou);
+    const keeper = keeperAmong(tabs);
+    const words = wordsOf(keeper !== undefined);
+    const members = tabs.filter(({ member, isYou }) => member && isPresent(member) && !isYou);
+    // The list of devices has the absent ones.
+    const others = keeper ? members.filter((tab) => !isAway(tab)) : members;
     const all = [self.id, ...others.map(({ id }) => id)];
     if (all.length === 1)
       return html`<p class="soft">${msg('Open another tab: the connection of the two then appears here.')}</p>`;
     const now = performance.now();
     const rows = all.map((from) =>
-      all.map((to) => ({ from, to, ...cellOf(from, to, this.digests, now) })).filter(({ to }) => to !== from),
+      all
+        .map((to) => ({ from, to, ...cellOf(from, to, this.digests, now, keeper?.id) }))
+        .filter(({ to }) => to !== from),
     );
     const shown = new Set(rows.flat().map(({ state }) => state));
     const viewpoint = all.find((id) => id === this.node) ?? self.id;
     return html`${this.#summary(session, rows.flat())}
-      ${this.#table(session, rows, viewpoint)}
-      ${shown.size > 1 ? legend(shown) : nothing}
+      ${this.#table(session, rows, viewpoint, words)}
+      ${shown.size > 1 ? legend(shown, words) : nothing}
       ${this.#viewpoint(session, viewpoint)}`;
   }
 
-  #table({ names }: Inspected, rows: readonly (readonly MatrixCell[])[], viewpoint: NodeId) {
+  #table({ names }: Inspected, rows: readonly (readonly MatrixCell[])[], viewpoint: NodeId, words: Words) {
+    const cell = (each: MatrixCell) => tableCell(each, words);
     const all = rows.flatMap(([first]) => first?.from ?? []);
     // Among many tabs, initials are not unique.
     const isMany = all.length > 8;
@@ -103,21 +115,25 @@ export class LinksPanel extends LitElement {
   /** The table in sentences, for readers who do not go through its cells. */
   #summary({ names, model }: Inspected, cells: readonly MatrixCell[]) {
     const oneWay = cells.filter(({ state }) => state === 'one-way');
-    const isWhole = cells.every(({ state }) => state === 'open');
+    const isWhole = cells.every(({ state }) => state === 'open' || state === 'relayed');
     // The table has no visitors.
     const all = model.visitors.count > 0 ? msg('All members hear each other.') : msg('All tabs hear each other.');
     const deaf = oneWay.map(({ from, to }) => msg(str`${names(to).name} does not hear ${names(from).name}.`));
     return html`<div class="summary" data-testid="links-summary">
-      ${isWhole && !model.cut ? html`<p>${all}</p>` : nothing}${deaf.map((sentence) => html`<p>${sentence}</p>`)}
+      ${isWhole && !model.cut && model.missing.count === 0 ? html`<p>${all}</p>` : nothing}${deaf.map((sentence) => html`<p>${sentence}</p>`)}
+      ${keeperAmong(model.tabs) ? html`<p class="soft small">${msg('Edits of collections and documents go through the server. Direct links between devices carry plain keys, and take over if the server fails.')}</p>` : nothing}
     </div>`;
   }
 
   #viewpoint({ names, view }: Inspected, id: NodeId) {
     const digest = this.digests.get(id);
     const { name } = names(id);
+    const unknown = relayOf(id, view)
+      ? msg(str`${name} is not asked, since this tab has no direct link to it.`)
+      : msg(str`${name} has not answered this tab: what it sees is unknown.`);
     return html`<section aria-labelledby="viewpoint" data-testid="viewpoint">
       <h2 id="viewpoint">${id === view.self.id ? msg(str`As ${name} sees it (you)`) : msg(str`As ${name} sees it`)}</h2>
-      ${digest ? this.#figures(digest, (node) => names(node).name) : html`<p class="soft small">${msg(str`${name} has not answered this tab: what it sees is unknown.`)}</p>`}
+      ${digest ? this.#figures(digest, (node) => names(node).name) : html`<p class="soft small">${unknown}</p>`}
     </section>`;
   }
 
@@ -142,12 +158,12 @@ interface MatrixCell extends ReturnType<typeof cellOf> {
   readonly to: NodeId;
 }
 
-const legend = (shown: ReadonlySet<CellState>) =>
+const legend = (shown: ReadonlySet<CellState>, words: Words) =>
   html`<p class="legend soft small" aria-hidden="true">${(Object.keys(shapes) as CellState[])
     .filter((state) => shown.has(state))
-    .map((state) => html`<span>${shape(state)}${words()[state]}</span>`)}</p>`;
+    .map((state) => html`<span>${shape(state)}${words[state]}</span>`)}</p>`;
 
-const cell = ({ state, isOld }: MatrixCell) =>
-  html`<td data-state=${state} class=${isOld ? 'old' : ''}>${shape(state)}<span class="hidden-text">${words()[state]}</span></td>`;
+const tableCell = ({ state, isOld }: MatrixCell, words: Words) =>
+  html`<td data-state=${state} class=${isOld ? 'old' : ''}>${shape(state)}<span class="hidden-text">${words[state]}</span></td>`;
 
 customElements.define('tb-links', LinksPanel);

@@ -21,7 +21,7 @@ export const linksStyles = css`
   .self { background: var(--sunken); }
   [data-state='cut'], [data-state='one-way'] { color: var(--warn); }
   [data-state='closed'] { color: var(--bad); }
-  [data-state='open'] { color: var(--accent); }
+  [data-state='open'], [data-state='relayed'] { color: var(--accent); }
   [data-state='unknown'], [data-state='connecting'] { color: var(--ink-soft); }
   td[data-state='cut'], td[data-state='one-way'] { background: var(--warn-soft); }
   .old, .old svg { background: none; color: var(--line-strong); }

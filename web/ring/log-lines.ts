@@ -27,8 +27,8 @@ export function linesOf(events: readonly TraceEvent[], text: string, names: Name
   const lines: LogLine[] = [];
   for (const event of events.toReversed()) {
     if (lines.length >= most) break;
-    const { kind, name, reason, from, to, key = '' } = event;
-    const nodes = (from === to ? [from] : [from, to]).map(names);
+    const { kind, name, reason, from, via, to, key = '' } = event;
+    const nodes = (from === to ? [from] : [from, ...(via ? [via] : []), to]).map(names);
     const what = `${words[kind]} ${name}${reason ? ` (${reason})` : ''}`;
     const all = [what, key, ...nodes.map(({ label }) => label)].join('\n').toLowerCase();
     if (all.includes(wanted)) lines.push({ event, what, who: nodes.map((node) => node.name).join(' → ') });

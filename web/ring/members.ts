@@ -18,7 +18,7 @@ import './outage-buttons.ts';
 import './own-node.ts';
 import './plan-question.ts';
 import { announceFailure } from './announce-failure.ts';
-import { shares } from './shares.ts';
+import { sharedOwners, shares } from './shares.ts';
 import { linkWord, statusOf } from './status.ts';
 
 /** Long enough for the other tabs to notice that this one is unreachable, and to save without it. */
@@ -44,7 +44,7 @@ export class Members extends LitElement {
     tables,
     css`
       p { margin-block: 8px 0; overflow-wrap: anywhere; }
-      .status { white-space: nowrap; }
+      .status, .number { white-space: nowrap; }
       tbody th { inline-size: 55%; overflow-wrap: anywhere; }
       tr[aria-current='true'] > * { background: none; }
       .status svg { vertical-align: -0.22em; }
@@ -121,7 +121,7 @@ export class Members extends LitElement {
     if (!session) return nothing;
     const { node } = this;
     const { tabs } = session.model;
-    const owned = shares(session.view.ring.owners);
+    const owned = shares(sharedOwners(session.model));
     const chosen = tabs.find(({ id }) => id === node);
     // In the order of the picture.
     const rows = chosen
@@ -172,9 +172,9 @@ export class Members extends LitElement {
   }
 
   #row(tab: Tab, session: Inspected, part: number) {
-    const { view, cuts } = session;
+    const { cuts } = session;
     const { id, name, member, isYou } = tab;
-    const status = statusOf(tab, view);
+    const status = statusOf(tab, session.model);
     const isChosen = this.node === id;
     // Only a node that cannot be reached may be removed: after a wrong removal its data is copied once more.
     const isGone = session.authority.mayCommand && member?.status === 'unreachable' && !cuts.cut.has(id);
@@ -182,7 +182,7 @@ export class Members extends LitElement {
     return html`<tr aria-current=${isChosen ? 'true' : 'false'} data-node=${id}>
       <th scope="row"><button class="name" aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(id)}>${nodeLabel(tab, isYou ? msg('(you)') : '')}</button></th>
       <td><span class="status" data-tone=${status.tone}>${icon(status.icon)}${status.word}</span>${isGone && !isAsked ? this.#remover(id, name) : nothing}</td>
-      <td class="number">${share(part)}</td>
+      <td class="number">${tab.role === 'kept' && member && isPresent(member) ? msg('every key') : share(part)}</td>
     </tr>${isAsked ? this.#question(id, name) : nothing}${isChosen && member ? this.#more(tab, member, session) : nothing}`;
   }
 

@@ -4,10 +4,10 @@ import { html, type TemplateResult } from 'lit';
 import type { Placement } from '../../src/index.ts';
 import { forLanguage } from '../language.ts';
 import { groupOf, type RoomModel } from '../state/room-model.ts';
-import { isReached, type Tab } from '../state/room-tabs.ts';
+import { isReached, keeperAmong, type Tab } from '../state/room-tabs.ts';
 import { counted } from '../state/room-words.ts';
 import { share, shortened } from '../words.ts';
-import { shares } from './shares.ts';
+import { sharedOwners, shares } from './shares.ts';
 
 type Sentence = TemplateResult | string;
 
@@ -43,13 +43,16 @@ export function keySentence(keyName: string, { walk }: Placement, { tabs }: Room
     : msg(html`${key} belongs to ${namesOf(owners)}, but ${namesOf(absent)} are out of reach.`);
 }
 
-export function tabSentence(tab: Tab, { view }: RoomModel): Sentence {
+export function tabSentence(tab: Tab, model: RoomModel): Sentence {
+  if (tab.role === 'kept') return msg(html`${nameOf(tab)} stores every key.`);
   if (tab.role === 'visitor') return msg(html`${nameOf(tab)} is a visitor: it reads and writes, and owns nothing.`);
-  const part = share(shares(view.ring.owners).get(tab.id) ?? 0);
+  const part = share(shares(sharedOwners(model)).get(tab.id) ?? 0);
   return msg(html`${nameOf(tab)} owns ${part} of the ring.`);
 }
 
-export function ringSentence({ view, you }: RoomModel): Sentence {
+export function ringSentence({ view, you, tabs }: RoomModel): Sentence {
+  const keeper = keeperAmong(tabs);
+  if (keeper) return msg(html`${nameOf(keeper)} stores every key. The tabs share the other copies.`);
   const [owners = []] = view.ring.primaries;
   if (owners.length === 1 && view.ring.owners.every((owner) => owner === you.id))
     return msg('All keys belong to this tab, until another one joins.');

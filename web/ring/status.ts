@@ -3,7 +3,8 @@ import { msg, str } from '@lit/localize';
 import type { NodeView } from '../../src/index.ts';
 import type { CutState } from '../state/cut-control.ts';
 import { linkOf, type Reach, relayOf } from '../state/reachability.ts';
-import type { Tab } from '../state/room-tabs.ts';
+import type { RoomModel } from '../state/room-model.ts';
+import { isAway, keeperAmong, type Tab } from '../state/room-tabs.ts';
 import type { IconName } from '../theme/icons.ts';
 
 export interface Status {
@@ -24,7 +25,9 @@ const words = (): Readonly<Record<Reach, Status>> => ({
 });
 
 /** A node that this tab has cut itself is neither dead nor silent: it is cut off. */
-export function statusOf({ id, state, member }: Tab, view: NodeView): Status {
+export function statusOf(tab: Tab, { view, tabs }: RoomModel): Status {
+  const { id, state, member } = tab;
+  if (isAway(tab) && keeperAmong(tabs)) return { ...words()[state], icon: 'left', tone: 'soft' };
   if (state !== 'reached') return words()[state];
   if (member?.status === 'hidden') return { word: msg('hidden tab'), icon: 'hidden', tone: 'soft' };
   // A visitor in a crowd reaches most members through its gateways, which the page says once.

@@ -30,7 +30,9 @@ export interface Timeline {
 const answers: Readonly<Record<string, readonly string[]>> = {
   store: ['stored', 'refused'],
 };
-const shownEvents = new Set(['put', 'write', ...Object.keys(answers), ...Object.values(answers).flat()]);
+/** A tab that follows a key's prefix gets each change by this message, also if it is no owner. */
+const push = 'prefix-changed';
+const shownEvents = new Set(['put', 'write', push, ...Object.keys(answers), ...Object.values(answers).flat()]);
 
 /** The last change of the key that this tab knows of, by any tab; undefined if it knows of none. */
 export function lastTimeline(
@@ -39,7 +41,9 @@ export function lastTimeline(
   names: Names,
   commits: readonly Commit[] = [],
 ): Timeline | undefined {
-  const about = events.filter((event) => event.key === key && shownEvents.has(event.name) && !isRepair(event));
+  const about = withoutEchoes(events).filter(
+    (event) => event.key === key && shownEvents.has(event.name) && !isRepair(event),
+  );
   const first = about.findLast(isBeginning);
   if (!first) return undefined;
   const own = about.filter(({ seq, request }) => seq >= first.seq && request === first.request);
@@ -53,13 +57,13 @@ export function lastTimeline(
       text: textOf(step, steps.slice(0, at).flat(), names),
       isOutcome: step[0]?.kind === 'answered',
     })),
-    flights: steps.flatMap((step, at) => step.flatMap((event) => flightsOf(event, at, steps))),
+    flights: steps.flatMap((step, at) => step.flatMap((event) => flightsOf(event, at, steps))).flatMap(legsOf),
   };
 }
 
 /** The first event of each write that this tab has made or received, the oldest first. */
 export const writesIn = (events: readonly TraceEvent[]): readonly TraceEvent[] =>
-  events.filter((event) => event.key && isBeginning(event) && !isRepair(event));
+  withoutEchoes(events).filter((event) => event.key && isBeginning(event) && !isRepair(event));
 
 /** Leaves out the later writes of the key, so that `write` is its last one. Answers to `write` may have come after they began. */
 export function eventsUpTo(events: readonly TraceEvent[], write: TraceEvent): readonly TraceEvent[] {
@@ -69,7 +73,16 @@ export function eventsUpTo(events: readonly TraceEvent[], write: TraceEvent): re
 }
 
 const isBeginning = ({ kind, name }: TraceEvent): boolean =>
-  (kind === 'asked' && name === 'put') || (kind === 'received' && name in answers);
+  (kind === 'asked' && name === 'put') || (kind === 'received' && (name in answers || name === push));
+
+/** A push counts only if it has brought the version: this tab had not heard of it, and has stored it since. */
+function withoutEchoes(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  return events.filter((event) => {
+    if (event.name !== push) return true;
+    const same = events.filter(({ key, dots }) => key === event.key && event.dots.every((dot) => dots.includes(dot)));
+    return same[0] === event && same.some(({ kind }) => kind === 'committed');
+  });
+}
 
 /** Later repairs are no part of a change. */
 const isRepair = ({ reason }: TraceEvent): boolean => reason === 'repair' || reason === 'sync';
@@ -122,9 +135,23 @@ function grouped(events: readonly TraceEvent[]): readonly Step[] {
   return steps;
 }
 
-function flightsOf(event: TraceEvent, at: number, steps: readonly Step[]): Flight[] {
-  const { kind, name, from, to } = event;
-  if (kind === 'received') return name in answers ? [{ from, to, kind: name, sentAt: at - 0.9, arrivesAt: at }] : [];
+type Journey = Flight & { readonly via: NodeId | undefined };
+
+/** A relayed message flies to its relay, and on from there. */
+function legsOf({ via, ...flight }: Journey): Flight[] {
+  if (via === undefined) return [flight];
+  const { from, kind, sentAt, arrivesAt } = flight;
+  const halfWay = (sentAt + arrivesAt) / 2;
+  return [
+    { from, to: via, kind, sentAt, arrivesAt: halfWay },
+    { ...flight, from: via, sentAt: halfWay },
+  ];
+}
+
+function flightsOf(event: TraceEvent, at: number, steps: readonly Step[]): Journey[] {
+  const { kind, name, from, via, to } = event;
+  if (kind === 'received')
+    return isBeginning(event) ? [{ from, via, to, kind: 'store', sentAt: at - 0.9, arrivesAt: at }] : [];
   if (kind !== 'sent') return [];
   const expected = answers[name] ?? [];
   const answeredAt = steps.findIndex(
@@ -132,12 +159,12 @@ function flightsOf(event: TraceEvent, at: number, steps: readonly Step[]): Fligh
       later > at && answer?.kind === 'received' && answer.from === to && expected.includes(answer.name),
   );
   const answer = steps[answeredAt]?.[0];
-  if (!answer) return [{ from, to, kind: name, sentAt: at, arrivesAt: at + 2, isUnknown: true }];
+  if (!answer) return [{ from, via, to, kind: name, sentAt: at, arrivesAt: at + 2, isUnknown: true }];
   const committedAt = steps.findIndex(([step]) => step?.name === elsewhere && step.from === to);
   const turn = committedAt > at ? committedAt : (at + answeredAt) / 2;
   return [
-    { from, to, kind: name, sentAt: at, arrivesAt: turn },
-    { from: to, to: from, kind: answer.name, sentAt: turn, arrivesAt: answeredAt },
+    { from, via, to, kind: name, sentAt: at, arrivesAt: turn },
+    { from: to, via: answer.via, to: from, kind: answer.name, sentAt: turn, arrivesAt: answeredAt },
   ];
 }
 
@@ -145,7 +172,7 @@ function textOf(step: Step, before: readonly TraceEvent[], names: Names): string
   const [event] = step;
   if (!event) return '';
   const who: Who = (node) => names(node).name;
-  const { kind, name, from, key } = event;
+  const { kind, name, from, via, key } = event;
   if (kind === 'asked') return msg(str`This tab saves ${shortened(key ?? '')}`);
   if (kind === 'committed') return msg('It is on the disk of this tab');
   if (name === elsewhere) return msg(str`It is on the disk of ${who(from)}`);
@@ -153,28 +180,30 @@ function textOf(step: Step, before: readonly TraceEvent[], names: Names): string
   if (kind === 'answered') return outcomeOf(before);
   if (kind === 'received' && event.reason === 'hint' && name === 'store')
     return msg(str`${who(from)} hands over what it held for this tab`);
-  if (kind === 'received') return (heard[name] ?? ((sender: string) => `${sender}: ${name}`))(who(from));
-  const to = keepers(
-    step.map(({ to, hintFor }) => ({ node: to, hintFor })),
-    who,
-  );
+  if (kind === 'received')
+    return (heard[name] ?? ((sender: string) => `${sender}: ${name}`))(through(who(from), via, who));
+  const to = receiversOf(step, who);
   if (name === 'stored') return msg(str`This tab confirms it to ${to}`);
   return msg(str`Sent to ${to}`);
 }
 
 const heard: Readonly<Record<string, (sender: string) => string>> = {
   store: (sender) => msg(str`${sender} sends a new version`),
+  [push]: (sender) => msg(str`${sender} sends a new version`),
   stored: (sender) => msg(str`${sender} has it on disk`),
   refused: (sender) => msg(str`${sender} refuses it`),
 };
 
 type Who = (node: NodeId) => string;
 
+const through = (name: string, via: NodeId | undefined, who: Who): string =>
+  via === undefined ? name : msg(str`${name} (through ${who(via)})`);
+
 /** "Otter 47 and Fox 12 (for Lynx 3)" */
-const keepers = (copies: readonly { readonly node: NodeId; readonly hintFor: readonly NodeId[] }[], who: Who): string =>
+const receiversOf = (step: Step, who: Who): string =>
   listed(
-    copies.map(({ node, hintFor }) =>
-      hintFor.length > 0 ? msg(str`${who(node)} (for ${listed(hintFor.map(who))})`) : who(node),
+    step.map(({ to, via, hintFor }) =>
+      through(hintFor.length > 0 ? msg(str`${who(to)} (for ${listed(hintFor.map(who))})`) : who(to), via, who),
     ),
     6,
   );

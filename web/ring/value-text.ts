@@ -3,6 +3,7 @@
  * themselves.
  */
 import { msg } from '@lit/localize';
+import { readFields } from '../../src/collection/item/item-format.ts';
 import { addWinsMap } from '../../src/index.ts';
 import { clipped } from '../graphemes.ts';
 
@@ -35,6 +36,18 @@ export function valueText(given: unknown, most: number, hasLines = false): Value
   const value = isItem(given) ? fieldsOf(given) : given;
   const isLong = hasLines && firstOf(partsOf(value, 0, false), lineLength).isCut;
   return { kind, ...firstOf(partsOf(value, 0, isLong), most) };
+}
+
+/** The JSON or the text in the bytes, or else the bytes. */
+export function decoded(bytes: Uint8Array): unknown {
+  const text = textIn(bytes);
+  return text === undefined ? bytes : (jsonIn(text) ?? text);
+}
+
+/** The fields that a collection reads from these siblings; undefined unless all of them are items. */
+export function mergedItem(siblings: readonly unknown[]): Readonly<Record<string, unknown>> | undefined {
+  const values = siblings.map((value) => (value instanceof Uint8Array ? decoded(value) : value));
+  return values.every(isItem) ? readFields(values.map((value) => JSON.stringify(value))) : undefined;
 }
 
 function bytesText(bytes: Uint8Array, most: number, hasLines: boolean): ValueText {

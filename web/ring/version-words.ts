@@ -3,6 +3,7 @@
  * have reported theirs, and of nodes whose puts it has traced; others are numbered.
  */
 import { msg, str } from '@lit/localize';
+import type { ReplicaState } from '../../src/index.ts';
 import type { RoomModel } from '../state/room-model.ts';
 import type { HeldVersion } from './held-versions.ts';
 
@@ -20,6 +21,22 @@ export function nameActors(
     if (node === undefined) return same.length > 1 ? msg(str`An earlier tab (${place})`) : msg('An earlier tab');
     return same.length > 1 ? `${names(node).name} (${place})` : names(node).name;
   };
+}
+
+/** For developers: the beginning of the actor's own name, as dots have it, after that of its node if this is known. */
+export const labelActors =
+  ({ names, writerOf }: Pick<RoomModel, 'names' | 'writerOf'>): ActorNames =>
+  (actor) => {
+    const node = writerOf(actor);
+    return node === undefined ? actor.slice(0, 4) : `${names(node).name} (${actor.slice(0, 4)})`;
+  };
+
+/** The last write of each actor that any replica has seen. */
+export function clockOf(replicas: readonly ReplicaState[], names: ActorNames): string {
+  const clock = new Map<string, number>();
+  for (const [actor, number] of replicas.flatMap(({ versions: [first] }) => Object.entries(first?.seen ?? {})))
+    clock.set(actor, Math.max(number, clock.get(actor) ?? 0));
+  return Array.from(clock, ([actor, number]) => `${names(actor)} #${number}`).join(', ');
 }
 
 /** "Otter 47 #12" */

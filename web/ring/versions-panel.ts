@@ -13,7 +13,7 @@ import { type HeldVersion, heldVersions } from './held-versions.ts';
 import type { Inspected } from './inspected.ts';
 import { valuesOf, verbatim } from './stored-values.ts';
 import { type ValueText, valueText } from './value-text.ts';
-import { type ActorNames, nameActors, versionName } from './version-words.ts';
+import { type ActorNames, clockOf, labelActors, nameActors, versionName } from './version-words.ts';
 
 const { isAddWinsMap, merge } = addWinsMap;
 
@@ -128,7 +128,7 @@ class VersionsPanel extends LitElement {
   protected override render() {
     const { session, failed } = this;
     if (this.#versions.length === 0) return html`<p class="small soft">${this.#nothingHeld()}</p>`;
-    const names = nameActors(this.#versions, session.model);
+    const names = session.embedded ? labelActors(session.model) : nameActors(this.#versions, session.model);
     const siblings = this.#siblings;
     const values = siblings.flatMap(({ dot }) => this.values.get(dot) ?? []);
     const maps = values.map(({ decoded }) => decoded).filter(isAddWinsMap);
@@ -144,11 +144,14 @@ class VersionsPanel extends LitElement {
       ${failed ? html`<p class="notice bad small">${failed}</p>` : nothing}
       ${siblings.length > 1 ? html`<p class="small">${advice}</p>` : nothing}
       <ul>${this.#versions.map((version, at) => this.#version(version, at + 1, names, siblings.length > 1 && !isItem))}</ul>
+      ${session.embedded ? html`<p class="small soft" data-testid="clock">${msg('Version vector:')} ${clockOf(this.held, names)}</p>` : nothing}
       ${canMerge ? html`<p><button class="primary compact" @click=${() => this.#keep({ merged: maps.reduce(merge) })}>${msg('Keep all of them, merged')}</button></p>` : nothing}
     </section>`;
   }
 
   #nothingHeld(): string {
+    // An inspection does not ask a visitor, which may have the key all the same.
+    if (this.session.embedded && this.session.view.self.visits) return msg('No member within reach has this key.');
     return this.held.every(({ role, reachable }) => reachable || role !== 'primary')
       ? msg('Nothing is stored under this key yet.')
       : msg('No tab within reach has this key.');

@@ -17,6 +17,9 @@ export const viewStyles = css`
   .legend { display: flex; flex-wrap: wrap; gap: 0 14px; color: var(--ink-soft); font-size: 0.8125rem; }
   .legend span { display: flex; align-items: center; gap: 6px; }
   .legend i { inline-size: 16px; block-size: 3px; background: var(--warn); forced-color-adjust: none; }
+  .legend [data-slot] { background: var(--node); }
+  /* While the keeper answers, an absent tab is no fault. */
+  .stage[data-kept] { --bad: var(--ink-soft); }
   .legend .worse { block-size: 6px; background: var(--bad); }
 
   .side, .drawer, .panel { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: 16px; }

@@ -10,6 +10,7 @@ import type { Picture } from '../picture/picture.ts';
 import '../picture/picture.ts';
 import type { Beside } from '../router.ts';
 import { sceneLinks, sceneNodes } from '../state/room-scene.ts';
+import { keeperAmong } from '../state/room-tabs.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import './cut-panel.ts';
@@ -18,6 +19,7 @@ import './disk-panel.ts';
 import { figures } from './figures.ts';
 import './file-panel.ts';
 import { type Choice, type Chooser, type Inspected, shownBy, withKey, withoutDetails } from './inspected.ts';
+import { isGroup } from './key-groups.ts';
 import './key-list.ts';
 import './key-panel.ts';
 import { legend } from './legend.ts';
@@ -28,6 +30,7 @@ import './repair-panel.ts';
 import { RoomDigests } from './room-digests.ts';
 import { keySentence, ringSentence, tabSentence } from './sentence.ts';
 import './settings-panel.ts';
+import { sharedOwners } from './shares.ts';
 import type { TimelineMoment } from './timeline-player.ts';
 import { viewStyles } from './view-styles.ts';
 import type { WritePanel } from './write-panel.ts';
@@ -35,8 +38,8 @@ import './write-panel.ts';
 
 type Panels = readonly (readonly [show: Beside, label: string])[];
 
-const detailPanels = (): Panels => [
-  ['key', msg('Key')],
+const detailPanels = (isEmbedded = false): Panels => [
+  ['key', isEmbedded ? msg('Data') : msg('Key')],
   ['write', msg('Write')],
   ['nodes', msg('Tabs')],
   ['links', msg('Links')],
@@ -48,6 +51,9 @@ const drawerPanels = (): Panels => [
   ['settings', msg('Settings')],
   ['browser', msg('Files')],
 ];
+
+export const panelNamed = (name: string): Beside | undefined =>
+  [...detailPanels(), ...drawerPanels()].find(([show]) => show === name)?.[0];
 
 /** These panels show what other tabs report. */
 const withDigests: ReadonlySet<Beside | undefined> = new Set(['key', 'write', 'links']);
@@ -93,6 +99,8 @@ class RingView extends LitElement {
 
   #placement(): Placement | undefined {
     const { key } = this.choice;
+    // A file or a document has many keys, and so no single place.
+    if (key && this.session.embedded && this.#shown === 'key' && isGroup(key)) return undefined;
     try {
       return key ? this.session.store.explain(key) : undefined;
     } catch {
@@ -112,7 +120,7 @@ class RingView extends LitElement {
     this.#choose({ node: node === this.choice.node ? '' : node, show: this.#shown === 'links' ? 'links' : 'nodes' });
 
   readonly #choosePartition = ({ detail }: CustomEvent<number>): void => {
-    const node = this.session.view.ring.owners[detail];
+    const node = this.#picture?.owners[detail];
     if (node) this.#choose({ node, show: 'nodes' });
   };
 
@@ -120,6 +128,8 @@ class RingView extends LitElement {
 
   readonly #chooseKey = ({ detail: key }: CustomEvent<string>): void =>
     this.chooser.choose({ ...withKey(this.choice, key), show: this.#shown ?? 'key' }, false);
+
+  readonly #meet = ({ detail: stop }: CustomEvent<number>): void => this.#glance({ stop });
 
   /** Sets the picture's properties directly, so that a frame renders nothing else. */
   readonly #move = ({ detail: { flights, now } }: CustomEvent<TimelineMoment>): void => {
@@ -163,14 +173,15 @@ class RingView extends LitElement {
     const drawn = sceneNodes(model);
     // The lines for absent owners are details, too.
     const primaries = (shown === 'key' && walk) || tab ? view.ring.primaries : [];
-    return html`<section class="card stage" tabindex="-1" aria-label=${embedded ? nothing : msg('The ring')}>
+    const hasShares = !walk && !tab && !owners;
+    return html`<section class="card stage" ?data-kept=${keeperAmong(model.tabs)} tabindex="-1" aria-label=${embedded ? nothing : msg('The ring')}>
       ${embedded ? nothing : html`<h1 class="hidden-text">${msg('The ring')}</h1>`}
-      <tb-picture .nodes=${drawn} .links=${sceneLinks(model)} .owners=${view.ring.owners} .primaries=${primaries} .key=${walk}
+      <tb-picture .nodes=${drawn} .links=${sceneLinks(model)} .owners=${this.#ownersFor(tab, walk !== undefined || owners === true)} .primaries=${primaries} .key=${walk}
         .node=${tab} .everyOwner=${owners === true}
         @choose-node=${this.#chooseNode} @choose-partition=${this.#choosePartition} @choose-link=${this.#chooseLink}
         @choose-message=${this.#hold}></tb-picture>
       <div class="foot">
-        ${legend(primaries, drawn)}
+        ${legend(primaries, drawn, hasShares && !model.cut)}
         <button class="plain compact handle" aria-expanded=${isOpen} @click=${isOpen ? this.#close : () => this.#choose({ show: 'faults' })}>
           ${icon('tools')}${msg('Faults, settings, files')}
         </button>
@@ -178,15 +189,24 @@ class RingView extends LitElement {
     </section>`;
   }
 
+  /** A walk needs the ring's own table. Otherwise a kept node has no share, or if it is the chosen one, all partitions. */
+  #ownersFor(chosen: string | undefined, isExact: boolean): readonly string[] {
+    const { view, model } = this.session;
+    if (isExact) return view.ring.owners;
+    return chosen && model.names(chosen).isKept ? view.ring.owners.map(() => chosen) : sharedOwners(model);
+  }
+
   #side(placement: Placement | undefined) {
     const shown = this.#shown;
     const sentence = html`<p class="sentence" data-testid="ring-sentence">${this.#sentence(placement)}</p>`;
-    const nav = this.#nav(msg('Beside the ring'), detailPanels());
+    const { embedded } = this.session;
+    const nav = this.#nav(msg('Beside the ring'), detailPanels(embedded !== undefined));
     // In an application, the buttons come first, and a sentence needs a subject.
-    const hasSubject = placement !== undefined || shown === 'nodes';
+    const hasSubject = shown === 'nodes' || (shown === 'write' && placement !== undefined);
     return html`<div class="side">
-      ${this.session.embedded ? [nav, hasSubject ? sentence : nothing] : [sentence, nav]}
+      ${embedded ? [nav, hasSubject ? sentence : nothing] : [sentence, nav]}
       <section class="panel" tabindex="-1" aria-label=${shown ? msg('Details') : msg('Keys')}>${shown ? this.#panel(shown, placement) : this.#overview()}</section>
+      ${embedded && shown === 'key' && placement ? sentence : nothing}
     </div>`;
   }
 
@@ -212,9 +232,10 @@ class RingView extends LitElement {
   }
 
   #nav(label: string, panels: Panels) {
+    const closes = this.session.embedded ? this.#isDrawerOpen : this.#shown !== undefined;
     return html`<div class="bar">
       <nav aria-label=${label}>${panels.map(([show, text]) => this.#link(show, text))}</nav>
-      ${this.#shown ? html`<button class="plain compact close" aria-label=${msg('Close')} title=${msg('Close')} @click=${this.#close}>${icon('close')}</button>` : nothing}
+      ${closes ? html`<button class="plain compact close" aria-label=${msg('Close')} title=${msg('Close')} @click=${this.#close}>${icon('close')}</button>` : nothing}
     </div>`;
   }
 
@@ -235,8 +256,11 @@ class RingView extends LitElement {
     const { session, choice } = this;
     switch (shown) {
       case 'key':
+        if (session.embedded)
+          return html`<tb-data .session=${session} .keyName=${choice.key || undefined} .placement=${placement} .met=${choice.stop}
+            @choose-key=${this.#chooseKey} @meet=${this.#meet}></tb-data>`;
         return html`<tb-key .session=${session} .keyName=${choice.key || undefined} .placement=${placement} .met=${choice.stop}
-          @choose-key=${this.#chooseKey} @meet=${({ detail }: CustomEvent<number>) => this.#glance({ stop: detail })}></tb-key>`;
+          @choose-key=${this.#chooseKey} @meet=${this.#meet}></tb-key>`;
       case 'write':
         return html`<tb-write .session=${session} .keyName=${placement && choice.key} .isOwn=${choice.own === true} .commits=${this.#digests.commits}
           @choose-key=${this.#chooseKey} @choose-any=${() => this.#choose({ own: false, show: 'write' })} @moment=${this.#move}></tb-write>`;
@@ -245,7 +269,8 @@ class RingView extends LitElement {
           <p><button class="compact" aria-pressed=${choice.owners === true} @click=${() => this.#glance({ owners: !choice.owners })}>${msg('All owners')}</button></p>
           ${choice.node ? nothing : figures(session.view)}`;
       case 'links':
-        return html`<tb-links .session=${session} .digests=${this.#digests.latest} .node=${choice.node} @choose-node=${this.#chooseNode}></tb-links>
+        return html`${session.embedded || keeperAmong(session.model.tabs) ? html`<tb-devices .session=${session}></tb-devices>` : nothing}
+          <tb-links .session=${session} .digests=${this.#digests.latest} .node=${choice.node} @choose-node=${this.#chooseNode}></tb-links>
           ${session.model.reached.tabs.some(({ isYou, member }) => member && !isYou) ? html`<tb-repair .session=${session}></tb-repair>` : nothing}`;
       case 'log':
         return html`<tb-log .session=${session} .filter=${choice.find ?? ''} @choose-key=${this.#chooseKey}

@@ -1,5 +1,5 @@
 /** Each node of a room once, with its name, role and state. Invariant: a node is `isReached` only if it answers this tab. */
-import { isKeptZone } from '../../src/core/ring/kept.ts';
+import { isKeptZone, keeperZone } from '../../src/core/ring/kept.ts';
 import type { NodeId, NodeView } from '../../src/index.ts';
 import { type Names, type NodeName, nameNodes } from '../animals.ts';
 import type { CutState } from './cut-control.ts';
@@ -45,6 +45,12 @@ type Member = NodeView['members'][number];
 
 export const isReached = ({ state }: Tab): boolean => state === 'reached';
 
+/** The server's keeper, if it answers. It stores every key, so nothing is wrong if a tab is away meanwhile. */
+export const keeperAmong = (tabs: readonly Tab[]): Tab | undefined =>
+  tabs.find((tab) => tab.member?.zone === keeperZone && isReached(tab));
+
+export const isAway = ({ state }: Tab): boolean => state === 'away' || state === 'closed';
+
 /** Whether the tab is open, as far as this tab knows. A tab that has only just stopped answering still counts. */
 export const isOpen = ({ state }: Pick<Tab, 'state'>): boolean =>
   state === 'reached' || state === 'cut' || state === 'suspect' || state === 'one-way';
@@ -57,7 +63,7 @@ export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readon
   const visitors = visitorsOf(view, far, facts).filter((id) => !members.has(id));
   const kept = view.members.filter(({ id, zone }) => isKeptZone(zone) || company?.kept.has(id)).map(({ id }) => id);
   const ids = [...members.keys(), ...visitors];
-  const names = namesOf(ids, kept, view.self.id, facts);
+  const names = namesOf(ids, kept, view, facts);
   const isVisitor = (id: NodeId): boolean => {
     const member = members.get(id);
     return (
@@ -92,10 +98,12 @@ export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readon
   return { tabs, names };
 }
 
-function namesOf(ids: readonly NodeId[], kept: readonly NodeId[], self: NodeId, facts: TabFacts): Names {
+function namesOf(ids: readonly NodeId[], kept: readonly NodeId[], view: NodeView, facts: TabFacts): Names {
+  const self = view.self.id;
+  const keepers = view.members.filter(({ zone }) => zone === keeperZone).map(({ id }) => id);
   const { typed, simulated = [], realSelf = self } = facts;
   const real = (id: NodeId): NodeId => (id === self ? realSelf : id);
-  const names = nameNodes(ids.map(real), { typed, simulated, kept });
+  const names = nameNodes(ids.map(real), { typed, simulated, kept, keepers });
   return (id) => ({ ...names(real(id)), id });
 }
 

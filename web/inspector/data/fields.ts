@@ -1,0 +1,98 @@
+/** The fields of one row as the application sees them, each with its last writer and the values that it has beaten ([INSP-9]). */
+import { css, html, LitElement, nothing } from 'lit';
+import type { Item } from '../../../src/collection/item/item.ts';
+import { deviceOf } from '../../../src/collection/item/stamp.ts';
+import { newEditorOf } from '../../../src/collection/surroundings.ts';
+import { recordKey } from '../../../src/files/keys.ts';
+import { allDocuments } from '../../../src/store/extensions/document-tools.ts';
+import { clipped } from '../../graphemes.ts';
+import type { Inspected } from '../../ring/inspected.ts';
+import { valueText } from '../../ring/value-text.ts';
+import { bytes } from '../../words.ts';
+import { isFile } from './arrange.ts';
+import { dataStyles } from './data-styles.ts';
+import './holders.ts';
+import { type FieldHistory, historyOf } from './reasons.ts';
+import type { Row, Source } from './source.ts';
+import './thumbnail.ts';
+
+/** In characters of a value. Each "Show more" multiplies them. */
+const firstLength = 2000;
+const growth = 50;
+
+class FieldList extends LitElement {
+  static override properties = {
+    session: { attribute: false },
+    source: { attribute: false },
+    row: { attribute: false },
+    length: { state: true },
+  };
+  declare session: Inspected;
+  declare source: Source;
+  declare row: Row;
+  declare length: number;
+
+  static override styles = [
+    dataStyles,
+    css`
+      dl { display: grid; grid-template-columns: fit-content(30%) minmax(0, 1fr); border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
+      dt, dd { padding: 7px 10px; overflow-wrap: anywhere; }
+      dt { padding-inline-end: 2px; font-size: 0.8125rem; font-weight: 600; }
+      :is(dt, dd):not(:first-of-type) { border-block-start: 1px solid var(--line); }
+      dd, .file { display: grid; grid-template-columns: minmax(0, 1fr); gap: 6px; }
+      .file { flex: 1 0 100%; justify-items: start; }
+      .write { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 8px; }
+      .value { max-inline-size: 100%; white-space: pre-wrap; overflow: clip; }
+      small { color: var(--ink-soft); font-size: 0.75rem; }
+      .write small { margin-inline-start: auto; }
+      .tag.lost { background: var(--sunken); }
+    `,
+  ];
+
+  constructor() {
+    super();
+    this.length = firstLength;
+  }
+
+  protected override render() {
+    const { source, row } = this;
+    const item = source.itemOf(row);
+    const conflicts = new Map(Object.entries(source.collection?.conflicts(row.id) ?? {}));
+    return html`<dl data-testid="fields">${Object.entries(row.fields).map(
+      ([name, value]) =>
+        html`<dt><bdi>${name}</bdi></dt><dd>${this.#field(value, this.#history(item, name, conflicts.get(name) ?? []))}</dd>`,
+    )}</dl>`;
+  }
+
+  /** The stored item has no stamps for a conflict that `migrate` has renamed. */
+  #history(item: Item | undefined, name: string, conflicts: readonly unknown[]): FieldHistory {
+    const history = item ? historyOf(item, name, deviceOf(newEditorOf(this.session.store))) : { writes: [], rule: '' };
+    if (history.writes.length > 1 || conflicts.length === 0) return history;
+    const writes = [undefined, ...conflicts].map((value) => ({ value, origin: '' }));
+    return { writes, rule: 'Written concurrently, in a form that migrate changes. The stored versions are below.' };
+  }
+
+  #field(value: unknown, { writes: [winner, ...losers], rule }: FieldHistory) {
+    const hasRivals = losers.length > 0;
+    return html`<div class="write">${hasRivals ? html`<span class="tag">won</span>` : nothing} ${this.#value(value)} <small>${winner?.origin ?? rule}</small></div>
+      ${losers.map((loser) => html`<div class="write"><span class="tag lost">lost</span> ${this.#value(loser.value)} <small>${loser.origin}</small></div>`)}
+      ${hasRivals ? html`<small>${rule}</small>` : nothing}`;
+  }
+
+  #value(value: unknown) {
+    const { session, source, length } = this;
+    if (isFile(value))
+      return html`<div class="file">
+        <tb-thumbnail large .session=${session} .file=${value}></tb-thumbnail>
+        <span><bdi>${value.name}</bdi> <span class="soft">${bytes(value.size)}</span></span>
+        <tb-holders .session=${session} .keyName=${recordKey(value.id)}></tb-holders>
+      </div>`;
+    const prose = source.prefix === allDocuments && typeof value === 'string' ? clipped(value, length) : undefined;
+    const { text, isCut } =
+      prose === undefined ? valueText(value, length, true) : { text: prose, isCut: prose !== value };
+    return html`<bdi class="value ${prose === undefined ? 'mono' : ''}" data-type=${typeof value}>${text}</bdi>
+      ${isCut ? html`<button class="plain compact" @click=${() => (this.length *= growth)}>Show more</button>` : nothing}`;
+  }
+}
+
+customElements.define('tb-fields', FieldList);

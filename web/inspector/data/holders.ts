@@ -1,0 +1,71 @@
+/** The nodes that store a key, a file or a document. Invariant: it names a copy only if its node has just answered. */
+import { html, LitElement, nothing, type PropertyValues } from 'lit';
+import { allRecords } from '../../../src/core/file-keys.ts';
+import type { NodeId } from '../../../src/index.ts';
+import { holdingOf } from '../../ring/held-versions.ts';
+import type { Inspected } from '../../ring/inspected.ts';
+import { type GroupRow, groupRow, isGroup } from '../../ring/key-groups.ts';
+import { nodeList, nodeListStyles } from '../../ring/node-list.ts';
+import { nodes } from '../../theme/shared.ts';
+import { dataStyles } from './data-styles.ts';
+
+type Copies = Pick<GroupRow, 'holders' | 'behind'>;
+
+const gapMs = 2000;
+
+class Holders extends LitElement {
+  static override properties = {
+    session: { attribute: false },
+    keyName: { attribute: false },
+    copies: { state: true },
+  };
+  declare session: Inspected;
+  declare keyName: string;
+  declare copies: Copies | undefined;
+  #dueAt = 0;
+
+  static override styles = [dataStyles, nodes, nodeListStyles];
+
+  /** Sessions come only while the inspector is shown, so this needs no timer. */
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('keyName')) this.copies = undefined;
+    if (changed.has('keyName') || (changed.has('session') && performance.now() >= this.#dueAt)) void this.#ask();
+  }
+
+  async #ask(): Promise<void> {
+    const {
+      keyName,
+      session: { store },
+    } = this;
+    this.#dueAt = Number.POSITIVE_INFINITY;
+    const asking = isGroup(keyName) ? groupRow(store, keyName) : store.inspect(keyName).then(holdingOf);
+    const copies = await asking.catch(() => undefined);
+    if (keyName !== this.keyName) return;
+    this.#dueAt = performance.now() + gapMs;
+    this.copies = copies ?? { holders: [], behind: [] };
+  }
+
+  protected override render() {
+    const {
+      copies,
+      keyName,
+      session: { model },
+    } = this;
+    if (!copies) return html`<p class="nodes soft">Asking the nodes…</p>`;
+    const line = (label: string, ids: readonly NodeId[]) =>
+      ids.length > 0 ? html`<p class="nodes"><span class="soft">${label}</span> ${nodeList(ids, model)}</p>` : nothing;
+    const away = [...model.missing.tabs, ...(model.cut?.there.tabs ?? [])].map(({ id }) => id);
+    const visitors = keyName.startsWith(allRecords) ? [] : model.visitors.tabs.map(({ id }) => id);
+    return html`<div data-testid="holders">
+      ${copies.holders.length > 0 ? line('Stored on', copies.holders) : html`<p class="nodes soft">No node that was asked has all of it.</p>`}
+      ${line(isGroup(keyName) ? 'In part on' : 'Out of date on', copies.behind)}
+      ${line('Out of reach', away)}
+      ${line(
+        'Visitors, not asked',
+        visitors.filter((id) => !away.includes(id)),
+      )}
+    </div>`;
+  }
+}
+
+customElements.define('tb-holders', Holders);

@@ -1,0 +1,95 @@
+/** Edits or deletes an item through the application's own collection ([INSP-9]). The slot is the item, which the form replaces. */
+import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
+import type { Fields } from '../../../src/collection/json.ts';
+import type { OpenCollection } from '../../../src/store/extensions/open-collection.ts';
+import { sentenceOf } from '../../errors.ts';
+import { announce } from '../../shell/announce.ts';
+import { icon } from '../../theme/icons.ts';
+import { dataStyles } from './data-styles.ts';
+import { saveEdit } from './save-edit.ts';
+
+type Mode = 'reading' | 'editing' | 'deleting';
+
+class ItemEditor extends LitElement {
+  static override properties = {
+    collection: { attribute: false },
+    itemId: { attribute: false },
+    isGone: { attribute: false },
+    mode: { state: true },
+    problem: { state: true },
+  };
+  declare collection: OpenCollection;
+  declare itemId: string;
+  /** Whether the item is deleted. Typed text stays all the same. */
+  declare isGone: boolean;
+  declare mode: Mode;
+  declare problem: string | undefined;
+  /** The item when the form opened. */
+  #before: Fields = {};
+
+  static override styles = [
+    dataStyles,
+    css`
+      textarea { inline-size: 100%; padding: 10px; border: 1px solid var(--line-strong); border-radius: 10px; background: var(--card); color: var(--ink); line-height: 1.5; resize: vertical; }
+    `,
+  ];
+
+  constructor() {
+    super();
+    this.mode = 'reading';
+    this.addEventListener('keydown', (event) => {
+      if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && this.mode === 'editing') void this.#save();
+      if (event.key !== 'Escape' || this.mode === 'reading') return;
+      event.preventDefault();
+      this.#enter('reading');
+    });
+  }
+
+  protected override updated(changed: PropertyValues<this>): void {
+    if (changed.get('mode')) this.renderRoot.querySelector<HTMLElement>('.first')?.focus();
+  }
+
+  #enter(mode: Mode): void {
+    this.#before = this.collection.input(this.itemId) ?? {};
+    this.mode = mode;
+    this.problem = undefined;
+  }
+
+  #save(): Promise<void> {
+    const text = this.renderRoot.querySelector('textarea')?.value ?? '';
+    return this.#finish('saved', saveEdit(this.collection, this.itemId, this.#before, text));
+  }
+
+  async #finish(outcome: 'saved' | 'deleted', edit: Promise<unknown>): Promise<void> {
+    try {
+      await edit;
+      this.#enter('reading');
+      announce(this, `The item was ${outcome}.`);
+    } catch (error) {
+      this.problem = `Not ${outcome}. ${sentenceOf(String(Object(error).message))}`;
+    }
+  }
+
+  protected override render() {
+    const { mode, problem } = this;
+    const text = JSON.stringify(this.#before, undefined, 2);
+    const form = html`<textarea class="mono first" aria-label="The item as JSON" spellcheck="false" autocapitalize="off"
+      rows=${Math.min(14, text.split('\n').length + 1)} .value=${text}></textarea>`;
+    return html`${mode === 'editing' ? form : html`<slot></slot>`}
+      ${problem ? html`<p class="notice bad" role="alert">${problem}</p>` : nothing}
+      <div class="row" ?hidden=${this.isGone && mode !== 'editing'}>${this.#buttons()}</div>`;
+  }
+
+  #buttons() {
+    const cancel = html`<button class="compact first" @click=${() => this.#enter('reading')}>Cancel</button>`;
+    if (this.mode === 'editing')
+      return html`<button class="compact primary" @click=${this.#save}>Save</button>${cancel}`;
+    if (this.mode === 'deleting')
+      return html`<span>Delete it on all devices?</span>
+        <button class="compact" @click=${() => this.#finish('deleted', this.collection.delete(this.itemId))}>Yes, delete</button>${cancel}`;
+    return html`<button class="compact first" @click=${() => this.#enter('editing')}>${icon('pen')}Edit</button>
+      <button class="compact" @click=${() => this.#enter('deleting')}>${icon('bin')}Delete</button>`;
+  }
+}
+
+customElements.define('tb-item-editor', ItemEditor);
