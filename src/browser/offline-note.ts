@@ -17,7 +17,7 @@ export const isNotedOffline = (node: NodeId): boolean => recall(session, nameOf(
 
 export function noteOffline(node: NodeId, isOffline: boolean): void {
   remember(session, nameOf(node), String(isOffline));
-  globalThis.dispatchEvent?.(new CustomEvent(nameOf(node), { detail: isOffline }));
+  if (typeof dispatchEvent === 'function') dispatchEvent(new CustomEvent(nameOf(node), { detail: isOffline }));
 }
 
 export function onOfflineNote(
@@ -25,11 +25,8 @@ export function onOfflineNote(
   listener: (isOffline: boolean) => void,
   options: AddEventListenerOptions,
 ): void {
-  globalThis.addEventListener?.(
-    nameOf(node),
-    (event) => listener(event instanceof CustomEvent && event.detail),
-    options,
-  );
+  if (typeof addEventListener !== 'function') return;
+  addEventListener(nameOf(node), (event) => listener(event instanceof CustomEvent && event.detail), options);
 }
 
 /** Call it before the node meets any peer. `closed` aborts when its store has closed. */
