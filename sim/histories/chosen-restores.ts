@@ -1,7 +1,8 @@
 /**
  * Members restore parts of two backups: alone, at once, or while one is offline.
  *
- *   `invented`   each restored thing is as in a backup that a member has chosen, and a photo is stored once ([BACK-2] to [BACK-4], [BACK-7])
+ *   `invented`   each restored thing is as in a backup that a member has chosen, and a photo is stored once ([BACK-2] to [BACK-4], [BACK-7]).
+ *                A word that another member corrects meanwhile ends as that member wrote it ([BACK-10])
  *   `unchosen`   the preview lists just what differs, and all that no member has chosen stays as it was ([BACK-8])
  */
 import assert from 'node:assert/strict';
@@ -77,7 +78,38 @@ export async function restoreChosen(scene: Scene): Promise<void> {
       world.log.report('invented', `${key} is ${now}, not ${wanted.join(' or ')}`);
   }
   await ben.page.tab.do(() => checkPhoto(world.log, ben, photo));
+  if (ada !== ben) await restoreBesideCorrection(scene, ada.page, ben.page);
   await world.pass(1);
+}
+
+async function restoreBesideCorrection({ world, random }: Scene, one: Page, other: Page): Promise<void> {
+  const open = (page: Page) => inTab(page, () => Cookbook.open(page, 'scales'));
+  const weigh = (book: Cookbook, grams: string) => book.page.tab.do(async () => book.weigh(grams));
+  const expectIn = async (books: Cookbook[], wanted: Content): Promise<void> => {
+    await Promise.all(books.map(({ page }) => world.synced(page)));
+    await sleep(settleMs);
+    if (await until(() => books.every(({ content }) => isDeepStrictEqual(content, wanted)), waitMs)) return;
+    const shown = books.map(({ content }) => content);
+    world.log.report('invented', `editors show ${JSON.stringify(shown)}, not ${JSON.stringify(wanted)}`);
+  };
+  const [ada, ben] = [await open(one), await open(other)];
+  await weigh(ada, '15');
+  await expectIn([ada, ben], ada.content);
+  const lines = await inTab(one, () => linesOf(one));
+  await weigh(ada, oneOf(random, '13', '23', '25'));
+  await expectIn([ada, ben], ada.content);
+  const { entries } = await inTab(one, () => restoreRoom(one.store, lines, { dryRun: true }));
+
+  world.log.note(`${one.tab.name} restores a word that ${other.tab.name} corrects`);
+  const { line } = oneOf(random, one, other).tab.device;
+  line.state = 'offline';
+  await weigh(ben, oneOf(random, '14', '24', '43', '45'));
+  const corrected = ben.content;
+  await inTab(one, () => restoreRoom(one.store, lines, { only: entries.filter(({ key }) => key in corrected) }));
+  line.state = 'up';
+  await expectIn([ada, ben, await open(one)], corrected);
+  await weigh(ada, '74');
+  await expectIn([ada, ben, await open(other)], ada.content);
 }
 
 /** Two concurrent restores of a card merge by field, as any two edits do. */

@@ -97,6 +97,18 @@ export class Cookbook {
     ];
   }
 
+  /** Makes both texts name this amount. Like an editor, it changes only the digits that differ. */
+  weigh(grams: string): void {
+    const text = this.#plain.doc.getText();
+    if (text.length === 0) text.insert(0, `Add ${grams} g.`);
+    for (const [index, digit] of [...grams].entries()) {
+      if (text.toString()[4 + index] === digit) continue;
+      text.delete(4 + index, 1);
+      text.insert(4 + index, digit);
+    }
+    this.#rewrite(doc(block(paragraph('Soup')), paragraph(`Add ${grams} g.`)));
+  }
+
   deletions(photo: FileReference): (() => unknown)[] {
     const text = this.#plain.doc.getText();
     return [

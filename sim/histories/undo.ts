@@ -18,7 +18,7 @@ export async function undoMishap(scene: Scene): Promise<void> {
   await scene.world.pass(1);
 }
 
-async function workAndUndo({ world, random }: Scene, { store }: Page): Promise<void> {
+async function workAndUndo({ world, random }: Scene, { store, tab }: Page): Promise<void> {
   const files = openFiles(store);
   const list = await openCollection<{ title: string; photo?: FileReference }>(store, 'undo/');
   const provider = new TabringProvider(store, 'undo', new Doc());
@@ -58,10 +58,14 @@ async function workAndUndo({ world, random }: Scene, { store }: Page): Promise<v
   for await (const line of exportRoom(store)) lines.push(line);
   await work(2);
   const isWipe = random.chance(0.5);
-  await settle(isWipe ? minuteMs : oneOf(random, 1000, 15_000));
+  const pauseMs = isWipe ? minuteMs : oneOf(random, 1000, 15_000, minuteMs);
+  await settle(pauseMs);
   const [before, at] = [await shown(), world.server.program?.call(Date.now) ?? 0];
-  world.log.note(`-- a member ${isWipe ? 'wipes' : 'restores by mistake'}`);
+  world.log.note(`-- a member ${isWipe ? 'wipes' : 'restores by mistake'} after ${pauseMs} ms`);
+  // A restore that is made offline cannot be announced, and gets the snapshot of an ordinary change.
+  if (!isWipe && pauseMs === minuteMs) tab.device.line.state = 'offline';
   await (isWipe ? wipe() : goBack(lines));
+  tab.device.line.state = 'up';
   await settle(1000);
   if ((await shown()) === before) throw new Error('the mishap has changed nothing');
 

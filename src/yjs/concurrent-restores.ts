@@ -1,9 +1,12 @@
 /**
  * If devices restore a document concurrently and make different copies, all readers keep the copy of the same restore ([BACK-7]). Each
  * restore is one Yjs client, and notes itself in a map of the document. The invariant: a copy that a user has edited stays.
+ * Readers also let a restore give way to a concurrent edit of the same words (passages.ts).
  */
-import { type Doc, Item, type Transaction } from 'yjs';
-import { type Extent, unionOf } from './extent.ts';
+import { type Doc, getItem, type ID, Item, type Transaction } from 'yjs';
+import { contains, type Extent, extentOf, unionOf } from './extent.ts';
+import { concurrentEdits, drop, firstRevivedClient, giveWay, keepReplaced, type Passage } from './passages.ts';
+import type { UpdateLog } from './update-log.ts';
 
 export const restoresName = '$tabring.restores';
 
@@ -13,18 +16,22 @@ interface Restore {
   readonly kept: number;
   /** The restores that its document had. */
   readonly after: readonly number[];
+  readonly passages: readonly Passage[];
 }
 
 function restoresIn(doc: Doc): Restore[] {
   const notes = doc.share.has(restoresName) ? [...doc.getMap(restoresName)] : [];
-  return notes.flatMap(([client, note]) =>
-    Array.isArray(note) ? { client: Number(client), kept: note[0], after: note.slice(1) } : [],
-  );
+  return notes.flatMap(([client, note]) => {
+    if (!Array.isArray(note)) return [];
+    const [kept, ...rest] = note;
+    const passages = rest.find(Array.isArray) ?? [];
+    return { client: Number(client), kept, after: rest.filter(Number.isInteger), passages };
+  });
 }
 
-export function noteRestore(doc: Doc, kept: number): void {
+export function noteRestore(doc: Doc, kept: number, passages: readonly Passage[]): void {
   const after = restoresIn(doc).map(({ client }) => client);
-  doc.getMap(restoresName).set(`${doc.clientID}`, [kept, ...after.sort()]);
+  doc.getMap(restoresName).set(`${doc.clientID}`, [kept, ...after.sort(), passages]);
 }
 
 const itemsBy = (doc: Doc, client: number): Item[] =>
@@ -42,28 +49,62 @@ function isEdited(doc: Doc, clients: readonly (number | undefined)[]): boolean {
     clients.includes(parentClientOf(item)) ||
     [item.origin, item.rightOrigin].every((id) => clients.includes(id?.client)) ||
     // It replaces the first or last word.
-    [item.left, item.right].some((next) => next?.deleted && clients.includes(next.id.client));
+    [item.origin, item.rightOrigin].some((id) => id && clients.includes(id.client) && getItem(doc.store, id).deleted);
   const restorers = restoresIn(doc).map(({ client }) => client);
-  const users = [...doc.store.clients.keys()].filter((client) => !restorers.includes(client));
+  const users = [...doc.store.clients.keys()].filter(
+    (client) => client < firstRevivedClient && !restorers.includes(client),
+  );
   return users.some((client) => itemsBy(doc, client).some((item) => !item.deleted && isInside(item)));
 }
 
-/** Deletes the copies of the restores that have lost. Returns these deletions, if there are any. */
-export function dropSurplusCopies(transaction: Transaction): Extent | undefined {
-  const { doc } = transaction;
-  const all = restoresIn(doc);
+/** The concurrent restores whose copies must go. */
+function losersOf(doc: Doc, all: readonly Restore[]): number[] {
   const latest = all.filter(({ client }) => !all.some(({ after }) => after.includes(client)));
-  if (latest.length < 2) return undefined;
-  const isStanding = ({ client }: Restore): boolean => {
-    const copies = copiesBy(doc, client);
+  if (latest.length < 2) return [];
+  const isStanding = ({ client, passages }: Restore): boolean => {
+    const copies = copiesBy(doc, client).filter(
+      ({ id, length }) => length > 1 || !passages.some(({ marker }) => marker === id.clock),
+    );
     return copies.length === 0 || copies.some(({ deleted }) => !deleted);
   };
   // The deletions of all restores hold. So the one that has kept least is the one whose result is still whole.
   const [winner] = latest.filter(isStanding).sort((a, b) => a.kept - b.kept || b.client - a.client);
-  if (winner === undefined) return undefined;
+  if (winner === undefined) return [];
   const losers = all.map(({ client }) => client).filter((each) => ![winner.client, ...winner.after].includes(each));
-  const surplus = losers.flatMap((client) => copiesBy(doc, client)).filter(({ deleted }) => !deleted);
-  if (surplus.length === 0 || isEdited(doc, losers)) return undefined;
-  for (const item of surplus) item.delete(transaction);
-  return unionOf(surplus.map(({ id, length }) => ({ [`-${id.client}`]: [[id.clock, id.clock + length]] })));
+  return isEdited(doc, losers) ? [] : losers;
+}
+
+const extents = new WeakMap<Uint8Array, Extent>();
+
+/** A document does not record who has deleted a character. The stored updates show whether any but these restores have. */
+function deletedBesides(logs: readonly UpdateLog[], restores: readonly number[]): (id: ID) => boolean {
+  const updates = logs.flatMap((log) => log.entries()).flatMap((entry) => (entry.extent() ? entry.updates : []));
+  for (const update of updates) if (!extents.has(update)) extents.set(update, extentOf(update));
+  const others = updates
+    .flatMap((update) => extents.get(update) ?? [])
+    .filter((extent) => !restores.some((client) => `+${client}` in extent));
+  return ({ client, clock }) => others.some((extent) => contains(extent, { [`-${client}`]: [[clock, clock + 1]] }));
+}
+
+/** Resolves the conflicts of restores in a document that has the updates of `logs`. Returns these changes, if there are any. */
+export function settleRestores(transaction: Transaction, logs: readonly UpdateLog[]): Extent | undefined {
+  const { doc } = transaction;
+  const all = restoresIn(doc);
+  const losers = losersOf(doc, all);
+  const changes = all.flatMap(({ client, after, passages }) => {
+    for (const passage of passages) keepReplaced(transaction, passage);
+    if (losers.includes(client)) {
+      const isDeleted = deletedBesides(logs, losers);
+      const undone = passages.flatMap((passage) => giveWay(transaction, client, passage, isDeleted));
+      return [...undone, ...drop(transaction, copiesBy(doc, client))];
+    }
+    const later = all.filter((other) => other.after.includes(client)).map((other) => other.client);
+    // An edit that follows a concurrent restore is no edit of the replaced text.
+    const hasRival = after.length + 1 + later.length < all.length;
+    return (hasRival ? [] : passages).flatMap((passage) => {
+      const edits = concurrentEdits(doc, client, passage, later);
+      return edits.length > 0 ? giveWay(transaction, client, passage, deletedBesides(logs, [client]), edits) : [];
+    });
+  });
+  return changes.length > 0 ? unionOf(changes) : undefined;
 }

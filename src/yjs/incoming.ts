@@ -1,20 +1,22 @@
 /** Brings the changes of the log into the document. */
 import { type Doc, type Transaction, transact } from 'yjs';
 import type { Batches } from './batches.ts';
-import { dropSurplusCopies } from './concurrent-restores.ts';
+import { settleRestores } from './concurrent-restores.ts';
 import { extentOf } from './extent.ts';
 import { applyAll } from './merge.ts';
 import { seedUpdate } from './seed.ts';
-import type { News } from './update-log.ts';
+import type { News, UpdateLog } from './update-log.ts';
 
 export class Incoming {
   readonly #doc: Doc;
+  readonly #log: UpdateLog;
   readonly #batches: Batches;
   readonly #origin: unknown;
   readonly #report: (error: unknown) => void;
 
-  constructor(doc: Doc, batches: Batches, origin: unknown, report: (error: unknown) => void) {
+  constructor(doc: Doc, log: UpdateLog, batches: Batches, origin: unknown, report: (error: unknown) => void) {
     this.#doc = doc;
+    this.#log = log;
     this.#batches = batches;
     this.#origin = origin;
     this.#report = report;
@@ -25,9 +27,9 @@ export class Incoming {
     this.#batches.offerPending();
     const apply = (transaction: Transaction): void => {
       this.#apply(added);
-      // Each reader makes these deletions by itself. Like a seed, they are stored with the next edit.
-      const dropped = dropSurplusCopies(transaction);
-      if (dropped) this.#batches.unkept([dropped]);
+      // Each reader makes these changes by itself. Like a seed, they are stored with the next edit.
+      const settled = settleRestores(transaction, [this.#log]);
+      if (settled) this.#batches.unkept([settled]);
     };
     try {
       if (added.length > 0) transact(this.#doc, apply, this.#origin, false);

@@ -118,7 +118,7 @@ export class TabringProvider {
       wrote: (batch, slot) => this.#compaction.wrote(batch, slot),
       failed: this.#report,
     });
-    this.#incoming = new Incoming(doc, this.#batches, this, this.#report);
+    this.#incoming = new Incoming(doc, this.#log, this.#batches, this, this.#report);
     this.#ownsAwareness = awareness === undefined;
     this.awareness = awareness ?? new Awareness(doc);
     if (connect) this.connect();

@@ -100,6 +100,80 @@ test('[BACK-4] the correction of an offline device keeps its place in a replaced
   expect(room.text()).toBe('Take 5 mg on Friday.');
 });
 
+/** Changes only the characters that differ, as an editor's binding does. */
+const rewrite = (wanted: string) => (text: Y.Text) => {
+  const [old, next] = [[...`${text}`], [...wanted]];
+  let at = 0;
+  for (; old.length > 0 && old[0] === next[0]; next.shift()) at += old.shift()?.length ?? 0;
+  while (old.length > 0 && old.at(-1) === next.at(-1)) for (const each of [old, next]) each.pop();
+  text.delete(at, old.join('').length);
+  text.insert(at, next.join(''));
+};
+
+test.each([
+  ['5', '3', '1'],
+  ['15', '23', '24'],
+  ['15', '13', '23'],
+  ['5', '3', '30'],
+  ['50', '5', '7'],
+  ['5', '50', '60'],
+  ['five big', '3 small', '1 small'],
+  ['🍵🍵', '🥛🥛', '🥛2🥛'],
+])('[BACK-10] a restore of "%s" over "%s" gives way to the offline correction "%s"', async (saved, now, corrected) => {
+  const room = new Room();
+  const backup = room.edit(rewrite(`Give ${saved} mg on Monday.`));
+  room.edit(rewrite(`Give ${now} mg on Monday.`));
+  const phone = new Room(room.edit(correct('Monday', 'Friday')));
+  phone.edit(rewrite(`Give ${corrected} mg on Friday.`));
+  await room.restore(backup);
+  await room.meet(phone);
+  expect(room.text()).toBe(`Give ${corrected} mg on Monday.`);
+  await room.restore(backup);
+  expect(room.text()).toBe(`Give ${saved} mg on Monday.`);
+});
+
+test('[BACK-10] a correction wins on a phone that has missed the replaced text too', async () => {
+  const room = new Room();
+  const backup = room.edit(rewrite('Give 50 mg.'));
+  const phone = new Room(backup);
+  phone.edit(correct('5', '1'));
+  room.edit(correct('5', '3'));
+  await room.restore(backup);
+  await room.meet(phone);
+  expect(room.text()).toBe('Give 10 mg.');
+});
+
+const wordsFrom = (...units: string[]) => fc.string({ unit: fc.constantFrom(...units), minLength: 1, maxLength: 5 });
+
+test('[BACK-10] a restore and any concurrent correction of a word end as one of the two', async () => {
+  const dose = wordsFrom('1', '2', '3').map((word) => `Give ${word} mg.`);
+  const property = fc.asyncProperty(dose, dose, dose, async (saved, now, corrected) => {
+    const room = new Room();
+    const backup = room.edit(rewrite(saved));
+    const phone = new Room(room.edit(rewrite(now)));
+    phone.edit(rewrite(corrected));
+    await room.restore(backup);
+    await room.meet(phone);
+    expect([saved, corrected]).toContain(room.text());
+  });
+  await fc.assert(property, { seed: 1, numRuns: 100 });
+});
+
+test('[BACK-10] no edit that follows a restore undoes it', async () => {
+  const steps = fc.array(fc.tuple(wordsFrom('1', '2', ' '), fc.nat(4)), { minLength: 6, maxLength: 6 });
+  const property = fc.asyncProperty(steps, async (steps) => {
+    const [room, backups] = [new Room(), [] as DocumentValues[]];
+    for (const [words, pick] of steps) {
+      backups.push(room.edit(rewrite(`a${words}`)));
+      expect(room.text()).toBe(`a${words}`);
+      const backup = backups[pick] ?? room.keys;
+      await room.restore(backup);
+      expect(room.text()).toBe(new Room(backup).text());
+    }
+  });
+  await fc.assert(property, { seed: 1, numRuns: 20 });
+});
+
 test('[BACK-7] two devices that restore the same apart get the text once, with the edits of both', async () => {
   const room = new Room();
   const backup = room.edit((text) => text.insert(0, 'Take 5 mg on Monday.'));
@@ -133,7 +207,7 @@ test('[BACK-4] a long document that was deleted comes back', async () => {
 type Change = (text: Y.Text, at: number, length: number, doc: Y.Doc) => unknown;
 
 const ofText: Change[] = [
-  (text, at, length) => text.insert(at, `${clients}`.padEnd(length, 'x')),
+  (text, at, length) => text.insert(at, `${clients} `.padEnd(length, 'x')),
   (text, at, length) => text.insert(at, 'i'.repeat(length), { italic: true }),
   (text, at, length) => text.delete(at, Math.min(length, text.length - at)),
   (text, at, length) => text.format(at, Math.min(length, text.length - at), { bold: length % 2 === 0 || null }),

@@ -1,10 +1,11 @@
 /** Compares a document with its backup, and restores it by one new update ([BACK-4]). */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { type Doc, encodeStateAsUpdateV2, getState } from 'yjs';
+import { applyUpdateV2, type Doc, encodeStateAsUpdateV2, getState } from 'yjs';
 import type { DocumentComparison, DocumentValues } from '../store/extensions/document-tools.ts';
 import { noteRestore } from './concurrent-restores.ts';
 import { excerptOf } from './excerpt.ts';
 import { extentOf, without } from './extent.ts';
+import { replaceWholeWords } from './passages.ts';
 import { revert } from './revert.ts';
 import { isBlank, jsonOf, rootsOf, wordsOf } from './shown-content.ts';
 import { docOf, isWhole, logOf } from './stored-document.ts';
@@ -29,8 +30,11 @@ export function compareDocument(prefix: string, saved: DocumentValues, present: 
       const log = logOf(prefix, present, store, node);
       const revertedBy = (clientID: number): Doc => {
         const doc = Object.assign(docOf(log, savedLog), { clientID });
+        // The backup may show characters that its reader has revived, and that no log has.
+        applyUpdateV2(doc, encodeStateAsUpdateV2(backup));
         // If the room only lacks updates, as after `deleteDocument`, the backup's own updates are enough.
-        if (jsonOf(doc) !== content) doc.transact((transaction) => noteRestore(doc, revert(transaction, backup)));
+        if (jsonOf(doc) !== content)
+          doc.transact((transaction) => noteRestore(doc, revert(transaction, backup), replaceWholeWords(transaction)));
         return doc;
       };
       const trial = revertedBy(trialClient);

@@ -2,7 +2,7 @@
 import { Doc, getState } from 'yjs';
 import type { ByteStore } from '../index.ts';
 import type { DocumentValues } from '../store/extensions/document-tools.ts';
-import { dropSurplusCopies } from './concurrent-restores.ts';
+import { settleRestores } from './concurrent-restores.ts';
 import { rangesOf } from './extent.ts';
 import { applyAll } from './merge.ts';
 import { jsonOf } from './shown-content.ts';
@@ -30,7 +30,7 @@ export function docOf(...logs: UpdateLog[]): Doc {
     }
   };
   for (const log of logs) apply(log.entries().flatMap(({ updates }) => updates));
-  doc.transact(dropSurplusCopies);
+  doc.transact((transaction) => settleRestores(transaction, logs));
   return doc;
 }
 
