@@ -49,7 +49,7 @@ export async function* parseFile(source: FileSource): AsyncGenerator<ParsedLine>
 
 export class IncompleteFileError extends SyntaxError {}
 
-/** Like `parseFile`, with a further problem if an export in the file lacks its end. */
+/** Like `parseFile`, with a further problem if the file is empty, or an export in it lacks its end. */
 export async function* parseBackup(source: FileSource): AsyncGenerator<ParsedLine> {
   // A tool may have sorted the lines, or joined several exports.
   let unended = 0;
@@ -58,8 +58,12 @@ export async function* parseBackup(source: FileSource): AsyncGenerator<ParsedLin
     unended += Number(last.room !== undefined) - Number(last.isLast === true);
     yield last;
   }
+  if (last === undefined) {
+    const problem = new IncompleteFileError('the backup is empty: unless its room was empty, copy or save it again');
+    return yield { line: 1, key: undefined, problem };
+  }
   // The file of an earlier version shows a cut only by its broken last line.
-  if (last === undefined || (unended <= 0 && last.likelyKey === undefined)) return;
+  if (unended <= 0 && last.likelyKey === undefined) return;
   const problem = new IncompleteFileError('the backup is incomplete, since its end is missing: copy or save it again');
   yield { line: last.line + 1, key: undefined, problem };
 }
