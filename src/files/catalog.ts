@@ -9,15 +9,21 @@ import type { Transfer } from './transfer.ts';
 /** `hasSiblings`: the record has several values, such as a manifest beside its deletion. */
 export type Entry = ListedFile | { state: 'deleted'; hasSiblings: boolean };
 
+interface Catalog {
+  readonly entries: ReadonlyMap<string, Entry>;
+  /** The ids of the files that several devices have restored concurrently. */
+  readonly restoredTwice: ReadonlySet<string>;
+  readonly mayFree: boolean;
+  readonly isLoading: boolean;
+}
+
 /**
  * Yields one map, by id, after each change. `isLoading`: the node has yet to compare with the nodes within reach. `mayFree`: a
- * file was deleted, or the status of the watch has changed, so that other nodes may be within reach.
+ * file was deleted or restored twice, or the status of the watch has changed, so that other nodes may be within reach.
  */
-export async function* catalogOf(
-  store: Store<unknown>,
-  signal: AbortSignal,
-): AsyncGenerator<{ entries: ReadonlyMap<string, Entry>; mayFree: boolean; isLoading: boolean }, undefined> {
+export async function* catalogOf(store: Store<unknown>, signal: AbortSignal): AsyncGenerator<Catalog, undefined> {
   const entries = new Map<string, Entry>();
+  const restoredTwice = new Set<string>();
   let lastStatus: PrefixChanges<unknown>['status'] = 'loading';
   for await (const { changes, status } of store.bytes.watchPrefix(allRecords, { hold: true, signal })) {
     let mayFree = status !== lastStatus;
@@ -27,11 +33,17 @@ export async function* catalogOf(
       const entry = isId(id) ? entryOf(id, values) : undefined;
       if (entry === undefined) entries.delete(id);
       else entries.set(id, entry);
-      mayFree ||= entry?.state === 'deleted';
+      if (values.length > 1 && new Set(values.flatMap(restoreOf)).size > 1) restoredTwice.add(id);
+      else restoredTwice.delete(id);
+      mayFree ||= entry?.state === 'deleted' || restoredTwice.has(id);
     }
-    yield { entries, mayFree, isLoading: status === 'loading' };
+    yield { entries, restoredTwice, mayFree, isLoading: status === 'loading' };
   }
 }
+
+/** The writer of a restored manifest's chunks. */
+const restoreOf = (value: Uint8Array): unknown =>
+  (recordIn([value]) && JSON.parse(new TextDecoder().decode(value)).restoredAs) ?? [];
 
 function entryOf(id: string, values: readonly Uint8Array[]): Entry | undefined {
   const record = recordIn(values);

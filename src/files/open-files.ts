@@ -10,6 +10,7 @@ import { hold, holdOnDisk, isDiskFull } from './hold.ts';
 import { bytesOfChunks, checked, chunksBy, chunksOf, newId, recordKey } from './keys.ts';
 import { safeTypeOf, urlOf } from './safe-types.ts';
 import { describe, handOver, saveFile } from './save-file.ts';
+import { freeSurplusChunks } from './surplus-chunks.ts';
 import { Sweeper } from './sweeper.ts';
 import { attached, beginTransfer, type Transfer, withTransfer } from './transfer.ts';
 import { TransferList } from './transfer-list.ts';
@@ -39,11 +40,15 @@ function open(store: Store<unknown>): { files: Files; transfers: Transfers } {
   const both = { files: filesOf(store, sweeper, list), transfers: list.api };
   opened.set(store.closed, both);
   const follow = async (): Promise<void> => {
-    for await (const { entries, mayFree, isLoading } of catalogOf(store, store.closed)) {
+    for await (const { entries, restoredTwice, mayFree, isLoading } of catalogOf(store, store.closed)) {
       list.take(entries);
       if (isLoading) continue;
       sweeper.take(entries, mayFree);
-      if (mayFree) resumeHolds(store, both, entries.values());
+      if (!mayFree) continue;
+      resumeHolds(store, both, entries.values());
+      // After a failure, the next connection or visit tries again.
+      for (const id of restoredTwice)
+        withTransfer(store, {}, (transfer) => freeSurplusChunks(transfer, id)).catch(() => undefined);
     }
   };
   follow().catch((error: unknown) => {

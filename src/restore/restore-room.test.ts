@@ -262,6 +262,46 @@ test.each(Object.entries(ways))(
   },
 );
 
+test.each(Object.entries(ways))('[BACK-3] %s after different deletions of a photo stores it once', async (_, way) => {
+  const { hub, a, b } = await room(2);
+  const file = await within(a.files.put(photo(0.1)));
+  await pass(5000);
+  const backup = await backupOf(a);
+  await close(b);
+  const offline = await device(new MemoryHub(), b.disk);
+  for (const each of [a, offline]) await within(each.files.delete(file)).then<unknown>(() => way(each, backup));
+  await close(offline);
+  const ben = await device(hub, b.disk);
+  await pass(20_000);
+  for (const each of [a, ben]) {
+    expect(await digestAt(each, file)).toBe(await digestOf(photo(0.1)));
+    expect((await within(each.store.getCopy(chunksOn(a.disk)[0] ?? ''))).values).toHaveLength(1);
+  }
+});
+
+test('[BACK-10] open editors show an offline correction of a restored word, and go on from it', async () => {
+  const { hub, a, b } = await room(2);
+  const [ada] = [await pageOf(a), await pageOf(b)];
+  const replace = ({ text }: typeof ada, at: number, digits: string) => {
+    text.delete(at, digits.length);
+    text.insert(at, digits);
+    return pass(2000);
+  };
+  await ada.write('Give 15 mg.');
+  const backup = await backupOf(ada);
+  await replace(ada, 5, '23');
+  await close(b);
+  const offline = await pageOf(await device(new MemoryHub(), b.disk));
+  await replace(offline, 6, '4');
+  await close(offline);
+  await restore(ada, backup);
+  const ben = await pageOf(await device(hub, b.disk));
+  await pass(20_000);
+  expect([`${ada.text}`, `${ben.text}`]).toEqual(['Give 24 mg.', 'Give 24 mg.']);
+  await replace(ben, 5, '3');
+  expect([`${ada.text}`, `${(await pageOf(a)).text}`]).toEqual(['Give 34 mg.', 'Give 34 mg.']);
+});
+
 test('[BACK-8] the preview names each thing, and a chosen card brings its photo and nothing else', async () => {
   const ada = await alone();
   const [tea, rum] = await within(Promise.all([ada.files.put(photo(0.01)), ada.files.put(photo(0.02))]));
@@ -317,7 +357,7 @@ test('[BACK-9] a backup that is cut anywhere is incomplete, and gives no half do
   for (const page of [ada, ben]) await page.write('Buy tea.');
   const lines = await backupOf(ada);
   const cuts = lines.flatMap((line, at) => [0, 5, -9].map((end) => lines.slice(0, at).join('') + line.slice(0, end)));
-  for (const cut of cuts.slice(2)) {
+  for (const cut of ['', '\n', ...cuts.slice(2)]) {
     expect((await restore(other, [cut])).isIncomplete).toBe(true);
     expect((await ways.importRoom(other, [cut])).map(({ status }) => status)).toContain('rejected');
   }
