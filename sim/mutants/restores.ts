@@ -13,6 +13,7 @@ const bug = (check: string, seed: number, name: string, file: string, find: stri
 export const restores: readonly Mutant[] = [
   bug('invented', 2, 'later text stays beside the old', '../yjs/revert.ts', '!wanted.has(item)', 'false'),
   bug('invented', 6, 'two restores both keep their text', '../yjs/concurrent-restores.ts', 'latest.length < 2', 'true'),
+  bug('invented', 2, 'a correction joins the old word', '../yjs/concurrent-restores.ts', 'edits.length > 0', 'false'),
   bug('invented', 3, 'later fields stay', '../restore/items.ts', "kind: 'set'", "kind: 'patch'"),
   bug('invented', 18, 'each restore has its own chunks', '../restore/file-writes.ts', 'dotName(dot)', 'Math.random()'),
   bug('unchosen', 2, 'the choice is ignored', '../restore/run.ts', 'chosen && !chosen.has(key)', 'false'),
