@@ -202,6 +202,7 @@ export const walls = {
       'src/async/subscribers.ts',
       'src/core/{file-keys,client-requests,retry-policy}.ts',
       'src/store/extensions/{attachments,document-tools,file-port,free-offer,read-retries,up-to-date}.ts',
+      'src/wire/token.ts',
       hashes,
     ],
     tests: [
