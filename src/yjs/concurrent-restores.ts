@@ -81,7 +81,7 @@ function deletedBesides(logs: readonly UpdateLog[], restores: readonly number[])
   const updates = logs.flatMap((log) => log.entries()).flatMap((entry) => (entry.extent() ? entry.updates : []));
   for (const update of updates) if (!extents.has(update)) extents.set(update, extentOf(update));
   const others = updates
-    .flatMap((update) => extents.get(update) ?? [])
+    .map((update) => extents.get(update) ?? {})
     .filter((extent) => !restores.some((client) => `+${client}` in extent));
   return ({ client, clock }) => others.some((extent) => contains(extent, { [`-${client}`]: [[clock, clock + 1]] }));
 }
