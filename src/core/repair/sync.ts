@@ -25,6 +25,7 @@ import type { Listed, MessageOf, WantedKey } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import type { Replica } from '../replica/replica.ts';
+import { keeperZone } from '../ring/kept.ts';
 import { dateOf } from '../version/seen.ts';
 import { dotsInBoth, type KeyState, lacks, nothing, sizeOf } from '../version/state.ts';
 import { lacksDates } from '../version/writer-limit.ts';
@@ -158,8 +159,11 @@ export class Sync {
     }
   }
 
-  /** The peers drop their other copies after a refusal, so no comparison waits for them. The next regular round asks again. */
+  /** The peers drop their other copies after a refusal, so no comparison waits for them. A later round asks again. */
   diskRefused(): void {
+    const hasAsked = this.#busyRounds.size > 0 || [...this.#sessions.values()].some(({ moved }) => moved);
+    // A full keeper pauses its own questions as its peers pause their copies ([RETRY-1]).
+    if (hasAsked && this.#env.zone === keeperZone) this.#refusing.refused(this.#env.self);
     for (const peer of this.#busyRounds.keys()) this.#due.delete(peer);
     for (const session of [...this.#sessions.values()]) {
       if (session.wanted.size === 0) continue;
@@ -329,7 +333,7 @@ export class Sync {
     session.stages.set(partition, exchange);
     session.moved ||= push.length > 0 || exchange.want.length > 0;
     // While the disk refuses writes, nothing is asked for: it would be the same keys again and again.
-    const isRefusing = this.#replica.isRefusing || session.lacked.size > 0;
+    const isRefusing = this.#replica.isRefusing || session.lacked.size > 0 || this.#refusing.isPaused(this.#env.self);
     if (isRefusing && exchange.want.splice(0).length > 0) session.lacked.add(partition);
     if (push.length > 0 && this.#refusing.isPaused(session.peer)) exchange.result = 'refused';
     else for (const wanted of push) this.#push(session, partition, exchange, wanted);
