@@ -14,7 +14,8 @@ import type { Refusal } from './connection.ts';
 import { type ClientSocket, proofOf } from './dispatcher.ts';
 import type { KeeperPort } from './keeper-port.ts';
 import type { Limits } from './limits.ts';
-import { LinkConnection, linkMessageBytes } from './link-connection.ts';
+import { LinkConnection } from './link-connection.ts';
+import { linkMessageBytes } from './link-inbox.ts';
 import { LocalConnection } from './local-connection.ts';
 import type { Rooms } from './rooms.ts';
 

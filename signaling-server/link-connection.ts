@@ -10,9 +10,8 @@ import { TokenBucket } from '../src/signaling/token-bucket.ts';
 import type { Refusal } from './connection.ts';
 import type { IncomingLink, LinkBell } from './keeper-port.ts';
 import type { Limits } from './limits.ts';
+import { LinkInbox } from './link-inbox.ts';
 
-/** A frame of a link, with the tag of its cipher. */
-export const linkMessageBytes = 16_400;
 /** For the rate, each message and each ping counts as this many bytes at least. */
 const leastCost = 2048;
 /** A node has less than this under way, unless its client claims to have read what it has not. */
@@ -30,15 +29,11 @@ export class LinkConnection implements IncomingLink {
   readonly #limits: Limits;
   readonly #handlers: Handlers;
   readonly #bucket: TokenBucket;
-  readonly #helloTimer: NodeJS.Timeout;
   readonly #pingTimer: NodeJS.Timeout;
   #rateTimer: NodeJS.Timeout | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
-  #listener: SocketListener | undefined;
-  /** Set while the room's node sleeps. */
-  #bell: LinkBell | undefined;
-  /** The messages that have come while there was no listener. The socket is paused meanwhile. */
-  readonly #held: Uint8Array[] = [];
+  /** The socket is paused while messages wait there. */
+  readonly #inbox = new LinkInbox();
   #missed = 0;
 
   constructor(socket: WebSocket, limits: Limits, handlers: Handlers) {
@@ -48,44 +43,28 @@ export class LinkConnection implements IncomingLink {
     this.#limits = limits;
     this.#handlers = handlers;
     this.#bucket = new TokenBucket(limits.linkBytesPerSecond, limits.linkBytesPerSecond, performance.now());
-    this.#helloTimer = setTimeout(() => this.refuse('join'), limits.joinTimeoutMs);
     // Later than the tab's own heartbeat, so only a frozen tab gets pings.
     this.#pingTimer = setInterval(() => this.#ping(), 1.5 * limits.pingIntervalMs);
-    this.first = new Promise((resolve) => {
-      const settle = (bytes?: Uint8Array): void => {
-        clearTimeout(this.#helloTimer);
-        this.#listener = undefined;
-        resolve(bytes);
-      };
-      this.#listener = { message: settle, closed: settle };
-    });
+    this.first = this.#inbox.first(limits.joinTimeoutMs, () => this.refuse('join'));
     socket.on('message', (data, isBinary) =>
       isBinary && Buffer.isBuffer(data) ? this.#receive(data) : this.#receiveText(String(data)),
     );
     socket.on('ping', () => this.#heard(0));
     // A browser also answers for a frozen page, which no sleeping node would notice.
-    socket.on('pong', () => (this.#bell ? this.#spend(0) : this.#heard(0)));
+    socket.on('pong', () => (this.#inbox.isParked ? this.#spend(0) : this.#heard(0)));
     socket.on('error', () => this.refuse('frame'));
     socket.on('close', () => {
       for (const timer of [this.#pingTimer, this.#rateTimer, this.#closeTimer]) clearTimeout(timer);
-      (this.#listener ?? this.#bell)?.closed();
+      this.#inbox.end();
     });
   }
 
   listen(listener: SocketListener): void {
-    this.#bell = undefined;
-    // Later, since the caller is not ready for messages yet.
-    queueMicrotask(() => {
-      this.#listener = listener;
-      for (const bytes of this.#held.splice(0)) listener.message(bytes);
-      if (this.#socket.readyState === WebSocket.CLOSED) listener.closed();
-      else this.#throttle();
-    });
+    this.#inbox.listen(listener, () => this.#throttle());
   }
 
   park(_session: string, bell: LinkBell): void {
-    this.#listener = undefined;
-    this.#bell = bell;
+    this.#inbox.park(bell);
   }
 
   send(bytes: Uint8Array | string): void {
@@ -110,10 +89,8 @@ export class LinkConnection implements IncomingLink {
 
   #receive(bytes: Uint8Array): void {
     if (this.#closeTimer !== undefined) return;
-    if (this.#listener === undefined) this.#held.push(bytes);
-    else this.#listener.message(bytes);
+    this.#inbox.receive(bytes);
     this.#heard(bytes.length);
-    this.#bell?.message();
   }
 
   #receiveText(text: string): void {
@@ -140,7 +117,7 @@ export class LinkConnection implements IncomingLink {
     const waitMs = this.#bucket.wait(performance.now());
     clearTimeout(this.#rateTimer);
     if (waitMs > 0) this.#rateTimer = setTimeout(() => this.#throttle(), waitMs);
-    if (waitMs > 0 || this.#held.length > 0) this.#socket.pause();
+    if (waitMs > 0 || this.#inbox.size > 0) this.#socket.pause();
     else if (this.#socket.isPaused) this.#socket.resume();
   }
 

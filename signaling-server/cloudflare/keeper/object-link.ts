@@ -4,10 +4,9 @@
  */
 import type { SocketListener } from '../../../src/signaling/link-request.ts';
 import type { IncomingLink, LinkBell } from '../../keeper-port.ts';
+import { LinkInbox, linkMessageBytes } from '../../link-inbox.ts';
 import type { BinarySocket } from './platform.ts';
 
-/** A frame of a link, with the tag of its cipher. */
-const messageBytes = 16_400;
 /** A Worker cannot pause a socket. A tab sends fewer frames than this before it waits for an answer. */
 const heldMax = 512;
 
@@ -35,10 +34,7 @@ export class ObjectLink implements IncomingLink {
   readonly claim: IncomingLink['claim'];
   readonly #socket: BinarySocket;
   readonly #handlers: Handlers;
-  /** The messages that have come while there was no listener. */
-  readonly #held: Uint8Array[] = [];
-  #listener: SocketListener | undefined;
-  #bell: LinkBell | undefined;
+  readonly #inbox = new LinkInbox();
   #isOpen = true;
 
   constructor(socket: BinarySocket, attachment: LinkAttachment, helloMs: number, handlers: Handlers) {
@@ -47,46 +43,27 @@ export class ObjectLink implements IncomingLink {
     this.claim = handlers.claim;
     this.#socket = socket;
     this.#handlers = handlers;
-    this.first = attachment.session === undefined ? this.#awaitHello(helloMs) : Promise.resolve(undefined);
-  }
-
-  #awaitHello(ms: number): Promise<Uint8Array | undefined> {
-    const timer = setTimeout(() => this.close(), ms);
-    return new Promise((resolve) => {
-      const settle = (bytes?: Uint8Array): void => {
-        clearTimeout(timer);
-        this.#listener = undefined;
-        resolve(bytes);
-      };
-      this.#listener = { message: settle, closed: settle };
-    });
+    this.first =
+      attachment.session === undefined ? this.#inbox.first(helloMs, () => this.close()) : Promise.resolve(undefined);
   }
 
   listen(listener: SocketListener): void {
-    this.#bell = undefined;
     this.#attach(undefined);
-    // Later, since the caller is not ready for messages yet.
-    queueMicrotask(() => {
-      for (const bytes of this.#held.splice(0)) listener.message(bytes);
-      if (this.#isOpen) this.#listener = listener;
-      else listener.closed();
-    });
+    this.#inbox.listen(listener);
   }
 
   park(session: string, bell: LinkBell): void {
-    this.#listener = undefined;
-    this.#bell = bell;
+    this.#inbox.park(bell);
     this.#attach(session);
   }
 
   receive(data: string | ArrayBuffer): void {
-    if (typeof data === 'string' || data.byteLength > messageBytes || this.#held.length >= heldMax) return this.close();
+    if (typeof data === 'string' || data.byteLength > linkMessageBytes || this.#inbox.size >= heldMax)
+      return this.close();
     this.attachment.heardAt = Date.now();
-    if (this.#listener === undefined) this.#held.push(new Uint8Array(data));
-    else this.#listener.message(new Uint8Array(data));
-    // An eviction would lose the held message, so the link must not outlast one.
+    // An eviction would lose a waiting message, so the link must not outlast one.
     if (this.attachment.session !== undefined) this.#attach(undefined);
-    this.#bell?.message();
+    this.#inbox.receive(new Uint8Array(data));
   }
 
   send(data: Uint8Array | string): void {
@@ -107,7 +84,7 @@ export class ObjectLink implements IncomingLink {
     endSocket(this.#socket);
     this.#handlers.ended();
     // Later, since the caller may be the listener.
-    queueMicrotask(() => (this.#listener ?? this.#bell)?.closed());
+    queueMicrotask(() => this.#inbox.end());
   }
 
   #attach(session: string | undefined): void {
