@@ -3,10 +3,12 @@ import { realpathSync } from 'node:fs';
 import { sqliteOfNode } from '../src/node/sqlite.ts';
 import { readArguments, UsageError, unusedArgument } from './arguments.ts';
 import { KeeperFolder } from './keeper/folder.ts';
-import { dataFolder } from './kept-status.ts';
+import type { WorkerClient } from './keeper/worker-client.ts';
+import { keeperAt } from './keeper-argument.ts';
+import { isUrl } from './kept-status.ts';
 
 interface BackupArguments {
-  readonly folder: KeeperFolder;
+  readonly keeper: KeeperFolder | WorkerClient;
   readonly backup: KeeperFolder;
   /** Undefined for all rooms. */
   readonly room: string | undefined;
@@ -22,9 +24,15 @@ export function backupArguments(args: readonly string[]): BackupArguments {
   if (values.data?.trim() === '') throw new UsageError("--data is empty: name the keeper's folder");
   if (second !== undefined)
     throw unusedArgument(second, "a room needs --room before it, and the keeper's folder --data");
-  const [folder, backup] = [new KeeperFolder(dataFolder(values.data)), new KeeperFolder(path)];
-  if (folder.exists && backup.exists && realpathSync(folder.path) === realpathSync(backup.path))
+  if (isUrl(path)) throw new UsageError("name the folder of the backup, and put --data before the Worker's URL");
+  const [keeper, backup] = [keeperAt(values.data), new KeeperFolder(path)];
+  if (
+    keeper instanceof KeeperFolder &&
+    keeper.exists &&
+    backup.exists &&
+    realpathSync(keeper.path) === realpathSync(backup.path)
+  )
     throw new UsageError(`${path} is the keeper's own folder: name the folder of the backup`);
   sqliteOfNode();
-  return { folder, backup, room: values.room };
+  return { keeper, backup, room: values.room };
 }

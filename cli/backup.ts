@@ -1,13 +1,17 @@
 /** `tabring backup`: copies the rooms of `tabring serve --keep`, whether or not that server runs ([KEEP-30]). */
+
 import { doubtOf } from '../src/keeper/same-room.ts';
 import { backupArguments } from './backup-arguments.ts';
-import { backUpRoom, lacksDataOf } from './keeper/backup-room.ts';
+import { backUpRoom, lacksDataOf, type Outcome } from './keeper/backup-room.ts';
 import type { KeeperFolder } from './keeper/folder.ts';
 import { type ListedRoom, listingOf, roomNamed } from './keeper/listing.ts';
 import { adviceOn, unfinishedMove } from './keeper/moving.ts';
 import { discard, replacementsIn } from './keeper/replacements.ts';
 import { RoomFinder } from './keeper/room-finder.ts';
 import { Share } from './keeper/share.ts';
+import { backUpFromWorker } from './keeper/worker-backup.ts';
+import { WorkerClient } from './keeper/worker-client.ts';
+import { workerHelp } from './keeper-argument.ts';
 import { counted, fileError, formatted, printable, progress, reportFailure } from './output.ts';
 
 export const help = `Usage: tabring backup FOLDER [--room ROOM] [--data DIR]
@@ -17,36 +21,73 @@ If FOLDER has an earlier backup, only changed rooms are copied, and a copy with 
 stays. Exits with 1 if a room fails, which then keeps its earlier backup. A backup has the keeper's secrets.
 
   --room ROOM  only this room: the id or the name that "tabring status" prints
-  --data DIR   the folder that "tabring serve --keep" was given`;
+  --data DIR   the folder that "tabring serve --keep" was given
+  --data URL   ${workerHelp}`;
 
-export async function run(args: readonly string[]): Promise<void> {
-  const { folder, backup, room } = backupArguments(args);
+/** A keeper on either host. */
+interface Source {
+  /** As it follows `--data`. */
+  readonly path: string;
+  /** The chosen ones. */
+  readonly rooms: readonly ListedRoom[];
+  finder(): RoomFinder;
+  copy(backup: KeeperFolder, id: string): Promise<Outcome>;
+  /** Copies the facts that belong to no kept room. */
+  copyRest(backup: KeeperFolder): Promise<void>;
+  isGone(id: string): Promise<boolean>;
+}
+
+function inFolder(folder: KeeperFolder, room: string | undefined): Source {
   if (!folder.exists) throw new Error(`no server has kept rooms in ${folder.path}: name the right folder with --data`);
   const move = unfinishedMove(folder);
   // A room's files may be in two folders.
   if (move !== undefined) throw new Error(adviceOn(move));
   const { rooms } = listingOf(folder);
-  const chosen = room === undefined ? rooms : [roomNamed(room, rooms)];
+  return {
+    path: folder.path,
+    rooms: room === undefined ? rooms : [roomNamed(room, rooms)],
+    finder: () => RoomFinder.in(folder),
+    copy: (backup, id) => backUpRoom(folder, backup, id),
+    async copyRest(backup) {
+      new Share(backup).copyFrom(new Share(folder));
+      backup.addTombstones(folder.tombstones());
+    },
+    isGone: async (id) => folder.exists && !folder.ids().includes(id),
+  };
+}
+
+const onWorker = async (worker: WorkerClient, room: string | undefined): Promise<Source> => ({
+  path: worker.path,
+  rooms: room === undefined ? await worker.rooms() : [await worker.roomNamed(room)],
+  finder: () => new RoomFinder(worker.records),
+  copy: (backup, id) => backUpFromWorker(worker, backup, id),
+  copyRest: async (backup) => backup.addTombstones(await worker.tombstones()),
+  isGone: async (id) => (await worker.room(id).describe().catch(String)) === undefined,
+});
+
+export async function run(args: readonly string[]): Promise<void> {
+  const { keeper, backup, room } = backupArguments(args);
+  const source = keeper instanceof WorkerClient ? await onWorker(keeper, room) : inFolder(keeper, room);
   const unlock = lock(backup);
   try {
     for (const draft of replacementsIn(backup, 'drafts')) discard(draft);
-    await backUp(folder, backup, chosen);
-    if (room === undefined) new Share(backup).copyFrom(new Share(folder));
+    await backUp(source, backup);
+    if (room === undefined) await source.copyRest(backup);
   } finally {
     unlock();
   }
-  if (room === undefined) reportOthers(folder, backup);
+  if (room === undefined) reportOthers(source, backup);
 }
 
-const restoreCommand = (folder: KeeperFolder, backup: KeeperFolder, id: string): string =>
-  `"tabring restore ${backup.path} --room ${id} --data ${folder.path}"`;
+const restoreCommand = (source: Source, backup: KeeperFolder, id: string): string =>
+  `"tabring restore ${backup.path} --room ${id} --data ${source.path}"`;
 
 /** The backup's rooms whose ids the keeper lacks. They were forgotten or lost, and devices may have brought a lost one back. */
-function reportOthers(folder: KeeperFolder, backup: KeeperFolder): void {
-  const kept = new Set(folder.ids());
+function reportOthers(source: Source, backup: KeeperFolder): void {
+  const kept = new Set(source.rooms.map(({ id }) => id));
   const others = backup.ids().filter((id) => !kept.has(id));
   if (others.length === 0) return;
-  const [rooms, gone] = [new RoomFinder(folder), [] as string[]];
+  const [rooms, gone] = [source.finder(), [] as string[]];
   for (const id of others) {
     const record = backup.record(id);
     const [heir] = record ? rooms.find(record).same : [];
@@ -59,12 +100,12 @@ function reportOthers(folder: KeeperFolder, backup: KeeperFolder): void {
       )
     )
       console.log(
-        printable(`${heir} lacks data of its earlier backup ${id}: ${restoreCommand(folder, backup, id)} adds it`),
+        printable(`${heir} lacks data of its earlier backup ${id}: ${restoreCommand(source, backup, id)} adds it`),
       );
   }
   if (gone.length > 0)
     console.log(
-      `The backup also has ${counted(gone.length, 'room')} that the keeper lacks, and may have the only copy. ${restoreCommand(folder, backup, 'ID')} brings one back: ${gone.join(' ')}`,
+      `The backup also has ${counted(gone.length, 'room')} that the keeper lacks, and may have the only copy. ${restoreCommand(source, backup, 'ID')} brings one back: ${gone.join(' ')}`,
     );
 }
 
@@ -82,25 +123,26 @@ function lock(backup: KeeperFolder): () => void {
   throw new Error(`another backup writes to ${backup.path}: wait until it has ended`);
 }
 
-async function backUp(folder: KeeperFolder, backup: KeeperFolder, rooms: readonly ListedRoom[]): Promise<void> {
+async function backUp(source: Source, backup: KeeperFolder): Promise<void> {
+  const { rooms } = source;
   const counts = { copied: 0, unchanged: 0, failed: 0 };
   const show = progress();
   for (const [at, { id }] of rooms.entries()) {
     show(`Room ${formatted(at + 1)} of ${formatted(rooms.length)}`);
     try {
-      const { isCopied, aside } = await backUpRoom(folder, backup, id);
+      const { isCopied, aside } = await source.copy(backup, id);
       counts[isCopied ? 'copied' : 'unchanged'] += 1;
       if (aside?.cause === 'damaged')
         console.log(printable(`The previous backup of ${id} is damaged, and stays in ${aside.files.path}`));
       else if (aside !== undefined)
         console.log(
           printable(
-            `${id} lacks data of its previous backup, which stays in ${aside.files.path}: ${restoreCommand(folder, backup, id)} adds it`,
+            `${id} lacks data of its previous backup, which stays in ${aside.files.path}: ${restoreCommand(source, backup, id)} adds it`,
           ),
         );
     } catch (error) {
       // The room was forgotten meanwhile.
-      if (folder.exists && !folder.records().has(id)) continue;
+      if (await source.isGone(id)) continue;
       counts.failed += 1;
       reportFailure(`${id} is not backed up, and keeps any earlier backup`, error);
     }

@@ -1,13 +1,15 @@
 /** `tabring invitation`: lets members back into a kept room whose newest invitation is lost ([KEEP-36]). */
 import { formatInvitation, readInvitation } from '../src/invitations/invitation.ts';
 import { isClosed } from '../src/invitations/invitation-url.ts';
+import type { RoomRecord } from '../src/keeper/record.ts';
 import { isSecret } from '../src/secret/keys.ts';
 import { withAdmission } from '../src/secret/rotation.ts';
 import { isSealed, rootOf } from '../src/secret/sealed-secret.ts';
 import { readArguments, UsageError, unusedArgument } from './arguments.ts';
-import { damagedRecord, KeeperFolder } from './keeper/folder.ts';
+import { damagedRecord, type KeeperFolder } from './keeper/folder.ts';
 import { listingOf, roomNamed } from './keeper/listing.ts';
-import { dataFolder } from './kept-status.ts';
+import { WorkerClient } from './keeper/worker-client.ts';
+import { keeperAt, workerHelp } from './keeper-argument.ts';
 
 export const help = `Usage: tabring invitation ROOM [--page URL] [--data DIR]
        tabring invitation RECOVERY_LINK --old LINK
@@ -20,6 +22,7 @@ It prints the current invitation, and contacts no server. It also takes secrets 
 
   --page URL   the URL of the application, with which the link begins
   --data DIR   the folder that "tabring serve --keep" was given
+  --data URL   ${workerHelp}
   --old LINK   any earlier invitation of the room`;
 
 export async function run(args: readonly string[]): Promise<void> {
@@ -29,15 +32,30 @@ export async function run(args: readonly string[]): Promise<void> {
   if (given === undefined)
     throw new UsageError('name the room, as "tabring status" prints it, or give a recovery link and --old');
   if (second !== undefined) throw unusedArgument(second, 'this command takes one room, or one link in quotes');
-  if (values.old === undefined) printRecoveryLink(new KeeperFolder(dataFolder(values.data)), given, values.page);
-  else console.log(renewed(values.old, given, values.page));
+  if (values.old !== undefined) return console.log(renewed(values.old, given, values.page));
+  const keeper = keeperAt(values.data);
+  printRecoveryLink(
+    keeper instanceof WorkerClient ? await recordOn(keeper, given) : recordIn(keeper, given),
+    values.page,
+  );
 }
 
-function printRecoveryLink(folder: KeeperFolder, name: string, page: string | undefined): void {
+async function recordOn(worker: WorkerClient, name: string): Promise<RoomRecord> {
+  const { id, problem } = await worker.roomNamed(name);
+  const record = worker.records.get(id);
+  if (record === undefined) throw new Error(`room ${id}: ${problem}`);
+  return record;
+}
+
+function recordIn(folder: KeeperFolder, name: string): RoomRecord {
   if (!folder.exists) throw new Error(`no server has kept rooms in ${folder.path}: name the right folder with --data`);
   const { id } = roomNamed(name, listingOf(folder).rooms);
   const record = folder.record(id) ?? folder.spareRecord(id);
   if (record === undefined) throw new Error(damagedRecord(folder.recordPath(id)));
+  return record;
+}
+
+function printRecoveryLink(record: RoomRecord, page: string | undefined): void {
   if (record.secret === undefined) throw new Error('this room has no secret: everybody who knows its name can open it');
   // An application that passes the secret to `openStore` itself may use a name that no link can have.
   console.log(isClosed(record.room) ? formatInvitation(record, page) : record.secret);

@@ -20,8 +20,20 @@ export interface KeptStatus {
 export const everyMs = 5000;
 const lateMs = 4 * everyMs;
 
-export const dataFolder = (given?: string): string =>
+/** The value of `--data`, or its default. */
+export const dataOption = (given?: string): string =>
   given || process.env.TABRING_DATA || join(process.env.XDG_DATA_HOME || join(homedir(), '.local/share'), 'tabring');
+
+export const isUrl = (text: string): boolean => /^\s*(http|ws)s?:\/\//i.test(text);
+
+export function dataFolder(given?: string): string {
+  const folder = dataOption(given);
+  if (isUrl(folder))
+    throw new Error(
+      'this command needs a folder as --data. To move the rooms of a Worker, use "tabring backup" and "tabring restore"',
+    );
+  return folder;
+}
 
 export function statusOf({
   keys,

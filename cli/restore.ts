@@ -1,13 +1,17 @@
 /** `tabring restore`: merges the rooms of a backup with those of `tabring serve --keep`, whether or not that server runs ([KEEP-31]). */
+
 import { existsSync } from 'node:fs';
 import { isSameRoom } from '../src/keeper/same-room.ts';
-import { backupDays } from '../src/node/sqlite-day-copies.ts';
+import { backupDays } from '../src/sqlite/merge.ts';
 import { backupArguments } from './backup-arguments.ts';
 import type { KeeperFolder } from './keeper/folder.ts';
 import { listingOf, roomNamed } from './keeper/listing.ts';
 import { discard, type Replacement, replacementsIn } from './keeper/replacements.ts';
 import { type Copy, Restoring } from './keeper/restoring.ts';
 import { labelOfRoom, Share } from './keeper/share.ts';
+import { WorkerClient } from './keeper/worker-client.ts';
+import { WorkerRestoring } from './keeper/worker-restoring.ts';
+import { workerHelp } from './keeper-argument.ts';
 import { counted, printable, reportFailure } from './output.ts';
 
 export const help = `Usage: tabring restore FOLDER [--room ROOM] [--data DIR]
@@ -17,15 +21,42 @@ server may be running. A room keeps its later writes and deletes, and its newest
 restore several backups in any order. Exits with 1 if a room fails.
 
   --room ROOM  only this room: the id or the name that "tabring status --data FOLDER" prints
-  --data DIR   the folder that "tabring serve --keep" was given, or a new one`;
+  --data DIR   the folder that "tabring serve --keep" was given, or a new one
+  --data URL   ${workerHelp}`;
 
 /** A running server merges this many rooms at a time. */
 const roomsAtOnce = 20;
+const tombstonesAtOnce = 1000;
 
 export async function run(args: readonly string[]): Promise<void> {
-  const { folder, backup, room } = backupArguments(args);
+  const { keeper, backup, room } = backupArguments(args);
   if (!backup.exists) throw new Error(`${backup.path} has no backup: name the folder that "tabring backup" was given`);
-  const asked = copiesIn(backup, room);
+  const restored = new Set<string>();
+  const report = (ids: readonly string[]): void => {
+    for (const id of ids) {
+      if (!restored.has(id)) console.log(`${id} is restored`);
+      restored.add(id);
+    }
+  };
+  const job = { backup, room, asked: copiesIn(backup, room), report };
+  const before = await (keeper instanceof WorkerClient ? toWorker(keeper, job) : toFolder(keeper, job));
+  console.log(printable(`Restored ${counted(restored.size, 'room')} in ${keeper.path}`));
+  if ([...restored].some((id) => before.has(id)))
+    console.log(
+      `Later changes stay, also deletes. If a room has any that should be undone, a member chooses "Go back to an earlier day" in the room's menu within ${backupDays} days.`,
+    );
+}
+
+interface Job {
+  readonly backup: KeeperFolder;
+  readonly room: string | undefined;
+  readonly asked: readonly Copy[];
+  /** Gets the keeper's ids of restored rooms. */
+  report(ids: readonly string[]): void;
+}
+
+/** This and `toWorker` resolve with the ids that the keeper had before. */
+async function toFolder(folder: KeeperFolder, { backup, room, asked, report }: Job): Promise<Set<string>> {
   using restoring = new Restoring(folder);
   const share = new Share(folder);
   if (room === undefined && folder.records().size === 0 && share.labels().isAll) share.copyFrom(new Share(backup));
@@ -37,17 +68,26 @@ export async function run(args: readonly string[]): Promise<void> {
     throw new Error(`${others}: restore the room to the keeper of its label`);
   if (chosen.length < asked.length)
     console.log(`Left out ${counted(asked.length - chosen.length, 'room')}, since ${others}`);
-  const [restored, before] = [new Set<string>(), new Set(folder.ids())];
+  if (room === undefined) folder.addTombstones(backup.tombstones());
+  const before = new Set(folder.ids());
   for (let from = 0; from < chosen.length; from += roomsAtOnce)
-    for (const id of await restoreAll(restoring, chosen.slice(from, from + roomsAtOnce))) {
-      if (!restored.has(id)) console.log(`${id} is restored`);
-      restored.add(id);
+    report(await restoreAll(restoring, chosen.slice(from, from + roomsAtOnce)));
+  return before;
+}
+
+async function toWorker(worker: WorkerClient, { backup, room, asked, report }: Job): Promise<Set<string>> {
+  const before = new Set((await worker.rooms()).map(({ id }) => id));
+  const tombstones = room === undefined ? backup.tombstones() : [];
+  while (tombstones.length > 0) await worker.calls.addTombstones(tombstones.splice(0, tombstonesAtOnce));
+  const restoring = new WorkerRestoring(worker);
+  for (const copy of asked) {
+    try {
+      report(await restoring.restore(copy));
+    } catch (error) {
+      reportFailure(`${copy.id} is not restored from ${copy.files.path}`, error);
     }
-  console.log(printable(`Restored ${counted(restored.size, 'room')} in ${folder.path}`));
-  if ([...restored].some((id) => before.has(id)))
-    console.log(
-      `Later changes stay, also deletes. If a room has any that should be undone, a member chooses "Go back to an earlier day" in the room's menu within ${backupDays} days.`,
-    );
+  }
+  return before;
 }
 
 /** Resolves with the keeper's ids of the rooms that are merged. */

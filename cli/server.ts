@@ -7,15 +7,18 @@
  *
  * @module
  */
+
 import type { IncomingMessage } from 'node:http';
 import { Server } from 'node:net';
-import type { Admitted } from '../signaling-server/admit.ts';
+import type { Admitted, KeptRoom } from '../signaling-server/admit.ts';
 import { optionsFromEnvironment } from '../signaling-server/service.ts';
 import { sharePort } from '../signaling-server/shared-port.ts';
+import { KeeperFolder } from './keeper/folder.ts';
+import { forgetRoom } from './keeper/forgetting.ts';
 import { loadKeeper } from './open-keeper.ts';
 import { Standby } from './standby.ts';
 
-export type { Account, Admit, Admitted, Quota } from '../signaling-server/admit.ts';
+export type { Account, Admit, Admitted, KeptRoom, Quota } from '../signaling-server/admit.ts';
 
 /** The options of `attachKeeper`. */
 export interface KeeperOptions {
@@ -34,6 +37,10 @@ export interface KeeperOptions {
 
 /** The keeper inside an application's server. */
 export interface AttachedKeeper {
+  /** Lists all kept rooms, or those of one account. */
+  rooms(owner?: string): AsyncIterable<KeptRoom>;
+  /** Deletes a room's data and secret. If the room has an owner, no device can bring it back. Resolves with false if no room has this id. */
+  forget(id: string): Promise<boolean>;
   /** Closes all sockets that were admitted with this owner. Their tabs call again, and the hook decides anew. The rooms stay. */
   disconnect(owner: string): void;
   /** Counters for Prometheus, as at `/metrics` of `tabring serve`. */
@@ -66,7 +73,16 @@ export async function attachKeeper(server: Server, options: KeeperOptions): Prom
     return closed;
   };
   const stopFollowing = closeWith(server, close);
+  const files = new KeeperFolder(folder);
   return {
+    async *rooms(asked) {
+      for (const [id, record] of (closed ? undefined : standby.keeper?.records()) ?? files.records()) {
+        if (record === undefined || (asked !== undefined && record.owner !== asked)) continue;
+        const { app, room, owner, usedAt } = record;
+        yield { id, app, room, owner, bytes: files.bytesOf(id), usedAt };
+      }
+    },
+    forget: (id) => forgetRoom(files, id),
     disconnect(owner) {
       if (typeof owner !== 'string') throw new TypeError('disconnect takes the string that the hook gave as `owner`');
       standby.service.accounts?.disconnect(owner);

@@ -1,14 +1,17 @@
 /** `tabring status`: what the kept nodes of a folder hold. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readArguments } from './arguments.ts';
-import { KeeperFolder } from './keeper/folder.ts';
+import type { KeeperFolder } from './keeper/folder.ts';
 import { diskProblem } from './keeper/health.ts';
-import { lineOf, listingOf } from './keeper/listing.ts';
+import { type ListedRoom, lineOf, listingOf } from './keeper/listing.ts';
 import { adviceOn, unfinishedMove } from './keeper/moving.ts';
 import { asideBytes } from './keeper/replacements.ts';
 import { Share } from './keeper/share.ts';
-import { dataFolder, type FoundStatus, readStatus } from './kept-status.ts';
+import { WorkerClient } from './keeper/worker-client.ts';
+import { keeperAt, workerHelp } from './keeper-argument.ts';
+import { type FoundStatus, readStatus } from './kept-status.ts';
 import { counted, formatted, printable } from './output.ts';
 
 export const help = `Usage: tabring status [--data DIR] [--owner OWNER] [--json]
@@ -17,6 +20,7 @@ Prints the rooms of "tabring serve --keep", and what each node of "tabring keep"
 the server or a node does not run, if a room cannot be opened, or if the keeper's disk is full.
 
   --data DIR      the folder that "tabring serve --keep" or "tabring keep" was given
+  --data URL      ${workerHelp}
   --owner OWNER   only the rooms of this account
   --json          one line of JSON for each room`;
 
@@ -25,13 +29,13 @@ export async function run(args: readonly string[]): Promise<void> {
     args: [...args],
     options: { data: { type: 'string' }, owner: { type: 'string' }, json: { type: 'boolean' } },
   });
-  const folder = dataFolder(values.data);
-  const keeperFolder = new KeeperFolder(folder);
+  const [keeper, asJson] = [keeperAt(values.data), values.json ?? false];
+  if (keeper instanceof WorkerClient) return printWorker(keeper, asJson, values.owner);
+  const folder = keeper.path;
   const found = existsSync(folder) ? readStatus(folder) : [];
-  if (found.length === 0 && !keeperFolder.exists)
+  if (found.length === 0 && !keeper.exists)
     throw new Error(`no node has run with its data in ${folder}: name the right folder with --data`);
-  const asJson = values.json ?? false;
-  if (keeperFolder.exists) printKeeper(keeperFolder, asJson, values.owner);
+  if (keeper.exists) printKeeper(keeper, asJson, values.owner);
   if (values.owner === undefined) printNodes(found, asJson);
 }
 
@@ -39,23 +43,35 @@ function printKeeper(folder: KeeperFolder, asJson: boolean, owner: string | unde
   const { pid, rooms: all } = listingOf(folder);
   const rooms = all.filter((room) => owner === undefined || room.owner === owner);
   const runs = pid !== undefined;
-  const open = rooms.filter(({ state }) => state === 'open').length;
   const state = runs ? `runs (process ${pid})` : 'does not run';
-  if (!asJson) print([`The keeper ${state}: ${counted(rooms.length, 'room')}, ${open} open`]);
+  if (!asJson) print([`The keeper ${state}: ${totalOf(rooms)}`]);
   const labels = new Share(folder).labels();
   if (!asJson && !labels.isAll) print([`Its labels: ${labels.text}`]);
   const move = unfinishedMove(folder);
   const faults = [diskProblem(folder.path), move && adviceOn(move)].filter((fault) => fault !== undefined);
-  for (const fault of faults) console[asJson ? 'error' : 'log'](printable(`The keeper has a problem: ${fault}`));
-  for (const room of rooms) {
-    const problems = room.problem === undefined ? [] : [room.problem];
-    print(asJson ? [JSON.stringify({ ...room, runs })] : [lineOf(room), ...problems]);
-  }
+  printRooms(rooms, faults, runs, asJson);
   const asideKb = Math.ceil(asideBytes(folder) / 1000);
   if (!asJson && asideKb > 0)
     print([
       `Replaced and damaged files take ${formatted(asideKb)} kB in ${join(folder.path, 'aside')}: delete them if no room lacks data`,
     ]);
+}
+
+async function printWorker(worker: WorkerClient, asJson: boolean, owner: string | undefined): Promise<void> {
+  const rooms = await worker.rooms(owner);
+  if (!asJson) print([`The keeper runs (${worker.path}): ${totalOf(rooms)}`]);
+  printRooms(rooms, await worker.calls.problems(), true, asJson);
+}
+
+const totalOf = (rooms: readonly ListedRoom[]): string =>
+  `${counted(rooms.length, 'room')}, ${rooms.filter(({ state }) => state === 'open').length} open`;
+
+function printRooms(rooms: readonly ListedRoom[], faults: readonly string[], runs: boolean, asJson: boolean): void {
+  for (const fault of faults) console[asJson ? 'error' : 'log'](printable(`The keeper has a problem: ${fault}`));
+  for (const room of rooms) {
+    const problems = room.problem === undefined ? [] : [room.problem];
+    print(asJson ? [JSON.stringify({ ...room, runs })] : [lineOf(room), ...problems]);
+  }
   if (!runs || faults.length > 0 || rooms.some(({ state }) => state === 'failed')) process.exitCode = 1;
 }
 

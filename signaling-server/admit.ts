@@ -16,6 +16,21 @@ export interface Quota {
   readonly roomBytes?: number | undefined;
 }
 
+/** A room in the keeper's list. */
+export interface KeptRoom {
+  /** It stays when the room's secret is replaced. */
+  readonly id: string;
+  /** These two are the options of `openStore`. */
+  readonly app: string;
+  readonly room: string;
+  /** The account that the room belongs to. */
+  readonly owner?: string | undefined;
+  /** The size of the room's database, with its snapshots. On Cloudflare, only the first 400 rooms of a list have this and `usedAt`. */
+  readonly bytes?: number | undefined;
+  /** The wall time in ms at which a tab was last there. It may lag by an hour, and by a day while all tabs are idle. */
+  readonly usedAt?: number | undefined;
+}
+
 /** An account admits the socket. Each other value refuses it. */
 export type Admitted = Account | false | null | undefined;
 

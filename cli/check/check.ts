@@ -53,6 +53,7 @@ export async function* check(address: URL, signaling?: URL): AsyncGenerator<Find
     if (hasKeeper) yield* await checkHealth(server);
     return;
   }
+  yield* await checkHealth(server);
   for (const subject of ['origin', 'STUN', 'TURN'] as const) {
     if (!findings.some((each) => each.subject === subject))
       yield { verdict: 'note', subject, text: 'not checked: mend the failure above first' };

@@ -43,7 +43,7 @@ function explain(outcome: Exclude<Outcome, { kind: 'welcome' }>): string {
     return 'opens, but lets no tab in: check that this is the address of "tabring serve", and that the server is not full';
   const { status } = outcome;
   if (status === 429 || status === 503)
-    return `answers ${status}: the server is full or stopped. Behind a proxy, set TABRING_PROXIES, or all clients share one limit`;
+    return `answers ${status}: the server is full or stopped, or its Cloudflare plan is used up. Behind a proxy, set TABRING_PROXIES, or all clients share one limit`;
   if (status === 500)
     return 'answers 500: the server has failed. If it is a Worker, its /healthz names the wrong setting';
   if (status > 500)

@@ -37,6 +37,11 @@ new_sqlite_classes = ["SignalingRooms"]
 tag = "v2"
 new_sqlite_classes = ["KeptRooms"]
 
+# The keeper's log. The lines that Cloudflare would add for each request and message are off.
+[observability]
+enabled = true
+logs = { invocation_logs = false }
+
 [vars]
 TABRING_STUN = "stun:stun.cloudflare.com:3478"
 # Members can go back to an earlier day. Deleted data stays for that long.

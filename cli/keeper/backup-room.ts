@@ -5,11 +5,10 @@
  */
 
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import { continues, lineageIn } from '../../src/keeper/same-room.ts';
+import { lacksSecretsOf } from '../../src/keeper/same-room.ts';
 import { digestOf, withSqlite } from '../../src/node/sqlite.ts';
 import { damageOf, sizeOf, stampOf } from '../../src/node/sqlite-check.ts';
 import { snapshot } from '../../src/node/sqlite-snapshot.ts';
-import { lacksOf } from '../../src/secret/lineage.ts';
 import { hasDays } from '../../src/sqlite/days.ts';
 import { hasNews } from '../../src/sqlite/replicas.ts';
 import { type BackupNote, noteOf, sha256Of } from './backup-note.ts';
@@ -17,14 +16,19 @@ import { flushFile, move, writeWhole } from './durable.ts';
 import type { KeeperFolder } from './folder.ts';
 import { discard, moveTo, newReplacement, type Replacement } from './replacements.ts';
 
-interface Outcome {
+export interface Outcome {
   readonly isCopied: boolean;
   /** The previous backup, if it is damaged or has data that the room lacks. */
   readonly aside?: Replacement | undefined;
 }
 
-/** The caller has the backup's lock. */
-export async function backUpRoom(folder: KeeperFolder, backup: KeeperFolder, id: string): Promise<Outcome> {
+/** The caller has the backup's lock. `origin`: the stamp to note, if `folder` has only a downloaded copy. */
+export async function backUpRoom(
+  folder: KeeperFolder,
+  backup: KeeperFolder,
+  id: string,
+  origin?: string,
+): Promise<Outcome> {
   const [source, target] = [folder.databasePath(id), backup.databasePath(id)];
   const found = noteOf(backup, id);
   const note = found?.sha256 === (await sha256Of(target)) ? found : undefined;
@@ -51,7 +55,10 @@ export async function backUpRoom(folder: KeeperFolder, backup: KeeperFolder, id:
       for (const path of [backup.notePath(id), `${target}-wal`, `${target}-shm`]) rmSync(path, { force: true });
       move(copy, target);
     }
-    writeWhole(backup.notePath(id), JSON.stringify({ stamp, sha256: await sha256Of(target) } satisfies BackupNote));
+    writeWhole(
+      backup.notePath(id),
+      JSON.stringify({ stamp: origin ?? stamp, sha256: await sha256Of(target) } satisfies BackupNote),
+    );
     return { isCopied, aside };
   } finally {
     discard(draft);
@@ -66,11 +73,9 @@ function copyRecord(folder: KeeperFolder, backup: KeeperFolder, id: string): voi
   if (!existsSync(target) || !bytes.equals(readFileSync(target))) writeWhole(target, bytes);
 }
 
-/** Whether the backup knows a secret or a revocation that the keeper does not. */
 function isBehind(folder: KeeperFolder, backup: KeeperFolder, id: string): boolean {
   const [kept, previous] = [folder.record(id), backup.record(id)];
-  if (kept === undefined || previous === undefined) return false;
-  return kept.secret === previous.secret ? lacksOf(lineageIn(kept), lineageIn(previous)) : !continues(kept, previous);
+  return kept !== undefined && previous !== undefined && lacksSecretsOf(kept, previous);
 }
 
 function copyAside(backup: KeeperFolder, id: string, cause: Replacement['cause']): Replacement {

@@ -10,18 +10,22 @@
  *   rooms/ID.backup    only in a backup: its note on the database
  *   drafts, incoming, aside   databases that replace a room's, and replaced ones (replacements.ts)
  *   labels, replaced, move.json   with several keepers (share.ts, moving.ts)
+ *   deleted/HASH       an empty file: the tombstone of an account's deleted room
  *   forget/ID          asks the holder of the lock to delete the room
  *
  * The invariant: a record is replaced as a whole, and is on the disk before a client is told that its room is kept.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type RoomRecord, recordSchema } from '../../src/keeper/record.ts';
+import { isRoomId, type RoomRecord, recordSchema } from '../../src/keeper/record.ts';
 import { derivedOf } from '../../src/keeper/same-room.ts';
+import { isTombstone } from '../../src/keeper/tombstones.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { parseJson } from '../../src/schema/parse.ts';
 import * as v from '../../src/schema/valibot.ts';
-import { namesIn, writeWhole } from './durable.ts';
+import { flushFolder, makeFolder, namesIn, writeWhole } from './durable.ts';
+import { handOver } from './hand-over.ts';
 
 const reportSchema = v.object({
   pid: v.number(),
@@ -38,8 +42,6 @@ const reportSchema = v.object({
 
 export type KeeperReport = v.InferOutput<typeof reportSchema>;
 
-const idPattern = /^[\da-f]{16}$/;
-
 /** SQLite's code for a file that another process has locked. */
 const busy = 5;
 
@@ -53,11 +55,13 @@ export class KeeperFolder {
   readonly path: string;
   readonly #rooms: string;
   readonly #forget: string;
+  readonly #deleted: string;
 
   constructor(path: string) {
     this.path = path;
     this.#rooms = join(path, 'rooms');
     this.#forget = join(path, 'forget');
+    this.#deleted = join(path, 'deleted');
   }
 
   /** Whether a keeper has run here. */
@@ -71,7 +75,7 @@ export class KeeperFolder {
    */
   lock(waitMs: number, name = 'keeper.lock'): (() => void) | undefined {
     const openSqlite = sqliteOfNode();
-    for (const folder of [this.#rooms, this.#forget]) mkdirSync(folder, { recursive: true, mode: 0o700 });
+    for (const folder of [this.#rooms, this.#forget]) makeFolder(folder);
     const path = join(this.path, name);
     if (!existsSync(path)) writeFileSync(path, '', { flag: 'a', mode: 0o600 });
     const sqlite = openSqlite(path);
@@ -92,7 +96,7 @@ export class KeeperFolder {
 
   ids(): string[] {
     const ids = readdirSync(this.#rooms).flatMap((name) => /^(.+)\.(?:room|sqlite)$/.exec(name)?.[1] ?? []);
-    return [...new Set(ids)].filter((id) => idPattern.test(id));
+    return [...new Set(ids)].filter(isRoomId);
   }
 
   /** Throws the system's error. */
@@ -130,13 +134,35 @@ export class KeeperFolder {
     return statSync(this.databasePath(id), { throwIfNoEntry: false })?.size ?? 0;
   }
 
+  has(id: string): boolean {
+    return isRoomId(id) && [this.recordPath(id), this.databasePath(id)].some((path) => existsSync(path));
+  }
+
+  tombstones(): string[] {
+    return namesIn(this.#deleted);
+  }
+
+  hasTombstone(tombstone: string): boolean {
+    return existsSync(join(this.#deleted, tombstone));
+  }
+
+  /** Needs no lock. Throws the system's error. */
+  addTombstones(tombstones: readonly string[]): void {
+    const added = tombstones.filter((each) => isTombstone(each) && !this.hasTombstone(each));
+    if (added.length === 0) return;
+    makeFolder(this.#deleted);
+    for (const each of added) writeFileSync(join(this.#deleted, each), '', { mode: 0o600 });
+    flushFolder(this.#deleted);
+    handOver(this, this.#deleted);
+  }
+
   askToForget(id: string): void {
     writeFileSync(join(this.#forget, id), '', { mode: 0o600 });
   }
 
   /** The ids of the rooms that are to be deleted. */
   toForget(): string[] {
-    return readdirSync(this.#forget).filter((id) => idPattern.test(id));
+    return readdirSync(this.#forget).filter(isRoomId);
   }
 
   /** Deletes a room that was asked to be forgotten. The request goes last, so that the next process ends a deletion that was cut short. */

@@ -26,3 +26,6 @@ export function diskProblem(path: string, refusal?: unknown): string | undefined
 
 export const roomsProblem = (failed: number): string | undefined =>
   failed === 0 ? undefined : `it cannot store ${counted(failed, 'room')}: "tabring status" says why`;
+
+export const atLimit =
+  'this room is at its limit, and takes no new values: raise TABRING_KEEPER_ROOM_BYTES, or delete keys';

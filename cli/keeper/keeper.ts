@@ -13,6 +13,7 @@ import { OpenRooms } from '../../src/keeper/open-rooms.ts';
 import { afterVisit, ownedBy } from '../../src/keeper/ownership.ts';
 import { newRoomId, type RoomRecord } from '../../src/keeper/record.ts';
 import { RoomIndex } from '../../src/keeper/room-index.ts';
+import { tombstoneFor } from '../../src/keeper/tombstones.ts';
 import { isTrialRoom } from '../../src/keeper/trial.ts';
 import type { NodeNetwork } from '../../src/node/ice-config.ts';
 import { isProbeRoom } from '../../src/node/probe-server.ts';
@@ -24,7 +25,7 @@ import { fileError, messageOf, printable } from '../output.ts';
 import { ClockWatch } from './clock-watch.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport } from './folder.ts';
 import { damagedFiles, healRecord } from './healing.ts';
-import { diskProblem, roomsProblem } from './health.ts';
+import { atLimit, diskProblem, roomsProblem } from './health.ts';
 import { createKeyPair, nativesOfKeeper } from './natives.ts';
 import { OwnLabels } from './own-labels.ts';
 import { Patrol } from './patrol.ts';
@@ -164,6 +165,10 @@ export class Keeper implements KeeperPort {
     return this.#rooms.size;
   }
 
+  records(): [id: string, record: RoomRecord][] {
+    return [...this.#rooms].map(([id, { record }]) => [id, record]);
+  }
+
   get days(): number | undefined {
     return this.#settings.days;
   }
@@ -249,6 +254,7 @@ export class Keeper implements KeeperPort {
   }
 
   #keepNew(request: KeepRequest, address: string, account: Account | undefined): KeepAnswer {
+    if (this.#folder.hasTombstone(tombstoneFor(request))) return { refusal: 'deleted' };
     const { size } = this.#rooms;
     // A tab may have asked for a room, and then only looked.
     const isSpare = (room: KeeperRoom): boolean =>
@@ -365,6 +371,8 @@ export class Keeper implements KeeperPort {
     this.#rooms.delete(id);
     this.#damaged.delete(id);
     if (room !== undefined) this.#index.remove(room);
+    // Its tabs learn that their edits are no longer on the server.
+    if (room !== undefined && !this.has(room.name)) this.#rejoin(room.name);
     const deleted = Promise.resolve(room && this.#open.close(room)).then(() => {
       this.#folder.delete(id);
       this.#deleting.delete(id);
@@ -444,8 +452,6 @@ export class Keeper implements KeeperPort {
     return this.#server;
   }
 }
-
-const atLimit = 'this room is at its limit, and takes no new values: raise TABRING_KEEPER_ROOM_BYTES, or delete keys';
 
 function log(id: string, line: string): void {
   console.log(printable(`${new Date().toISOString()} room ${id}: ${line}`));

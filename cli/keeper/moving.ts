@@ -65,6 +65,7 @@ export async function moveLabels(
   const records = [...from.records().values()].filter((record) => record !== undefined);
   const replaced = [...source.replaced(), ...records.flatMap(replacedElsewhere)];
   for (const share of [source, target]) share.addReplaced(replaced);
+  to.addTombstones(from.tombstones());
   const rooms = roomsWith(labels, from);
   for (const [at, paths] of rooms.entries()) {
     show(at, rooms.length);

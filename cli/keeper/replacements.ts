@@ -9,6 +9,7 @@
  * Each of these has the layout of a keeper's folder, so "tabring restore" reads what was set aside.
  * The invariant: an installation only moves databases, and the next one completes it if it was cut short.
  */
+
 import { chmodSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { RoomRecord } from '../../src/keeper/record.ts';
@@ -16,6 +17,7 @@ import { continues } from '../../src/keeper/same-room.ts';
 import { withSqlite } from '../../src/node/sqlite.ts';
 import { sizeOf } from '../../src/node/sqlite-check.ts';
 import { measureDays } from '../../src/node/sqlite-day-copies.ts';
+import { forgetRunsSql } from '../../src/sqlite/merge.ts';
 import { flushFile, flushFolder, makeFolder, move, namesIn, writeWhole } from './durable.ts';
 import { KeeperFolder } from './folder.ts';
 
@@ -63,17 +65,12 @@ export const pathAt = (folder: KeeperFolder, stage: Stage, { files }: Replacemen
 
 export const discard = ({ files }: Replacement): void => rmSync(files.path, { recursive: true, force: true });
 
-/**
- * Readies a draft's database, and returns the number of its keys. Without the keeper's runs, each device asks about all its keys
- * ([SYNC-12]).
- */
+/** Readies a draft's database, and returns the number of its keys. */
 export function renew({ id, files }: Replacement): number {
   const path = files.databasePath(id);
   const keys = withSqlite(path, {}, (sqlite) => {
     measureDays(sqlite);
-    sqlite.exec(`
-      update meta set value = json_remove(value, '$.runs') where name = 'alive';
-      pragma journal_mode = wal;`);
+    sqlite.exec(`${forgetRunsSql}; pragma journal_mode = wal;`);
     return Number(Object(sqlite.prepare('select count(*) as keys from entries').get()).keys);
   });
   chmodSync(path, 0o600);

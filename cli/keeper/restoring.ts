@@ -55,7 +55,7 @@ export class Restoring implements Disposable {
     for (const stage of ['drafts', 'incoming']) makeFolder(join(folder.path, stage));
     for (const draft of replacementsIn(folder, 'drafts')) if (draft.cause === 'backup') discard(draft);
     handOver(folder);
-    this.#rooms = new RoomFinder(folder);
+    this.#rooms = RoomFinder.in(folder);
   }
 
   [Symbol.dispose](): void {
@@ -65,15 +65,7 @@ export class Restoring implements Disposable {
   /** Rejects, with the room unchanged, if the backup is damaged or the disk refuses. */
   async submit(copy: Copy): Promise<Replacement[]> {
     const { records } = this.#rooms;
-    const record = copy.record ?? records.get(copy.id);
-    if (record === undefined) throw new Error(`${copy.files.recordPath(copy.id)} is damaged or missing`);
-    const { same, branches } = this.#rooms.find(record);
-    const ids = same.length > 0 ? same : [branches.includes(copy.id) ? newRoomId() : copy.id];
-    if (same.length === 0 && branches.length > 0)
-      log(
-        ids.join(),
-        `stays apart from ${branches.join(' and ')}: each has replaced the same invitation by a different one`,
-      );
+    const { record, ids } = targetsOf(copy, this.#rooms);
     const drafts = ids.map((id) => newReplacement(this.#folder, 'drafts', id, 'backup'));
     try {
       for (const draft of drafts) {
@@ -135,12 +127,31 @@ export class Restoring implements Disposable {
     folder.save(id, record);
     new RoomFiles(folder, id, log).inherit(twin);
     folder.delete(twin.id);
-    this.#rooms = new RoomFinder(folder);
+    this.#rooms = RoomFinder.in(folder);
     log(id, `is the same room as ${twin.id}, and now has the data of both`);
   }
 }
 
-async function copyDatabase(backup: KeeperFolder, id: string, { keys }: RoomRecord, target: string): Promise<void> {
+/** The copy's record, and the ids of the keeper's rooms that get its data. */
+export function targetsOf(copy: Copy, rooms: RoomFinder): { record: RoomRecord; ids: string[] } {
+  const record = copy.record ?? rooms.records.get(copy.id);
+  if (record === undefined) throw new Error(`${copy.files.recordPath(copy.id)} is damaged or missing`);
+  const { same, branches } = rooms.find(record);
+  const ids = same.length > 0 ? same : [branches.includes(copy.id) ? newRoomId() : copy.id];
+  if (same.length === 0 && branches.length > 0)
+    log(
+      ids.join(),
+      `stays apart from ${branches.join(' and ')}: each has replaced the same invitation by a different one`,
+    );
+  return { record, ids };
+}
+
+export async function copyDatabase(
+  backup: KeeperFolder,
+  id: string,
+  { keys }: RoomRecord,
+  target: string,
+): Promise<void> {
   const source = backup.databasePath(id);
   // A server that was started on a backup has changed its files.
   const note = backup.report === undefined ? noteOf(backup, id) : undefined;

@@ -1,4 +1,4 @@
-/** Finds the room of a backup in a folder ([KEEP-32]). After a loss, devices have a room kept again under another id. */
+/** Finds the room of a backup at a keeper ([KEEP-32]). After a loss, devices have a room kept again under another id. */
 import type { RoomRecord } from '../../src/keeper/record.ts';
 import { isSameRoom, namesOf } from '../../src/keeper/same-room.ts';
 import type { KeeperFolder } from './folder.ts';
@@ -8,11 +8,12 @@ export class RoomFinder {
   /** By the name of a secret, the rooms that have it or have had it. */
   readonly #ids = new Map<string, string[]>();
 
-  constructor(folder: KeeperFolder) {
-    for (const id of folder.ids()) {
-      const record = folder.record(id) ?? folder.spareRecord(id);
-      if (record !== undefined) this.set(id, record);
-    }
+  constructor(records: Iterable<readonly [string, RoomRecord | undefined]>) {
+    for (const [id, record] of records) if (record !== undefined) this.set(id, record);
+  }
+
+  static in(folder: KeeperFolder): RoomFinder {
+    return new RoomFinder(folder.ids().map((id) => [id, folder.record(id) ?? folder.spareRecord(id)]));
   }
 
   set(id: string, record: RoomRecord): void {
@@ -22,7 +23,9 @@ export class RoomFinder {
 
   /** The ids of the same room, and of other branches of it. */
   find(record: RoomRecord): { readonly same: string[]; readonly branches: string[] } {
-    const related = [...new Set(namesOf(record).flatMap((name) => this.#ids.get(name) ?? []))];
+    const related = [...new Set(namesOf(record).flatMap((name) => this.#ids.get(name) ?? []))].filter((id) =>
+      this.records.has(id),
+    );
     const same = related.filter((id) => isSameRoom(record, this.records.get(id) ?? record));
     return { same, branches: related.filter((id) => !same.includes(id)) };
   }

@@ -114,6 +114,9 @@ for (const kind of ['Timeout', 'Interval']) {
 
 const calls = new Set();
 
+let usedUp = '';
+const planError = () => new Error('Exceeded allowed ' + usedUp + ' in Durable Objects free tier.');
+
 function counted(Original) {
   for (const [method, count] of Object.entries({ fetch: 'requests', alarm: 'requests', webSocketMessage: 'messages', webSocketClose: 'messages' })) {
     const plain = Original.prototype[method];
@@ -127,6 +130,7 @@ function counted(Original) {
       const { sql } = state.storage;
       const exec = sql.exec.bind(sql);
       sql.exec = (...values) => {
+        if (usedUp === 'rows written' && !/^select/.test(values[0])) throw planError();
         const cursor = exec(...values);
         const rows = cursor.toArray();
         usage.rowsRead += cursor.rowsRead;
@@ -140,6 +144,7 @@ function counted(Original) {
       usage.constructions += 1;
     }
     async fetch(request) {
+      if (usedUp === 'volume of requests') throw planError();
       const call = ${losesAnswers} && request.method === 'POST' && (await request.clone().text());
       const response = await super.fetch(request);
       if (!call || calls.has(call)) return response;
@@ -152,7 +157,8 @@ ${classNames.map((name) => `export const ${name} = counted(original.${name});`).
 
 export default {
   async fetch(request, environment) {
-    const { pathname } = new URL(request.url);
+    const { pathname, searchParams } = new URL(request.url);
+    if (pathname === '/test/plan') usedUp = searchParams.get('usedUp');
     if (pathname === '/test/evict') await unsafe.evictAllDurableObjects();
     if (pathname === '/test/abort') await unsafe.abortAllDurableObjects();
     countTimers(0);
@@ -304,6 +310,11 @@ export class Workerd {
   /** Ends all Durable Objects in the middle of their work. */
   async abort(): Promise<void> {
     await this.#ask('abort');
+  }
+
+  /** Imitates a limit of the free plan, which workerd does not enforce. The empty string ends that. */
+  async useUp(limit: 'rows written' | 'volume of requests' | ''): Promise<void> {
+    await this.#ask(`plan?usedUp=${limit}`);
   }
 
   /** Asking wakes no object. */

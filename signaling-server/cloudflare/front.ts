@@ -7,6 +7,8 @@ import { isUpgrade } from './upgrade.ts';
 interface Sockets {
   readonly originRule: OriginRule;
   upgrade(): Promise<Response>;
+  /** The faults that keep the keeper from storing. */
+  problems?(): Promise<string[]>;
 }
 
 /** `configure` throws a RangeError for a wrong setting. */
@@ -14,8 +16,11 @@ export async function serve(request: Request, environment: Environment, configur
   const isSocket = isUpgrade(request);
   if (!isSocket && new URL(request.url).pathname !== '/healthz') return servePage(request, environment.ASSETS);
   try {
-    const { originRule, upgrade } = configure();
-    if (!isSocket) return answer(request, 200, 'ok');
+    const { originRule, upgrade, problems } = configure();
+    if (!isSocket) {
+      const lines = (await problems?.())?.map((problem) => `keeper: ${problem}`);
+      return answer(request, 200, lines?.join('\n') || 'ok');
+    }
     const url = new URL(request.url);
     const headers = { host: url.host, origin: request.headers.get('Origin') ?? undefined };
     if (checkOrigin({ headers }, originRule) !== undefined) {

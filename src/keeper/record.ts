@@ -32,6 +32,8 @@ export type RoomRecord = Readonly<v.InferOutput<typeof recordSchema>>;
 /** A room keeps its id when its secret is replaced. */
 export const newRoomId = (): string => bytesToHex(randomBytes(8));
 
+export const isRoomId = (text: string): boolean => /^[\da-f]{16}$/.test(text);
+
 /** A kept room, as the directory of any host sees it. */
 export interface ListedRoom {
   /** Its name at the server. */

@@ -1,7 +1,7 @@
 /** The secrets in a room's record: which records are of one room, and how a record takes a new secret ([KEEP-20], [KEEP-32]). */
 import { checksumOf } from '../core/utf8.ts';
 import { namespaceOf } from '../network/namespace.ts';
-import { handleOf, joinLineages, keysIn, type Lineage, lineageKeyOf, unmarked } from '../secret/lineage.ts';
+import { handleOf, joinLineages, keysIn, type Lineage, lacksOf, lineageKeyOf, unmarked } from '../secret/lineage.ts';
 import type { RoomRecord } from './record.ts';
 
 type Place = Pick<RoomRecord, 'app' | 'room' | 'secret'>;
@@ -70,3 +70,7 @@ export function joinRecords(kept: RoomRecord, restored: RoomRecord): RoomRecord 
 /** The wall time in ms since which a revoked secret has admitted to the file of `record`, as far as `newest` knows ([SEC-26]). */
 export const doubtOf = (record: RoomRecord, newest: RoomRecord): number =>
   Math.min(record.doubtedSince ?? Infinity, newest.revokedAt?.[keyOf(record) ?? ''] ?? Infinity);
+
+/** Whether a backup knows a secret or a revocation that the keeper does not. */
+export const lacksSecretsOf = (kept: RoomRecord, backedUp: RoomRecord): boolean =>
+  kept.secret === backedUp.secret ? lacksOf(lineageIn(kept), lineageIn(backedUp)) : !continues(kept, backedUp);

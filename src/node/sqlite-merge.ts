@@ -1,12 +1,11 @@
 /** Merges the files of a keeper's room as replicas merge, each with the versions that it had at a given time ([SEC-26]). */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { dotName } from '../core/ids.ts';
-import { versionAt } from '../core/version/state.ts';
-import { entryIn, lastUseIn, mergedEntry, withState } from '../sqlite/arrivals.ts';
+import { lastUseIn } from '../sqlite/arrivals.ts';
+import { hasDays } from '../sqlite/days.ts';
+import { keyMerger, mergeDays } from '../sqlite/merge.ts';
 import { reapedSetOf, soundShardsIn } from '../sqlite/replicas.ts';
-import { keyIn, type Sqlite } from '../sqlite/sqlite.ts';
+import type { Sqlite } from '../sqlite/sqlite.ts';
 import { sqliteOfNode, withSqlite } from './sqlite.ts';
-import { copyDays } from './sqlite-day-copies.ts';
 import { addSums } from './sqlite-sums.ts';
 import { prepareTables } from './sqlite-tables.ts';
 
@@ -35,7 +34,11 @@ export async function mergeFiles(sources: readonly Source[], target: string): Pr
       sqlite.prepare('attach ? as source').run(source.path);
       sqlite.exec('begin');
       if (source === node) sqlite.exec('insert into main.meta select * from source.meta');
-      await mergeEntries(sqlite, source.until ?? Number.POSITIVE_INFINITY, reaped);
+      const mergeKey = keyMerger(sqlite, reaped, { values: 'source.bytes', until: source.until ?? Infinity });
+      for (const [at, row] of sqlite.prepare('select key, entry from source.entries').all().entries()) {
+        if (at % keysAtOnce === 0) await nextTurn();
+        mergeKey(row);
+      }
       sqlite.exec('commit; detach source');
     }
     for (const { path } of sources) copyDays(sqlite, path);
@@ -46,22 +49,9 @@ export async function mergeFiles(sources: readonly Source[], target: string): Pr
   }
 }
 
-async function mergeEntries(sqlite: Sqlite, until: number, reaped: ReturnType<typeof reapedSetOf>): Promise<void> {
-  const read = sqlite.prepare('select entry from main.entries where key = ?');
-  const write = sqlite.prepare('insert or replace into main.entries values (?, ?)');
-  const copy = sqlite.prepare('insert or ignore into main.bytes select * from source.bytes where key = ? and dot = ?');
-  const drop = sqlite.prepare('delete from main.bytes where key = ? and dot = ?');
-  for (const [at, row] of sqlite.prepare('select key, entry from source.entries').all().entries()) {
-    if (at % keysAtOnce === 0) await nextTurn();
-    const { key } = Object(row);
-    const own = entryIn(read.get(key));
-    const merged = mergedEntry(own, entryIn(row), until);
-    // An old backup has versions whose replacement only the reaped set remembers.
-    const entry = merged && withState(merged, reaped.applyTo(keyIn(row), merged, merged.live, 0));
-    if (entry === undefined) continue;
-    const { live } = entry;
-    write.run(key, JSON.stringify(entry));
-    for (const { dot } of live) copy.run(key, dotName(dot));
-    for (const { dot } of own?.live ?? []) if (!versionAt(live, dot)) drop.run(key, dotName(dot));
-  }
+function copyDays(target: Sqlite, path: string): void {
+  target.prepare('attach ? as source').run(path);
+  target.exec('begin');
+  if (hasDays(target, 'source')) mergeDays(target, 'source.');
+  target.exec('commit; detach source');
 }

@@ -9,7 +9,7 @@ import { KeeperFolder } from '../../cli/keeper/folder.ts';
 import { attachKeeper } from '../../cli/server.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
-import { json, roomSpace } from '../../src/index.ts';
+import { json, openSync, roomSpace } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 
@@ -17,7 +17,7 @@ const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-own-s
 const folder = join(built, 'rooms');
 const node = findNewerNode();
 
-/** A PUT of /USER sets that account's quota, or ends it by null. */
+/** A PUT of /USER sets that account's quota, or ends it by null. A DELETE deletes and returns its rooms. */
 const application = `
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
@@ -25,6 +25,11 @@ import { attachKeeper } from './server.js';
 
 const quotas = new Map();
 const server = createServer(async (request, response) => {
+  if (request.method === 'DELETE') {
+    const rooms = await Array.fromAsync(keeper.rooms(request.url.slice(1)));
+    for (const room of rooms) room.results = [await keeper.forget(room.id), await keeper.forget(room.id)];
+    return response.end(JSON.stringify(rooms));
+  }
   if (request.method !== 'PUT') return response.end(keeper.metrics());
   quotas.set(request.url.slice(1), await json(request));
   keeper.disconnect(request.url.slice(1));
@@ -90,6 +95,26 @@ test("[KEEP-52] [KEEP-53] rooms have their owners' quotas, and an ended account 
   expect(await tabring.run('check', server.url, '--signaling', addressOf('ben'))).toMatch(
     /^ok +keeper +links by WebSocket/m,
   );
+});
+
+test("[KEEP-60] a backend deletes an account's room, whose place no device takes again", async ({ skip }) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  await fetch(`${server.url}/dora`, { method: 'PUT', body: '{"rooms":1}' });
+  const options = { codec: json(), signaling: `${server.url}/sync/?user=dora`, keep: true };
+  await using first = await openNode<unknown>({ page: new URL(server.url), room: 'cellar' }, options);
+  await first.put('tea', 'green');
+  await first.keep();
+  await using second = await openNode<unknown>({ page: new URL(server.url), room: 'porch' }, options);
+  await expect.poll(() => openSync(second).snapshot()).toMatchObject({ keeper: 'full' });
+
+  expect(await (await fetch(`${server.url}/dora`, { method: 'DELETE' })).json()).toMatchObject([
+    { room: 'cellar', owner: 'dora', bytes: expect.any(Number), results: [true, false] },
+  ]);
+  await expect.poll(() => openSync(first).snapshot()).toMatchObject({ saved: 'device', keeper: 'refused' });
+  await expect(first.keep()).rejects.toThrow('was deleted');
+  await second.keep();
+  expect((await first.get('tea')).values).toEqual(['green']);
 });
 
 test('[KEEP-80] [KEEP-81] a second process takes over when the HTTP server of the first closes', async ({ skip }) => {

@@ -123,7 +123,7 @@ test('[EDGE-6] a Worker gets a keeper by a deployment, under an open tab', async
   expect(await valuesIn(workerd, place)).toEqual(['tea']);
 });
 
-test('[KEEP-51] [KEEP-52] [KEEP-53] the hook gives rooms their owners and quotas, and an account can be ended', async () => {
+test('[KEEP-51] [KEEP-52] [KEEP-53] [KEEP-60] the hook gives rooms their owners and quotas, and an account can be ended', async () => {
   const workerd = await run();
   await keepKeys(workerd, { room: 'kitchen' }, ['darjeeling']);
   await workerd.deploy({
@@ -147,7 +147,8 @@ test('[KEEP-51] [KEEP-52] [KEEP-53] the hook gives rooms their owners and quotas
   await ada.keep();
 
   const rooms = await setQuota('ada', null);
-  expect(rooms).toEqual([{ id: expect.any(String), app: '', room: 'kitchen', owner: 'ada' }]);
+  const figures = { bytes: expect.any(Number), usedAt: expect.any(Number) };
+  expect(rooms).toEqual([{ ...figures, id: expect.any(String), app: '', room: 'kitchen', owner: 'ada' }]);
   expect(await ada.put('late', 'late')).not.toMatchObject({ kept: true });
   await expect(TestClient.open(as('ada').url)).rejects.toThrow('403');
   const probe = await fetch(`${as('ada').url}&room=abc`, { method: 'HEAD', headers: { Origin: 'tauri://localhost' } });
@@ -156,12 +157,16 @@ test('[KEEP-51] [KEEP-52] [KEEP-53] the hook gives rooms their owners and quotas
   expect([await ask('ada'), await ask('ben')]).toMatchObject([[], [{ room: 'garden' }]]);
   expect((await workerd.stored()).includes('darjeeling')).toBe(false);
 
-  // A device that is still admitted brings a forgotten room back.
+  // A device that is still admitted does not bring the deleted room back.
   await using ben = await openTab(as('ben'), { room: 'garden' }, { keep: true });
   await ben.put('tea', 'assam');
   await openSync(ben).whenSynced();
   expect(await ask((await ask('ben'))[0].id, { method: 'DELETE' })).toBe(true);
-  await expect.poll(async () => (await workerd.stored()).includes('assam'), patience).toBe(true);
+  await expect.poll(() => openSync(ben).snapshot(), patience).toMatchObject({ keeper: 'refused', saved: 'device' });
+  await expect(ben.keep()).rejects.toThrow('was deleted');
+  expect(await ask('ben')).toEqual([]);
+  await setQuota('ada', { rooms: 1 });
+  await keepKeys(as('ada'), { room: 'attic' }, []);
 });
 
 test('[KEEP-51] a client cannot name its own account', async () => {

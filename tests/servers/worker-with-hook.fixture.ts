@@ -22,7 +22,7 @@ const worker = createWorker({
 export default {
   async fetch(request: Request, environment: KeeperEnvironment): Promise<Response> {
     const [keeper, name] = [keeperOf(environment), new URL(request.url).pathname.slice(1)];
-    if (name === '') return worker.fetch(request, environment);
+    if (name === '' || request.method === 'POST') return worker.fetch(request, environment);
     if (request.method === 'DELETE') return Response.json(await keeper.forget(name));
     if (request.method === 'PUT') {
       quotas.set(name, await request.json());

@@ -1,5 +1,5 @@
 /** The public types of the keeper on Cloudflare. */
-import type { Admitted } from '../../admit.ts';
+import type { Admitted, KeptRoom } from '../../admit.ts';
 
 /** The options of `createWorker`. */
 export interface WorkerOptions<Bindings> {
@@ -13,22 +13,11 @@ export interface KeeperWorker<Bindings> {
   fetch(request: Request, environment: Bindings): Promise<Response>;
 }
 
-/** A room in the keeper's list. */
-export interface KeptRoom {
-  /** It stays when the room's secret is replaced. */
-  readonly id: string;
-  /** These two are the options of `openStore`. */
-  readonly app: string;
-  readonly room: string;
-  /** The account that the room belongs to. */
-  readonly owner?: string | undefined;
-}
-
 /** The operator's commands. If one rejects, call it again. */
 export interface WorkerKeeper {
   /** Lists all kept rooms, or those of one account. */
   rooms(owner?: string): AsyncIterable<KeptRoom>;
-  /** Deletes a room's data and secret. Resolves with false if no room has this id. */
+  /** Deletes a room's data and secret. If the room has an owner, no device can bring it back. Resolves with false if no room has this id. */
   forget(id: string): Promise<boolean>;
   /** Closes all sockets that were admitted with this owner. Their tabs call again, and the hook decides anew. The rooms stay. */
   disconnect(owner: string): Promise<void>;

@@ -1,12 +1,12 @@
 /**
  * The calls between the keeper's Durable Objects. During a deployment, two builds call each other, so fields may only be added.
- * The invariant: each call can be repeated, since either end may be evicted in its middle ([EDGE-8]).
+ * The invariant: each call, or each transfer from its first page, can be repeated, since either end may be evicted in its middle ([EDGE-8]).
  */
+import type { OperatorCalls, RoomOperatorCalls, StagedBackup } from '../../../src/keeper/operator-calls.ts';
 import type { RoomRecord } from '../../../src/keeper/record.ts';
 import type { KeepRequest } from '../../../src/signaling/client-messages.ts';
 import type { KeepAnswer, PeerName } from '../../../src/signaling/protocol.ts';
 import type { Account } from '../../admit.ts';
-import type { KeptRoom } from './api.ts';
 
 /** A room's record, as its label's object has decided it. Each decision has a higher version. */
 export interface Listing {
@@ -25,13 +25,6 @@ export interface Report extends Listing {
   readonly answer: KeepAnswer;
 }
 
-/** A key with its entry as JSON, and its values in base64url by dot. */
-export interface CopiedKey {
-  readonly key: string;
-  readonly entry: string;
-  readonly values: Readonly<Record<string, string>>;
-}
-
 export interface LabelCalls {
   /** Undefined if no kept room has this name. `node`: the node that the tab asks for. */
   locate(asked: { name: string; node: string | undefined }): Promise<Ticket | undefined>;
@@ -39,17 +32,20 @@ export interface LabelCalls {
   refresh(id: string): Promise<void>;
   /** The room has got a secret with this label. */
   take(listing: Listing): Promise<void>;
+  /** Joins the backup's record with the room's, and has the room's object merge the data. */
+  restore(backup: StagedBackup): Promise<void>;
   forget(id: string): Promise<void>;
   disconnect(owner: string): Promise<void>;
 }
 
-export interface RoomCalls {
+export interface RoomCalls extends RoomOperatorCalls {
   /** Takes the listing if it is newer, and opens the node. `peers`: the tabs in the room. */
   open(asked: { listing: Listing; peers: readonly PeerName[] }): Promise<Report>;
-  /** Merges the keys of the room with this id into its own. */
+  /** Merges the keys and snapshots of the room with this id into its own. */
   absorb(twin: string): Promise<void>;
-  /** The next keys, for `absorb`. From then on, the room takes no link. */
-  keysAfter(key: string): Promise<CopiedKey[]>;
+  /** Precedes the reads of `absorb`. From then on, the room takes no link. Resolves with false if there is no room. */
+  retire(): Promise<boolean>;
+  restore(backup: StagedBackup): Promise<void>;
   /** Whether the room has values that `absorb` leaves behind. */
   hasPast(): Promise<boolean>;
   erase(): Promise<void>;
@@ -60,16 +56,27 @@ export interface NewRoom {
   readonly request: Omit<KeepRequest, 'secret'>;
   /** The same for all requests with one secret. */
   readonly fingerprint: string;
+  readonly tombstone?: string;
   readonly label: string;
   readonly address: string;
   readonly account: Account | undefined;
 }
 
-export interface LedgerCalls {
+export const fingerprintOf = (name: string, secret: string | undefined): string =>
+  `${secret === undefined ? 'open' : 'secret'} ${name}`;
+
+export interface LedgerRow
+  extends Pick<RoomRecord, 'app' | 'room' | 'owner' | 'token'>,
+    Pick<NewRoom, 'fingerprint' | 'label'> {
+  readonly id: string;
+}
+
+export interface LedgerCalls extends Pick<OperatorCalls, 'list' | 'tombstones' | 'addTombstones'> {
+  /** Adds a restored room regardless of all limits, unless it has the id. Resolves with the label whose object finds the room. */
+  enter(room: LedgerRow): Promise<string>;
   admit(room: NewRoom): Promise<{ id: string } | { refusal: string }>;
   /** Resolves with whether the room belongs to the account now. */
   adopt(asked: { id: string; account: Account }): Promise<boolean>;
-  list(asked: { owner: string | undefined; after: string }): Promise<KeptRoom[]>;
   /** Resolves with false if there is no such room. */
   forget(id: string): Promise<boolean>;
   /** No request for a new room gets this id again. */
@@ -92,4 +99,6 @@ export interface Roles {
   room: RoomCalls;
   ledger: LedgerCalls;
   account: AccountCalls;
+  /** Rejects unless an object can store a row. */
+  health: { write(): Promise<void> };
 }

@@ -1,8 +1,10 @@
 /** The two Durable Object classes of a Worker with a keeper. They pass the runtime's events on. */
+
 import type { HibernatingSocket } from '../platform.ts';
 import { SignalingObject } from '../signaling-object.ts';
 import { isUpgrade } from '../upgrade.ts';
 import { AccountPlaces } from './account-places.ts';
+import { writeProbe } from './health.ts';
 import { LabelKeeper } from './label-keeper.ts';
 import { Ledger } from './ledger.ts';
 import { ObjectSqlite } from './object-sqlite.ts';
@@ -58,6 +60,7 @@ export class KeptRooms {
     return answerCall(request, {
       room: () => this.#room,
       ledger: () => new Ledger(sqlite, this.#objects),
+      health: () => ({ write: async () => writeProbe(sqlite) }),
       account: () => new AccountPlaces(sqlite, this.#objects),
     });
   }

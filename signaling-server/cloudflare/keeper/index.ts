@@ -7,14 +7,17 @@
  *
  * @module
  */
+import { problemsOf } from './health.ts';
+import { listRooms, operatorOf } from './operator.ts';
+import { answerOperator } from './operator-route.ts';
 import { serve } from '../front.ts';
-import type { KeeperWorker, KeptRoom, WorkerKeeper, WorkerOptions } from './api.ts';
+import type { KeeperWorker, WorkerKeeper, WorkerOptions } from './api.ts';
 import { Objects } from './objects.ts';
 import type { KeeperEnvironment } from './platform.ts';
 import { refuseProbe, route } from './routing.ts';
 
-export type { Account, Admitted, Quota } from '../../admit.ts';
-export type { KeeperWorker, KeptRoom, WorkerKeeper, WorkerOptions } from './api.ts';
+export type { Account, Admitted, KeptRoom, Quota } from '../../admit.ts';
+export type { KeeperWorker, WorkerKeeper, WorkerOptions } from './api.ts';
 // biome-ignore lint/performance/noBarrelFile: the runtime finds the classes among the exports of the entry.
 export { KeptRooms, SignalingRooms } from './classes.ts';
 export type { KeeperEnvironment } from './platform.ts';
@@ -33,10 +36,16 @@ export function createWorker<Bindings extends KeeperEnvironment>(
     throw new TypeError('createWorker: the only option is the function admit, as in createWorker({ admit })');
   return {
     async fetch(request, environment) {
+      const toOperator = await answerOperator(request, environment);
+      if (toOperator !== undefined) return toOperator;
       const hook = admit && ((asked: Request) => admit(asked, environment));
       const configure = () => {
         const objects = new Objects(environment);
-        return { originRule: objects.settings.originRule, upgrade: () => route(request, objects, hook) };
+        return {
+          originRule: objects.settings.originRule,
+          upgrade: () => route(request, objects, hook),
+          problems: () => problemsOf(objects),
+        };
       };
       return (hook && (await refuseProbe(request, hook, environment))) ?? serve(request, environment, configure);
     },
@@ -52,14 +61,8 @@ export default worker;
 export function keeperOf(environment: KeeperEnvironment): WorkerKeeper {
   const objects = new Objects(environment);
   return {
-    async *rooms(owner) {
-      for (let after: string | undefined = ''; after !== undefined; ) {
-        const rooms: KeptRoom[] = await objects.of('ledger').list({ owner, after });
-        yield* rooms;
-        after = rooms.at(-1)?.id;
-      }
-    },
-    forget: (id) => objects.of('ledger').forget(id),
+    rooms: (owner) => listRooms(objects, owner),
+    forget: operatorOf(objects).forget,
     async disconnect(owner) {
       if (typeof owner !== 'string')
         throw new TypeError('disconnect: pass the owner as the hook has returned it, as a string');

@@ -2,8 +2,12 @@
  * The keeper's part in the object of a label: it answers tabs over signaling, and tells the Worker where links go ([EDGE-6]).
  * The invariant: a tab hears that a secret is revoked only after the room's object has closed the links of that secret.
  */
+
 import { Directory } from '../../../src/keeper/directory.ts';
+import type { StagedBackup } from '../../../src/keeper/operator-calls.ts';
 import { afterVisit, ownedBy } from '../../../src/keeper/ownership.ts';
+import { nameAtServer } from '../../../src/keeper/same-room.ts';
+import { tombstoneFor } from '../../../src/keeper/tombstones.ts';
 import { createKeyPair } from '../../../src/secret/key-pair.ts';
 import { labelOf } from '../../../src/secret/successor.ts';
 import type { KeepRequest } from '../../../src/signaling/client-messages.ts';
@@ -12,7 +16,7 @@ import type { Account } from '../../admit.ts';
 import type { KeeperMessage } from '../../dispatcher.ts';
 import type { Connection } from '../connection.ts';
 import type { LabelKeeperPort, LabelSignaling } from '../keeper-port.ts';
-import type { LabelCalls, Listing, Ticket } from './calls.ts';
+import { fingerprintOf, type LabelCalls, type Listing, type Ticket } from './calls.ts';
 import { type LabelRoom, LabelRooms } from './label-rooms.ts';
 import { ObjectSqlite } from './object-sqlite.ts';
 import { logFailure, type Objects } from './objects.ts';
@@ -104,8 +108,8 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
   async #keepNew(from: Connection, name: string, request: KeepRequest): Promise<KeepAnswer> {
     const { app, room, secret, token } = request;
     const { address, account } = from.attachment;
-    const fingerprint = `${secret === undefined ? 'open' : 'secret'} ${name}`;
-    const asked = { request: { app, room, token }, fingerprint, label: labelOf(name), address, account };
+    const [fingerprint, tombstone] = [fingerprintOf(name, secret), tombstoneFor(request)];
+    const asked = { request: { app, room, token }, fingerprint, tombstone, label: labelOf(name), address, account };
     const admitted = await this.#objects.of('ledger').admit(asked);
     if ('refusal' in admitted) {
       console.log(`the keeper has refused a room (${admitted.refusal})`);
@@ -149,6 +153,15 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
   async take(listing: Listing): Promise<void> {
     this.#rooms.add(listing);
     await this.#rooms.open(listing.id);
+  }
+
+  async restore(backup: StagedBackup): Promise<void> {
+    const before = this.#rooms.get(backup.id)?.name;
+    try {
+      await this.#rooms.restore(backup);
+    } finally {
+      for (const name of [before, nameAtServer(backup.record)]) if (name !== undefined) this.#rejoin(name);
+    }
   }
 
   async forget(id: string): Promise<void> {

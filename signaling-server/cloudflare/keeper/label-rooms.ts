@@ -2,9 +2,18 @@
  * The kept rooms of one label: their records, and the calls that bring each room's object up to date ([EDGE-7]).
  * The invariant: a record is stored here first, and counts as unsent until the room's object has reported its version.
  */
+import type { StagedBackup } from '../../../src/keeper/operator-calls.ts';
 import type { ListedRoom, RoomRecord } from '../../../src/keeper/record.ts';
 import { RoomIndex } from '../../../src/keeper/room-index.ts';
-import { lineageIn, nameAtServer, withSecret } from '../../../src/keeper/same-room.ts';
+import {
+  doubtOf,
+  isSameRoom,
+  joinRecords,
+  lacksSecretsOf,
+  lineageIn,
+  nameAtServer,
+  withSecret,
+} from '../../../src/keeper/same-room.ts';
 import { joinLineages } from '../../../src/secret/lineage.ts';
 import { labelOf } from '../../../src/secret/successor.ts';
 import type { KeepAnswer, PeerName } from '../../../src/signaling/protocol.ts';
@@ -79,6 +88,29 @@ export class LabelRooms {
     return this.#withTwins(id).length > 1 ? this.#inTurn('merge', () => this.#merge(id)) : answer;
   }
 
+  /** The room's object has the backup's pages, and opens no node before it has merged them. */
+  async restore(backup: StagedBackup): Promise<void> {
+    const { id, record } = backup;
+    await this.#inTurn(id, async () => {
+      this.add({ id, version: 1, record: { ...record, doubtedSince: undefined, usedAt: Date.now(), keys: 0 } });
+      // The node may have followed a rotation.
+      await this.#send(id);
+      const { name, record: kept } = this.get(id) ?? { name: '', record };
+      if (!this.#host.isOwn(name)) return this.#objects.of('label', labelOf(name)).restore(backup);
+      if (!isSameRoom(kept, record))
+        throw new Error('the room has got another invitation meanwhile: run the command again');
+      if (lacksSecretsOf(kept, record)) {
+        const newest = joinRecords(kept, record);
+        const since = doubtOf(kept, newest);
+        if (!this.#succeed(id, { ...newest, doubtedSince: since === Infinity ? undefined : since }))
+          throw new Error("the room's record cannot be stored: see the Worker's log");
+        await this.#send(id);
+      }
+      await this.#objects.of('room', id).restore(backup);
+    });
+    await this.open(id);
+  }
+
   /** The row goes last: it must refuse earlier secrets for as long as there is data. */
   forget(id: string): Promise<void> {
     return this.#inTurn(id, async () => {
@@ -140,7 +172,7 @@ export class LabelRooms {
     await this.#objects.of('ledger').retire(twin);
     if (await this.#objects.of('room', twin).hasPast()) {
       console.log(
-        `room ${twin}: is merged into room ${heir}. Its object has earlier values, and stays until you forget it`,
+        `room ${twin}: is merged into room ${heir}. Its object has values that were set aside, and stays until you forget it`,
       );
       return this.#remove(twin);
     }

@@ -5,9 +5,8 @@
 import { Admission, type KeptRooms } from '../../../src/keeper/admission.ts';
 import { hasPlace } from '../../../src/keeper/ownership.ts';
 import { newRoomId } from '../../../src/keeper/record.ts';
-import type { Account } from '../../admit.ts';
-import type { KeptRoom } from './api.ts';
-import type { LedgerCalls, NewRoom } from './calls.ts';
+import type { Account, KeptRoom } from '../../admit.ts';
+import type { LedgerCalls, LedgerRow, NewRoom } from './calls.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
 import type { Objects } from './objects.ts';
 
@@ -34,23 +33,59 @@ export class Ledger implements LedgerCalls {
     if (!sqlite.hasTable('rooms')) sqlite.transact(() => sqlite.exec(tablesSql));
   }
 
-  async admit({ request, fingerprint, label, address, account }: NewRoom): ReturnType<LedgerCalls['admit']> {
+  async admit({
+    request,
+    fingerprint,
+    tombstone = '',
+    label,
+    address,
+    account,
+  }: NewRoom): ReturnType<LedgerCalls['admit']> {
     const [sqlite, { settings }] = [this.#sqlite, this.#objects];
     const [known] = sqlite.rows<{ id: string }>('select id from rooms where fingerprint = ?', fingerprint);
     if (known !== undefined) return known;
+    if (sqlite.hasTable('tombstones') && this.#count('tombstones where hash = ?', tombstone) > 0)
+      return { refusal: 'deleted' };
     const refusal = new Admission(settings).refusalOf(request, address, this.#kept(), account);
     if (refusal !== undefined) return { refusal };
     // Admission counts in memory, which lasts only for seconds here.
     sqlite.exec('delete from recent where at < ?', Date.now() - hourMs);
     if (this.#count('recent where address = ?', address) >= settings.roomsPerHour) return { refusal: 'rate' };
-    const [id, token] = [newRoomId(), settings.secret === undefined ? null : request.token];
-    const row = [id, fingerprint, label, request.app, request.room, account?.owner ?? null, token];
+    const [id, token] = [newRoomId(), settings.secret === undefined ? undefined : request.token];
     sqlite.transact(() => {
-      sqlite.exec('insert into rooms values (?, ?, ?, ?, ?, ?, ?)', ...row);
+      this.#insert({ ...request, id, fingerprint, label, owner: account?.owner, token });
       sqlite.exec('insert into recent values (?, ?)', address, Date.now());
-      sqlite.exec('update total set rooms = rooms + 1');
     });
     return { id };
+  }
+
+  async enter(room: LedgerRow): Promise<string> {
+    const label = this.#labelOf(room.id);
+    if (label === undefined) this.#sqlite.transact(() => this.#insert(room));
+    return label ?? room.label;
+  }
+
+  #insert({ id, fingerprint, label, app, room, owner, token }: LedgerRow): void {
+    // A device may have brought the room back during its restore. The two are then twins.
+    const isTaken = this.#count('rooms where fingerprint = ?', fingerprint) > 0;
+    const row = [id, isTaken ? null : fingerprint, label, app, room, owner ?? null, token ?? null];
+    this.#sqlite.exec('insert into rooms values (?, ?, ?, ?, ?, ?, ?)', ...row);
+    this.#sqlite.exec('update total set rooms = rooms + 1');
+  }
+
+  #labelOf(id: string): string | undefined {
+    return this.#sqlite.rows<{ label: string }>('select label from rooms where id = ?', id)[0]?.label;
+  }
+
+  async tombstones(after: string): Promise<string[]> {
+    if (!this.#sqlite.hasTable('tombstones')) return [];
+    const sql = `select hash from tombstones where hash > ? order by hash limit ${roomsPerPage}`;
+    return this.#sqlite.rows<{ hash: string }>(sql, after).map(({ hash }) => hash);
+  }
+
+  async addTombstones(tombstones: readonly string[]): Promise<void> {
+    this.#sqlite.exec('create table if not exists tombstones (hash text primary key) without rowid');
+    for (const hash of tombstones) this.#sqlite.exec('insert or ignore into tombstones values (?)', hash);
   }
 
   async adopt({ id, account }: { id: string; account: Account }): Promise<boolean> {
@@ -59,17 +94,17 @@ export class Ledger implements LedgerCalls {
     return this.#count('rooms where id = ? and owner = ?', id, account.owner) > 0;
   }
 
-  async list({ owner, after }: { owner: string | undefined; after: string }): Promise<KeptRoom[]> {
+  async list({ owner, after }: { owner?: string | undefined; after: string }): Promise<KeptRoom[]> {
     const [filter, ...values] = owner === undefined ? [''] : ['and owner = ?', owner];
     const sql = `select id, app, room, owner from rooms where id > ? ${filter} order by id limit ${roomsPerPage}`;
     return this.#sqlite.rows<KeptRoom>(sql, after, ...values).map((row) => ({ ...row, owner: row.owner ?? undefined }));
   }
 
   async forget(id: string): Promise<boolean> {
-    const [room] = this.#sqlite.rows<{ label: string }>('select label from rooms where id = ?', id);
-    if (room === undefined) return false;
+    const label = this.#labelOf(id);
+    if (label === undefined) return false;
     await this.retire(id);
-    await this.#objects.of('label', room.label).forget(id);
+    await this.#objects.of('label', label).forget(id);
     await this.remove(id);
     return true;
   }

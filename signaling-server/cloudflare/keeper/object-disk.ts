@@ -4,16 +4,21 @@
  *   listing   one row, with the room's record
  *   aside     the values that have come under a revoked secret ([SEC-26])
  */
+
 import { StorageFailure } from '../../../src/api/ports.ts';
 import { messageOf } from '../../../src/keeper/message-of.ts';
+import type { StagedBackup } from '../../../src/keeper/operator-calls.ts';
 import type { RoomRecord } from '../../../src/keeper/record.ts';
 import type { RoomDisk, StorageEvents, StoredRoom } from '../../../src/keeper/room-disk.ts';
+import { doubtOf } from '../../../src/keeper/same-room.ts';
 import { lastUseIn } from '../../../src/sqlite/arrivals.ts';
 import { hasOfferedDays } from '../../../src/sqlite/day-expiry.ts';
+import { beginDay } from '../../../src/sqlite/days.ts';
+import { backupDays } from '../../../src/sqlite/merge.ts';
 import { fileVersion, numberOf, type Sqlite, tables } from '../../../src/sqlite/sqlite.ts';
 import { type Disk, SqlStorage } from '../../../src/sqlite/storage.ts';
 import type { Listing } from './calls.ts';
-import { sift } from './merging.ts';
+import { mergeStaged, noteDisplaced, sift } from './merging.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
 
 /** Cloudflare bills the row of an index as a further one. So only the table with long rows has an index beside it. */
@@ -68,10 +73,8 @@ export class ObjectDisk implements RoomDisk {
     return hasOfferedDays(this.#sqlite);
   }
 
-  /** Whether there are values beside the room's present ones. */
-  get hasPast(): boolean {
-    const hasOldValues = this.hasDays && numberOf(this.#sqlite, 'select count(bytes) from day_values') > 0;
-    return hasOldValues || this.#measureAside() > 0;
+  get hasAside(): boolean {
+    return this.#measureAside() > 0;
   }
 
   list(listing: StoredListing): void {
@@ -120,11 +123,28 @@ export class ObjectDisk implements RoomDisk {
   }
 
   /** The object of the label merges twins, since each has an object of its own. */
-  async merge(
-    { record: { doubtedSince } }: StoredRoom,
-    _twins: unknown,
-    roomBytes: number,
-  ): Promise<string | undefined> {
+  async merge({ record }: StoredRoom, _twins: unknown, roomBytes: number): Promise<string | undefined> {
+    return this.#sift(record, roomBytes);
+  }
+
+  /** Merges the staged backup with the closed room, in one transaction ([KEEP-31]). Returns a line for the log, if any. */
+  restore(backup: StagedBackup, roomBytes: number): string | undefined {
+    const [sqlite, { record }] = [this.#sqlite, this.#listing];
+    const countKeys = (): number => numberOf(sqlite, 'select count(*) from entries');
+    const doubtedSince = doubtOf(backup.record, record);
+    return sqlite.transact(() => {
+      if (countKeys() > 0) beginDay(sqlite, backupDays, Date.now());
+      const line = this.#sift(record, record.roomBytes ?? roomBytes);
+      mergeStaged(sqlite, {
+        until: backup.lastUse >= doubtedSince ? doubtedSince : Infinity,
+        displaced: (key, entry) => noteDisplaced(sqlite, key, entry),
+      });
+      this.save({ ...record, doubtedSince: undefined, usedAt: Date.now(), keys: countKeys() });
+      return line;
+    });
+  }
+
+  #sift({ doubtedSince }: RoomRecord, roomBytes: number): string | undefined {
     if (doubtedSince === undefined || lastUseIn(this.#sqlite) < doubtedSince) return undefined;
     if (this.#measureAside() >= asideMax * roomBytes)
       throw new Error(

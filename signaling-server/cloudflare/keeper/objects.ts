@@ -1,6 +1,6 @@
 /**
  * Finds the keeper's Durable Objects, and carries their calls as requests. Cloudflare's RPC would need a base class from a module that
- * only its runtime has. The invariant: a client cannot make a call, since the Worker passes on only upgrades.
+ * only its runtime has. The invariant: a client cannot make a call, since the Worker passes on only upgrades, and the operator's calls.
  */
 import { type KeeperSettings, keeperSettings } from '../../../src/keeper/settings.ts';
 import type { Fetcher, ObjectNamespace } from '../platform.ts';
@@ -30,6 +30,13 @@ export class Objects {
   stub(role: keyof Roles, name: string): Fetcher {
     const [namespace, fullName] = role === 'label' ? [this.settings.objects, name] : [this.#kept, `${role} ${name}`];
     return namespace.get(namespace.idFromName(fullName));
+  }
+
+  /** A call whose argument is JSON already. A free Worker has too little CPU time to parse a page of a room. */
+  forward(role: keyof Roles, name: string, method: string, argument: Blob): Promise<Response> {
+    // The last of two equal names counts, so no argument can choose another method.
+    const body = new Blob(['{"argument":', argument, ',', JSON.stringify({ role, method }).slice(1)]);
+    return this.stub(role, name).fetch(new Request('https://keeper.invalid/', { method: 'POST', body }));
   }
 
   /** Each method of the result calls that object. */

@@ -2,8 +2,10 @@
  * The object of one kept room: the host of its KeeperRoom, with the room's SQLite and the sockets of its links ([EDGE-7]).
  * The invariant: while the node sleeps, the object has no timer, and needs nothing that is only in memory ([EDGE-9]).
  */
+
 import { KeeperRoom } from '../../../src/keeper/keeper-room.ts';
 import type { HostNatives } from '../../../src/keeper/natives.ts';
+import type { ReadPage, RoomDescription, StagedBackup } from '../../../src/keeper/operator-calls.ts';
 import type { RoomRecord } from '../../../src/keeper/record.ts';
 import { RoomLinks } from '../../../src/keeper/room-links.ts';
 import { nameAtServer } from '../../../src/keeper/same-room.ts';
@@ -12,15 +14,18 @@ import { webRtcConnections } from '../../../src/network/webrtc/connection.ts';
 import { labelOf } from '../../../src/secret/successor.ts';
 import { linkRequestIn } from '../../../src/signaling/link-request.ts';
 import type { PeerName } from '../../../src/signaling/protocol.ts';
+import { moveInlineValues } from '../../../src/sqlite/inline-values.ts';
+import { fileVersion } from '../../../src/sqlite/sqlite.ts';
 import { type Caller, callerOf } from '../upgrade.ts';
-import type { CopiedKey, Listing, Report, RoomCalls } from './calls.ts';
-import { copyKeys, mergeKeys } from './merging.ts';
+import type { Listing, Report, RoomCalls } from './calls.ts';
+import { mergeStaged } from './merging.ts';
 import { NodeSignaling } from './node-signaling.ts';
 import { ObjectDisk } from './object-disk.ts';
 import { ObjectLinks } from './object-links.ts';
 import { ObjectSqlite } from './object-sqlite.ts';
 import { logFailure, type Objects } from './objects.ts';
 import type { KeeperState } from './platform.ts';
+import { Transfers } from './transfers.ts';
 
 const dayMs = 86_400_000;
 /** In ms. An alarm repeats the news of a rotation, in case the object is evicted first. */
@@ -48,6 +53,7 @@ export class RoomObject implements RoomCalls {
   readonly #objects: Objects;
   readonly #sqlite: ObjectSqlite;
   readonly #signaling: NodeSignaling;
+  readonly #transfers: Transfers;
   /** Undefined before the first listing, and after `erase`. */
   #kept: Kept | undefined;
   /** The calls that need the node to stay closed. */
@@ -60,6 +66,7 @@ export class RoomObject implements RoomCalls {
     this.#objects = objects;
     this.#sqlite = new ObjectSqlite(state.storage);
     this.#signaling = signaling;
+    this.#transfers = new Transfers(this.#sqlite, () => this.#close());
     this.links = new ObjectLinks(state, limits, {
       parked: (link, session) => (this.#kept ? this.#kept.room.links.park(link, session) : link.close()),
       claimed: () => signaling.update(),
@@ -101,7 +108,7 @@ export class RoomObject implements RoomCalls {
   }
 
   async #wake(room: KeeperRoom): Promise<void> {
-    if (this.#closings > 0) return;
+    if (this.#closings > 0 || this.#transfers.isRunning) return;
     const { days, unusedMs } = this.#objects.settings;
     if (!room.isAwake && (days || unusedMs)) this.#sweepLater().catch(logFailure);
     this.links.cutSilent();
@@ -129,6 +136,7 @@ export class RoomObject implements RoomCalls {
 
   /** Deletes old days, and an unused room. The runtime repeats an alarm that fails. */
   async alarm(): Promise<void> {
+    if (this.#transfers.isRunning) return this.#state.storage.setAlarm(Date.now() + repeatMs);
     if (this.#kept === undefined) return;
     const [{ disk, room }, { unusedMs }] = [this.#kept, this.#objects.settings];
     const { id, name } = disk.listing;
@@ -191,30 +199,88 @@ export class RoomObject implements RoomCalls {
     return { id, record, version: disk.listing.version, node: this.#signaling.node, offersDays, answer };
   }
 
-  absorb(twin: string): Promise<void> {
-    return this.#close(async () => {
-      for (let after: string | undefined = ''; after !== undefined; ) {
-        const copies: CopiedKey[] = await this.#objects.of('room', twin).keysAfter(after);
-        mergeKeys(this.#sqlite, copies);
-        after = copies.at(-1)?.key;
-      }
+  async describe(): Promise<RoomDescription | undefined> {
+    if (this.#kept === undefined) return undefined;
+    const { disk, room } = this.#kept;
+    return {
+      record: {
+        ...room.record,
+        usedAt: room.isAwake ? Date.now() : room.usedAt,
+        keys: room.view()?.keys ?? room.record.keys,
+      },
+      bytes: disk.bytes(),
+      isOpen: room.isAwake,
+      isFull: room.isFull,
+      isTwin: disk.listing.isTwin === true,
+      problem: room.problem(),
+    };
+  }
+
+  async read(asked: Parameters<RoomCalls['read']>[0]): Promise<ReadPage> {
+    const { room } = this.#requireKept();
+    return { ...(await this.#transfers.read(asked)), format: fileVersion, record: room.record };
+  }
+
+  async stage(asked: Parameters<RoomCalls['stage']>[0]): Promise<string> {
+    // The alarm expires the snapshots that come, and deletes the pages of a transfer that an eviction has ended.
+    await this.#sweepLater();
+    return this.#transfers.stage(asked);
+  }
+
+  async restore(backup: StagedBackup): Promise<void> {
+    this.#mergeStaged(backup.transfer, (disk) => {
+      const line = disk.restore(backup, this.#objects.settings.roomBytes);
+      if (line !== undefined) console.log(`room ${backup.id}: ${line}`);
+      console.log(`room ${backup.id}: is restored`);
     });
   }
 
-  async keysAfter(key: string): Promise<CopiedKey[]> {
-    if (this.#kept === undefined) return [];
+  async absorb(twin: string): Promise<void> {
+    const source = this.#objects.of('room', twin);
+    if (!(await source.retire())) return;
+    let [reading, transfer]: (string | undefined)[] = [];
+    for (let isLast = false; !isLast; ) {
+      const { format, page, transfer: next } = await source.read({ transfer: reading });
+      if (page === undefined) throw new Error(`room ${twin} has sent no page`);
+      transfer = await this.stage({ transfer, format, page });
+      [reading, isLast] = [next, page.isLast];
+    }
+    this.#mergeStaged(transfer ?? '', () => mergeStaged(this.#sqlite, { until: Infinity }));
+  }
+
+  #mergeStaged(transfer: string, merge: (disk: ObjectDisk) => void): void {
+    this.#transfers.resume(transfer);
+    try {
+      const { disk } = this.#requireKept();
+      merge(disk);
+      // The closed room remembers facts about its earlier database.
+      this.#kept = this.#host(disk);
+    } finally {
+      this.#transfers.end();
+    }
+  }
+
+  async retire(): Promise<boolean> {
+    if (this.#kept === undefined) return false;
     const { disk } = this.#kept;
     disk.list({ ...disk.listing, isTwin: true });
     await this.#close();
-    return copyKeys(this.#sqlite, key);
+    disk.change(true, moveInlineValues);
+    return true;
   }
 
   async hasPast(): Promise<boolean> {
-    return this.#kept?.disk.hasPast ?? false;
+    return this.#kept?.disk.hasAside ?? false;
+  }
+
+  #requireKept(): Kept {
+    if (this.#kept === undefined) throw new Error('the keeper no longer has this room');
+    return this.#kept;
   }
 
   erase(): Promise<void> {
     return this.#close(async () => {
+      this.#transfers.end();
       await this.#state.storage.deleteAll();
       this.#kept = undefined;
       await this.#state.storage.deleteAlarm();

@@ -27,7 +27,15 @@ const tokenProblems = new Map([
 export function refusalError(refusal: string): KeepError {
   if (refusal === 'replaced') return new KeepError('failed', linkReplaced);
   if (refusal === 'quota')
-    return new KeepError('full', 'this account has as many kept rooms as it may: ask the operator of this application');
+    return new KeepError(
+      'full',
+      'this account has as many kept rooms as it may: delete one of its rooms in this application, or ask the operator',
+    );
+  if (refusal === 'deleted')
+    return new KeepError(
+      'failed',
+      'this room was deleted on the server: to keep its data, export it, and import it into a new room',
+    );
   const problem = tokenProblems.get(refusal);
   if (problem !== undefined)
     return new KeepError('token', `the token ${problem}: get a new one from the backend of this application`);

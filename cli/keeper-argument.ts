@@ -1,0 +1,11 @@
+/** The keeper that `--data` names: a folder, or a Worker. */
+import { KeeperFolder } from './keeper/folder.ts';
+import { WorkerClient } from './keeper/worker-client.ts';
+import { dataOption, isUrl } from './kept-status.ts';
+
+export function keeperAt(given: string | undefined): KeeperFolder | WorkerClient {
+  const data = dataOption(given);
+  return isUrl(data) ? new WorkerClient(data) : new KeeperFolder(data);
+}
+
+export const workerHelp = 'a keeper on Cloudflare, with its token in the environment variable TABRING_OPERATOR_TOKEN';
