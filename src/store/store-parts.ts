@@ -128,7 +128,7 @@ export class StoreParts {
       setAside: () => this.setAside,
       isBlocked: () => this.otherTabs?.isBlocked ?? false,
       isDiskSlow: () => !closed.aborted && this.driver.alarms().some(isSlowDisk),
-      keeperTrouble: () => this.keeperCare?.trouble?.kind,
+      keeperTrouble: () => this.keeperCare?.trouble,
       now: () => deadlines.now(),
     });
     const commits = new RecentCommits(this.driver.traces, deadlines);

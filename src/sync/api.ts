@@ -33,6 +33,8 @@ export interface SyncState {
    * alarm `keeper` says what to do ([SYNC-9]).
    */
   readonly keeper: 'none' | 'connecting' | 'connected' | 'absent' | 'refused' | 'full';
+  /** Set if the keeper refuses the room because the account's quota of rooms is used up, or because the room was deleted there ([KEEP-60]). */
+  readonly refusal?: 'quota' | 'deleted' | undefined;
   /** Whether this device came by an invitation, and has met nobody who has the room ([INV-3]). */
   readonly waiting: boolean;
   /** Whether the keeper says that the room's link was replaced, so that the user needs the new one ([KEEP-20]). */

@@ -26,7 +26,7 @@ export interface SyncHost {
   view(): SyncView;
   /** Resolves when the disk knows of all keys that have become synced, or has stalled. */
   noted(): Promise<void>;
-  keeperTrouble(): 'refused' | 'full' | undefined;
+  keeperTrouble(): { readonly kind: 'refused' | 'full'; readonly refusal: SyncState['refusal'] } | undefined;
   setAside(): { readonly count: number; readonly hasBranch: boolean } | undefined;
   isBlocked(): boolean;
   isDiskSlow(): boolean;
@@ -115,6 +115,7 @@ export class StoreSync {
       server: reach === 'keeper' ? undefined : trouble,
       movedTo,
       keeper: this.#keeper(view, reach),
+      refusal: this.#host.keeperTrouble()?.refusal,
       waiting: view.isWaiting,
       replaced: isReplaced(this.#host.transport),
       revoking: this.#host.transport.revocation?.()?.isConfirmed === false || undefined,
@@ -153,7 +154,7 @@ export class StoreSync {
     const { transport, keeperTrouble, now } = this.#host;
     if (by === 'devices') return 'none';
     const trouble = keeperTrouble();
-    if (trouble !== undefined) return trouble;
+    if (trouble !== undefined) return trouble.kind;
     if (reach === 'keeper') return 'connected';
     const mayHaveOne = (transport.keeper?.()?.state ?? 'none') !== 'none';
     const isOnline = transport.signaling() === 'open' || now() < this.#connectsUntil;

@@ -106,12 +106,14 @@ test("[KEEP-60] a backend deletes an account's room, whose place no device takes
   await first.put('tea', 'green');
   await first.keep();
   await using second = await openNode<unknown>({ page: new URL(server.url), room: 'porch' }, options);
-  await expect.poll(() => openSync(second).snapshot()).toMatchObject({ keeper: 'full' });
+  await expect.poll(() => openSync(second).snapshot()).toMatchObject({ keeper: 'full', refusal: 'quota' });
 
   expect(await (await fetch(`${server.url}/dora`, { method: 'DELETE' })).json()).toMatchObject([
     { room: 'cellar', owner: 'dora', bytes: expect.any(Number), results: [true, false] },
   ]);
-  await expect.poll(() => openSync(first).snapshot()).toMatchObject({ saved: 'device', keeper: 'refused' });
+  await expect
+    .poll(() => openSync(first).snapshot())
+    .toMatchObject({ saved: 'device', keeper: 'refused', refusal: 'deleted' });
   await expect(first.keep()).rejects.toThrow('was deleted');
   await second.keep();
   expect((await first.get('tea')).values).toEqual(['green']);

@@ -24,6 +24,9 @@ export const english = {
   branchedNotice: 'This room has split into two copies. Some changes may be only in the other one.',
   serverFull: 'The server has no space left for this room. Free some, or tell its operator.',
   serverRefuses: 'The server refuses to keep this room. Tell its operator.',
+  quotaFull:
+    'Your account has reached its limit of rooms, so this one is not saved on the server. Delete a room in your account, or ask the operator.',
+  roomDeleted: 'This room was deleted on the server. To keep your copy, save a backup and open it in a new room.',
   deviceFull: 'This device is running out of space, and may not save your changes. Free some space.',
   stopped: 'This page cannot save changes any more. Reload it.',
   newVersion: 'A new version is ready.',

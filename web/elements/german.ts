@@ -26,6 +26,10 @@ export const german: Record<TextName, string> = {
   branchedNotice: 'Dieser Raum hat sich in zwei Kopien geteilt. Manche Änderungen sind vielleicht nur in der anderen.',
   serverFull: 'Der Server hat keinen Platz mehr für diesen Raum. Gib etwas frei oder wende dich an den Betreiber.',
   serverRefuses: 'Der Server speichert diesen Raum nicht. Wende dich an den Betreiber.',
+  quotaFull:
+    'Dein Konto erlaubt keine weiteren Räume, daher speichert der Server diesen nicht. Lösche einen Raum in deinem Konto oder wende dich an den Betreiber.',
+  roomDeleted:
+    'Dieser Raum wurde auf dem Server gelöscht. Um deine Kopie zu behalten, speichere eine Sicherung und öffne sie in einem neuen Raum.',
   deviceFull:
     'Auf diesem Gerät wird der Platz knapp, Änderungen werden vielleicht nicht gespeichert. Gib Speicher frei.',
   stopped: 'Diese Seite kann keine Änderungen mehr speichern. Lade sie neu.',

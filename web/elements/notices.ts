@@ -27,6 +27,8 @@ const looks: Record<Exclude<Problem, 'moved' | 'needsLogin'>, Look> = {
   linkReplaced: ['serious', 'paste'],
   serverFull: ['serious', 'space'],
   serverRefuses: ['serious', 'backup'],
+  quotaFull: ['serious', 'backup'],
+  roomDeleted: ['serious', 'backup', 'rooms'],
   notLetIn: ['card', 'tryAgain'],
   branchedNotice: ['card', 'branches'],
   setAsideNotice: ['card', 'setAside'],

@@ -35,6 +35,8 @@ test('[APP-3] a device that cannot save is not told to go on working, and to be 
   expect(problemOf({ ...offline, blocked: true, slowDisk: true }, ['slow'])).toBe('slowDisk');
   expect(problemOf(offline, ['taken'])).toBe('stopped');
   expect(problemOf({ ...well, keeper: 'full' }, ['keeper'])).toBe('serverFull');
+  expect(problemOf({ ...well, keeper: 'full', refusal: 'quota' }, ['keeper'])).toBe('quotaFull');
+  expect(problemOf({ ...well, keeper: 'refused', refusal: 'deleted' }, ['keeper'])).toBe('roomDeleted');
   expect(problemOf({ ...well, reach: 'nobody' }, ['storage-evictable'])).toBeUndefined();
 });
 

@@ -36,6 +36,7 @@ export function problemOf(state: SyncState, alarms: readonly AlarmCode[]) {
   if (state.blocked) return 'otherTabFrozen';
   if (state.server === 'down') return 'serverDown';
   if (state.reach === 'offline') return 'offline';
+  if (state.refusal) return state.refusal === 'quota' ? 'quotaFull' : 'roomDeleted';
   if (state.waiting) return 'waiting';
   if (state.keeper === 'full') return 'serverFull';
   if (state.keeper === 'refused') return 'serverRefuses';

@@ -42,6 +42,12 @@ interface Host {
   changed(): void;
 }
 
+interface Trouble {
+  readonly kind: 'refused' | 'full';
+  readonly refusal: 'quota' | 'deleted' | undefined;
+  readonly alarm: Alarm;
+}
+
 export class KeeperCare {
   readonly #host: Host;
   readonly #wish: KeepWish;
@@ -57,7 +63,7 @@ export class KeeperCare {
   #isAtLimit = false;
   /** Since when the keeper has been linked, or not, without a key becoming synced. */
   #standstill = { since: 0, isReached: false, unsynced: 0 };
-  trouble: { readonly kind: 'refused' | 'full'; readonly alarm: Alarm } | undefined;
+  trouble: Trouble | undefined;
 
   constructor(host: Host, wish: KeepWish) {
     this.#host = host;
@@ -151,8 +157,9 @@ export class KeeperCare {
       error = keepError('too-large');
       this.#isAtLimit = true;
     }
-    this.#askAt = refusal === 'replaced' ? Number.POSITIVE_INFINITY : host.now() + this.#nextDelay(isReached);
-    this.#report(error);
+    const isFinal = refusal === 'replaced' || refusal === 'deleted';
+    this.#askAt = isFinal ? Number.POSITIVE_INFINITY : host.now() + this.#nextDelay(isReached);
+    this.#report(error, refusal === 'quota' || refusal === 'deleted' ? refusal : undefined);
   }
 
   #nextDelay(isReached: boolean): number {
@@ -170,12 +177,12 @@ export class KeeperCare {
     return token.trim() || undefined;
   }
 
-  #report(error: KeepError | undefined): void {
+  #report(error: KeepError | undefined, refusal?: Trouble['refusal']): void {
     const message = error && `This room is not saved on the server: ${error.message}.`;
     if (message === this.trouble?.alarm.message) return;
     const kind = error?.reason === 'full' || error?.reason === 'too-large' ? 'full' : 'refused';
     const since = this.trouble?.alarm.since ?? this.#host.now();
-    this.trouble = message === undefined ? undefined : { kind, alarm: { code: 'keeper', message, since } };
+    this.trouble = message === undefined ? undefined : { kind, refusal, alarm: { code: 'keeper', message, since } };
     this.#host.changed();
   }
 }
