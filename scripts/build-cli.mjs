@@ -10,6 +10,9 @@ import { buildSimplePeer, simplePeer } from './simple-peer/build.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
+/** Node never starts it. But the store's code names it, so the bundler of a backend fails if it is missing. */
+const clockWorker = 'src/browser/clock-worker.ts';
+
 /** @param {string} outdir relative to the repository */
 export function buildCli(outdir) {
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8'));
@@ -19,7 +22,8 @@ export function buildCli(outdir) {
     absWorkingDir: root,
     alias: { [simplePeer]: ownPeer },
     // Each command is a separate file, so it loads only the code that it needs.
-    entryPoints: ['cli/main.ts', 'cli/serve.ts', 'cli/server.ts', 'cli/vite.ts'],
+    entryPoints: ['cli/main.ts', 'cli/serve.ts', 'cli/server.ts', 'cli/vite.ts', clockWorker],
+    entryNames: '[name]',
     outdir,
     bundle: true,
     splitting: true,

@@ -48,7 +48,7 @@ const bundlers: Record<string, (folder: string, entry: string) => Promise<string
   async webpack(path, entry) {
     const compiler = webpack({ mode: 'none', target: 'node', entry, output: { path, filename: '[name].cjs' } });
     const stats = await promisify(compiler.run.bind(compiler))();
-    expect(stats?.compilation.errors).toEqual([]);
+    expect(stats?.compilation.errors.map(({ message }) => message)).toEqual([]);
     return 'main.cjs';
   },
   async Vite(root, ssr) {
