@@ -4,6 +4,7 @@
  *   the keeper proves itself ─► the device stores the new secret ─► the keeper takes it ─► peers hear that the old one is over ─► the tab moves
  *
  * The invariant: once the new secret has left this device, the device asks again until the keeper has answered, also in later visits.
+ * secret-state.ts has the states.
  */
 import { ClosedError, KeepError } from '../api/errors.ts';
 import { isReplaced, linkReplaced } from '../api/link-replaced.ts';
@@ -12,14 +13,15 @@ import { sleep } from '../async/sleep.ts';
 import type { NodeId } from '../core/ids.ts';
 import { retryDelay } from '../core/retry-policy.ts';
 import { keysIn, type Lineage, lacksOf, toTold, voucherOf, withReplaced } from '../secret/lineage.ts';
-import type { RoomSecrets } from '../secret/room-secrets.ts';
+import type { ContactNotes, RoomSecrets } from '../secret/room-secrets.ts';
 import { admissionOf } from '../secret/sealed-secret.ts';
 import { serverClock } from '../secret/server-clock.ts';
 import type { Outcome } from '../secret/succession.ts';
 import { successorOf } from '../secret/successor.ts';
 import { lineageMax } from '../signaling/protocol.ts';
-import { type MakeSecretTransport, RotatingTransport } from './rotating-transport.ts';
-import type { LinkTransport } from './transport.ts';
+import { type MakeSecretTransport, RotatingTransport, type SecretTransport } from './rotating-transport.ts';
+import { type SecretEvent, type SecretState, stateOf } from './secret-state.ts';
+import type { KeeperRequests } from './signaling/keeper-requests.ts';
 
 /** In ms. */
 const wait = { server: 10_000, again: 100, look: 1000, links: 2000 };
@@ -27,7 +29,21 @@ const wait = { server: 10_000, again: 100, look: 1000, links: 2000 };
 /** 'outdated': the server cannot revoke. Undefined: it has not answered. */
 type Result = Outcome | 'outdated' | undefined;
 
-export class RevokingTransport extends RotatingTransport<LinkTransport> {
+/** The transport of one secret, as a revocation needs it. `LinkTransport` (src/network/transport.ts) implements it. */
+export interface RevocableTransport extends SecretTransport {
+  readonly keeperRequests: KeeperRequests | undefined;
+  readonly contactNotes: ContactNotes | undefined;
+  readonly hasKeeperLink: boolean;
+  /** Makes the links that a group does without. Returns whether all are open. */
+  linkGroup(): boolean;
+  tellLineage(): void;
+  /** Tells each linked peer that the secret is over, and gives it a voucher. */
+  announceRevocation(voucherFor: (peer: NodeId) => string): void;
+  /** Whether this device knows that the secret is replaced. */
+  checkRetired(): boolean;
+}
+
+export class RevokingTransport extends RotatingTransport<RevocableTransport> {
   readonly #secrets: RoomSecrets;
   readonly #wantsKeeper: boolean;
   #timer: ReturnType<typeof setInterval> | undefined;
@@ -40,7 +56,7 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
   #refused = { times: 0, until: 0 };
   #changed = (): void => undefined;
 
-  constructor(secrets: RoomSecrets, make: MakeSecretTransport<LinkTransport>, wantsKeeper: boolean) {
+  constructor(secrets: RoomSecrets, make: MakeSecretTransport<RevocableTransport>, wantsKeeper: boolean) {
     super(secrets.named.secret, make, {
       announce: async (secret) => {
         if (this.#pending !== undefined) throw errorOf(undefined, true);
@@ -80,7 +96,7 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
   /** While the keeper may have the room under an earlier secret, a request to keep it would make a second room. */
   override keeper(): KeeperLink | undefined {
     const keeper = super.keeper();
-    if (keeper?.state === 'offered' && this.#isRepetitionDue) return { state: 'unknown', ask: async () => undefined };
+    if (keeper?.state === 'offered' && this.#isKeeperBehind) return { state: 'unknown', ask: async () => undefined };
     return keeper && { ...keeper, ask: (token) => keeper.ask(token).finally(() => this.#look()) };
   }
 
@@ -133,7 +149,7 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
       });
   }
 
-  /** Completes a revocation of this device that another tab has made, or that was cut short. */
+  /** Finds the state and advances it. Another tab may have begun a revocation, or one was cut short. */
   async #catchUp(): Promise<void> {
     if (this.isStopped) return;
     const { current } = this;
@@ -142,29 +158,82 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
     const isRetired = current.checkRetired();
     if (isRetired || this.#isAnyTabRevoking) await this.#secrets.readIntent();
     if (!isRetired && current.keeperRequests?.state === 'none' && this.#secrets.record.wasKept) return;
-    if (!isRetired && current.keeperRequests?.hasRoom && this.#secrets.announced) await this.#secrets.dropAnnounced();
+    if (!isRetired && current.keeperRequests?.hasRoom && this.#secrets.announced)
+      await this.#transition({ kind: 'rotation-refused' });
     if (!isRetired && performance.now() < this.#refused.until) return;
-    if (this.#pending !== undefined) await this.#complete(this.secret(), this.#pending);
-    else if (isRetired && this.#secrets.announced) await this.#completeRotation(this.#secrets.announced);
-    else if (isRetired) await this.#secrets.disk.stranded?.();
-    // During a rotation, the keeper's node hears the new secret as a peer.
-    else if (!this.isRotating) await this.#repeat();
+    const state = stateOf({
+      pending: this.#pending,
+      announced: this.#secrets.announced,
+      isRetired,
+      isRotating: this.isRotating,
+      isKeeperBehind: this.#isKeeperBehind,
+    });
+    await this.#advance(state);
   }
 
-  /** A tab of this device has died in the middle of a rotation, which the keeper may have followed ([SEC-5]). */
+  /** Does the work that a state waits for. */
+  #advance(state: SecretState): Promise<unknown> | undefined {
+    switch (state.kind) {
+      case 'revoking':
+        return this.#complete(this.secret(), state.secret);
+      case 'rotation-interrupted':
+        return this.#completeRotation(state.secret);
+      case 'keeper-behind':
+        return this.#repeat();
+      case 'replaced':
+        return this.#secrets.disk.stranded?.();
+      case 'rotating':
+      case 'valid':
+        return undefined;
+    }
+  }
+
+  /** Resolves when the disk has the change. Each event but `intended` takes effect at once. */
+  #transition(event: SecretEvent): Promise<unknown> {
+    const secrets = this.#secrets;
+    switch (event.kind) {
+      case 'intended':
+        return secrets.intend(event.proposed);
+      case 'revoked': {
+        const key = secrets.keyOf(event.secret);
+        if (!event.wasRetired) this.current.announceRevocation((peer) => voucherOf(key, peer));
+        return this.#move(event.secret, event.wasRetired ? (secrets.record.intendedAt ?? 0) : serverClock.now());
+      }
+      case 'refused':
+        return secrets.dropIntent();
+      case 'rotated':
+        return this.#move(event.secret);
+      case 'rotation-refused':
+        return secrets.dropAnnounced();
+      case 'repeated':
+        this.#repeated = event;
+        return Promise.resolve();
+    }
+  }
+
+  #move(secret: string, revokedAt?: number): Promise<void> {
+    const stored = this.#secrets.move(secret, revokedAt);
+    this.moveAlone(secret);
+    return stored;
+  }
+
+  /** Resolves with the secret that a tab of this device has proposed first. */
+  async #intend(proposed: string): Promise<string> {
+    await this.#transition({ kind: 'intended', proposed });
+    return this.#secrets.intended ?? proposed;
+  }
+
   async #completeRotation(secret: string): Promise<void> {
     const secrets = this.#secrets;
     const keeper = this.current.keeperRequests;
     if (!keeper?.isReplaced || keeper.hasRoom === undefined) return secrets.disk.stranded?.();
     const told = { ...secrets.named, secret: admissionOf(secret), isRepeated: true };
     const outcome = await keeper.tell([secrets.keyOf()], async () => told);
-    if (outcome === 'replaced') await secrets.dropAnnounced();
-    if (outcome !== 'taken') return;
-    void secrets.move(secret);
-    this.moveAlone(secret);
+    if (outcome === 'replaced') await this.#transition({ kind: 'rotation-refused' });
+    if (outcome === 'taken') void this.#transition({ kind: 'rotated', secret });
   }
 
-  get #isRepetitionDue(): boolean {
+  get #isKeeperBehind(): boolean {
     const keeper = this.current.keeperRequests;
     const { record } = this.#secrets;
     if (keeper?.hasRoom === undefined || !lacksOf(keeper.lineage, record) || isReplaced(this)) return false;
@@ -175,7 +244,7 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
 
   async #repeat(): Promise<void> {
     const keeper = this.current.keeperRequests;
-    if (keeper === undefined || !this.#isRepetitionDue) return;
+    if (keeper === undefined || !this.#isKeeperBehind) return;
     const { record, named } = this.#secrets;
     const repeated = { to: keeper.lineage, own: record };
     const outcome = await keeper.tell([this.#secrets.keyOf(), ...(keeper.hasRoom ? [] : keysIn(record))], async () => ({
@@ -186,7 +255,7 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
     }));
     this.#noteOutcome(outcome);
     if (outcome === undefined || outcome === 'failed') return;
-    this.#repeated = repeated;
+    void this.#transition({ kind: 'repeated', ...repeated });
     if (outcome === 'taken') keeper.kept();
     this.#changed();
   }
@@ -205,24 +274,18 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
     const secrets = this.#secrets;
     const hasMoved = (): boolean => this.secret() !== of;
     if (hasMoved()) return secrets.record.isOwn ? 'taken' : 'replaced';
-    const { current } = this;
-    const wasRetired = current.checkRetired();
+    const wasRetired = this.current.checkRetired();
     if (wasRetired && this.#pending === undefined) return 'replaced';
     // Only the server can say whether the room has a keeper, perhaps under an earlier secret.
     await this.#repeat();
-    if (!reachesRoom(this) || this.#isRepetitionDue) return undefined;
+    if (!reachesRoom(this) || this.#isKeeperBehind) return undefined;
     const result = await this.#askKeeper(proposed);
-    if (result === 'replaced' || result === 'outdated') await secrets.dropIntent();
+    if (result === 'replaced' || result === 'outdated') await this.#transition({ kind: 'refused' });
     this.#changed();
     if (result !== 'taken') return result;
-    const secret = secrets.intended ?? (await secrets.intend(proposed));
+    const secret = secrets.intended ?? (await this.#intend(proposed));
     if (hasMoved()) return 'replaced';
-    const key = secrets.keyOf(secret);
-    if (!wasRetired) current.announceRevocation((peer) => voucherOf(key, peer));
-    // An earlier request has done it, at a time that this tab does not know.
-    const stored = secrets.move(secret, wasRetired ? (secrets.record.intendedAt ?? 0) : serverClock.now());
-    this.moveAlone(secret);
-    await stored;
+    await this.#transition({ kind: 'revoked', secret, wasRetired });
     return 'taken';
   }
 
@@ -231,7 +294,7 @@ export class RevokingTransport extends RotatingTransport<LinkTransport> {
     const secrets = this.#secrets;
     const keeper = this.current.keeperRequests;
     if (keeper === undefined || keeper.state === 'none') return 'taken';
-    const intend = async (): Promise<string> => admissionOf(await secrets.intend(proposed));
+    const intend = async (): Promise<string> => admissionOf(await this.#intend(proposed));
     if (keeper.hasRoom === undefined) return this.#askEarlierKeeper(intend);
     const outcome = await keeper.tell([secrets.keyOf()], async () => ({
       ...secrets.named,

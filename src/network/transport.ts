@@ -28,7 +28,7 @@ import type { PeerLink } from './links/peer-link.ts';
 import { Roster } from './links/roster.ts';
 import { followPage } from './page-events.ts';
 import { Rendezvous, type RendezvousOptions } from './rendezvous.ts';
-import type { SecretTransport } from './rotating-transport.ts';
+import type { RevocableTransport } from './revoking-transport.ts';
 import { SignalExchange } from './signal-exchange.ts';
 import type { KeeperRequests } from './signaling/keeper-requests.ts';
 import { KeeperDialer } from './socket/keeper-dialer.ts';
@@ -52,7 +52,7 @@ interface Running {
 /** In ms. The time that a link to the keeper gets on a slow connection ([KEEP-16]). */
 const connectingMs = 4000;
 
-export class LinkTransport implements SecretTransport {
+export class LinkTransport implements RevocableTransport {
   readonly #options: TransportOptions;
   readonly #roster = new Roster();
   readonly #links = new LinkTable(this.#roster);
@@ -379,7 +379,6 @@ export class LinkTransport implements SecretTransport {
     this.#links.get(peer)?.sendPayload(payload);
   }
 
-  /** Makes the links that a group does without. Returns whether all are open. */
   linkGroup(): boolean {
     if (!this.#links.isSparse) return true;
     const peers = [...new Set([...this.#links.routes.keys(), ...this.#roster.room.keys()])];
