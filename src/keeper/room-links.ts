@@ -7,9 +7,10 @@
  */
 import type { IncomingLink } from '../../signaling-server/keeper-port.ts';
 import { sleep } from '../async/sleep.ts';
+import type { ConnectionEvents } from '../network/links/connection.ts';
 import { timings } from '../network/links/link-state.ts';
 import { HelloExchange, type ProvenSocket } from '../network/socket/hello.ts';
-import type { Callee, ConnectionEvents } from '../network/webrtc/connection.ts';
+import type { Callee } from '../network/webrtc/connection.ts';
 import { createKeyPair } from '../secret/key-pair.ts';
 import type { KeyPair } from '../secret/noise.ts';
 import { toBase64Url } from '../wire/base64-url.ts';

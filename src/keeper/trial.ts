@@ -1,5 +1,7 @@
 /** The keeper's end of a socket link from `tabring check` ([SIG-18]). Any client can begin such a trial, so they are few and short. */
-import type { Callee, Connection, ConnectionEvents } from '../network/webrtc/connection.ts';
+
+import type { Connection, ConnectionEvents } from '../network/links/connection.ts';
+import type { Callee } from '../network/webrtc/connection.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { openGate } from '../secret/open-gate.ts';
 

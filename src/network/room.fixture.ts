@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../core/ids.ts';
 import type { PeerName } from '../signaling/protocol.ts';
-import type { Connection, ConnectionEvents, MakeConnection } from './webrtc/connection.ts';
+import type { Connection, ConnectionEvents, MakeConnection } from './links/connection.ts';
 
 /** Milliseconds of each step: to the signaling server, from it, or over a link. */
 const stepMs = 10;

@@ -3,9 +3,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { gateOf } from '../secret/gate.fixture.ts';
 import { keysOf } from '../secret/keys.ts';
 import { parseClientMessage } from '../signaling/client-messages.ts';
+import type { Connection, ConnectionEvents } from './links/connection.ts';
 import { FakeChannel } from './signaling/channel.fixture.ts';
 import { LinkTransport } from './transport.ts';
-import type { Connection, ConnectionEvents } from './webrtc/connection.ts';
 
 /** Each connection that is set up is a link at once. */
 vi.mock('./webrtc/connection.ts', () => ({

@@ -19,6 +19,7 @@ import { newSecretPayload } from '../secret/rotation.ts';
 import type { PeerName } from '../signaling/protocol.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
 import { channelConnections } from './links/channel-connection.ts';
+import type { MakeConnection } from './links/connection.ts';
 import { mayStart, resumeQueued } from './links/dial-queue.ts';
 import { LinkCuts } from './links/link-cuts.ts';
 import { lineagePayload, revokedPayload } from './links/link-payloads.ts';
@@ -32,7 +33,7 @@ import type { RevocableTransport } from './revoking-transport.ts';
 import { SignalExchange } from './signal-exchange.ts';
 import type { KeeperRequests } from './signaling/keeper-requests.ts';
 import { KeeperDialer } from './socket/keeper-dialer.ts';
-import { connectionsOf, type MakeConnection } from './webrtc/connection.ts';
+import { connectionsOf } from './webrtc/connection.ts';
 import { Connectivity, type IceOptions } from './webrtc/connectivity.ts';
 import { WithoutWebRtc } from './without-webrtc.ts';
 

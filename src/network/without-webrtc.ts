@@ -6,8 +6,9 @@ import { UnsupportedError } from '../api/errors.ts';
 import type { KeeperState } from '../api/ports.ts';
 import type { Gate } from '../secret/open-gate.ts';
 import { channelConnections } from './links/channel-connection.ts';
+import type { MakeConnection } from './links/connection.ts';
 import type { Roster } from './links/roster.ts';
-import { type MakeConnection, webRtcConnections } from './webrtc/connection.ts';
+import { webRtcConnections } from './webrtc/connection.ts';
 
 const ofPage =
   'This browser has no WebRTC, and no server keeps this room, so this tab cannot reach other devices. If the device is in Lockdown Mode, ' +

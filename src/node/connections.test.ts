@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
+import type { Connection, ConnectionEvents } from '../network/links/connection.ts';
 import { parseSteps } from '../network/signaling/negotiation-steps.ts';
-import { type Connection, type ConnectionEvents, connectionsOf } from '../network/webrtc/connection.ts';
+import { connectionsOf } from '../network/webrtc/connection.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { openGate } from '../secret/open-gate.ts';
 import type { NodeIceConfig } from './ice-config.ts';

@@ -4,7 +4,6 @@
  */
 import type { Calls } from '../calls.ts';
 import type { NodeId } from '../ids.ts';
-import type { Lines } from '../line/lines.ts';
 import type { Outbox } from '../outbox.ts';
 import type { Random } from '../random.ts';
 import type { Slices } from '../slices.ts';
@@ -14,6 +13,7 @@ import type { Clocks } from './clocks.ts';
 import type { Disk } from './disk.ts';
 import type { Facts } from './facts.ts';
 import type { Inventory } from './inventory.ts';
+import type { LineProgress } from './line-progress.ts';
 import type { Placement } from './placement.ts';
 import type { Reach } from './reach.ts';
 import type { Storing } from './storing.ts';
@@ -61,7 +61,7 @@ export interface SharedParts {
     bringsKeysOf(peer: NodeId): boolean;
     isBehindHub(peer: NodeId): boolean;
   };
-  readonly lines: Pick<Lines, 'isOverdue' | 'carried' | 'answerInTurn'>;
+  readonly lines: LineProgress;
   readonly rest: {
     defers(peer: NodeId): boolean;
     readonly defersAll: boolean;

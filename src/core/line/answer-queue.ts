@@ -5,6 +5,8 @@
  * The invariant: an answer waits only for earlier answers to the same reader, so a slow reader holds up no other.
  * Tests: src/files/slow-lines.test.ts.
  */
+
+import type { LongAnswer } from '../capabilities/line-progress.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 
@@ -12,14 +14,6 @@ import { limits } from '../limits.ts';
 const LEAST_BYTES = 524_288;
 /** Several windows of the shortest long answers. Further requests are dropped, and time out at their reader. */
 const WAITING_MAX = 256;
-
-export interface LongAnswer {
-  /** That of the request. */
-  readonly id: number;
-  readonly bytes: number;
-  /** Reads the values and sends them in the bulk lane. Calls `sent` in the step in which they leave. */
-  send(sent: () => void): void;
-}
 
 interface Reader {
   readonly waiting: LongAnswer[];

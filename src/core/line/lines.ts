@@ -6,12 +6,13 @@
  * Scenarios: sim/scenarios/slow-links.test.ts. docs/decisions/slow-lines.md has the reasons.
  */
 import type { Calls } from '../calls.ts';
+import type { LineProgress, LongAnswer, Wait } from '../capabilities/line-progress.ts';
 import type { Times } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import { limits, SLOWEST } from '../limits.ts';
 import type { Message, MessageOf } from '../message.ts';
 import type { Send } from '../ready.ts';
-import { AnswerQueue, type LongAnswer } from './answer-queue.ts';
+import { AnswerQueue } from './answer-queue.ts';
 import { CarriedValues } from './carried-values.ts';
 import { lengthOf } from './contents.ts';
 import { Line, SHORT_BYTES } from './line.ts';
@@ -32,19 +33,7 @@ interface Parts {
   knowsLines(peer: NodeId): boolean;
 }
 
-/** A wait for the answer of a peer. */
-export interface Wait {
-  /** That of the question, if it may be long. */
-  readonly id?: number;
-  /** When the answer is due on a link that carries nothing else. */
-  readonly dueAt: number;
-  /** The most that question and answer are expected to have. */
-  readonly bytes?: number;
-  /** Whether the answer is short, and so waits behind no other message. */
-  readonly isAck?: boolean;
-}
-
-export class Lines {
+export class Lines implements LineProgress {
   readonly carried: CarriedValues;
   readonly #parts: Parts;
   readonly #lines = new Map<NodeId, Line>();

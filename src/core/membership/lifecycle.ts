@@ -17,10 +17,15 @@
 import { backoff } from '../backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { type Crowd, sizeOf, spareMembers } from '../crowd/crowd.ts';
-import type { Gateways } from '../crowd/gateways.ts';
-import type { VisitorStatus } from '../message.ts';
+import type { GatewayLoad, VisitorStatus } from '../message.ts';
 import { type Fact, hasRoomFor, type MembershipHistory } from '../ring/history.ts';
 import type { Membership } from './membership.ts';
+
+/** What a visitor in a crowd hears from its gateways (crowd/gateways.ts). */
+interface GatewayNews {
+  takeCall(): boolean;
+  loads(): readonly GatewayLoad[];
+}
 
 /** Only this part sets `leaves`. */
 type Env = Needs<'out' | 'timers' | 'random' | 'clocks' | 'placement' | 'reach' | 'group'> & { leaves: boolean };
@@ -54,7 +59,7 @@ export class Lifecycle {
   readonly #env: Env;
   readonly #membership: Membership;
   readonly #crowd: Crowd;
-  readonly #gateways: Gateways;
+  readonly #gateways: GatewayNews;
   #phase: Phase = { kind: 'outside' };
   /** Whether its disk knew no ring. */
   #isNew = true;
@@ -78,7 +83,7 @@ export class Lifecycle {
   /** Whether this node is a member because it has founded a ring. */
   #hasFounded = false;
 
-  constructor(env: Env, membership: Membership, crowd: Crowd, gateways: Gateways) {
+  constructor(env: Env, membership: Membership, crowd: Crowd, gateways: GatewayNews) {
     this.#env = env;
     this.#membership = membership;
     this.#crowd = crowd;

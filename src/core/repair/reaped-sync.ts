@@ -9,9 +9,9 @@
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/old-rooms.test.ts.
  */
 import { backoff } from '../backoff.ts';
+import type { Wait } from '../capabilities/line-progress.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
-import type { Wait } from '../line/lines.ts';
 import type { MessageOf } from '../message.ts';
 import { shardOf } from '../replica/reaped-set.ts';
 import type { Replica } from '../replica/replica.ts';

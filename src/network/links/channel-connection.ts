@@ -11,7 +11,7 @@
 import type { KnownLink } from '../../api/ports.ts';
 import { createSecret } from '../../secret/keys.ts';
 import type { SignalStep } from '../signaling/negotiation-steps.ts';
-import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from '../webrtc/connection.ts';
+import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from './connection.ts';
 import { healing, isPayload } from './link-payloads.ts';
 
 type Parcel = readonly [kind: 'message' | 'payload', bytes: Uint8Array];

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, vi } from 'vitest';
 import type { KnownLink } from '../../api/ports.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
-import type { Connection, ConnectionEvents } from '../webrtc/connection.ts';
+import type { Connection, ConnectionEvents } from './connection.ts';
 import type { Path } from './link-state.ts';
 import { PeerLink } from './peer-link.ts';
 

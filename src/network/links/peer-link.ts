@@ -25,7 +25,7 @@ import type { NodeId } from '../../core/ids.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
 import { decodeGreeting } from '../../wire/greeting.ts';
 import { parseSteps } from '../signaling/negotiation-steps.ts';
-import type { CloseReason, Connection, ConnectionEvents } from '../webrtc/connection.ts';
+import type { CloseReason, Connection, ConnectionEvents } from './connection.ts';
 import { LinkAttempts } from './link-attempts.ts';
 import { freezing, isPayload, ping } from './link-payloads.ts';
 import { type Connecting, isDirect, type LinkHost, type Path, type PeerLinkState, timings } from './link-state.ts';

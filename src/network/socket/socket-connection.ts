@@ -3,10 +3,10 @@
  * the start. The invariant: `closed` is reported at most once, and nothing after it or after `close()` was called.
  */
 import type { KnownLink, Lane } from '../../api/ports.ts';
+import type { CloseReason, Connection, ConnectionEvents } from '../links/connection.ts';
 import { FrameStream } from '../links/frame-stream.ts';
 import { goodbye, isPayload, sleeping } from '../links/link-payloads.ts';
 import { paceOfKeeper, paceOfTcp } from '../links/send-window.ts';
-import type { CloseReason, Connection, ConnectionEvents } from '../webrtc/connection.ts';
 import type { ProvenSocket } from './hello.ts';
 import { SilenceTimer } from './silence-timer.ts';
 

@@ -3,7 +3,8 @@ import { gateOf } from '../../secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../../secret/keys.ts';
 import type { Gate } from '../../secret/open-gate.ts';
 import { FrameWriter } from '../../wire/frames.ts';
-import { type Connection, webRtcConnections } from './connection.ts';
+import type { Connection } from '../links/connection.ts';
+import { webRtcConnections } from './connection.ts';
 
 /** Replaces simple-peer. The other end gets each message at once, in order. */
 const { FakePeer } = vi.hoisted(() => {

@@ -10,39 +10,12 @@ import type { KnownLink, Lane } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { LinkProof } from '../../secret/link-proof.ts';
 import type { Gate } from '../../secret/open-gate.ts';
-import type { PeerName } from '../../signaling/protocol.ts';
-import { FrameStream, type StreamEvents, type StreamFailure } from '../links/frame-stream.ts';
+import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from '../links/connection.ts';
+import { FrameStream } from '../links/frame-stream.ts';
 import { knowsMarks } from '../links/link-payloads.ts';
 import { paceOfSctp } from '../links/send-window.ts';
 import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import { DataPeer, type DataPeerOptions } from './data-peer.ts';
-
-/** `refused`: the other end has closed a socket link before its first frame. */
-export type CloseReason = StreamFailure | 'ended' | 'refused';
-
-export interface ConnectionEvents extends StreamEvents {
-  /** An offer, an answer or a candidate, for `signal` at the other end. */
-  signal(step: unknown): void;
-  open(): void;
-  /** As in `TransportHandlers`. */
-  asleep?(isAsleep: boolean): void;
-  closed(why: CloseReason): void;
-}
-
-export interface Connection {
-  /** Takes the steps of the other side's `signal` event. The same ones may come twice. */
-  signal(steps: readonly SignalStep[]): void;
-  send(message: Uint8Array, lane: Lane): void;
-  /** Queues a link-level payload. */
-  sendPayload(payload: Uint8Array): void;
-  /** Finds out now whether the connection still works. If not, it reports `interrupted`. */
-  check?(): void;
-  /** Drops frames in this direction, or both, from now on. Undefined ends that. */
-  cut(direction: KnownLink['cut']): void;
-  close(): void;
-}
-
-export type MakeConnection = (initiator: boolean, events: ConnectionEvents, peer: PeerName) => Connection;
 
 /** The most bytes in the channel's own buffer. With a peer that answers no marks, only this keeps small messages from waiting long. */
 const bufferBytes = { withWindow: 262_144, without: 32_768 };
