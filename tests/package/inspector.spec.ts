@@ -4,8 +4,11 @@ import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { build } from 'esbuild';
 import { problemsOf } from '../../e2e/support/accessibility.ts';
-import type { Collection } from '../../src/index.ts';
+import { skip } from '../../e2e/support/fixtures.ts';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { type Collection, createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
+import { packedCommand } from './board.ts';
 import { run } from './empty.ts';
 import { project, root } from './pack.ts';
 import { asPhone } from './phone.ts';
@@ -13,7 +16,7 @@ import { serveFolder } from './serve.ts';
 
 declare global {
   /** Of app/inspector.js. */
-  var inspectedTodos: Collection<{ title: string }>;
+  var inspectedTodos: Collection<{ title: string; done?: boolean }>;
   var unmount: () => void;
 }
 
@@ -22,6 +25,7 @@ const markup = '<img src=x onerror=alert(1)>';
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const launcher = (page: Page) => page.getByRole('button', { name: /^Tabring inspector/ });
 const status = (page: Page) => page.getByTestId('inspector-status');
+const tableRows = (page: Page) => page.getByTestId('keys').locator('tbody').getByRole('row');
 
 const keysOf = ({ store }: RingTab): Promise<string[]> =>
   store.evaluate(async (store) => {
@@ -54,7 +58,10 @@ const surroundingsOf = (page: Page) =>
     symbols: Object.getOwnPropertyNames(Symbol),
     markup: document.documentElement.outerHTML,
     sheets: document.adoptedStyleSheets.length,
-    storage: [Object.keys(localStorage), Object.keys(sessionStorage)],
+    storage: [
+      Object.keys(localStorage),
+      Object.keys(sessionStorage).filter((name) => !name.startsWith('tabring-inspector/')),
+    ],
     violations: Reflect.get(globalThis, 'violations'),
   }));
 
@@ -68,12 +75,23 @@ test('[INSP-1] under a strict policy, the floating panel shows any value as text
   const { page } = one;
   await putText(other, markup, markup);
   await other.store.evaluate((store) => store.put('binary', new Uint8Array(200_000).fill(255)));
-  await other.page.evaluate(() => inspectedTodos.set('1', { title: 'tea' }));
+  await other.page.evaluate((title) => inspectedTodos.set('1', { title }), markup);
   const before = await surroundingsOf(page);
   expect(await page.evaluate(() => customElements.get('tabring-frame'))).toBeUndefined();
 
   await launcher(page).click();
   await expect(status(page)).toContainText('2 tabs');
+  await test.step('an item is a row of its table, and an edit of it reaches the other tab', async () => {
+    await tableRows(page).getByText(markup).click();
+    await expect(page.getByTestId('fields')).toContainText(markup);
+    await button(page, 'Edit').click();
+    await page.getByLabel('The item as JSON').fill('{"title": "tea"}');
+    await button(page, 'Save').click();
+    await expect.poll(() => other.page.evaluate(() => inspectedTodos.get('1'))).toEqual({ title: 'tea' });
+    await button(page, 'Back').click();
+  });
+
+  await button(page, 'All keys').click();
   const rows = page.getByTestId('keys').getByRole('listitem');
   await expect(rows.locator('.what')).toHaveText([`${markup} ${markup}`, 'binary 200 kB', 'todo/1 {"title": "tea"}']);
   await expect(rows.first()).toHaveCSS('text-transform', 'none');
@@ -85,7 +103,7 @@ test('[INSP-1] under a strict policy, the floating panel shows any value as text
 
   await test.step('offline, the tab also cuts off a tab that joins; online, one sibling is kept', async () => {
     await button(page, 'Go offline').click();
-    await expect(launcher(page)).toHaveText('Tabring inspector: cut off');
+    await expect(launcher(page)).toHaveText('Tabring inspector: offline');
     await ring.open(1, { url });
     await expect.poll(() => cutLinksOf(one)).toBe(2);
     expect((await putText(one, markup, 'written offline')).acks).toEqual([one.id]);
@@ -135,7 +153,7 @@ test('[INSP-1] under a strict policy, the floating panel shows any value as text
   });
 });
 
-test('[INSP-4] among 10,000 keys, the panel opens with the unsynced ones, and says where each key is', async ({
+test('[INSP-4] among 10,000 keys, the list begins with the unsynced ones, and says where each key is', async ({
   ring,
 }) => {
   await using served = await serveFolder(project());
@@ -147,13 +165,14 @@ test('[INSP-4] among 10,000 keys, the panel opens with the unsynced ones, and sa
     for await (const outcome of store.putMany(entries)) if (outcome.status === 'rejected') throw outcome.reason;
   });
   await launcher(page).click();
+  await button(page, 'All keys').click();
   const summary = page.getByTestId('unsynced-keys');
   const rows = page.getByTestId('keys').getByRole('listitem');
   const devices = page.getByTestId('devices').getByRole('listitem');
   await expect(summary).toHaveText('All changes of this device are also on another one.');
-  await expect(rows).toHaveCount(6);
+  await expect(rows).toHaveCount(20);
   await expect(rows.first().locator('.node')).toHaveCount(2);
-  await expect(devices).toHaveText([/this device/, /connected/]);
+  await expect(devices).toHaveText([/this device/, /connected directly/]);
 
   await other.page.close();
   await expect(devices.last()).toContainText('last seen less than a minute ago');
@@ -162,7 +181,7 @@ test('[INSP-4] among 10,000 keys, the panel opens with the unsynced ones, and sa
     store.delete('key/7', await store.get('key/7').then(({ context }) => ({ context }))),
   );
   const expectAlone = async () => {
-    await expect(summary).toHaveText('Only on this device: 2 keys');
+    await expect(summary).toHaveText(/Only on this device: 2 keys\s*No other device is online/);
     await expect(rows.nth(0)).toHaveText(/key\/7\s+a deletion\s+not synced.*\(you\)\s*$/s);
     await expect(rows.nth(1)).toHaveText(/tea\s+green\s+not synced.*\(you\)\s*$/s);
     await expect(rows.nth(2)).toHaveText(/key\/0\s+A\s+\w+ \d+ \(you\)\s+and another device/);
@@ -170,7 +189,6 @@ test('[INSP-4] among 10,000 keys, the panel opens with the unsynced ones, and sa
   };
   await expectAlone();
   await page.reload();
-  await launcher(page).click();
   await expectAlone();
   expect(await problemsOf(page)).toEqual([]);
 });
@@ -234,6 +252,8 @@ test('[INSP-6] a file and a document are one row each, a value is whole, and the
   const upload = page.getByRole('progressbar', { name: 'Sending receipt.jpg' });
   await expect(upload).toHaveAttribute('max', '600000');
   await launcher(page).click();
+  await expect(tableRows(page)).toHaveText([/recipes\/tea\s+tea tea/]);
+  await button(page, 'All keys').click();
   const rows = page.getByTestId('keys').getByRole('listitem');
   await expect(rows.locator('.what')).toHaveText([
     `note ${note}`,
@@ -250,9 +270,118 @@ test('[INSP-6] a file and a document are one row each, a value is whole, and the
   await rows.filter({ hasText: 'novel' }).getByRole('button').click();
   await button(page, 'Show more').click();
   await expect(page.getByTestId('versions')).toContainText('The end.');
-  await button(page, 'All keys').click();
+  await button(page, 'Back').click();
   await rows.filter({ hasText: 'recipes' }).getByRole('button').click();
-  await expect(rows.first()).toContainText('yjs/recipes%2Ftea/');
+  await expect(page.getByTestId('fields')).toContainText('tea tea tea');
+  await expect(page.getByTestId('holders').locator('.node')).toHaveCount(2);
+});
+
+test('[INSP-8] a table of 20,000 items renders few rows, sorts, searches, and works by keyboard', async ({ ring }) => {
+  await using served = await serveFolder(project());
+  const [{ page, store }] = await ring.open(1, { url: `${served.url}/inspector.html#many` });
+  await store.evaluate(async (store) => {
+    const entryAt = (at: number) => [`todo/${at}`, new TextEncoder().encode(`{"title": "Cup ${at}"}`)] as const;
+    for await (const outcome of store.putMany(Array.from({ length: 20_000 }, (_, at) => entryAt(at))))
+      if (outcome.status === 'rejected') throw outcome.reason;
+  });
+  await launcher(page).press('Enter');
+  const [count, rows, focused] = [page.getByTestId('row-count'), tableRows(page), page.locator('tr:focus-within')];
+  await expect(count).toHaveText('20,000 items');
+  await button(page, 'title').press('Enter');
+  await expect(rows.nth(2)).toHaveText(/Cup 2\s*$/);
+  expect(await rows.count()).toBeLessThan(40);
+  for (const [key, title] of [
+    ['Tab', 'Cup 0'],
+    ['End', 'Cup 19999'],
+    ['ArrowUp', 'Cup 19998'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(focused).toContainText(title);
+  }
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: 'todo/19998' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(focused).toContainText('Cup 19998');
+
+  await page.getByRole('searchbox').fill('cup 12345');
+  await expect(count).toHaveText('1 of 20,000 items');
+  expect(await problemsOf(page)).toEqual([]);
+  await rows.getByRole('button').press('Enter');
+  for (const name of ['Delete', 'Yes, delete', 'Back']) await button(page, name).press('Enter');
+  await expect(count).toHaveText('0 of 19,999 items');
+});
+
+test('[INSP-9] [INSP-10] [INSP-11] in a kept room, the inspector explains an offline edit, its conflict, a photo and a path', async ({
+  ring,
+}) => {
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  const rooms = await mkdtemp(join(project(), 'rooms-'));
+  await using served = await packedCommand(node).serve([
+    '--static',
+    await bundled('inspector-of-kept-room.js'),
+    '--keep',
+    rooms,
+  ]);
+  const url = `${served.url}/#${createSealedSecret()}`;
+  const visit = async () => (await ring.openIn(await ring.newContext(), { url })).page;
+  const [page, other, third] = [await visit(), await visit(), await visit()];
+  const titleIn = (page: Page) => page.evaluate(() => inspectedTodos.get('1')?.title);
+  const fields = page.getByTestId('fields');
+  await other.evaluate('addTodoWithPhoto()');
+  await launcher(page).click();
+  await expect(status(page)).toHaveText('3 tabs and the keeper connected');
+  await page.getByRole('searchbox').fill('tea');
+  await tableRows(page).click();
+
+  await test.step('a photo is fetched only at a press', async () => {
+    await expect(fields.getByTestId('holders')).toContainText('Keeper');
+    await expect(fields.getByTestId('holders')).not.toContainText('(you)');
+    await page.getByRole('button', { name: 'Load the image' }).click();
+    await expect(fields.getByRole('img')).toHaveJSProperty('naturalWidth', 64);
+    await expect(fields.getByTestId('holders')).toContainText('(you)');
+  });
+
+  await test.step('the view and the cut survive a reload, also before the inspector has loaded', async () => {
+    await button(page, 'Go offline').click();
+    await page.evaluate(() => inspectedTodos.patch('1', { title: 'green tea', done: true }));
+    await other.evaluate(() => inspectedTodos.patch('1', { title: 'black tea' }));
+    await page.evaluate(() => sessionStorage.setItem('mountsLate', 'true'));
+    await page.reload();
+    await page.waitForFunction(`globalThis.tabring?.view().links.filter(({ state }) => state === 'cut').length === 3`);
+    await page.evaluate('mount()');
+    await expect(page.getByTestId('why-unsynced')).toContainText('The inspector keeps this tab offline');
+    expect([await titleIn(page), await other.evaluate(() => inspectedTodos.get('1')?.done)]).toEqual([
+      'green tea',
+      undefined,
+    ]);
+    await button(page, 'Go online').click();
+    await expect(fields).toContainText(
+      /won\s+"black tea"\s+another tab.*lost\s+"green tea"\s+this tab.*later timestamp/s,
+    );
+    await expect(page.getByTestId('clock')).toContainText('#');
+    expect(await problemsOf(page)).toEqual([]);
+  });
+
+  await test.step('a write goes through the keeper, and no link is a fault', async () => {
+    await expect(status(page)).toHaveText('3 tabs and the keeper connected');
+    await button(page, 'Links').click();
+    await expect(page.getByTestId('links-summary')).toContainText('hear each other');
+    await button(page, 'Write').click();
+    await page.evaluate(() => inspectedTodos.patch('1', { title: 'mint tea' }));
+    await expect(page.getByTestId('life').getByText('Sent to').first()).toContainText('(through Keeper)');
+    await third.close();
+    await button(page, 'Links').click();
+    await expect(page.getByTestId('devices')).toContainText('not reached');
+    await expect(page.getByTestId('links').locator('td[data-state]')).toHaveText(
+      Array(6).fill(/direct|through the server/),
+    );
+    await button(page, 'Tabs').click();
+    await expect(page.getByRole('row', { name: 'Keeper' })).toContainText('every key');
+  });
+
+  for (const name of ['Data', 'Back']) await button(page, name).click();
+  await expect(page.getByRole('searchbox')).toHaveValue('tea');
 });
 
 test("[INSP-7] the inspector's button covers no button of a bar, or of a list that fills a phone", async ({ page }) => {

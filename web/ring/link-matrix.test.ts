@@ -73,3 +73,15 @@ test('a node misses the members that do not answer it, unless they are out', () 
   );
   expect(missedBy(digested)).toEqual(['suspect', 'unreachable']);
 });
+
+test('[INSP-10] tabs that reach each other through the keeper are relayed, and only those', () => {
+  const noLink = { to: 'closed', from: 'closed' } as const;
+  const gone = open('gone', { ...noLink, status: 'unreachable' });
+  const digests = new Map([
+    digest('a', [open('keeper'), open('b', noLink), open('c', noLink), gone]),
+    digest('keeper', [open('a'), open('b'), open('c'), gone]),
+  ]);
+  const state = (from: string, to: string) => cellOf(from, to, digests, 1000, 'keeper').state;
+  expect([state('a', 'keeper'), state('a', 'b'), state('b', 'c')]).toEqual(['open', 'relayed', 'relayed']);
+  expect([state('a', 'gone'), state('b', 'gone')]).toEqual(['closed', 'unknown']);
+});

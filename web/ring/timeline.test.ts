@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../src/index.ts';
 import { nameMembers } from '../animals.ts';
 import { traceOfPut } from '../fixtures/fixture-trace.ts';
-import { lastTimeline } from './timeline.ts';
+import { lastTimeline, writesIn } from './timeline.ts';
 
 const self = 'selfselfself';
 const a = 'aaaaaaaaaaaa';
@@ -102,4 +102,28 @@ test('the last write counts, of this tab or of another, and of this key alone', 
   const repair = { ...other, reason: 'sync' as const };
   expect(lastTimeline([...put(1), repair], 'k', names)?.seq).toBe(100);
   expect(lastTimeline(put(), 'another', names)).toBeUndefined();
+});
+
+test('[INSP-10] a relayed copy and its answer fly through the relay', () => {
+  const events = put().map((event) => (event.to === b || event.from === b ? { ...event, via: a } : event));
+  const { steps = [], flights = [] } = lastTimeline(events, 'k', names) ?? {};
+  expect(steps.at(-1)?.text).toBe(`${name(b)} (through ${name(a)}) has it on disk`);
+  expect(flights.slice(2).map(({ from, to }) => [from, to])).toEqual([
+    [self, a],
+    [a, b],
+    [b, a],
+    [a, self],
+  ]);
+});
+
+test('[INSP-10] a push is a write only if it has brought the version', () => {
+  const own = put().map((event) => ({ ...event, dots: ['x:1'] }));
+  const pushed = (dot: string): TraceEvent[] =>
+    own.slice(0, 1).flatMap((event) => [
+      { ...event, request: undefined, seq: 900, kind: 'received', name: 'prefix-changed', from: a, dots: [dot] },
+      { ...event, request: undefined, seq: 901, kind: 'committed', name: 'write', dots: [dot] },
+    ]);
+  expect(writesIn([...own, ...pushed('x:1')])).toHaveLength(1);
+  const steps = lastTimeline([...own, ...pushed('y:1')], 'k', names)?.steps.map(({ text }) => text);
+  expect(steps).toEqual([`${name(a)} sends a new version`, 'It is on the disk of this tab']);
 });

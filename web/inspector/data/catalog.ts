@@ -31,13 +31,16 @@ const prefixOf = (key: string): string =>
   key.startsWith(allRecords) ? allRecords : key.slice(0, key.indexOf('/') + 1);
 const isOfApplication = (prefix: string): boolean => !/^($|yjs\/|tabring\.|~control\/)/.test(prefix);
 
+type Host = Pick<ReactiveControllerHost, 'addController' | 'requestUpdate'>;
+type Session = Pick<Inspected, 'store' | 'view' | 'embedded'>;
+
 export class Catalog implements ReactiveController {
-  readonly #host: ReactiveControllerHost;
+  readonly #host: Host;
   #found = { at: 0, news: '', prefixes: new Set<string>() };
   #source: Source | undefined;
   #watching = new AbortController();
 
-  constructor(host: ReactiveControllerHost) {
+  constructor(host: Host) {
     this.#host = host;
     host.addController(this);
   }
@@ -47,7 +50,7 @@ export class Catalog implements ReactiveController {
   }
 
   /** The page's collections, then the documents and files, then the other prefixes of which this node stores keys. */
-  tables({ store, view }: Inspected): Table[] {
+  tables({ store, view }: Session): Table[] {
     const open = new Map(Array.from(attachmentsOf(store)?.collections() ?? [], (each) => [each.prefix, each]));
     const taken = [...open.keys()];
     const news = [view.keys, ...taken].join();
@@ -70,7 +73,7 @@ export class Catalog implements ReactiveController {
   }
 
   /** Ends the source of any other table. */
-  open(table: Table | undefined, { store, embedded }: Inspected): Source | undefined {
+  open(table: Table | undefined, { store, embedded }: Session): Source | undefined {
     const isSame = this.#source?.prefix === table?.prefix && this.#source?.collection === table?.collection;
     if (!embedded || embedded.hidden.aborted || (isSame && !this.#watching.signal.aborted)) return this.#source;
     this.#watching.abort();

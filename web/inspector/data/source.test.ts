@@ -1,0 +1,97 @@
+import * as v from 'valibot';
+import { expect, test, vi } from 'vitest';
+import { openCollection, type Store } from '../../../src/index.ts';
+import { attachmentsOf } from '../../../src/store/extensions/attachments.ts';
+import { heal, isolate, nobody, ring, until, within } from '../../../src/store/store.fixture.ts';
+import { Catalog } from './catalog.ts';
+import { historyOf } from './reasons.ts';
+import { saveEdit } from './save-edit.ts';
+import { CollectionSource } from './source.ts';
+
+const schema = v.object({
+  title: v.string(),
+  note: v.optional(v.string()),
+  price: v.pipe(
+    v.number(),
+    v.transform((cents) => cents / 100),
+  ),
+});
+
+async function cardsOf(store: Store<unknown>) {
+  const cards = await within(openCollection(store, 'card/', { schema, onError: () => undefined }));
+  const [open = nobody()] = attachmentsOf(store)?.collections() ?? [];
+  return { cards, open, source: new CollectionSource(open) };
+}
+
+async function twoDevices() {
+  const { opened } = await ring(2);
+  const [store = nobody(), far = nobody()] = opened;
+  const [here, { cards: there }] = [await cardsOf(store), await cardsOf(far)];
+  await within(here.cards.set('1', { title: 'tea', note: 'hot', price: 250 }));
+  await until(() => there.get('1') !== undefined);
+  return { ...here, opened, store, there };
+}
+
+test('[INSP-9] a row is the merged output of the schema, and names the value that has lost', async () => {
+  const { opened, store, cards, there, source } = await twoDevices();
+  isolate(opened, store);
+  await within(cards.patch('1', { title: 'green', price: 300 }));
+  await vi.advanceTimersByTimeAsync(1000);
+  await within(there.patch('1', { title: 'black' }));
+  heal(opened);
+  await until(() => cards.get('1')?.title === 'black');
+  const [row = nobody()] = source.rows();
+  expect(row.fields).toEqual({ title: 'black', note: 'hot', price: 3 });
+  expect(historyOf(source.itemOf(row) ?? nobody(), 'title', undefined)).toMatchObject({
+    writes: [{ value: 'black' }, { value: 'green' }],
+    rule: expect.stringContaining('later timestamp'),
+  });
+});
+
+test('[INSP-9] an edit writes only the changed fields, obeys the schema, and can be undone', async () => {
+  const { cards, there, open } = await twoDevices();
+  const before = open.input('1') ?? nobody();
+  const save = (text: string) => within(saveEdit(open, '1', before, text));
+  await within(there.patch('1', { title: 'meanwhile' }));
+  await until(() => cards.get('1')?.title === 'meanwhile');
+  await expect(save('{"title": 3, "price": 250}')).rejects.toThrow('is invalid');
+  await expect(save('[]')).rejects.toThrow('JSON object');
+  await save('{"title": "tea", "price": 400}');
+  expect(cards.get('1')).toEqual({ title: 'meanwhile', price: 4 });
+  await within(cards.undo());
+  expect(cards.get('1')).toEqual({ title: 'meanwhile', note: 'hot', price: 2.5 });
+  await within(cards.delete('1'));
+  await expect(save('{"title": "tea", "price": 400}')).rejects.toThrow('deleted meanwhile');
+});
+
+test('[INSP-9] an invalid item is a row with its reason, and an edit repairs it', async () => {
+  const { store, cards, open, source } = await twoDevices();
+  await within(store.bytes.put('card/2', new TextEncoder().encode('no JSON')));
+  await until(() => source.rows().length === 2);
+  expect(source.rows()[0]).toMatchObject({ id: '2', problem: expect.stringContaining('no JSON object') });
+  await within(saveEdit(open, '2', {}, '{"title": "milk", "price": 100}'));
+  expect(cards.get('2')).toEqual({ title: 'milk', price: 1 });
+});
+
+test('[INSP-2] a closed collection stays a table, which is watched only while the inspector is shown', async () => {
+  const { store, cards, there } = await twoDevices();
+  await within(cards.close());
+  const catalog = new Catalog({ addController: () => undefined, requestUpdate: () => undefined });
+  const show = ({ signal }: AbortController) => {
+    const session = { store, view: store.view(), embedded: { roomFaults: false, hidden: signal } };
+    const source = catalog.open(catalog.tables(session)[0], session);
+    return () =>
+      source
+        ?.rows()
+        .map(({ id }) => id)
+        .join();
+  };
+  const showing = new AbortController();
+  const ids = show(showing);
+  await until(() => ids() === '1');
+  showing.abort();
+  await within(there.set('2', { title: 'milk', price: 1 }));
+  const idsAgain = show(new AbortController());
+  await until(() => idsAgain() === '1,2');
+  expect(ids()).toBe('1');
+});
