@@ -88,7 +88,7 @@ test('[INSP-1] under a strict policy, the floating panel shows any value as text
     await page.getByLabel('The item as JSON').fill('{"title": "tea"}');
     await button(page, 'Save').click();
     await expect.poll(() => other.page.evaluate(() => inspectedTodos.get('1'))).toEqual({ title: 'tea' });
-    await button(page, 'Back').click();
+    await button(page, 'Back to the list').click();
   });
 
   await button(page, 'All keys').click();
@@ -270,7 +270,7 @@ test('[INSP-6] a file and a document are one row each, a value is whole, and the
   await rows.filter({ hasText: 'novel' }).getByRole('button').click();
   await button(page, 'Show more').click();
   await expect(page.getByTestId('versions')).toContainText('The end.');
-  await button(page, 'Back').click();
+  await button(page, 'Back to the list').click();
   await rows.filter({ hasText: 'recipes' }).getByRole('button').click();
   await expect(page.getByTestId('fields')).toContainText('tea tea tea');
   await expect(page.getByTestId('holders').locator('.node')).toHaveCount(2);
@@ -307,7 +307,7 @@ test('[INSP-8] a table of 20,000 items renders few rows, sorts, searches, and wo
   await expect(count).toHaveText('1 of 20,000 items');
   expect(await problemsOf(page)).toEqual([]);
   await rows.getByRole('button').press('Enter');
-  for (const name of ['Delete', 'Yes, delete', 'Back']) await button(page, name).press('Enter');
+  for (const name of ['Delete', 'Yes, delete', 'Back to the list']) await button(page, name).press('Enter');
   await expect(count).toHaveText('0 of 19,999 items');
 });
 
@@ -380,7 +380,7 @@ test('[INSP-9] [INSP-10] [INSP-11] in a kept room, the inspector explains an off
     await expect(page.getByRole('row', { name: 'Keeper' })).toContainText('every key');
   });
 
-  for (const name of ['Data', 'Back']) await button(page, name).click();
+  for (const name of ['Data', 'Back to the list']) await button(page, name).click();
   await expect(page.getByRole('searchbox')).toHaveValue('tea');
 });
 

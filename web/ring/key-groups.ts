@@ -1,5 +1,6 @@
 /** A file and a Yjs document have many keys, and one row in the list of keys ([INSP-6]). */
 import { msg, str } from '@lit/localize';
+import type { FileReference } from '../../src/files/api.ts';
 import { recordKey } from '../../src/files/keys.ts';
 import { locateFile } from '../../src/files/locate.ts';
 import { recordIn } from '../../src/files/record.ts';
@@ -7,9 +8,12 @@ import type { NodeId, Store } from '../../src/index.ts';
 import { bytes } from '../words.ts';
 import { holdingOf } from './held-versions.ts';
 
-export interface GroupRow {
+interface GroupRow extends Copies {
   readonly name: string;
   readonly text: string;
+}
+
+export interface Copies {
   /** The nodes that have all of it. */
   readonly holders: readonly NodeId[];
   /** The nodes that have a part. */
@@ -42,10 +46,13 @@ async function fileRow(store: Store<unknown>, id: string): Promise<GroupRow | un
   const record = recordIn((await store.bytes.get(recordKey(id))).values);
   if (record === undefined || record.state === 'deleted') return undefined;
   const { name, type, size } = record;
-  const copies = await locateFile(store, { id, name, type, size });
+  const copies = await copiesOfFile(store, { id, name, type, size });
+  return { name: name || id, text: msg(str`file, ${bytes(size)}`), ...copies };
+}
+
+export async function copiesOfFile(store: Store<unknown>, file: FileReference): Promise<Copies> {
+  const copies = await locateFile(store, file);
   return {
-    name: name || id,
-    text: msg(str`file, ${bytes(size)}`),
     holders: copies.filter(({ isWhole }) => isWhole).map(({ node }) => node),
     behind: copies.filter(({ isWhole }) => !isWhole).map(({ node }) => node),
   };

@@ -47,7 +47,7 @@ export class WritePanel extends LitElement {
       h2 { font-size: 0.875rem; color: var(--ink-soft); }
       ol { display: grid; gap: 2px; font-size: 0.875rem; }
       ol li { display: grid; grid-template-columns: 4.2rem minmax(0, 1fr); gap: 10px; padding: 3px 6px; border-radius: 6px; overflow-wrap: anywhere; }
-      ol span { text-align: end; color: var(--ink-soft); }
+      ol span { justify-self: end; white-space: nowrap; color: var(--ink-soft); }
       [aria-current='step'], ul button[aria-pressed='true'] { background: var(--accent-soft); }
       .outcome { font-weight: 650; }
       ul button { justify-content: start; gap: 12px; inline-size: 100%; min-block-size: var(--compact, 44px); padding: 0 6px; border: 0; border-radius: 6px; background: none; font-size: 0.8125rem; font-weight: 400; }

@@ -61,6 +61,8 @@ class DataPanel extends LitElement {
   declare placement: Placement | undefined;
   declare met: number | undefined;
   declare query: Query;
+  /** The focus follows the user into a row and back to it. A view that a reload has restored leaves the focus to the page. */
+  #isFocusDue = false;
   readonly #catalog = new Catalog(this);
   readonly #sorted = memoized((rows: readonly Row[], sortBy: string, isDescending: boolean) =>
     sorted(rows, { sortBy, isDescending }),
@@ -87,6 +89,16 @@ class DataPanel extends LitElement {
     `,
   ];
 
+  constructor() {
+    super();
+    this.addEventListener('keydown', (event) => {
+      if (event.key !== 'Escape' || event.defaultPrevented || !(this.keyName || this.query.search)) return;
+      event.preventDefault();
+      if (this.keyName) this.#choose('');
+      else this.#change({ search: '' });
+    });
+  }
+
   get #table(): DataTable | null {
     return this.renderRoot.querySelector<DataTable>('tb-table');
   }
@@ -105,9 +117,6 @@ class DataPanel extends LitElement {
     this.#table?.toTop();
   }
 
-  /** The focus follows the user into a row and back to it. A view that a reload has restored leaves the focus to the page. */
-  #isFocusDue = false;
-
   #choose(key: string): void {
     this.#isFocusDue = true;
     this.dispatchEvent(new CustomEvent('choose-key', { detail: key }));
@@ -123,15 +132,6 @@ class DataPanel extends LitElement {
   }
 
   readonly #chosen = ({ detail }: CustomEvent<string>): void => this.#choose(detail);
-
-  constructor() {
-    super();
-    this.addEventListener('keydown', (event) => {
-      if (event.key !== 'Escape' || event.defaultPrevented || !this.keyName) return;
-      event.preventDefault();
-      this.#choose('');
-    });
-  }
 
   protected override render() {
     const { session, keyName, query } = this;
@@ -153,7 +153,7 @@ class DataPanel extends LitElement {
       ${table.collection ? html`<span class="tag">${number.format(table.collection.snapshot().items.size)}</span>` : nothing}
     </button>`;
     return html`<div class="tables" role="group" aria-label="Tables">${tables.map(button)}
-      <button class="compact" aria-pressed=${!shown} @click=${() => this.#change({ isAllKeys: true })}>All keys</button>
+      <button class="compact" aria-pressed=${!shown} @click=${() => this.#change({ ...firstQuery, isAllKeys: true })}>All keys</button>
     </div>`;
   }
 
@@ -194,7 +194,7 @@ class DataPanel extends LitElement {
     const row = source?.rows().find((each) => each.key === key);
     const meet = ({ detail }: CustomEvent<number>) => this.dispatchEvent(new CustomEvent('meet', { detail }));
     return html`<div class="head">
-        <button class="compact" @click=${() => this.#choose('')}><span aria-hidden="true">←</span>Back</button>
+        <button class="compact" aria-label="Back to the list" @click=${() => this.#choose('')}><span aria-hidden="true">←</span>Back</button>
         <h2 class="mono" tabindex="-1"><bdi>${shortened(key, 200)}</bdi></h2>
       </div>
       ${this.#warning(key, row)}

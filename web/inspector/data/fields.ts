@@ -44,7 +44,7 @@ class FieldList extends LitElement {
       .write { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 8px; }
       .value { max-inline-size: 100%; white-space: pre-wrap; overflow: clip; }
       small { color: var(--ink-soft); font-size: 0.75rem; }
-      .write small { margin-inline-start: auto; }
+      @container (width > 26rem) { .write small { margin-inline-start: auto; } }
       .tag.lost { background: var(--sunken); }
     `,
   ];
@@ -85,7 +85,7 @@ class FieldList extends LitElement {
       return html`<div class="file">
         <tb-thumbnail large .session=${session} .file=${value}></tb-thumbnail>
         <span><bdi>${value.name}</bdi> <span class="soft">${bytes(value.size)}</span></span>
-        <tb-holders .session=${session} .keyName=${recordKey(value.id)}></tb-holders>
+        <tb-holders .session=${session} .keyName=${recordKey(value.id)} .file=${value}></tb-holders>
       </div>`;
     const prose = source.prefix === allDocuments && typeof value === 'string' ? clipped(value, length) : undefined;
     const { text, isCut } =

@@ -1,15 +1,13 @@
 /** The nodes that store a key, a file or a document. Invariant: it names a copy only if its node has just answered. */
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
-import { allRecords } from '../../../src/core/file-keys.ts';
+import type { FileReference } from '../../../src/files/api.ts';
 import type { NodeId } from '../../../src/index.ts';
-import { holdingOf } from '../../ring/held-versions.ts';
 import type { Inspected } from '../../ring/inspected.ts';
-import { type GroupRow, groupRow, isGroup } from '../../ring/key-groups.ts';
+import { type Copies, isGroup } from '../../ring/key-groups.ts';
 import { nodeList, nodeListStyles } from '../../ring/node-list.ts';
 import { nodes } from '../../theme/shared.ts';
+import { copiesOf } from './copies.ts';
 import { dataStyles } from './data-styles.ts';
-
-type Copies = Pick<GroupRow, 'holders' | 'behind'>;
 
 const gapMs = 2000;
 
@@ -17,10 +15,13 @@ class Holders extends LitElement {
   static override properties = {
     session: { attribute: false },
     keyName: { attribute: false },
+    file: { attribute: false },
     copies: { state: true },
   };
   declare session: Inspected;
   declare keyName: string;
+  /** Set if the key is this file's record. */
+  declare file: FileReference | undefined;
   declare copies: Copies | undefined;
   #dueAt = 0;
 
@@ -38,8 +39,7 @@ class Holders extends LitElement {
       session: { store },
     } = this;
     this.#dueAt = Number.POSITIVE_INFINITY;
-    const asking = isGroup(keyName) ? groupRow(store, keyName) : store.inspect(keyName).then(holdingOf);
-    const copies = await asking.catch(() => undefined);
+    const copies = await copiesOf(store, keyName, this.file).catch(() => undefined);
     if (keyName !== this.keyName) return;
     this.#dueAt = performance.now() + gapMs;
     this.copies = copies ?? { holders: [], behind: [] };
@@ -55,14 +55,14 @@ class Holders extends LitElement {
     const line = (label: string, ids: readonly NodeId[]) =>
       ids.length > 0 ? html`<p class="nodes"><span class="soft">${label}</span> ${nodeList(ids, model)}</p>` : nothing;
     const away = [...model.missing.tabs, ...(model.cut?.there.tabs ?? [])].map(({ id }) => id);
-    const visitors = keyName.startsWith(allRecords) ? [] : model.visitors.tabs.map(({ id }) => id);
+    const visitors = this.file ? [] : model.visitors.tabs.map(({ id }) => id);
     return html`<div data-testid="holders">
       ${copies.holders.length > 0 ? line('Stored on', copies.holders) : html`<p class="nodes soft">No node that was asked has all of it.</p>`}
       ${line(isGroup(keyName) ? 'In part on' : 'Out of date on', copies.behind)}
       ${line('Out of reach', away)}
       ${line(
         'Visitors, not asked',
-        visitors.filter((id) => !away.includes(id)),
+        visitors.filter((id) => ![...away, ...copies.holders, ...copies.behind].includes(id)),
       )}
     </div>`;
   }

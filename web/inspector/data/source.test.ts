@@ -2,8 +2,19 @@ import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { openCollection, type Store } from '../../../src/index.ts';
 import { attachmentsOf } from '../../../src/store/extensions/attachments.ts';
-import { heal, isolate, nobody, ring, until, within } from '../../../src/store/store.fixture.ts';
+import {
+  heal,
+  idOf,
+  isolate,
+  newDisk,
+  nobody,
+  open as openOn,
+  ring,
+  until,
+  within,
+} from '../../../src/store/store.fixture.ts';
 import { Catalog } from './catalog.ts';
+import { copiesOf } from './copies.ts';
 import { historyOf } from './reasons.ts';
 import { saveEdit } from './save-edit.ts';
 import { CollectionSource } from './source.ts';
@@ -94,4 +105,15 @@ test('[INSP-2] a closed collection stays a table, which is watched only while th
   const idsAgain = show(new AbortController());
   await until(() => idsAgain() === '1,2');
   expect(ids()).toBe('1');
+});
+
+test('[INSP-4] a visitor counts among the nodes that store its item, also offline', async () => {
+  const { hub, a } = await ring(1);
+  const visitor = await openOn(hub, newDisk(), { join: 'visit' });
+  const { cards } = await cardsOf(visitor);
+  await within(cards.set('1', { title: 'tea', price: 1 }));
+  expect(await within(copiesOf(visitor, 'card/1'))).toEqual({ holders: [idOf(visitor), idOf(a)], behind: [] });
+  isolate([a, visitor], visitor);
+  await within(cards.patch('1', { title: 'green' }));
+  expect(await within(copiesOf(visitor, 'card/1'))).toEqual({ holders: [idOf(visitor)], behind: [] });
 });

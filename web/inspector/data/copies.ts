@@ -1,0 +1,25 @@
+/** Asks the nodes within reach which of them store a key, a file or a document. It fetches no value, and repairs nothing. */
+import { faultPortOf } from '../../../src/api/fault-port.ts';
+import type { FileReference } from '../../../src/files/api.ts';
+import { openSync, type Store } from '../../../src/index.ts';
+import { selfOf } from '../../../src/store/extensions/attachments.ts';
+import { holdingOf } from '../../ring/held-versions.ts';
+import { type Copies, copiesOfFile, groupRow } from '../../ring/key-groups.ts';
+
+export async function copiesOf(store: Store<unknown>, key: string, file?: FileReference): Promise<Copies> {
+  if (file) return copiesOfFile(store, file);
+  return (await groupRow(store, key)) ?? copiesOfKey(store, key);
+}
+
+/** An inspection asks only members. If this tab is a visitor, its own copy is compared with theirs. */
+async function copiesOfKey(store: Store<unknown>, key: string): Promise<Copies> {
+  const replicas = await store.inspect(key);
+  const { siblings, holders, behind } = holdingOf(replicas);
+  const [self, own] = [selfOf(store), faultPortOf(store)?.versions(key)];
+  if (!own || replicas.some(({ node }) => node === self)) return { holders, behind };
+  const dots = siblings.filter(({ deleted }) => !deleted).map(({ dot }) => dot);
+  const isSame = dots.length === own.length && dots.every((dot) => own.includes(dot));
+  if (isSame || siblings.length === 0) return { holders: [self, ...holders], behind };
+  const isAhead = openSync(store).keys().has(key);
+  return isAhead ? { holders: [self], behind: [...holders, ...behind] } : { holders, behind: [self, ...behind] };
+}
