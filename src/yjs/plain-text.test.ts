@@ -9,7 +9,7 @@ test('[INSP-6] texts, blocks, lists and maps read as plain text, without knowled
   doc.getText('note').format(0, 3, { bold: true });
   for (const text of ['one', 'two']) {
     const paragraph = new XmlElement('paragraph');
-    paragraph.push([new XmlText(text)]);
+    paragraph.insert(0, [new XmlText(text)]);
     doc.getXmlFragment('rich').push([paragraph]);
   }
   doc.getMap('map').set('cups', 2);

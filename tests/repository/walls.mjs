@@ -898,7 +898,7 @@ export const walls = {
       'lit',
       '@tanstack/lit-virtual',
     ],
-    tests: ['src/testing', 'valibot'],
+    tests: ['src/store/store.fixture.ts', 'valibot'],
   },
   'web/ring/ring.ts': {
     is: "the demo's ring route, which shows the inspector",
