@@ -13,7 +13,7 @@ import type { CollectionStore } from './surroundings.ts';
  * Opens the items whose keys begin with `prefix`, as a list that follows all changes and works offline. The key of an item is the prefix
  * and its id. The store may have any codec. Its node holds the prefix from then on, as after `holdPrefix`. Resolves with the items
  * on that node's disk, without waiting for other tabs ([COLL-2]). Only if that disk fails, it resolves without them after 5 s, with
- * the status `loading`.
+ * the status `loading`. A script without a folder waits for the room's items, or rejects with an UnreachableError ([HOST-34]).
  *
  * Rejects with a TypeError or KeyError for wrong arguments, with a ClosedError if the store is closed, and with an OverloadedError if
  * 64 of its collections are open.
