@@ -34,12 +34,5 @@ export interface FaultPort {
   versions(key: string): string[] | undefined;
 }
 
-/** The key of the port in `store.faults`. */
-export const faultPort: unique symbol = Symbol.for('tabring.fault-port');
-
-/** Undefined for a stand-in for a store. */
-export const faultPortOf = (store: { readonly faults: object }): FaultPort | undefined =>
-  Reflect.get(store.faults, faultPort);
-
 /** The window gets this event, with the port as its `detail`, before a store meets any peer. */
 export const openingEvent = 'tabring-fault-port';

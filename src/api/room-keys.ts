@@ -5,5 +5,5 @@ export const roomKeys = 'tabring.room/';
 /** Whether a listing or a watch of this prefix leaves the key out. */
 export const isHidden = (key: string, prefix = ''): boolean => key.startsWith(roomKeys) && !prefix.startsWith(roomKeys);
 
-/** An option of `keys` by which an export gets the whole room. */
+/** An option of `keys` by which an export gets the whole room. The symbol is registered, since the inspector exports with its own copy of the package. */
 export const withRoomKeys: unique symbol = Symbol.for('tabring.with-room-keys');

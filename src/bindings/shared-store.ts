@@ -11,10 +11,10 @@ import { openStore } from '../store/open-store.ts';
 import { serverOfPage } from '../store/server-of-page.ts';
 import { isCodec } from '../store/settings.ts';
 import type { CodecSlot } from './codec-slot.ts';
-import { noteOptions } from './opened-with.ts';
 import { PendingCalls } from './pending-calls.ts';
 import { Registry } from './registry.ts';
 import { handleOf } from './store-handle.ts';
+import { forElementsOf } from '../store/internals.ts';
 
 /** The options of `openStore`, without `signal`: the store closes when no component uses it any more. */
 export type SharedStoreOptions<T> = Omit<StoreOptions<T>, 'signal'>;
@@ -126,7 +126,7 @@ export class SharedStore {
     const retry = this.#retry;
     try {
       const store = await openStore(this.#storeOptions());
-      noteOptions(store, this.#options);
+      forElementsOf(store).openedWith = this.#options;
       this.#set({ state: 'ready', store, error: undefined, retry });
       onAbort([store.closed], (error) => this.#set({ state: 'failed', store: undefined, error, retry }));
     } catch (error) {

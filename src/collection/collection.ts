@@ -11,7 +11,7 @@ import { ClosedError, KeyError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { Subscribers } from '../async/subscribers.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import type { OpenCollection } from '../store/extensions/open-collection.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
 import type { CollectionOptions, CollectionSnapshot, FullCollection, FullCollectionSnapshot } from './api.ts';

@@ -2,7 +2,7 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { OverloadedError } from '../api/errors.ts';
 import { limits } from '../core/limits.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
 import type { CollectionOptions, FullCollection } from './api.ts';
 import { LiveCollection } from './collection.ts';

@@ -2,7 +2,7 @@
 import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { editorName } from './item/stamp.ts';
 
 /** The codec of the store does not matter. */

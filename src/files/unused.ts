@@ -4,8 +4,7 @@
  */
 import { allFiles, allRecords } from '../core/file-keys.ts';
 import { type KeyChange, openSync, type Store } from '../index.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
-import { offerToFree } from '../store/extensions/free-offer.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
 import type { FileReference, FreeOptions, ListedFile } from './api.ts';
 import { bytesOfChunks, checked, unusedKey } from './keys.ts';
@@ -13,6 +12,7 @@ import { unusedMs } from './limits.ts';
 import { openFiles } from './open-files.ts';
 import { keysOf, ReferenceSearch } from './references.ts';
 import { type Transfer, withTransfer } from './transfer.ts';
+import { forElementsOf } from '../store/internals.ts';
 
 /** In ms. Nodes tell their time in minutes, so two clocks that differ by less count as one. */
 const agreementMs = 120_000;
@@ -33,10 +33,10 @@ export async function freeUnusedFiles(
   if (!Array.isArray(now)) throw new TypeError('now must be an array of files: pass the result of findUnusedFiles');
   const chosen = new Set(now.map((file) => checked(file).id));
   const files = openFiles(store);
-  offerToFree(store, {
+  forElementsOf(store).freeOffer = {
     find: (signal) => findUnusedFiles(store, prefixes, { signal }),
     free: (now, signal) => freeUnusedFiles(store, prefixes, { afterMs, now, signal }),
-  });
+  };
   // Applications call this at their start, and their list comes first ([STO-40]).
   await attachmentsOf(store)?.starting();
   return withTransfer(store, { signal }, async (transfer) => {

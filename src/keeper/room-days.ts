@@ -4,7 +4,7 @@ import { answerOf } from '../sqlite/day-answers.ts';
 import { expireDays, freeDayValues } from '../sqlite/day-expiry.ts';
 import { type DayRules, hasDays, isDayDue, takeDay } from '../sqlite/days.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { type DayAnswer, type DayQuestion, parseDayQuestion } from '../wire/day-messages.ts';
 import { messageOf } from './message-of.ts';
 import type { RoomDisk } from './room-disk.ts';

@@ -10,7 +10,7 @@ import { UnreachableError } from '../api/errors.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { isChunk } from '../core/file-keys.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { waitForPrefixes } from './loaded-prefixes.ts';
 import { openNode } from './open-node.ts';
 import type { Opening } from './read-arguments.ts';

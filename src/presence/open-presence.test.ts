@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { ClosedError, ValueTooLargeError } from '../api/errors.ts';
 import { exportRoom } from '../room-file/export-room.ts';
-import { presencePort } from '../runtime/presence-port.ts';
 import { heal, idOf, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { openPresence, type Presence } from './open-presence.ts';
+import { internalsOf } from '../store/internals.ts';
 
 interface Person {
   name: string;
@@ -100,7 +100,7 @@ test('[PRES-6] a state that is too large, or no JSON object, is refused at once,
 test('[PRES-7] a bad state of a peer is left out, and its next good one is shown', async () => {
   const { a, b } = await ring(2);
   const people = openPresence<Person>(b, { accepts: ({ name }) => name.trim() !== '' });
-  const port = Reflect.get(a, presencePort);
+  const port = internalsOf(a).presence?.() ?? expect.unreachable();
   const good = '[["",{"name":"Ada","__proto__":{"isAdmin":true}}]]';
   for (const bad of ['{', '7', '[7,[""],["",null]]', '[["",{"name":7}]]', '[["",{"name":" "}]]']) {
     port.set(new TextEncoder().encode(good));

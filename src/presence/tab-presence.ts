@@ -4,10 +4,11 @@
  */
 import type { Store } from '../api/api.ts';
 import type { NodeId } from '../core/ids.ts';
-import { PresencePort, presencePort } from '../runtime/presence-port.ts';
+import { PresencePort } from '../runtime/presence-port.ts';
 import { plain } from '../sealed/sealing.ts';
-import { selfOf } from '../store/extensions/attachments.ts';
+import { selfOf } from '../store/internals.ts';
 import { decodeStates, encodeStates, type States } from './states.ts';
+import { internalsOf } from '../store/internals.ts';
 
 /** An open presence. */
 export interface Participant {
@@ -30,8 +31,8 @@ export class TabPresence {
   #isSendDue = false;
 
   /** A made-up store, as in a test, has no port. Its tab is alone. */
-  static of(store: Pick<Store<unknown>, 'view'> & { readonly [presencePort]?: PresencePort }): TabPresence {
-    const port = store[presencePort] ?? new PresencePort(plain, () => undefined);
+  static of(store: Pick<Store<unknown>, 'view'>): TabPresence {
+    const port = internalsOf(store).presence?.() ?? new PresencePort(plain, () => undefined);
     const tab = byPort.get(port) ?? new TabPresence(selfOf(store), port);
     byPort.set(port, tab);
     return tab;

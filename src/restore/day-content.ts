@@ -13,6 +13,9 @@ export interface DayContent {
 }
 
 /** The key of a function that returns the content. So no Proxy such as Vue's wraps that. */
-export const dayContent: unique symbol = Symbol.for('tabring.day');
+export const dayContent: unique symbol = Symbol('day content');
 
-export const contentOf = (backup: unknown): DayContent | undefined => Object(backup)[dayContent]?.();
+export function contentOf(backup: unknown): DayContent | undefined {
+  const day: { [dayContent]?: () => DayContent } = Object(backup);
+  return day[dayContent]?.();
+}

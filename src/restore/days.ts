@@ -6,7 +6,7 @@ import { abortable } from '../async/abortable.ts';
 import { isChunk } from '../core/file-keys.ts';
 import { nothing } from '../core/version/state.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import type { DayPort } from '../store/extensions/day-port.ts';
 import { fromBase64Url } from '../wire/base64-url.ts';
 import type { DayPiece } from '../wire/day-messages.ts';

@@ -12,7 +12,7 @@ import type { FileSource } from '../room-file/lines.ts';
 import { type ParsedLine, parseBackup, parseFile } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
 import { isClosedError, isHalfReadError } from '../room-file/store-errors.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { type BulkRequest, outcomesOf } from '../store/requests/bulk-requests.ts';
 import { KeyedQueue } from '../store/requests/keyed-queue.ts';
 import { checkValue } from '../store/validation.ts';

@@ -9,7 +9,7 @@ import type { FileSource } from '../room-file/lines.ts';
 import { OtherFileError } from '../room-file/other-file.ts';
 import { IncompleteFileError, type ParsedLine, parseBackup } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { documentNameOf, documentOf } from '../store/extensions/document-tools.ts';
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
 import type { FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';

@@ -19,17 +19,15 @@ export interface Load {
   readonly waitingBytes: number;
 }
 
-const noRoom = Symbol.for('tabring.noRoom');
-
 /** The request has not begun: too much waits before it. */
 export class NoRoomError extends OverloadedError {
-  get [noRoom](): true {
+  get isNoRoom(): true {
     return true;
   }
 }
 
 /** Also true for the error of another copy of the package: the inspector imports files with its own. */
-export const isNoRoomError = (error: unknown): boolean => error instanceof Error && noRoom in error;
+export const isNoRoomError = (error: unknown): boolean => error instanceof Error && 'isNoRoom' in error;
 
 interface Waiting {
   readonly bytes: number;

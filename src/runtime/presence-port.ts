@@ -3,9 +3,6 @@ import type { NodeId } from '../core/ids.ts';
 import type { OwnPresence } from '../core/ready.ts';
 import type { Cipher } from '../sealed/sealing.ts';
 
-/** The key under which a store has its port. A copy of the store, such as a component's, has the same port. */
-export const presencePort: unique symbol = Symbol.for('tabring.presence');
-
 export class PresencePort {
   /** Called with the states of all other nodes, whenever one has changed. */
   heard: (states: ReadonlyMap<NodeId, Uint8Array>) => void = () => undefined;

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { type CutRule, faultPortOf } from '../api/fault-port.ts';
+import type { CutRule } from '../api/fault-port.ts';
+import { faultPortOf } from './internals.ts';
 import { idOf, open, ring, until, within } from './store.fixture.ts';
 
 test('[CUT-2] a rule cuts off a later peer before its first message, until the rule ends', async () => {

@@ -12,7 +12,6 @@ import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { browserHost } from '../browser/ports.ts';
 import { givenHost, type StoreHost } from '../runtime/host.ts';
 import { sealingOf } from '../sealed/sealing.ts';
-import { attachments } from './extensions/attachments.ts';
 import { announceFailure, takeFailure } from './extensions/failed-opening.ts';
 import { identityOf } from './extensions/room-identity.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
@@ -83,7 +82,7 @@ async function open(options: StoreOptions<unknown>, settings: StoreSettings): Pr
     creating.then(({ store }) => store.close()).catch(() => undefined);
     throw error;
   });
-  store[attachments].room = () => identityOf(options);
+  store['~internals'].attachments().room = () => identityOf(options);
   try {
     const isMember = await abortable(store.enter(settings, settings.zone ?? host.zone ?? '', onWaiting), signal);
     // The signal may have aborted since.

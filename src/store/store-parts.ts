@@ -32,7 +32,7 @@ import { expectReply } from './requests/answers.ts';
 import { KeyRequests } from './requests/key-requests.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
 import { Shutdown } from './shutdown.ts';
-import type { HoldPort } from './watches/hold-prefix.ts';
+import type { HoldPort } from './internals.ts';
 
 /** The receivers of a store's events. */
 interface Events {

@@ -37,15 +37,12 @@ import { keepersOf } from '../core/ring/kept.ts';
 import type { HeldRole } from '../core/view.ts';
 import type { StoreHost } from '../runtime/host.ts';
 import { sizeOfRequest } from '../runtime/pending-requests.ts';
-import { type PresencePort, presencePort } from '../runtime/presence-port.ts';
 import type { Sealing } from '../sealed/sealing.ts';
-import { syncPort } from '../sync/open-sync.ts';
-import { type RevokePort, revokePort } from './device/revoke-invitation.ts';
+import type { ForElements, RevokePort, StoreInternals } from './internals.ts';
 import { enterRoom } from './enter-room.ts';
-import { type Attachments, attachments } from './extensions/attachments.ts';
 import { type KeepHost, keepersIn, keepRoom, meetKeeper } from './keeper/keep.ts';
 import { unconfirmed } from './keeper/keeper-errors.ts';
-import { faultsOf } from './monitoring/faults.ts';
+import { createFaultPort, faultsOf } from './monitoring/faults.ts';
 import { StoreEventTarget } from './monitoring/store-events.ts';
 import { eventsOf } from './monitoring/trace-events.ts';
 import { expectReply, replicaStateOf, versionsOf } from './requests/answers.ts';
@@ -64,7 +61,6 @@ import {
   givenOptions,
   isObject,
 } from './validation.ts';
-import { type HoldPort, holdPort } from './watches/hold-prefix.ts';
 import { cipherOfWatch } from './watches/lent-values.ts';
 import { checkedWatch, type PrefixSource, watchPrefix } from './watches/watch-prefix.ts';
 import { watchValues } from './watches/watch-values.ts';
@@ -83,11 +79,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly faults: FaultInjection;
   readonly closed: AbortSignal;
   readonly bytes: ByteStore = bytesOf(this as NodeStore<unknown> as NodeStore<Uint8Array>);
-  readonly [attachments]: Attachments;
-  readonly [holdPort]: HoldPort;
-  readonly [presencePort]: PresencePort;
-  readonly [revokePort] = () => this.#revokePort;
-  readonly [syncPort] = () => this.#partsAsTheyAre.sync.api;
+  readonly '~internals': StoreInternals;
 
   constructor(codec: Codec<T>, host: StoreHost, sealing: Sealing, isReadOnly = false) {
     super();
@@ -101,11 +93,20 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       alarm: (alarm) => this.emit('alarm', alarm),
     });
     this.#partsAsTheyAre = parts;
+    const faultPort = createFaultPort(parts);
+    host.offerFaults?.(faultPort);
     this.faults = faultsOf(parts);
     this.closed = parts.driver.closed;
-    this[attachments] = parts.attachments;
-    this[holdPort] = parts.hold;
-    this[presencePort] = parts.presence;
+    const forElements: ForElements = {};
+    this['~internals'] = {
+      attachments: () => parts.attachments,
+      sync: () => parts.sync.api,
+      presence: () => parts.presence,
+      revocations: () => this.#revokePort,
+      faults: () => faultPort,
+      hold: parts.hold,
+      forElements: () => forElements,
+    };
     bindMethods(this);
   }
 
@@ -135,7 +136,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const given = this.#checkOptions(options);
     checkKey(key);
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
-    return this[attachments].unsynced().during(key, async () => {
+    return this.#partsAsTheyAre.attachments.unsynced().during(key, async () => {
       const { context = await this.#parts.requests.contextToDelete(key, given.signal) } = given;
       return this.#parts.requests.write(key, new Uint8Array(), true, { ...given, context });
     });
@@ -172,13 +173,13 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     }));
   }
 
-  keys(options: KeysOptions = {}): KeyListing {
+  keys(options: KeysOptions & { [withRoomKeys]?: boolean } = {}): KeyListing {
     const given = this.#checkOptions(options);
     const ask = async (page: KeysRequest) => {
       await this.#parts.requests.waitForFirstLinks(given.signal);
       return expectReply(await this.#parts.driver.request(page, given.signal), 'keys');
     };
-    return keysOf(ask, given, Reflect.get(Object(options), withRoomKeys));
+    return keysOf(ask, given, options[withRoomKeys]);
   }
 
   async getCopy(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
@@ -206,7 +207,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     if (typeof change !== 'function')
       throw new TypeError(`update: change must be a function, not ${describeValue(change)}`);
     const task = () => this.#parts.requests.update(key, change, { signal, w }, codec);
-    return this[attachments]
+    return this.#partsAsTheyAre.attachments
       .unsynced()
       .during(key, () => this.#parts.updates.run(key, task, { size: sizeOfRequest(key), signal }));
   }
@@ -239,7 +240,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       codec,
       cipher: cipherOfWatch(parts.cipher, options),
       session: parts.requests.session,
-      unsynced: this[attachments].unsynced(),
+      unsynced: parts.attachments.unsynced(),
       isUnsyncedOnDisk: (entry) => parts.isUnsyncedOnDisk(entry),
     };
     return { [Symbol.asyncIterator]: () => watchPrefix(source, watch, [this.closed, given.signal]) };
@@ -356,7 +357,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   /** The nodes of this profile's closed tabs leave with this one, so that no database stays behind ([XFER-11]). */
   readonly leave: Store<T>['leave'] = () =>
-    this[attachments].flushThen(async () => {
+    this.#partsAsTheyAre.attachments.flushThen(async () => {
       if (this.#parts.host.ports.transport.revocation?.()?.isConfirmed === false) throw unconfirmed();
       if (this.#parts.introduction) await this.#parts.introduction;
       if (this.#parts.orphanHandoff !== undefined) await this.#parts.orphanHandoff.takeOverAll();
@@ -364,7 +365,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     });
 
   close(): Promise<void> {
-    return this[attachments].flushThen(() => {
+    return this.#partsAsTheyAre.attachments.flushThen(() => {
       const { startedNode, driver, shutdown } = this.#partsAsTheyAre;
       if (startedNode?.needsLastStep) driver.lastStep();
       return shutdown.close();

@@ -1,15 +1,13 @@
 import type { Store } from '../api/api.ts';
 import type { Sync } from './api.ts';
-
-/** The key under which a store has its sync state. A copy of the store, such as a component's, has the same one. */
-export const syncPort: unique symbol = Symbol.for('tabring.sync');
+import { internalsOf } from '../store/internals.ts';
 
 /**
  * Says whether the writes of this device are saved elsewhere, and whom this tab reaches ([SYNC-7]). The store may have any codec.
  * Each call for a store returns the same object, which needs no closing. Throws a TypeError if the argument is no store.
  */
 export function openSync(store: Pick<Store<unknown>, 'closed'>): Sync {
-  const port: (() => Sync) | undefined = Reflect.get(Object(store), syncPort);
+  const port = internalsOf(store).sync;
   if (port === undefined)
     throw new TypeError('openSync: the first argument is no store: pass the result of `await openStore(…)`');
   return port();

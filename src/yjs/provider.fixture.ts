@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, vi } from 'vitest';
 import { Doc } from 'yjs';
 import type { ByteStore, Store } from '../index.ts';
-import { attachments, attachmentsOf } from '../store/extensions/attachments.ts';
+import { internalsOf } from '../store/internals.ts';
 import { type CartItems, open, within } from '../store/store.fixture.ts';
 import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
@@ -32,7 +32,7 @@ export async function editorOf(store: Store<CartItems>, bytes: Partial<ByteStore
   const { view, closed } = store;
   const { get, put, watchPrefix, delete: remove } = store.bytes;
   const changed = {
-    [attachments]: attachmentsOf(store),
+    '~internals': internalsOf(store),
     view,
     closed,
     addEventListener: store.addEventListener.bind(store),

@@ -2,7 +2,7 @@
 import { Awareness } from 'y-protocols/awareness';
 import { type Doc, encodeStateAsUpdateV2, type Transaction } from 'yjs';
 import type { PrefixChanges, Store } from '../index.ts';
-import { selfOf } from '../store/extensions/attachments.ts';
+import { selfOf } from '../store/internals.ts';
 import { SharedAwareness } from './awareness.ts';
 import { Batches } from './batches.ts';
 import { Compaction } from './compaction.ts';

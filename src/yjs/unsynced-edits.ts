@@ -1,6 +1,6 @@
 /** A document's part in the sync state of its store. A test double of a store has no such state. */
 import type { Store } from '../index.ts';
-import { attachmentsOf } from '../store/extensions/attachments.ts';
+import { attachmentsOf } from '../store/internals.ts';
 
 export class UnsyncedEdits {
   readonly #store: Pick<Store<unknown>, 'view'>;

@@ -134,7 +134,7 @@ export const walls = {
   },
   'src/sync': {
     is: '`openSync`: whether the writes of this device are saved elsewhere, from what the core knows',
-    imports: ['src/api', 'src/async', core],
+    imports: ['src/store/internals.ts', 'src/api', 'src/async', core],
     tests: ['src/index.ts', 'src/store/store.fixture.ts', 'src/testing', 'node:fs', 'node:zlib'],
   },
   'src/names': {
@@ -144,7 +144,7 @@ export const walls = {
   },
   'src/presence': {
     is: '`openPresence`: the states of tabs as JSON, above the bytes that the core carries',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/api',
       'src/async',
       'src/core',
@@ -156,7 +156,7 @@ export const walls = {
   },
   'src/bindings': {
     is: 'the store in components: the code that React and Lit share',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/api',
       'src/async',
       'src/collection',
@@ -197,7 +197,7 @@ export const walls = {
   },
   'src/files': {
     is: 'the entry `tabring/files`: files as chunks and a manifest',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/index.ts',
       'src/async/subscribers.ts',
       'src/core/{file-keys,client-requests,retry-policy}.ts',
@@ -306,7 +306,7 @@ export const walls = {
   },
   'src/restore': {
     is: 'brings a backup into a room: an import merges it, and a restore makes new writes',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/api',
       'src/core',
       'src/collection/**',
@@ -333,7 +333,7 @@ export const walls = {
   },
   'src/room-file': {
     is: 'a room as a file, and back',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/api',
       'src/core',
       'src/core/version',
@@ -347,7 +347,7 @@ export const walls = {
   },
   'src/collection': {
     is: 'live collections of items, above the public store',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/api',
       'src/async',
       'src/collection/editing',
@@ -413,7 +413,7 @@ export const walls = {
   },
   'src/yjs': {
     is: 'the entry `tabring/yjs`: a provider for Yjs',
-    imports: ['src/index.ts', 'src/store/extensions/{attachments,document-tools}.ts', 'yjs', 'y-protocols', hashes],
+    imports: ['src/store/internals.ts', 'src/index.ts', 'src/store/extensions/{attachments,document-tools}.ts', 'yjs', 'y-protocols', hashes],
     tests: [
       'src/store/store.fixture.ts',
       'src/testing',
@@ -578,7 +578,7 @@ export const walls = {
   },
   'src/keeper': {
     is: 'the room logic of the keeper, for any host',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/runtime/random-id.ts',
       'src/async',
       'src/core/ring/kept.ts',
@@ -603,7 +603,7 @@ export const walls = {
   },
   'src/node': {
     is: 'a node outside of a browser: the entry `tabring/node`, and ports that Node lacks',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/keeper/trial.ts',
       'src/sqlite',
       'src/secret',
@@ -642,7 +642,7 @@ export const walls = {
   },
   'src/testing/tabs': {
     is: 'the parts of the Playwright fixture: tabs, their faults, and waiting for their data',
-    imports: ['src/api', 'src/async', 'src/sync/api.ts', '@playwright/test'],
+    imports: ['src/store/internals.ts', 'src/api', 'src/async', 'src/sync/api.ts', '@playwright/test'],
   },
   sim: { is: 'the entry of the package for the simulator', imports: [core, 'sim/world', 'sim/run'] },
   'sim/world': {
@@ -764,7 +764,7 @@ export const walls = {
   },
   'web/state': {
     is: "the page's view of the store",
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/index.ts',
       'src/api/fault-port.ts',
       'src/api/slow-disk.ts',
@@ -850,11 +850,10 @@ export const walls = {
   },
   'web/elements': {
     is: 'the entry `tabring/elements`: the badge and the menu of a room, for any page',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/store/extensions/attachments.ts',
       'src/index.ts',
       'src/store/extensions/{day-offer,failed-opening,free-offer}.ts',
-      'src/bindings/opened-with.ts',
       'src/names/name-length.ts',
       'web/room-parts',
       'lit',
@@ -862,7 +861,7 @@ export const walls = {
   },
   'web/inspector': {
     is: 'the entry `tabring/inspector`: the ring view as an element for any page',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/index.ts',
       'src/api/fault-port.ts',
       'web/theme',
@@ -881,7 +880,7 @@ export const walls = {
   },
   'web/inspector/data': {
     is: "the inspector's view of an application's data: tables, items, documents and files",
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/index.ts',
       'src/api/fault-port.ts',
       'src/browser/offline-note.ts',
@@ -935,7 +934,7 @@ export const walls = {
   },
   'web/fixtures': {
     is: 'a made-up store, and a gallery of the page',
-    imports: [
+    imports: ['src/store/internals.ts', 
       'src/index.ts',
       'src/sync/open-sync.ts',
       'web',

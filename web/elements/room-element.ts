@@ -1,11 +1,11 @@
 /** The base of the badge and the menu. Invariant: an element listens only while it is on a page, and only to its present properties. */
 import { LitElement, type PropertyDeclarations, type PropertyValues } from 'lit';
-import { optionsOf } from '../../src/bindings/opened-with.ts';
 import { openSync } from '../../src/index.ts';
-import { attachmentsOf } from '../../src/store/extensions/attachments.ts';
+import { attachmentsOf } from '../../src/store/internals.ts';
 import type { RoomProperties } from './api.ts';
 import { isSavedSoon } from './saving.ts';
 import { languageOf, Words } from './words.ts';
+import { forElementsOf } from '../../src/store/internals.ts';
 
 export abstract class RoomElement extends LitElement implements RoomProperties {
   static override properties: PropertyDeclarations = {
@@ -22,7 +22,7 @@ export abstract class RoomElement extends LitElement implements RoomProperties {
   #listening: AbortController | undefined;
 
   protected get storeOptions(): RoomProperties['options'] {
-    return this.options ?? (this.store ? optionsOf(this.store) : undefined);
+    return this.options ?? (this.store ? forElementsOf(this.store).openedWith : undefined);
   }
 
   /** Adds all listeners, until the signal aborts. */

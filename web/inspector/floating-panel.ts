@@ -5,7 +5,7 @@
  */
 import { isNotedOffline } from '../../src/browser/offline-note.ts';
 import type { Store } from '../../src/index.ts';
-import { selfOf } from '../../src/store/extensions/attachments.ts';
+import { selfOf } from '../../src/store/internals.ts';
 import type { InspectorOptions } from './api.ts';
 import { dock, makeRoom } from './dock.ts';
 import { adoptStyles } from './element.ts';

@@ -6,7 +6,7 @@ import { msg } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { Store } from '../../src/index.ts';
-import { selfOf } from '../../src/store/extensions/attachments.ts';
+import { selfOf } from '../../src/store/internals.ts';
 import type { Choice, Chooser, Inspected } from '../ring/inspected.ts';
 import { panelNamed } from '../ring/view.ts';
 import type { Announcement, Announcer } from '../shell/announce.ts';

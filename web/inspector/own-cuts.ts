@@ -2,10 +2,11 @@
  * The cuts that the inspector has made in an application's store. Invariant: they end with the inspector, since nothing else on the
  * page could end them. Only "Go offline" survives a reload.
  */
-import { type CutRule, faultPortOf } from '../../src/api/fault-port.ts';
+import type { CutRule } from '../../src/api/fault-port.ts';
+import { faultPortOf } from '../../src/store/internals.ts';
 import { isNotedOffline, noteOffline, onOfflineNote } from '../../src/browser/offline-note.ts';
 import type { NodeId, Store } from '../../src/index.ts';
-import { selfOf } from '../../src/store/extensions/attachments.ts';
+import { selfOf } from '../../src/store/internals.ts';
 
 type Faults = Store<unknown>['faults'];
 

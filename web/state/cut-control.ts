@@ -6,7 +6,8 @@
  * that the command has reached all tabs before the first link goes silent. A tab that joins a split room is on the first side.
  * Healing opens this tab's links at both ends, and the command that heals the other tabs goes through them.
  */
-import { type CutRule, faultPortOf } from '../../src/api/fault-port.ts';
+import type { CutRule } from '../../src/api/fault-port.ts';
+import { faultPortOf } from '../../src/store/internals.ts';
 import type { NodeId, NodeView, Store } from '../../src/index.ts';
 import {
   areApart,

@@ -1,24 +1,12 @@
 /** Shutting devices out of a room ([SEC-21]), and what the remaining ones do afterwards ([SEC-22], [SEC-27]). */
 import type { Store } from '../../api/api.ts';
 import type { Revocation } from '../../api/ports.ts';
-
-/** The key under which a store takes these requests. A copy of the store, such as a component's, takes them too. */
-export const revokePort: unique symbol = Symbol.for('tabring.revocations');
-
-/** The choice for the versions that are set aside. */
-export type Decision = 'bring' | 'discard';
-
-export interface RevokePort {
-  revoke(): Promise<string>;
-  revocation(): Revocation | undefined;
-  decide(decision: Decision): Promise<void>;
-  joinBranches(): Promise<void>;
-}
+import { internalsOf, type RevokePort } from '../internals.ts';
 
 type AnyStore = Pick<Store<unknown>, 'closed'>;
 
 function portOf(caller: string, store: AnyStore): RevokePort {
-  const port: (() => RevokePort) | undefined = Reflect.get(Object(store), revokePort);
+  const port = internalsOf(store).revocations;
   if (port === undefined)
     throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
   return port();

@@ -1,6 +1,6 @@
 /** The functions that a store offers to the collections, documents and files that are built on it, beside its public methods. */
 
-import type { NodeView, Store } from '../../api/api.ts';
+import type { NodeView } from '../../api/api.ts';
 import { abortable } from '../../async/abortable.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import { UnsyncedKeys } from '../../sync/unsynced-keys.ts';
@@ -9,9 +9,6 @@ import type { DayPort } from './day-port.ts';
 import type { FilePort } from './file-port.ts';
 import type { OpenCollection } from './open-collection.ts';
 import type { RoomIdentity } from './room-identity.ts';
-
-/** The key under which a store has its attachments. A copy of the store, such as a component's, has the same ones. */
-export const attachments: unique symbol = Symbol.for('tabring.attachments');
 
 /** In ms. Edits that have no receipt by then are left to the nodes that have got them. */
 const flushMs = 3000;
@@ -45,12 +42,6 @@ export interface Attachments {
   /** Calls `end` after the flushes ([COLL-12]): at once if none has anything to wait for. */
   flushThen(end: () => Promise<void>): Promise<void>;
 }
-
-export const attachmentsOf = (store: object): Attachments | undefined => Reflect.get(store, attachments);
-
-/** A stand-in for a store has no attachments. */
-export const selfOf = (store: Pick<Store<unknown>, 'view'>): string =>
-  attachmentsOf(store)?.self() ?? store.view().self.id;
 
 export function createAttachments(
   opened: () => { readonly storeId: string; readonly self: string },

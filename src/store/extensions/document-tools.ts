@@ -28,9 +28,13 @@ interface DocumentTools {
 
 /** It is global, since the inspector has its own copy of the package. */
 const key = Symbol.for('tabring.documents');
+const page: typeof globalThis & { [key]?: DocumentTools } = globalThis;
 
-export const provideDocumentTools = (tools: DocumentTools): void => void Reflect.set(globalThis, key, tools);
-export const documentTools = (): DocumentTools | undefined => Reflect.get(globalThis, key);
+export function provideDocumentTools(tools: DocumentTools): void {
+  page[key] = tools;
+}
+
+export const documentTools = (): DocumentTools | undefined => page[key];
 
 /** The prefix of the document, if the key has a form that a provider writes. */
 export const documentOf = (key: string): string | undefined =>

@@ -1,8 +1,11 @@
 /** The error of the page's last opening, for a badge that loads after the event ([API-30]). The elements have their own copy of this module. */
 
 const key = Symbol.for('tabring.failed-opening');
+const page: typeof globalThis & { [key]?: unknown } = globalThis;
 
-export const noteFailure = (error: unknown): void => void Reflect.set(globalThis, key, error);
+export function noteFailure(error: unknown): void {
+  page[key] = error;
+}
 
 export function announceFailure(error: unknown): void {
   noteFailure(error);
@@ -11,7 +14,7 @@ export function announceFailure(error: unknown): void {
 
 /** Returns the error only once, so that the badge of a later room does not show it. */
 export function takeFailure(): unknown {
-  const error: unknown = Reflect.get(globalThis, key);
-  Reflect.deleteProperty(globalThis, key);
+  const error = page[key];
+  delete page[key];
   return error;
 }

@@ -2,7 +2,7 @@
 import type { Store } from '../../api/api.ts';
 import { abortable } from '../../async/abortable.ts';
 import { openSync } from '../../sync/open-sync.ts';
-import { attachmentsOf } from './attachments.ts';
+import { attachmentsOf } from '../internals.ts';
 
 /** In ms: how long a tab may take to catch up, and the time between two looks. */
 const catchUpMs = 60_000;

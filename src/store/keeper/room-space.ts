@@ -2,7 +2,7 @@
 import type { Store } from '../../api/api.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
 import { abortable } from '../../async/abortable.ts';
-import { attachmentsOf } from '../extensions/attachments.ts';
+import { attachmentsOf } from '../internals.ts';
 
 /** The result of `roomSpace`. */
 export interface RoomSpace {

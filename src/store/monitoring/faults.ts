@@ -1,6 +1,6 @@
 /** The faults that a store injects into itself, with their arguments checked. */
 import { ClosedError } from '../../api/errors.ts';
-import { type FaultPort, faultPort } from '../../api/fault-port.ts';
+import type { FaultPort } from '../../api/fault-port.ts';
 import type { FaultInjection } from '../../api/faults.ts';
 import { isChunk } from '../../core/file-keys.ts';
 import { dotName, type NodeId } from '../../core/ids.ts';
@@ -10,13 +10,7 @@ import { checkNames, describeValue } from '../validation.ts';
 /** In ms. Messages to a paused node are kept in memory until it goes on. */
 const longestPause = 60_000;
 
-export function faultsOf(parts: StoreParts): FaultInjection & { [faultPort]: FaultPort } {
-  const port = portOf(parts);
-  parts.host.offerFaults?.(port);
-  return { ...publicFaultsOf(parts), [faultPort]: port };
-}
-
-const publicFaultsOf = ({ driver, shutdown }: StoreParts): FaultInjection => ({
+export const faultsOf = ({ driver, shutdown }: StoreParts): FaultInjection => ({
   cut(nodes, options = {}) {
     checkNames('options', options, ['direction']);
     const { direction = 'both' } = options;
@@ -41,7 +35,7 @@ const publicFaultsOf = ({ driver, shutdown }: StoreParts): FaultInjection => ({
   },
 });
 
-const portOf = (parts: StoreParts): FaultPort => ({
+export const createFaultPort = (parts: StoreParts): FaultPort => ({
   follow: (rule) => parts.driver.cuts.follow(rule),
   unfollow: (rule) => parts.driver.cuts.unfollow(rule),
   hasKeeper() {

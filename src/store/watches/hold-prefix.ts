@@ -1,12 +1,7 @@
 /** Holding a prefix without watching it, and releasing it ([HOLD-1]). */
 import type { Store } from '../../api/api.ts';
-import type { ClientRequest } from '../../core/client-requests.ts';
 import { checkKey } from '../validation.ts';
-
-/** The key under which a store takes these requests. A copy of the store, such as a component's, takes them too. */
-export const holdPort: unique symbol = Symbol.for('tabring.holds');
-
-export type HoldPort = (request: Extract<ClientRequest, { kind: 'hold' | 'release' }>) => Promise<void>;
+import { internalsOf, type HoldPort } from '../internals.ts';
 
 /** The codec of the store does not matter. */
 type AnyStore = Pick<Store<unknown>, 'closed'>;
@@ -32,7 +27,7 @@ export async function releasePrefix(store: AnyStore, prefix: string): Promise<vo
 }
 
 function portOf(caller: string, store: AnyStore, prefix: string): HoldPort {
-  const port: HoldPort | undefined = Reflect.get(Object(store), holdPort);
+  const port = internalsOf(store).hold;
   if (port === undefined)
     throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
   if (prefix !== '') checkKey(prefix);

@@ -1,6 +1,7 @@
 /** The part of the fixture that runs in a page, before the page's own scripts. Playwright sends its source, so it uses no import. */
 import type { NodeId, Store } from '../../api/api.ts';
 import type { CutPeer, CutRule, FaultPort } from '../../api/fault-port.ts';
+import type { WithInternals } from '../../store/internals.ts';
 
 /** The groups of one call of `cut`. One of them has the id `keeper`. */
 export type Cut = readonly (readonly NodeId[])[];
@@ -49,8 +50,8 @@ export function applyFaults(given: PageFaults & { readonly version: number }): t
 
   /** The store may have opened before this script, or be of a version that follows no rule. */
   function cutExposedStore(): void {
-    const store: Partial<Store<unknown>> = Object(Reflect.get(globalThis, 'tabring'));
-    const port: FaultPort | undefined = Reflect.get(Object(store.faults), Symbol.for('tabring.fault-port'));
+    const store: Partial<Store<unknown>> & WithInternals = Object(Reflect.get(globalThis, 'tabring'));
+    const port = store['~internals']?.faults?.();
     if (port) return follow(port);
     if (!store.view || faults.cuts.length === 0) return;
     const { self, members } = store.view();

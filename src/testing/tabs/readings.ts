@@ -1,10 +1,13 @@
 /** Questions to the store of a page. Playwright sends the source of each function, so none uses an import. */
 import type { NodeId, Store } from '../../api/api.ts';
-import type { FaultPort } from '../../api/fault-port.ts';
 import type { Sync, SyncState } from '../../sync/api.ts';
+import type { WithInternals } from '../../store/internals.ts';
+
+/** A store of 1.3.0 has no internals, and its sync state is under a symbol. */
+type PageStore = Store<unknown> & WithInternals;
 
 /** The whole view is too large to fetch from each tab at each poll. */
-export function ringOf(store: Store<unknown>, withinMs: number) {
+export function ringOf(store: PageStore, withinMs: number) {
   const { self, members, ring } = store.view();
   const up = members.filter(({ status }) => status === 'up');
   return {
@@ -16,26 +19,29 @@ export function ringOf(store: Store<unknown>, withinMs: number) {
 }
 
 /** True only if the server has said so. */
-export function lacksKeeper(store: Store<unknown>): boolean {
-  const port: FaultPort | undefined = Reflect.get(store.faults, Symbol.for('tabring.fault-port'));
+export function lacksKeeper(store: PageStore): boolean {
+  const port = store['~internals']?.faults?.();
   return port?.hasKeeper() === false && !store.view().members.some(({ zone }) => zone.startsWith('tabring-kept:'));
 }
 
-export function peersOf(store: Store<unknown>): NodeId[] {
+export function peersOf(store: PageStore): NodeId[] {
   const { members, visitors, links, relayed = [] } = store.view();
   return [...members.map(({ id }) => id), ...visitors, ...[...links, ...relayed].map(({ peer }) => peer)];
 }
 
-export const syncStateOf = (store: Store<unknown>): SyncState =>
-  Reflect.get(store, Symbol.for('tabring.sync'))().snapshot();
+export function syncStateOf(store: PageStore): SyncState {
+  const sync: Sync = store['~internals']?.sync?.() ?? Object(store)[Symbol.for('tabring.sync')]();
+  return sync.snapshot();
+}
 
-export const unsyncedKeysOf = (store: Store<unknown>): string[] => [
-  ...Reflect.get(store, Symbol.for('tabring.sync'))().keys(),
-];
+export function unsyncedKeysOf(store: PageStore): string[] {
+  const sync: Sync = store['~internals']?.sync?.() ?? Object(store)[Symbol.for('tabring.sync')]();
+  return [...sync.keys()];
+}
 
 /** The sync state of an idle tab notices a cut late. */
-export function isCutFromWitnesses(store: Store<unknown>): boolean {
-  const sync: Sync = Reflect.get(store, Symbol.for('tabring.sync'))();
+export function isCutFromWitnesses(store: PageStore): boolean {
+  const sync: Sync = store['~internals']?.sync?.() ?? Object(store)[Symbol.for('tabring.sync')]();
   const reached = sync.devices().filter(({ isReached }) => isReached);
   const keepers = reached.filter(({ isKeeper }) => isKeeper);
   const witnesses = (keepers.length > 0 ? keepers : reached).flatMap(({ nodes }) => nodes);
@@ -43,28 +49,28 @@ export function isCutFromWitnesses(store: Store<unknown>): boolean {
   return witnesses.length > 0 && witnesses.every((node) => cut.includes(node));
 }
 
-export async function readOtherTabs(store: Store<unknown>): Promise<void> {
-  const port: FaultPort | undefined = Reflect.get(store.faults, Symbol.for('tabring.fault-port'));
+export async function readOtherTabs(store: PageStore): Promise<void> {
+  const port = store['~internals']?.faults?.();
   await port?.readOtherTabs();
 }
 
-export function keysOf(store: Store<unknown>): string[] {
-  const port: FaultPort | undefined = Reflect.get(store.faults, Symbol.for('tabring.fault-port'));
+export function keysOf(store: PageStore): string[] {
+  const port = store['~internals']?.faults?.();
   if (port === undefined) throw new Error('the page has an older version of Tabring than the test: build it again');
   return port.keys();
 }
 
 /** A get repairs replicas, which would hide a difference. So it is used only for keys that the tab does not store. */
-export function versionsOf(store: Store<unknown>, keys: readonly string[]): Promise<string[]> {
-  const port: FaultPort = Reflect.get(store.faults, Symbol.for('tabring.fault-port'));
+export function versionsOf(store: PageStore, keys: readonly string[]): Promise<string[]> {
+  const port = store['~internals']?.faults?.();
   return Promise.all(
-    keys.map(async (key) => (port.versions(key) ?? (await store.getCopy(key)).dots).sort().join(', ')),
+    keys.map(async (key) => (port?.versions(key) ?? (await store.getCopy(key)).dots).sort().join(', ')),
   );
 }
 
 /** The keys that the tab should store, and of which the room has other versions. It may have missed them in a cut that it never noticed. */
-export async function staleKeysOf(store: Store<unknown>): Promise<string[]> {
-  const port: FaultPort | undefined = Reflect.get(store.faults, Symbol.for('tabring.fault-port'));
+export async function staleKeysOf(store: PageStore): Promise<string[]> {
+  const port = store['~internals']?.faults?.();
   const keys = new Set(port?.keys());
   for await (const key of store.keys()) if (!key.startsWith('tabring.files/chunk/')) keys.add(key);
   const stale = [...keys].map(async (key) => {
@@ -75,7 +81,7 @@ export async function staleKeysOf(store: Store<unknown>): Promise<string[]> {
 }
 
 /** The entries of sessionStorage by which a tab finds its node again. */
-export function nodeNotesOf(store: Store<unknown>): [string, string][] {
+export function nodeNotesOf(store: PageStore): [string, string][] {
   try {
     const { id } = store.view().self;
     return Object.entries(sessionStorage).filter(([, value]) => value === id);

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { openCollection, type Store } from '../../../src/index.ts';
-import { attachmentsOf } from '../../../src/store/extensions/attachments.ts';
+import { attachmentsOf } from '../../../src/store/internals.ts';
 import {
   heal,
   idOf,

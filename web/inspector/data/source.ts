@@ -1,6 +1,6 @@
 /** The rows of one table. They come from a collection of the page, or from a watch of their prefix. */
 
-import { faultPortOf } from '../../../src/api/fault-port.ts';
+import { faultPortOf } from '../../../src/store/internals.ts';
 import type { Item } from '../../../src/collection/item/item.ts';
 import { readItem } from '../../../src/collection/item/item-format.ts';
 import { type Fields, isRecord } from '../../../src/collection/json.ts';
