@@ -7,6 +7,7 @@ import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
+import { forElementsOf } from '../store/internals.ts';
 import { openStore } from '../store/open-store.ts';
 import { serverOfPage } from '../store/server-of-page.ts';
 import { isCodec } from '../store/settings.ts';
@@ -14,7 +15,6 @@ import type { CodecSlot } from './codec-slot.ts';
 import { PendingCalls } from './pending-calls.ts';
 import { Registry } from './registry.ts';
 import { handleOf } from './store-handle.ts';
-import { forElementsOf } from '../store/internals.ts';
 
 /** The options of `openStore`, without `signal`: the store closes when no component uses it any more. */
 export type SharedStoreOptions<T> = Omit<StoreOptions<T>, 'signal'>;

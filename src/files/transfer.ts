@@ -3,8 +3,8 @@
 import type { Search } from '../core/client-requests.ts';
 import type { DecodeError, Store, Versions } from '../index.ts';
 import type { Attachments } from '../store/extensions/attachments.ts';
-import { attachmentsOf } from '../store/internals.ts';
 import type { FilePort } from '../store/extensions/file-port.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import type { TransferOptions } from './api.ts';
 import { isError } from './errors.ts';
 import { chunksAtOnce } from './limits.ts';

@@ -4,15 +4,14 @@
  */
 import { allFiles, allRecords } from '../core/file-keys.ts';
 import { type KeyChange, openSync, type Store } from '../index.ts';
-import { attachmentsOf } from '../store/internals.ts';
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
+import { attachmentsOf, forElementsOf } from '../store/internals.ts';
 import type { FileReference, FreeOptions, ListedFile } from './api.ts';
 import { bytesOfChunks, checked, unusedKey } from './keys.ts';
 import { unusedMs } from './limits.ts';
 import { openFiles } from './open-files.ts';
 import { keysOf, ReferenceSearch } from './references.ts';
 import { type Transfer, withTransfer } from './transfer.ts';
-import { forElementsOf } from '../store/internals.ts';
 
 /** In ms. Nodes tell their time in minutes, so two clocks that differ by less count as one. */
 const agreementMs = 120_000;

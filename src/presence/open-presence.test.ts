@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { ClosedError, ValueTooLargeError } from '../api/errors.ts';
 import { exportRoom } from '../room-file/export-room.ts';
+import { internalsOf } from '../store/internals.ts';
 import { heal, idOf, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { openPresence, type Presence } from './open-presence.ts';
-import { internalsOf } from '../store/internals.ts';
 
 interface Person {
   name: string;

@@ -6,9 +6,8 @@ import type { Store } from '../api/api.ts';
 import type { NodeId } from '../core/ids.ts';
 import { PresencePort } from '../runtime/presence-port.ts';
 import { plain } from '../sealed/sealing.ts';
-import { selfOf } from '../store/internals.ts';
+import { internalsOf, selfOf } from '../store/internals.ts';
 import { decodeStates, encodeStates, type States } from './states.ts';
-import { internalsOf } from '../store/internals.ts';
 
 /** An open presence. */
 export interface Participant {

@@ -23,6 +23,7 @@ import type { SetAside } from './device/set-aside.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
 import { createDayPort } from './extensions/day-port.ts';
 import { createFilePort } from './extensions/file-port.ts';
+import type { HoldPort } from './internals.ts';
 import type { KeeperCare } from './keeper/keeper-care.ts';
 import { AlarmTimes } from './monitoring/alarm-times.ts';
 import { ChangeEvents } from './monitoring/change-events.ts';
@@ -32,7 +33,6 @@ import { expectReply } from './requests/answers.ts';
 import { KeyRequests } from './requests/key-requests.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
 import { Shutdown } from './shutdown.ts';
-import type { HoldPort } from './internals.ts';
 
 /** The receivers of a store's events. */
 interface Events {

@@ -1,6 +1,6 @@
 import type { Store } from '../api/api.ts';
-import type { Sync } from './api.ts';
 import { internalsOf } from '../store/internals.ts';
+import type { Sync } from './api.ts';
 
 /**
  * Says whether the writes of this device are saved elsewhere, and whom this tab reaches ([SYNC-7]). The store may have any codec.

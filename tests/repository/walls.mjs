@@ -144,7 +144,8 @@ export const walls = {
   },
   'src/presence': {
     is: '`openPresence`: the states of tabs as JSON, above the bytes that the core carries',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/api',
       'src/async',
       'src/core',
@@ -156,7 +157,8 @@ export const walls = {
   },
   'src/bindings': {
     is: 'the store in components: the code that React and Lit share',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/api',
       'src/async',
       'src/collection',
@@ -197,7 +199,8 @@ export const walls = {
   },
   'src/files': {
     is: 'the entry `tabring/files`: files as chunks and a manifest',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/index.ts',
       'src/async/subscribers.ts',
       'src/core/{file-keys,client-requests,retry-policy}.ts',
@@ -306,7 +309,8 @@ export const walls = {
   },
   'src/restore': {
     is: 'brings a backup into a room: an import merges it, and a restore makes new writes',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/api',
       'src/core',
       'src/collection/**',
@@ -333,7 +337,8 @@ export const walls = {
   },
   'src/room-file': {
     is: 'a room as a file, and back',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/api',
       'src/core',
       'src/core/version',
@@ -347,7 +352,8 @@ export const walls = {
   },
   'src/collection': {
     is: 'live collections of items, above the public store',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/api',
       'src/async',
       'src/collection/editing',
@@ -413,7 +419,14 @@ export const walls = {
   },
   'src/yjs': {
     is: 'the entry `tabring/yjs`: a provider for Yjs',
-    imports: ['src/store/internals.ts', 'src/index.ts', 'src/store/extensions/{attachments,document-tools}.ts', 'yjs', 'y-protocols', hashes],
+    imports: [
+      'src/store/internals.ts',
+      'src/index.ts',
+      'src/store/extensions/{attachments,document-tools}.ts',
+      'yjs',
+      'y-protocols',
+      hashes,
+    ],
     tests: [
       'src/store/store.fixture.ts',
       'src/testing',
@@ -578,7 +591,8 @@ export const walls = {
   },
   'src/keeper': {
     is: 'the room logic of the keeper, for any host',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/runtime/random-id.ts',
       'src/async',
       'src/core/ring/kept.ts',
@@ -603,7 +617,8 @@ export const walls = {
   },
   'src/node': {
     is: 'a node outside of a browser: the entry `tabring/node`, and ports that Node lacks',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/keeper/trial.ts',
       'src/sqlite',
       'src/secret',
@@ -764,7 +779,8 @@ export const walls = {
   },
   'web/state': {
     is: "the page's view of the store",
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/index.ts',
       'src/api/fault-port.ts',
       'src/api/slow-disk.ts',
@@ -850,7 +866,8 @@ export const walls = {
   },
   'web/elements': {
     is: 'the entry `tabring/elements`: the badge and the menu of a room, for any page',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/store/extensions/attachments.ts',
       'src/index.ts',
       'src/store/extensions/{day-offer,failed-opening,free-offer}.ts',
@@ -861,7 +878,8 @@ export const walls = {
   },
   'web/inspector': {
     is: 'the entry `tabring/inspector`: the ring view as an element for any page',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/index.ts',
       'src/api/fault-port.ts',
       'web/theme',
@@ -880,7 +898,8 @@ export const walls = {
   },
   'web/inspector/data': {
     is: "the inspector's view of an application's data: tables, items, documents and files",
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/index.ts',
       'src/api/fault-port.ts',
       'src/browser/offline-note.ts',
@@ -934,7 +953,8 @@ export const walls = {
   },
   'web/fixtures': {
     is: 'a made-up store, and a gallery of the page',
-    imports: ['src/store/internals.ts', 
+    imports: [
+      'src/store/internals.ts',
       'src/index.ts',
       'src/sync/open-sync.ts',
       'web',

@@ -1,11 +1,10 @@
 /** The base of the badge and the menu. Invariant: an element listens only while it is on a page, and only to its present properties. */
 import { LitElement, type PropertyDeclarations, type PropertyValues } from 'lit';
 import { openSync } from '../../src/index.ts';
-import { attachmentsOf } from '../../src/store/internals.ts';
+import { attachmentsOf, forElementsOf } from '../../src/store/internals.ts';
 import type { RoomProperties } from './api.ts';
 import { isSavedSoon } from './saving.ts';
 import { languageOf, Words } from './words.ts';
-import { forElementsOf } from '../../src/store/internals.ts';
 
 export abstract class RoomElement extends LitElement implements RoomProperties {
   static override properties: PropertyDeclarations = {

@@ -2,8 +2,8 @@
 import { html, nothing } from 'lit';
 import { openSync, type RoomSpace, roomSpace, type Store } from '../../src/index.ts';
 import type { FreeOffer, UnusedFile } from '../../src/store/extensions/free-offer.ts';
-import type { Menu, View } from './view.ts';
 import { forElementsOf } from '../../src/store/internals.ts';
+import type { Menu, View } from './view.ts';
 
 const isKept = (store: Store<unknown>): boolean => openSync(store).snapshot().keeper !== 'none';
 

@@ -3,10 +3,9 @@
  * page could end them. Only "Go offline" survives a reload.
  */
 import type { CutRule } from '../../src/api/fault-port.ts';
-import { faultPortOf } from '../../src/store/internals.ts';
 import { isNotedOffline, noteOffline, onOfflineNote } from '../../src/browser/offline-note.ts';
 import type { NodeId, Store } from '../../src/index.ts';
-import { selfOf } from '../../src/store/internals.ts';
+import { faultPortOf, selfOf } from '../../src/store/internals.ts';
 
 type Faults = Store<unknown>['faults'];
 

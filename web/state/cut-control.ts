@@ -7,8 +7,8 @@
  * Healing opens this tab's links at both ends, and the command that heals the other tabs goes through them.
  */
 import type { CutRule } from '../../src/api/fault-port.ts';
-import { faultPortOf } from '../../src/store/internals.ts';
 import type { NodeId, NodeView, Store } from '../../src/index.ts';
+import { faultPortOf } from '../../src/store/internals.ts';
 import {
   areApart,
   type CutCommand,

@@ -13,8 +13,8 @@ import { type KeyState, lacks, merge, nothing } from '../../core/version/state.t
 import type { Driver } from '../../runtime/driver.ts';
 import type { NodeData, SetAsideNodes } from '../../runtime/host.ts';
 import { copyParts } from '../../runtime/inherit.ts';
-import { expectReply } from '../requests/answers.ts';
 import type { Decision } from '../internals.ts';
+import { expectReply } from '../requests/answers.ts';
 import { sifterOf } from './sifting.ts';
 
 /** In ms. A node that has not caught up with the room by then sifts by what it knows. */

@@ -1,8 +1,8 @@
 /** Asks the nodes within reach which of them store a key, a file or a document. It fetches no value, and repairs nothing. */
-import { faultPortOf } from '../../../src/store/internals.ts';
+
 import type { FileReference } from '../../../src/files/api.ts';
 import { openSync, type Store } from '../../../src/index.ts';
-import { selfOf } from '../../../src/store/internals.ts';
+import { faultPortOf, selfOf } from '../../../src/store/internals.ts';
 import { holdingOf } from '../../ring/held-versions.ts';
 import { type Copies, copiesOfFile, groupRow } from '../../ring/key-groups.ts';
 

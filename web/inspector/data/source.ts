@@ -1,11 +1,11 @@
 /** The rows of one table. They come from a collection of the page, or from a watch of their prefix. */
 
-import { faultPortOf } from '../../../src/store/internals.ts';
 import type { Item } from '../../../src/collection/item/item.ts';
 import { readItem } from '../../../src/collection/item/item-format.ts';
 import { type Fields, isRecord } from '../../../src/collection/json.ts';
 import type { KeyChange, PrefixChanges, Store } from '../../../src/index.ts';
 import type { OpenCollection } from '../../../src/store/extensions/open-collection.ts';
+import { faultPortOf } from '../../../src/store/internals.ts';
 import { mergedItem } from '../../ring/value-text.ts';
 
 export interface Row {
