@@ -188,16 +188,15 @@ async function lesson(): Promise<void> {
       files.push(await openFiles(teacher.store).put(new Blob([randomBytes(300_000)])));
     await Promise.all(Array.from({ length: 30 }, (_, item) => teacher.edit(item)));
   });
-  await count(`${pupils} pupils arrive, and open all photos`, 1, async () => {
+  const arrive = async () => {
     for (let at = 0; at < pupils; at++) group.push(await open(`pupil${at}`, 'auto'));
     for (const { store } of group) await Promise.all(files.map((file) => openFiles(store).get(file)));
-  });
-  // The room stays awake from one minute to the next.
+  };
   const work = () =>
     Promise.all([sleep(60_000), ...group.map(({ edit }, at) => sleep((60_000 * at) / pupils).then(() => edit(at)))]);
-  await count('the first minute, in which each pupil edits an item', 1, work, { to: now });
-  await count('a further such minute', 44, work, { from: now, to: now });
-  await count('all leave', 1, closeAll, { from: now });
+  // The room stays awake between these events.
+  await count(`${pupils} pupils arrive, and open all photos`, 1, arrive, { to: now });
+  await count('a minute in which each pupil edits an item', 45, work, { from: now, to: now });
   printTotals('the lesson', 'lessons', 1);
 }
 
