@@ -14,6 +14,6 @@ await runSubcommand('bench', {
   hall: ['bench/hall.ts', 'a room of 60 real tabs'],
   keeper: ['bench/keeper.ts', 'a keeper with many rooms'],
   'keeper-cost': ['bench/keeper-cost/main.ts', 'what a server pays for each room, beside Hocuspocus'],
-  cloudflare: ['bench/cloudflare.ts', "the requests and rows of a household's month, on workerd"],
+  cloudflare: ['bench/cloudflare.ts', 'the requests and rows of a household, a typist and a class, on workerd'],
   page: ['bench/page.ts', 'the demo page and the transport'],
 });
