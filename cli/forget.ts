@@ -25,6 +25,7 @@ export async function run(args: readonly string[]): Promise<void> {
   const keeper = keeperAt(values.data);
   const room = await (keeper instanceof WorkerClient ? onWorker(keeper, name) : inFolder(keeper, name));
   console.log(printable(`Forgot ${room.id} ${room.room ?? ''}`.trim()));
+  if (room.owner === undefined) console.log('The room had no owner, so a device that still has it can bring it back.');
 }
 
 async function onWorker(worker: WorkerClient, name: string): Promise<ListedRoom> {

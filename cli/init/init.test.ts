@@ -252,6 +252,7 @@ test('[INIT-4] a project for Cloudflare has a Worker whose deployment builds the
   await createProject(root, 'list', join(folder, name), 'pnpm', { isForCloudflare: true });
   const textOf = (file: string) => readFile(join(folder, name, file), 'utf8');
   expect(await textOf('wrangler.toml')).toMatch(/^name = "a{53}"$.*^command = "pnpm run build"$/ms);
+  expect(await textOf('wrangler.toml')).toContain('[observability]\nenabled = true');
   expect(await textOf('.gitignore')).toMatch(/^rooms$.*^\.wrangler$/ms);
   expect(await manifestIn(name)).toMatchObject({
     scripts: { deploy: 'wrangler deploy' },
