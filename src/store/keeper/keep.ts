@@ -132,9 +132,10 @@ class Keeping {
     }
   }
 
-  async #checkLimit(): Promise<void> {
+  async #checkLimit(isStuck: boolean): Promise<void> {
     const { overflows = 0 } = await this.#ask();
-    if (overflows > this.#overflowsBefore) throw keepError('too-large');
+    // A keeper that wakes counts from 0. One that stays full gets no retries, so its count stands still ([RETRY-1]).
+    if (overflows > 0 && (overflows !== this.#overflowsBefore || isStuck)) throw keepError('too-large');
   }
 
   /** Waits until the keeper has the next keys. Returns the last of them; undefined if no more follow. */
@@ -150,8 +151,9 @@ class Keeping {
         if (page.missing < before) this.#progressAt = this.#now;
         looks++;
       }
-      if (this.#now - this.#askedAt >= wait.ask) await this.#checkLimit();
-      if (this.#now - this.#progressAt >= wait.progress) throw keeper === undefined ? noLink() : noProgress();
+      const isStuck = this.#now - this.#progressAt >= wait.progress;
+      if (isStuck || this.#now - this.#askedAt >= wait.ask) await this.#checkLimit(isStuck && keeper !== undefined);
+      if (isStuck) throw keeper === undefined ? noLink() : noProgress();
       await pause(this.#host.driver, backoff(wait.look, looks), this.#signal);
     }
   }
