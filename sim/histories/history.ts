@@ -6,6 +6,7 @@ import { SeededRandom } from '../world/random.ts';
 import { auditSynced, reunion } from './audits.ts';
 import { restoreChosen } from './chosen-restores.ts';
 import { actions, fork, hostEvents, interludes, mishaps, oneOf, playOne, type Scene, someSteps } from './events.ts';
+import { playIdleRoom } from './idle.ts';
 import { sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
 import { playRescues } from './rescues.ts';
@@ -62,6 +63,7 @@ export async function playHistory(world: World, { seed, devices: givenDevices, r
   await world.pass(1);
   if (random.chance(0.5)) await auditSynced(world);
   await reunion(world);
+  if (world.server.hasKeeper) await playIdleRoom({ world, random: new SeededRandom(seed + 4_200_000_013) });
 }
 
 export function addPhone({ world, random }: Scene): void {

@@ -49,6 +49,8 @@ export const retryStories: Readonly<Record<string, Story>> = {
       });
       assert.ok(!(await until(() => ada.state.keeper !== 'full', 600_000)));
       assert.ok(world.server.wakes - wakes <= 2 && refusals <= 4, `${refusals} refusals`);
+      for (let left = 2; left > 0; left--)
+        await ada.tab.do(() => assert.rejects(ada.store.keep(), { reason: 'too-large' }));
       await limitRoom(world, 1_000_000);
       await world.synced(ada, 10_000);
     },
@@ -63,6 +65,24 @@ export const retryStories: Readonly<Record<string, Story>> = {
       assert.equal(Object(photos.get(photo.name)?.error).reason, 'unreachable');
       await world.synced(await world.open(device));
       assert.ok(await until(() => photos.get(photo.name)?.url !== undefined, 5000));
+    },
+  ),
+
+  '[RETRY-5] a full room sleeps with a group of tabs, which miss a photo and have refused values': kept(
+    async (world) => {
+      await limitRoom(world, 150_000);
+      await world.found();
+      await abandonUpload(world);
+      const pages: Page[] = [];
+      for (let left = 8; left > 0; left--) pages.push(await world.open(world.addDevice()));
+      for (const page of pages) {
+        await putLong(page, page.tab.name, 50_000);
+        assert.equal(page.items.size, 2);
+        showPhotos(page);
+        await sleep(700);
+      }
+      await expectSleep(world);
+      assert.equal(pages.at(-1)?.state.keeper, 'full');
     },
   ),
 
