@@ -57,7 +57,7 @@ export function matching(rows: readonly Row[], search: string): readonly Row[] {
   });
 }
 
-/** "Card 2" comes before "card 10". `Intl.Collator` would do that work again for each comparison. */
+/** "Card 2" comes before "card 10". A collator would do that work again for each comparison. */
 function rankOf(value: unknown): number | string {
   if (typeof value === 'number') return value;
   return cellText(value)
