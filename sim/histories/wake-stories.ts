@@ -28,6 +28,15 @@ const showsSoon = async (page: Page, editing: ReturnType<Page['add']>): Promise<
   await until('the edit is shown', 1000, () => page.shown.has(edit));
 };
 
+async function watchedKeys({ store }: Page, prefix: string): Promise<string[]> {
+  const keys = new Set<string>();
+  for await (const { changes, status } of store.watchPrefix(prefix)) {
+    for (const [key] of changes) keys.add(key);
+    if (status === 'live') break;
+  }
+  return [...keys];
+}
+
 const editsBeside = (join: 'now' | 'visit'): Story =>
   kept(async (world) => {
     const ada = await world.open(await world.found(), undefined, { join: 'now' });
@@ -44,8 +53,13 @@ const editsBeside = (join: 'now' | 'visit'): Story =>
       },
       paste: () => showsSoon(bo, ada.type(5000)),
       photo: () => ada.addPhoto(20_000),
+      'delete of a photo': () =>
+        ada.deletePhoto([...ada.items.values()].flatMap(({ photo }) => photo ?? [])[0] ?? assert.fail()),
       put: () => ada.tab.do(() => ada.store.put('plain', 1)),
       get: async () => assert.deepEqual((await bo.tab.do(() => bo.store.get('plain')))?.values, [1]),
+      listing: async () =>
+        assert.deepEqual(await bo.tab.do(() => Array.fromAsync(bo.store.keys({ prefix: 'plain' }))), ['plain']),
+      'new watch': async () => assert.deepEqual(await bo.tab.do(() => watchedKeys(bo, 'pl')), ['plain']),
     };
     for (const [name, act] of Object.entries(acts)) assert.equal(await loadsOf(world, act), 0, name);
     assert.deepEqual(bo.shown, ada.shown);

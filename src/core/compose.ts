@@ -108,7 +108,9 @@ export function compose(options: NodeOptions) {
       hubRole.entered(key, origin);
     },
   });
-  const loader = new EntryLoader(env.disk, replica, entrance, () => env.out.notice({ kind: 'needs-entries' }));
+  const loader = new EntryLoader(env.disk, replica, entrance, (prefix) =>
+    env.out.notice({ kind: 'needs-entries', prefix }),
+  );
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing, (peer, partition) => freshness.compared(peer, partition));
   const values = new ValueReader(env, replica, loader);

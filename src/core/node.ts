@@ -267,7 +267,8 @@ export class RingNode {
         return syncAnswers.receive(from, message);
       case 'list':
         // With a prefix, a client asks for all keys, which a node knows only when it has read its disk ([KEY-8]).
-        if (message.prefix !== undefined) return loader.whenAllKnown(() => syncAnswers.receive(from, message));
+        if (message.prefix !== undefined)
+          return loader.whenPrefixKnown(message.prefix, () => syncAnswers.receive(from, message));
         return syncAnswers.receive(from, message);
       case 'want':
         return message.keys.length > 0 ? syncAnswers.receive(from, message) : this.#reactions.peerHasSpace(from);

@@ -84,8 +84,8 @@ export type Notice =
   | { readonly kind: 'freshness' }
   /** The node reaches all members that are present, some of them only through a relay. It says so once ([MEM-27]). */
   | { readonly kind: 'members-reached' }
-  /** The node has opened with a valid summary, and now needs the rest of its entries ([WAKE-1]). */
-  | { readonly kind: 'needs-entries' }
+  /** The node has opened with a valid summary, and now needs the rest of its entries, or those of a prefix ([WAKE-1]). */
+  | { readonly kind: 'needs-entries'; readonly prefix: string }
   /** The states of all other nodes, while the client's presence is open. */
   | { readonly kind: 'presence'; readonly states: ReadonlyMap<NodeId, Uint8Array> }
   /** The write of this client request has got this name. `time`: wall time in ms. `date`: in seconds of the room ([VER-22]). */

@@ -68,6 +68,8 @@ export class DriverDisk {
   /** How often in a row the entries could be read only in part. */
   #partialReads = 0;
   #loading: DiskLoading | undefined;
+  /** The entries that stay on disk until the node asks for them ([WAKE-1]). */
+  #deferred: Stored['rest'];
   /** Set while the node has yet to start. */
   #early: { readonly lateStart: LateStart; readonly stored: Stored } | undefined;
   /** How many records of this opening were damaged. */
@@ -199,6 +201,7 @@ export class DriverDisk {
     this.#alarms.clear('records-lost', 'history-mended', 'storage-cleared');
     this.#damaged = 0;
     this.#loading = undefined;
+    this.#deferred = undefined;
     const { stored, unsound } = await soundStored(found, this.#leftOut);
     if (unsound > 0) {
       this.#alarms.raise(
@@ -240,6 +243,28 @@ export class DriverDisk {
     const shown = stored.rest ? reading : readPrefix(this.#storage, () => [ofList], reader);
     if (shown) void lateStart.awaitList(shown);
     else lateStart.now();
+  }
+
+  defer(rest: AsyncIterable<StoredEntries>): void {
+    this.#deferred = rest;
+  }
+
+  /** Reads the deferred entries of a prefix. If that is empty or cannot be read, all entries follow. */
+  async readDeferred(prefix: string): Promise<void> {
+    const rest = this.#deferred;
+    if (rest === undefined) return;
+    const entries = prefix === '' ? undefined : await this.#entriesOf(prefix).catch(() => undefined);
+    if (this.#deferred !== rest || this.#state !== 'open') return;
+    if (entries) return this.#handlers.entries(entries, true, prefix);
+    this.#deferred = undefined;
+    await this.readRest(rest);
+  }
+
+  async #entriesOf(prefix: string): Promise<StoredEntries | undefined> {
+    if (this.#storage.readPrefix === undefined) return undefined;
+    const pages: StoredEntries[] = [];
+    for await (const page of this.#storage.readPrefix(prefix)) pages.push(await soundEntries(page, this.#leftOut));
+    return pages.flat();
   }
 
   /** Reads the entries that follow an opening ([STO-7]), until this database is lost. Then the next one is read from its beginning. */

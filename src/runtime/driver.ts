@@ -91,8 +91,6 @@ export class Driver {
   #isCrowd = false;
   /** The inputs `opened` that wait in the queue. Until the core has taken them, its writes are meant for a lost database. */
   #unseenOpenings = 0;
-  /** The entries that stay on disk until the node asks for them ([WAKE-1]). */
-  #deferredRest: Stored['rest'];
   #isBulkEnding = false;
   /** When the transport was started. */
   #startedAt = 0;
@@ -227,13 +225,8 @@ export class Driver {
     this.#unseenOpenings += 1;
     this.#failWrites(this.#batcher.takeWrites());
     this.#inputs.feed({ type: 'opened', opened, more: rest !== undefined });
-    this.#deferredRest = validSummary(opened) && rest;
-    if (rest && !this.#deferredRest) void this.#disk.readRest(rest, opened.alive?.holds !== undefined);
-  }
-
-  #readDeferredRest(): void {
-    if (this.#deferredRest) void this.#disk.readRest(this.#deferredRest);
-    this.#deferredRest = undefined;
+    if (rest && validSummary(opened)) this.#disk.defer(rest);
+    else if (rest) void this.#disk.readRest(rest, opened.alive?.holds !== undefined);
   }
 
   /** The next database must not get them: its entries are read already, so the core would not know of them ([STO-2]). */
@@ -475,7 +468,7 @@ export class Driver {
     for (const notice of ready.notices) {
       if (notice.kind === 'membership') this.cuts.update();
       if (notice.kind === 'members-reached') this.#resolveReached(this.#unlinked);
-      else if (notice.kind === 'needs-entries') this.#readDeferredRest();
+      else if (notice.kind === 'needs-entries') void this.#disk.readDeferred(notice.prefix);
       else this.#events.notice(notice);
     }
   }

@@ -48,8 +48,8 @@ export const isInDaySql = (number: string): string => `${number} between v.since
 export const ofRoomSql = (schema = 'main'): string => `from ${schema}.bytes b where b.key = v.key and b.dot = v.dot`;
 
 export const lastDay = '(select max(number) from main.days)';
-/** For a row `b` of bytes. */
-export const isListed = 'exists (select 1 from day_values v where v.key = b.key and v.dot = b.dot and until is null)';
+/** For a row `b` of bytes. With `exists`, the SQLite of Durable Objects reads a row for each value of the room. */
+export const isListed = '(select count(*) from day_values v where v.key = b.key and v.dot = b.dot and until is null)';
 
 /** The values that have come since the last snapshot, and those that have gone. Both need the index. */
 const added = `from bytes b where rowid > ifnull((select rowid from bytes b where ${isListed} order by rowid desc limit 1), 0)`;

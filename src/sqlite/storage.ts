@@ -81,10 +81,14 @@ export class SqlStorage implements StoragePort {
   /** How many entries were read in pages. */
   loadedKeys = 0;
 
+  /** Only a keeper reads by prefix, and it needs the deleted keys too ([WAKE-1]). */
+  readonly readPrefix?: (prefix: string) => AsyncIterable<StoredEntries>;
+
   /** Values that would take the database above `maxBytes` are refused, as by a full disk. */
   constructor(disk: Disk, maxBytes: number) {
     this.#disk = disk;
     this.#maxBytes = maxBytes;
+    if (disk.keeper) this.readPrefix = (prefix) => later(this.#readPages(this.#connection, prefix));
   }
 
   async open(onLost: () => void): Promise<Stored> {
@@ -299,16 +303,19 @@ export class SqlStorage implements StoragePort {
   }
 
   /** Each page is read when it is asked for. */
-  *#readPages(connection: Connection): Generator<StoredEntries, undefined> {
-    const page = prepared(connection, 'select key, entry from entries where key > ? order by key limit ?');
+  *#readPages(connection: Connection | undefined, prefix = ''): Generator<StoredEntries, undefined> {
+    if (connection === undefined) throw notOpen();
+    const page = prepared(connection, 'select key, entry from entries where key >= ? and key < ? order by key limit ?');
+    // No UTF-8 has this byte.
+    const end = Uint8Array.of(...utf8Of(prefix), 0xff);
     // SQLite sorts any text before all bytes.
-    for (let after: unknown = ''; ; ) {
+    for (let from = prefix && utf8Of(prefix); ; ) {
       if (this.#connection !== connection) throw notOpen();
-      const rows = this.#try(() => page.all(after, keysAtOnce)).map((row) => Object(row));
+      const rows = this.#try(() => page.all(from, end, keysAtOnce)).map((row) => Object(row));
       this.loadedKeys += rows.length;
       yield rows.map((row) => [keyIn(row), JSON.parse(row.entry)] as const);
       if (rows.length < keysAtOnce) return undefined;
-      after = rows.at(-1).key;
+      from = Uint8Array.of(...rows.at(-1).key, 0);
     }
   }
 

@@ -115,14 +115,15 @@ export class ReplicaFeeds implements Feeds {
 
   /** Loaded entries have the last word, so no error in a summary outlasts them. */
   toStore(): PrefixSums[] {
-    if (!this.#replica.isOpen) return [...this.#sums.values()];
-    return [...this.#indexes.values()]
+    const indexed = [...this.#indexes.values()]
       .filter(({ prefix, isReady }) => isReady && !this.#sums.has(prefix))
       .map(({ prefix, buckets }) => ({
         prefix,
         plain: buckets.checksum(allBuckets),
         exact: buckets.checksum(allBuckets, true),
       }));
+    const unread = this.#replica.isOpen ? [] : [...this.#sums.values()];
+    return [...indexed, ...unread].slice(0, this.#env.limits.servedPrefixes);
   }
 
   /** The state on disk, with the dates in memory. A watcher would keep dates that this node is just correcting ([DEL-2]). */
@@ -170,14 +171,16 @@ export class ReplicaFeeds implements Feeds {
   }
 
   #fill(index: Index): void {
-    if (!index.isReady) this.#loader.loadAll();
-    this.#loader.ifEverLoaded(() => {
+    const fill = (): void => {
       if (index === this.#indexes.get(index.prefix))
         this.#env.slices.begin(`index ${index.prefix}`, this.#indexAll(index));
-    });
+    };
+    if (index.isReady) this.#loader.ifEverLoaded(fill);
+    else this.#loader.whenPrefixKnown(index.prefix, fill);
   }
 
   *#indexAll(index: Index): SlicedWork {
+    const { buckets } = index;
     let cost = 0;
     for (const key of this.#replica.names()) {
       if (index !== this.#indexes.get(index.prefix)) return;
@@ -190,6 +193,8 @@ export class ReplicaFeeds implements Feeds {
     }
     // A watcher would fetch the deletions that this node is just forgetting, and remember them anew ([DEL-11]).
     while (this.#env.slices.isUnderWay('forget')) yield;
+    // `reopened` has emptied the index meanwhile, and fills it again.
+    if (index.buckets !== buckets) return;
     index.isReady = true;
     this.#sums.delete(index.prefix);
     this.update();

@@ -25,7 +25,9 @@ export class EntryLoader {
   readonly #waiting = new Map<string, (() => void)[]>();
   /** The work that waits until all keys are known. */
   readonly #waitingForAll: (() => void)[] = [];
-  readonly #askForRest: () => void;
+  /** By prefix, the work that waits for its deferred keys. */
+  readonly #waitingForPrefix = new Map<string, (() => void)[]>();
+  readonly #askFor: (prefix: string) => void;
   #isDeferred = false;
   /** Counts the entries that have come from storage. */
   loaded = 0;
@@ -34,9 +36,9 @@ export class EntryLoader {
     disk: Pick<Disk, 'read'>,
     replica: Replica,
     entrance: Pick<Entrance, 'enter'>,
-    askForRest = (): void => undefined,
+    askFor = (_prefix: string): void => undefined,
   ) {
-    this.#askForRest = askForRest;
+    this.#askFor = askFor;
     this.#entrance = entrance;
     this.#disk = disk;
     this.#replica = replica;
@@ -57,7 +59,7 @@ export class EntryLoader {
   }
 
   loadAll(): void {
-    if (this.#isDeferred) this.#askForRest();
+    if (this.#isDeferred) this.#askFor('');
     this.#isDeferred = false;
   }
 
@@ -95,6 +97,7 @@ export class EntryLoader {
     if (prefix !== undefined) this.#prefixes.push(prefix);
     show(entries);
     if (isLast) yield* this.#end();
+    else if (completes !== undefined && this.#replica.summary) this.#prefixKnown(completes);
   }
 
   hasAllOf(prefix: string): boolean {
@@ -109,6 +112,7 @@ export class EntryLoader {
   *#end(): SlicedWork {
     yield* this.#replica.complete();
     for (const key of this.#waiting.keys()) this.#known(key);
+    for (const prefix of this.#waitingForPrefix.keys()) this.#prefixKnown(prefix);
     for (const run of this.#waitingForAll.splice(0)) run();
   }
 
@@ -135,6 +139,21 @@ export class EntryLoader {
         // The storage may have been opened again meanwhile.
         if (unknown.size === 0) this.whenEachKnown(keys, run);
       });
+  }
+
+  /** The same for all keys of a prefix. */
+  whenPrefixKnown(prefix: string, run: () => void): void {
+    if (this.#replica.summary === undefined || prefix === '') return this.whenAllKnown(run);
+    if (this.hasAllOf(prefix)) return run();
+    const waiting = this.#waitingForPrefix.get(prefix) ?? [];
+    if (waiting.length === 0) this.#askFor(prefix);
+    this.#waitingForPrefix.set(prefix, [...waiting, run]);
+  }
+
+  #prefixKnown(prefix: string): void {
+    const runs = this.#waitingForPrefix.get(prefix) ?? [];
+    this.#waitingForPrefix.delete(prefix);
+    for (const run of runs) run();
   }
 
   /** Runs this at once, or when all entries are loaded. */
