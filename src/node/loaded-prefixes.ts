@@ -6,25 +6,37 @@ import type { Store } from '../api/api.ts';
 import { UnreachableError } from '../api/errors.ts';
 import type { PrefixChanges } from '../api/prefix-changes.ts';
 import { withTimeout } from '../async/timeout.ts';
+import { attachmentsOf } from '../store/internals.ts';
 
 type Results<T> = AsyncIterator<PrefixChanges<T>>;
 
 const longestTimerMs = 2 ** 31 - 1;
+const longestPatienceMs = 60_000;
 
-/** `patienceMs`: how long a watch waits while no member is within reach. */
+/** `patienceMs`: how long a watch may stay `offline` before it fails. */
 export function waitForPrefixes<T>(store: Store<T>, patienceMs: number): void {
   const { watchPrefix } = store;
   const loaded = new Set<string>();
 
-  /** A script that has founded the room is a member itself. */
-  const reachesMember = (): boolean =>
-    store.view().members.some(({ status }) => status === 'up' || status === 'hidden');
+  const isKept = (): boolean => attachmentsOf(store)?.files().keeper()?.state === 'kept';
+  // The transport does not know this while the server is down.
+  const wasKept = isKept();
+
+  /** Whether an incomplete result is the best that the room can give. A watch is also `offline` while a member is merely slow. */
+  function isAllInReach(hasKeys: boolean): boolean {
+    if (wasKept || isKept()) return false;
+    const { self, members } = store.view();
+    const present = members.filter(({ status }) => status !== 'left');
+    const reached = present.filter(({ status }) => status === 'up' || status === 'hidden');
+    // A script that has founded the room is a member itself.
+    return !self.visits || (reached.length > 0 && (hasKeys || reached.length < present.length));
+  }
 
   async function load(prefix: string, results: Results<T>): ReturnType<Results<T>['next']> {
     const changes: PrefixChanges<T>['changes'] = new Map();
     const giveUp = (): never => {
       throw new UnreachableError(
-        `cannot load ${JSON.stringify(prefix)}: no node with the room's data is within reach. Check the server, and try again`,
+        `cannot load ${JSON.stringify(prefix)}: the nodes with the room's data do not answer. Check the server, and try again`,
       );
     };
     let deadline = Number.POSITIVE_INFINITY;
@@ -34,11 +46,12 @@ export function waitForPrefixes<T>(store: Store<T>, patienceMs: number): void {
       if (next.done) return next;
       const { status } = next.value;
       for (const [key, change] of next.value.changes) changes.set(key, change);
-      if (status === 'live' || (status === 'offline' && (loaded.has(prefix) || reachesMember()))) {
+      if (status === 'live' || (status === 'offline' && (loaded.has(prefix) || isAllInReach(changes.size > 0)))) {
         loaded.add(prefix);
         return { done: false, value: { changes, status } };
       }
-      deadline = status === 'loading' ? Number.POSITIVE_INFINITY : Math.min(deadline, performance.now() + patienceMs);
+      const dueAt = performance.now() + Math.min(patienceMs, longestPatienceMs);
+      deadline = status === 'loading' ? Number.POSITIVE_INFINITY : Math.min(deadline, dueAt);
     }
   }
 

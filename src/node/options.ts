@@ -25,7 +25,8 @@ export interface NodeStoreOptions<T> extends Omit<StoreOptions<T>, 'room' | 'sig
   whenAlone?: 'warn' | 'reject';
   /**
    * How long a new node waits for the signaling server before it rejects with a SignalingError; default 10,000. `Infinity`: for ever.
-   * In memory, a collection, a document or the list of files waits as long for a member, and then fails with an UnreachableError.
+   * In memory, a collection, a document or the list of files waits as long for a lost member, but at most a minute, and then
+   * fails with an UnreachableError.
    */
   signalingTimeoutMs?: number;
   /**

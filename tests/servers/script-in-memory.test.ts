@@ -1,10 +1,11 @@
 /** A script without a disk opens the data of a room, in simulated time. */
 import { expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
+import { keeperZone } from '../../src/core/ring/kept.ts';
 import { openFiles } from '../../src/files/index.ts';
 import { openCollection, UnreachableError } from '../../src/index.ts';
 import { waitForPrefixes } from '../../src/node/loaded-prefixes.ts';
-import { open, ring, within } from '../../src/store/store.fixture.ts';
+import { open, optionsOn, ring, within } from '../../src/store/store.fixture.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';
 
 const items = new Map(Array.from({ length: 50 }, (_, at) => [`card ${at}`, { at }]));
@@ -51,4 +52,18 @@ test('[HOST-34] an opening outlasts an outage that is shorter than its patience'
   await vi.advanceTimersByTimeAsync(40_000);
   script.faults.heal(members);
   expect(await within(reading)).toEqual(['live', items]);
+});
+
+test('[HOST-34] in a kept room, a member that lacks items does not stand in for the keeper', async () => {
+  const { hub, a: tab } = await ring(1);
+  const keeper = await open(hub, undefined, { zone: keeperZone, join: 'now' });
+  const transport = Object.assign(hub.transport(), {
+    keeper: () => ({ state: 'kept' as const, ask: async () => ({}) }),
+  });
+  const script = await open(hub, undefined, { join: 'visit', ports: { ...optionsOn(hub).ports, transport } });
+  waitForPrefixes(script, 10_000);
+  await vi.advanceTimersByTimeAsync(5000);
+  keeper.faults.cut([tab, script].map((store) => store.view().self.id));
+  await within(openCollection(keeper, 'card/').then((cards) => cards.set('tea', {})));
+  await expect(within(openCollection(script, 'card/'))).rejects.toThrow(UnreachableError);
 });
