@@ -1,5 +1,5 @@
 /** The requests of clients, before any reaches a Durable Object. */
-import { checkOrigin, type OriginRule } from '../origins.ts';
+import { checkOrigin, corsHeaders, type OriginRule } from '../origins.ts';
 import { answer, servePage } from './page.ts';
 import type { Environment } from './platform.ts';
 import { isUpgrade } from './upgrade.ts';
@@ -11,6 +11,12 @@ interface Sockets {
   problems?(): Promise<string[]>;
 }
 
+const pageOf = ({ url, headers }: Request) => ({
+  headers: { host: new URL(url).host, origin: headers.get('Origin') ?? undefined },
+});
+
+export const corsHeadersFor = (request: Request, rule: OriginRule) => corsHeaders(pageOf(request), rule);
+
 /** `configure` throws a RangeError for a wrong setting. */
 export async function serve(request: Request, environment: Environment, configure: () => Sockets): Promise<Response> {
   const isSocket = isUpgrade(request);
@@ -21,9 +27,7 @@ export async function serve(request: Request, environment: Environment, configur
       const lines = (await problems?.())?.map((problem) => `keeper: ${problem}`);
       return answer(request, 200, lines?.join('\n') || 'ok');
     }
-    const url = new URL(request.url);
-    const headers = { host: url.host, origin: request.headers.get('Origin') ?? undefined };
-    if (checkOrigin({ headers }, originRule) !== undefined) {
+    if (checkOrigin(pageOf(request), originRule) !== undefined) {
       return answer(request, 403, 'Pages of this origin may not connect: list it in TABRING_ORIGINS');
     }
     return await upgrade();

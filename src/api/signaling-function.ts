@@ -11,7 +11,7 @@ export async function addressFrom(signaling: SignalingFunction): Promise<URL> {
     // A result without a slash is most likely the token alone.
     const address = /[/:]/.test(String(given)) && socketAddressOf(given);
     if (address) return address;
-    throw new TypeError("it must return a URL, such as 'wss://shop.example/?token=…' or '/sync/?token=…'");
+    throw new TypeError('it must return a URL, such as wss://shop.example/?token=… or /sync/?token=…');
   } catch (cause) {
     throw Object.assign(failed(cause instanceof Error ? cause.message : String(cause)), { cause });
   }

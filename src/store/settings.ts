@@ -81,7 +81,7 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
       given === false ||
       typeof given === 'function' ||
       (isAbsolute(given) && socketAddressOf(given) !== undefined),
-    "a URL such as 'wss://shop.example' or '/sync/', a function that returns one, or false for a room without a server",
+    'a URL such as wss://shop.example or /sync/, a function that returns one, or false for a room without a server',
   ],
   secret: [
     isSecret,

@@ -1,5 +1,6 @@
 /** examples/accounts in real tabs, used only through its page. */
 import { type Browser, expect, type Page, test } from '@playwright/test';
+import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { build, copyTemplate } from './builds.ts';
 import { serving } from './serving.ts';
@@ -34,7 +35,7 @@ async function newDevice(browser: Browser, url: string): Promise<Page> {
 }
 
 test('accounts keep their lists apart in one browser, lose no unsynced edit, and share', async ({ browser }) => {
-  if (node === undefined) return test.skip(true, withoutNewerNode);
+  if (node === undefined) return skip(withoutNewerNode);
   const folder = await copyTemplate('accounts');
   await build(folder);
   const start = (port: string) => serving(folder, 'env', `PORT=${port}`, node, 'server.js');

@@ -6,13 +6,16 @@ import { expect, test } from '@playwright/test';
 import { build as esbuild } from 'esbuild';
 import { build as vite } from 'vite';
 import webpack from 'webpack';
+import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { run } from './empty.ts';
 import { project } from './pack.ts';
 import { serving } from './serving.ts';
 
 const node = findNewerNode() ?? '';
-test.skip(node === '', withoutNewerNode);
+test.beforeEach(() => {
+  if (node === '') skip(withoutNewerNode);
+});
 
 async function folderWith(server: string): Promise<string> {
   const folder = await mkdtemp(join(project(), 'backend-'));

@@ -34,7 +34,7 @@ if (account) {
   onSubmit('#share', ({ guest }) => post('share', { guest }).then(() => `${guest} can now open your list.`));
   find('#logout').onclick = () => {
     logOut();
-    leave();
+    void leave();
   };
   await openList(account.user, list);
 } else {

@@ -8,8 +8,7 @@ import { labelOf } from '../../../src/secret/successor.ts';
 import { linkRequestIn } from '../../../src/signaling/link-request.ts';
 import { probeHeaders } from '../../../src/signaling/probe.ts';
 import { type Account, type Admit, askHook } from '../../admit.ts';
-import { corsHeaders } from '../../origins.ts';
-import { labelIn } from '../front.ts';
+import { corsHeadersFor, labelIn } from '../front.ts';
 import { answer } from '../page.ts';
 import type { Environment } from '../platform.ts';
 import { readSettings } from '../settings.ts';
@@ -33,8 +32,7 @@ export async function refuseProbe(
 ): Promise<Response | undefined> {
   const status = request.method === 'HEAD' && labelIn(request) !== 'none' && (await askHook(admit, request));
   if (typeof status !== 'number') return undefined;
-  const headers = { host: new URL(request.url).host, origin: request.headers.get('Origin') ?? undefined };
-  const cors = corsHeaders({ headers }, readSettings(environment).originRule);
+  const cors = corsHeadersFor(request, readSettings(environment).originRule);
   return answer(request, status, '', { ...probeHeaders, ...cors });
 }
 
