@@ -6,6 +6,7 @@
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { NodeDigest, NodeId } from '../../src/index.ts';
 import { relayOf } from '../state/reachability.ts';
+import { keeperAmong } from '../state/room-tabs.ts';
 import type { Inspected } from './inspected.ts';
 
 /** Just under two sessions. */
@@ -29,12 +30,14 @@ export class RoomDigests implements ReactiveController {
   commits: readonly Commit[] = [];
   readonly #host: ReactiveControllerHost;
   readonly #session: () => Inspected | undefined;
+  readonly #showsLinks: () => boolean;
   #askedAt = -everyMs;
   #frame = 0;
 
   /** `session` returns undefined while the host shows no digests. */
-  constructor(host: ReactiveControllerHost, session: () => Inspected | undefined) {
+  constructor(host: ReactiveControllerHost, session: () => Inspected | undefined, showsLinks: () => boolean) {
     this.#host = host;
+    this.#showsLinks = showsLinks;
     this.#session = session;
     host.addController(this);
   }
@@ -52,7 +55,7 @@ export class RoomDigests implements ReactiveController {
       if (!reached.includes(node) || now - at > forgottenMs) this.latest.delete(node);
     if (!session || document.hidden || (this.latest.size > 0 && now - this.#askedAt < everyMs)) return;
     this.#askedAt = now;
-    this.#ask(session, reached);
+    this.#ask(session, this.#showsLinks() ? reached : reached.filter((node) => !isLeftAlone(node, session)));
   }
 
   #ask(session: Inspected, nodes: readonly NodeId[]): void {
@@ -81,6 +84,13 @@ export class RoomDigests implements ReactiveController {
     const placed = news.map(({ key = '', dots, msAgo }) => ({ node, key, dots, at: at - rttMs / 2 - msAgo }));
     this.commits = [...this.commits, ...placed].slice(-commitsMost);
   }
+}
+
+/** In a kept room, questions keep a link open that the tabs would close. So a tab is asked only until its actor is known. */
+function isLeftAlone(node: NodeId, { model, eventLog }: Inspected): boolean {
+  const keeper = keeperAmong(model.tabs);
+  if (!keeper || node === keeper.id || node === model.you.id) return false;
+  return [...eventLog.writers.values()].includes(node);
 }
 
 /** This tab, and the members that it can ask: only a linked node answers. */

@@ -67,7 +67,11 @@ class RingView extends LitElement {
   declare session: Inspected;
   declare choice: Choice;
   declare chooser: Chooser;
-  readonly #digests = new RoomDigests(this, () => (withDigests.has(this.#shown) ? this.session : undefined));
+  readonly #digests = new RoomDigests(
+    this,
+    () => (withDigests.has(this.#shown) ? this.session : undefined),
+    () => this.#shown === 'links',
+  );
 
   static override styles = [base, controls, nodes, viewStyles];
 

@@ -2,6 +2,9 @@ import { openCollection, openStore } from 'tabring';
 import { openFiles } from 'tabring/files';
 import { mountInspector } from 'tabring/inspector';
 
+document.documentElement.lang = 'en';
+document.body.innerHTML = '<main><h1>A kept room</h1></main>';
+
 const store = await openStore({ room: 'kept', secret: location.hash.slice(1), keep: true, join: 'now' });
 const files = openFiles(store);
 globalThis.inspectedTodos = await openCollection(store, 'todo/');
