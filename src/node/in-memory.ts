@@ -5,8 +5,8 @@
  * The invariant: data that may be on no other node never ends with the store, or with the process, without a warning or an error.
  */
 
-import type { NodeView, Store } from '../api/api.ts';
-import { UnreachableError } from '../api/errors.ts';
+import type { NodeView, Store, StoreOptions } from '../api/api.ts';
+import { KeepError, UnreachableError } from '../api/errors.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { isChunk } from '../core/file-keys.ts';
@@ -30,21 +30,26 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
 
   waitForPrefixes(store, options.signalingTimeoutMs ?? Number.POSITIVE_INFINITY);
 
+  const wish = options.readOnly ? false : options.keep;
   const closeAtOnce = store.close;
   let closing: Promise<void> | undefined;
   store.close = () => {
     // Collections first send the edits that wait.
-    const end = () => handOverAndClose(store, closeAtOnce, whenAlone);
+    const end = () => handOverAndClose(store, closeAtOnce, whenAlone, wish);
     closing ??= attachmentsOf(store)?.flushThen(end) ?? end();
     return closing;
   };
+  if (await isDeleted(store, wish)) {
+    await store.close();
+    throw new KeepError('failed', 'this room was deleted on the server: use the invitation of another room');
+  }
   if (whenAlone === 'reject' && !store.view().links.some(({ state }) => state === 'open')) {
     const isReplaced = store.view().alarms.some(({ code }) => code === 'link-replaced');
     await store.close();
     throw new UnreachableError(
       isReplaced
         ? 'the link of this room was replaced, and this is the old one: ask a member for the new link'
-        : 'nobody is in this room now: open a tab of it, or keep a node there, and try again',
+        : 'nobody is in this room now: open a tab of it, or keep a node there, and try again. If the server kept it, it may have been deleted',
     );
   }
 
@@ -59,10 +64,34 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
   return store;
 }
 
+type KeepWish = StoreOptions<unknown>['keep'];
+
+async function tokenOf(wish: KeepWish): Promise<string | undefined> {
+  if (typeof wish === 'function') return withTimeout(stalledMs, Promise.resolve(wish()), () => undefined);
+  return typeof wish === 'string' && wish !== 'auto' ? wish : undefined;
+}
+
+/** A deleted room looks like a new one. The keeper tells them apart only when it is asked to keep the room. */
+async function isDeleted(store: Store<unknown>, wish: KeepWish): Promise<boolean> {
+  const keeper = attachmentsOf(store)?.files().keeper();
+  if (!wish || wish === 'auto' || keeper?.state !== 'offered') return false;
+  const answer = await tokenOf(wish)
+    .then((token) => keeper.ask(token?.trim()))
+    .catch(() => undefined);
+  return answer?.refusal === 'deleted';
+}
+
+/** Resolves with the reason if the keeper has not taken the room. */
+const handToKeeper = (store: Store<unknown>, wish: KeepWish): Promise<string | undefined> =>
+  tokenOf(wish)
+    .then((token) => store.keep(token ? { token } : {}))
+    .then(() => undefined, String);
+
 async function handOverAndClose(
   store: Store<unknown>,
   closeAtOnce: () => Promise<void>,
   whenAlone: 'warn' | 'reject',
+  wish: KeepWish,
 ): Promise<void> {
   // After `leave`, or a crash.
   if (store.closed.aborted) return closeAtOnce();
@@ -72,6 +101,8 @@ async function handOverAndClose(
   const isIdleVisitor = before.self.visits && !hasData;
   // Without data, only nodes within reach need to hear that this member is gone.
   const isUnmissed = !hasData && !before.links.some(({ state }) => state === 'open');
+  // The keeper of a new room may not have joined yet.
+  const refusal = wish && hasData && !before.self.visits && (await handToKeeper(store, wish));
   const hasLeft = !isIdleVisitor && !isUnmissed && (await leaveWhileAdvancing(store));
   await closeAtOnce();
 
@@ -79,7 +110,7 @@ async function handOverAndClose(
   // The last member leaves with its data.
   const isHandedOver = hasLeft && after.members.some(({ id, status }) => id !== after.self.id && status !== 'left');
   if (isHandedOver || after.keys === 0) return;
-  const message = lossOf('this store was closed', after);
+  const message = lossOf('this store was closed', after) + (refusal ? ` (${refusal})` : '');
   if (whenAlone === 'reject') throw new UnreachableError(message);
   warn(message);
 }

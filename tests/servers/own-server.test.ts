@@ -10,6 +10,7 @@ import { attachKeeper } from '../../cli/server.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { json, openSync, roomSpace } from '../../src/index.ts';
+import { openCollection, openStore } from '../../src/node/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 
@@ -143,6 +144,28 @@ test('[KEEP-80] [KEEP-81] a second process takes over when the HTTP server of th
   await expect.poll(() => probe(second)).toBe(200);
   await using later = await openTab(second);
   await expect.poll(async () => (await later.get('tea')).values).toEqual(['green']);
+});
+
+test('[HOST-32] a script with `keep` fills a new room, and does not take a deleted room for an empty one', async ({
+  skip,
+}) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  const tabring = new Tabring(node, join(built, 'main.js'));
+  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  await fetch(`${server.url}/dora`, { method: 'PUT', body: '{}' });
+  const signaling = `${server.url}/sync/?user=dora`;
+  const open = (keep: true | 'auto') => openStore({ room: 'porch', signaling, keep, signalingTimeoutMs: 60_000 });
+  {
+    await using writer = await open('auto');
+    await (await openCollection(writer, 'list/')).set('tea', { done: false });
+  }
+  {
+    await using reader = await open(true);
+    expect((await openCollection(reader, 'list/')).get('tea')).toEqual({ done: false });
+  }
+  const [id = ''] = /\b[\da-f]{16}\b/.exec(await tabring.run('status', '--data', folder, '--owner', 'dora')) ?? [];
+  expect(await tabring.run('forget', id, '--data', folder)).toMatch(/exit 0$/);
+  await expect(open(true)).rejects.toThrow('deleted on the server');
 });
 
 test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the report of 1.3.0', async ({ skip }) => {
