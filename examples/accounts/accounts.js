@@ -50,6 +50,12 @@ export const listsOf = (name) =>
        where name = :name or name in (select owner from guests where guest = :name)
        order by name <> :name, name`).all({ name });
 
+/** Replaces the invitation of a deleted room, unless another device has done so already. */
+export function renewList(name, oldSecret) {
+  const { room, secret } = createInvitation('list');
+  sql('update users set room = ?, secret = ? where name = ? and secret = ?').run(room, secret, name, oldSecret);
+}
+
 /** Returns false if the guest has no account. */
 export function share(owner, guest) {
   if (!findUser(guest)) return false;

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import express from 'express';
 import { attachKeeper } from 'tabring/server';
-import { listsOf, logIn, logOut, sessionMs, share, signUp, userOf } from './accounts.js';
+import { listsOf, logIn, logOut, renewList, sessionMs, share, signUp, userOf } from './accounts.js';
 
 const app = express().set('trust proxy', 'loopback').use(express.static('dist'), express.json());
 const server = createServer(app);
@@ -38,6 +38,12 @@ app.get('/api/account', ({ user }, response) => response.json({ user, lists: lis
 app.post('/api/share', ({ user, body }, response) => {
   if (share(user, String(body?.guest))) response.end();
   else response.status(404).send('No account has this name.');
+});
+
+app.post('/api/renew', async ({ user, body }, response) => {
+  // The invitation is the only key to a room, so it stays while the keeper has that room.
+  if ((await Array.fromAsync(keeper.rooms(user))).length === 0) renewList(user, String(body?.secret));
+  response.end();
 });
 
 app.post('/api/logout', ({ user, headers }, response) => {

@@ -3,6 +3,7 @@ import { type Browser, expect, type Page, test } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { build, copyTemplate } from './builds.ts';
+import { run } from './empty.ts';
 import { serving } from './serving.ts';
 
 const node = findNewerNode();
@@ -92,5 +93,15 @@ test('accounts keep their lists apart in one browser, lose no unsynced edit, and
     await button(phone, 'Log in').click();
     await logIn(phone, 'ada');
     await expectSaved(phone, ['gift', 'cake']);
+  });
+
+  await test.step('Ada starts anew after the operator has deleted her list', async () => {
+    const tabring = (...words: string[]) =>
+      run(folder, node, '../node_modules/tabring/lib/cli/main.js', ...words, '--data', '.data/rooms');
+    const [id = ''] = /\b[\da-f]{16}\b/.exec(await tabring('status', '--owner', 'ada')) ?? [];
+    await tabring('forget', id);
+    await Promise.all([laptop.waitForEvent('load'), button(laptop, 'start anew').click()]);
+    await add(laptop, 'rice');
+    await expectSaved(laptop, ['rice']);
   });
 });

@@ -1,5 +1,5 @@
 import 'tabring/elements';
-import { openCollection, openStore } from 'tabring';
+import { openCollection, openStore, openSync } from 'tabring';
 import { currentAccount, logIn, logOut, onOtherUser, post } from './session.js';
 import { find, onSubmit, showAccount, showItems } from './view.js';
 
@@ -14,10 +14,15 @@ async function leave() {
   location.replace('/');
 }
 
-async function openList(user, { room, secret }) {
+async function openList(user, { owner, room, secret }) {
   const options = { room, secret, signaling: `/sync/?user=${encodeURIComponent(user)}`, keep: true };
   store = await openStore(options);
-  Object.assign(find('tabring-badge'), { store, options });
+  const texts = { roomDeleted: 'This list was deleted on the server. Copy what you need. Its owner can start anew.' };
+  Object.assign(find('tabring-badge'), { store, options, texts });
+  openSync(store).subscribe(({ refusal }) => {
+    find('#renew').hidden = refusal !== 'deleted' || owner !== user;
+  });
+  onSubmit('#renew', () => post('renew', { secret }).then(leave));
   const list = await openCollection(store, 'list/');
   list.subscribe(({ items }) => showItems(items, list.delete));
   onSubmit('#add', ({ title }) => void list.set(list.newId(), { title }));
