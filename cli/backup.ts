@@ -91,7 +91,13 @@ function reportOthers(source: Source, backup: KeeperFolder): void {
   for (const id of others) {
     const record = backup.record(id);
     const [heir] = record ? rooms.find(record).same : [];
-    if (record === undefined || heir === undefined) gone.push(id);
+    if (record && heir === undefined && backup.wasDeleted(record))
+      console.log(
+        printable(
+          `${id} was deleted from its account: "tabring forget ${id} --data ${backup.path}" deletes its backup too`,
+        ),
+      );
+    else if (record === undefined || heir === undefined) gone.push(id);
     else if (
       lacksDataOf(
         backup.databasePath(heir),

@@ -40,6 +40,13 @@ export async function run(args: readonly string[]): Promise<void> {
   };
   const job = { backup, room, asked: copiesIn(backup, room), report };
   const before = await (keeper instanceof WorkerClient ? toWorker(keeper, job) : toFolder(keeper, job));
+  const deleted = job.asked.filter(({ record }) => room === undefined && record && backup.wasDeleted(record));
+  for (const id of new Set(deleted.map((copy) => copy.id)))
+    console.log(
+      printable(
+        `${id} was once deleted from its account. If it is to stay deleted, run "tabring forget ${id} --data ${keeper.path}"`,
+      ),
+    );
   console.log(printable(`Restored ${counted(restored.size, 'room')} in ${keeper.path}`));
   if ([...restored].some((id) => before.has(id)))
     console.log(

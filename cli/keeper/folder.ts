@@ -20,7 +20,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wr
 import { join } from 'node:path';
 import { isRoomId, type RoomRecord, recordSchema } from '../../src/keeper/record.ts';
 import { derivedOf } from '../../src/keeper/same-room.ts';
-import { isTombstone } from '../../src/keeper/tombstones.ts';
+import { isTombstone, tombstoneFor } from '../../src/keeper/tombstones.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { parseJson } from '../../src/schema/parse.ts';
 import * as v from '../../src/schema/valibot.ts';
@@ -142,13 +142,14 @@ export class KeeperFolder {
     return namesIn(this.#deleted);
   }
 
-  hasTombstone(tombstone: string): boolean {
-    return existsSync(join(this.#deleted, tombstone));
+  /** Whether this room was deleted from its account. It may have been restored since. */
+  wasDeleted(room: Pick<RoomRecord, 'app' | 'room' | 'secret'>): boolean {
+    return existsSync(join(this.#deleted, tombstoneFor(room)));
   }
 
   /** Needs no lock. Throws the system's error. */
   addTombstones(tombstones: readonly string[]): void {
-    const added = tombstones.filter((each) => isTombstone(each) && !this.hasTombstone(each));
+    const added = tombstones.filter((each) => isTombstone(each) && !existsSync(join(this.#deleted, each)));
     if (added.length === 0) return;
     makeFolder(this.#deleted);
     for (const each of added) writeFileSync(join(this.#deleted, each), '', { mode: 0o600 });

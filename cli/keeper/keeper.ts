@@ -13,7 +13,6 @@ import { OpenRooms } from '../../src/keeper/open-rooms.ts';
 import { afterVisit, ownedBy } from '../../src/keeper/ownership.ts';
 import { newRoomId, type RoomRecord } from '../../src/keeper/record.ts';
 import { RoomIndex } from '../../src/keeper/room-index.ts';
-import { tombstoneFor } from '../../src/keeper/tombstones.ts';
 import { isTrialRoom } from '../../src/keeper/trial.ts';
 import type { NodeNetwork } from '../../src/node/ice-config.ts';
 import { isProbeRoom } from '../../src/node/probe-server.ts';
@@ -254,7 +253,7 @@ export class Keeper implements KeeperPort {
   }
 
   #keepNew(request: KeepRequest, address: string, account: Account | undefined): KeepAnswer {
-    if (this.#folder.hasTombstone(tombstoneFor(request))) return { refusal: 'deleted' };
+    if (this.#folder.wasDeleted(request)) return { refusal: 'deleted' };
     const { size } = this.#rooms;
     // A tab may have asked for a room, and then only looked.
     const isSpare = (room: KeeperRoom): boolean =>

@@ -349,7 +349,8 @@ export class Workerd {
   async close(): Promise<void> {
     await this.kill();
     await rm(this.#folder, { recursive: true, force: true });
-    if (/uncaught|SQLite has failed/i.test(this.#log)) throw new Error(`the Worker has failed: ${this.#log}`);
+    if (/uncaught|SQLite has failed(?!.*free tier)/i.test(this.#log))
+      throw new Error(`the Worker has failed: ${this.#log}`);
   }
 
   async #ask(route: string): Promise<Usage> {

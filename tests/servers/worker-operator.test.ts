@@ -15,6 +15,7 @@ import {
   keeperSecretOf,
   listDays,
   openCollection,
+  openSync,
   restoreRoom,
   revokeInvitation,
 } from '../../src/index.ts';
@@ -187,13 +188,21 @@ describe.skipIf(node === undefined)('against a Worker', () => {
     const [place, folder, second] = [newRoom(), await newFolder(), await start()];
     await fetch(`${first.url}/ada`, { method: 'PUT', body: '{}' });
     await keepKeys({ url: `${first.url}/?user=ada` }, place, ['tea']);
+    await first.useUp('rows written');
+    expect(await valuesIn({ url: `${first.url}/?user=ada` }, place)).toEqual(['tea']);
+    await first.useUp('');
     const before = await backUp(first);
     await succeed(first, 'forget', place.room);
     await succeed(folder, 'restore', await backUp(first));
     await succeed(second, 'restore', await backUp(folder));
     await using server = await tabring.serve(['--keep', folder]);
     for (const host of [server, second]) await expect(keepKeys(host, place, [])).rejects.toThrow('was deleted');
-    for (const keeper of [folder, second]) await succeed(keeper, 'restore', before);
+    await using open = await openTab(server, place, { keep: true });
+    await expect.poll(() => openSync(open).snapshot().refusal).toBe('deleted');
+    expect(await succeed(first, 'backup', before)).toContain('was deleted from its account');
+    for (const keeper of [folder, second])
+      expect(await succeed(keeper, 'restore', before)).toContain('was once deleted');
+    await expect.poll(() => openSync(open).snapshot()).toMatchObject({ keeper: 'connected', refusal: undefined });
     for (const host of [server, second]) expect(await valuesIn(host, place)).toEqual(['tea']);
   });
 

@@ -13,11 +13,15 @@ export class AccountPlaces implements AccountCalls {
   constructor(sqlite: ObjectSqlite, objects: Objects) {
     this.#sqlite = sqlite;
     this.#objects = objects;
-    sqlite.exec('create table if not exists places (place text unique); create table if not exists ended (at int)');
+    if (!sqlite.hasTable('ended'))
+      sqlite.exec('create table if not exists places (place text unique); create table if not exists ended (at int)');
   }
 
   async connected({ place, askedAt }: { place: Place; askedAt: number }): Promise<boolean> {
-    this.#sqlite.exec('insert or ignore into places values (?)', JSON.stringify(place));
+    const text = JSON.stringify(place);
+    // A known place needs no write, so the account's tabs still connect when the plan's writes are used up.
+    if (this.#sqlite.rows('select 1 from places where place = ?', text).length === 0)
+      this.#sqlite.exec('insert into places values (?)', text);
     return this.#sqlite.rows('select 1 from ended where at >= ?', askedAt).length === 0;
   }
 

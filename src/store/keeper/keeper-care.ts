@@ -91,6 +91,11 @@ export class KeeperCare {
     const isReached = host.reachesKeeper();
     this.#isAtLimit &&= isReached;
     if (host.transport.signaling() !== 'open' || keeper.state === 'none') return this.#disconnected(keeper);
+    // These refusals are of a room that the keeper lacks. It may have been restored, or kept by another device.
+    if (this.trouble?.refusal && keeper.state === 'kept') {
+      this.#askAt = 0;
+      this.#report(undefined);
+    }
     const stillMs = this.#stillMs(isReached);
     // After a new secret, the server may say so before the linked keeper has followed.
     const isUnkept = keeper.state === 'offered' && !isReached;
