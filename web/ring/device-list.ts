@@ -40,7 +40,7 @@ class DeviceList extends LitElement {
   }
 
   protected override render() {
-    const { store, view, model } = this.session;
+    const { store, view } = this.session;
     const others = openSync(store).devices().toSorted(byNearness);
     const shown = this.isWhole || others.length <= firstRows + 1 ? others : others.slice(0, firstRows);
     const own = view.members
@@ -50,9 +50,18 @@ class DeviceList extends LitElement {
     return html`<h2 id="devices">${msg('Devices')}</h2>
       <ul data-testid="devices" aria-labelledby="devices">
         ${this.#row([...new Set([view.self.id, ...own])], html`<span class="soft">${msg('this device')}</span>`)}
-        ${shown.map((device) => this.#row(device.nodes, device.isReached ? html`<span class="reached">${pathTo(device, model)}</span>` : lastSeen(device)))}
+        ${shown.map((device) => this.#row(device.nodes, this.#stateOf(device)))}
       </ul>
       ${shown.length < others.length ? html`<button class="plain compact" @click=${() => (this.isWhole = true)}>${msg(str`Show the other ${others.length - shown.length}`)}</button>` : nothing}`;
+  }
+
+  /** In the demo without a keeper, nearly every link is direct, so the path is left out. */
+  #stateOf(device: SyncDevice) {
+    const { model, embedded } = this.session;
+    const hasPaths = embedded !== undefined || keeperAmong(model.tabs) !== undefined;
+    if (device.isReached)
+      return html`<span class="reached">${hasPaths ? pathTo(device, model) : msg('connected')}</span>`;
+    return hasPaths ? html`<span class="soft">${msg('not reached')}, ${lastSeen(device)}</span>` : lastSeen(device);
   }
 
   #row(ids: readonly NodeId[], when: unknown) {
@@ -80,7 +89,7 @@ function pathTo({ nodes, isKeeper }: SyncDevice, { view, tabs, reached, names }:
 
 function lastSeen({ seenAt }: SyncDevice) {
   if (seenAt === undefined) return html`<span class="soft">${msg('not met yet')}</span>`;
-  return html`<span class="soft" title=${dateAndTime(seenAt)}>${msg('not reached')}, ${msg(str`last seen ${roughlyAgo(Date.now() - seenAt)}`)}</span>`;
+  return html`<span class="soft" title=${dateAndTime(seenAt)}>${msg(str`last seen ${roughlyAgo(Date.now() - seenAt)}`)}</span>`;
 }
 
 customElements.define('tb-devices', DeviceList);
