@@ -7,12 +7,12 @@
  *
  * @module
  */
-import { problemsOf } from './health.ts';
-import { listRooms, operatorOf } from './operator.ts';
-import { answerOperator } from './operator-route.ts';
 import { serve } from '../front.ts';
 import type { KeeperWorker, WorkerKeeper, WorkerOptions } from './api.ts';
+import { problemsOf } from './health.ts';
 import { Objects } from './objects.ts';
+import { listRooms, operatorOf } from './operator.ts';
+import { answerOperator } from './operator-route.ts';
 import type { KeeperEnvironment } from './platform.ts';
 import { refuseProbe, route } from './routing.ts';
 
