@@ -28,6 +28,12 @@ const showsSoon = async (page: Page, editing: ReturnType<Page['add']>): Promise<
   await until('the edit is shown', 1000, () => page.shown.has(edit));
 };
 
+async function listedKeys({ store }: Page, prefix: string): Promise<string[]> {
+  const keys: string[] = [];
+  for await (const key of store.keys({ prefix })) keys.push(key);
+  return keys;
+}
+
 async function watchedKeys({ store }: Page, prefix: string): Promise<string[]> {
   const keys = new Set<string>();
   for await (const { changes, status } of store.watchPrefix(prefix)) {
@@ -57,8 +63,7 @@ const editsBeside = (join: 'now' | 'visit'): Story =>
         ada.deletePhoto([...ada.items.values()].flatMap(({ photo }) => photo ?? [])[0] ?? assert.fail()),
       put: () => ada.tab.do(() => ada.store.put('plain', 1)),
       get: async () => assert.deepEqual((await bo.tab.do(() => bo.store.get('plain')))?.values, [1]),
-      listing: async () =>
-        assert.deepEqual(await bo.tab.do(() => Array.fromAsync(bo.store.keys({ prefix: 'plain' }))), ['plain']),
+      listing: async () => assert.deepEqual(await bo.tab.do(() => listedKeys(bo, 'plain')), ['plain']),
       'new watch': async () => assert.deepEqual(await bo.tab.do(() => watchedKeys(bo, 'pl')), ['plain']),
     };
     for (const [name, act] of Object.entries(acts)) assert.equal(await loadsOf(world, act), 0, name);
