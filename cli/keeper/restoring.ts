@@ -143,6 +143,7 @@ export function targetsOf(copy: Copy, rooms: RoomFinder): { record: RoomRecord; 
       ids.join(),
       `stays apart from ${branches.join(' and ')}: each has replaced the same invitation by a different one`,
     );
+  if (same.length > 0 && !same.includes(copy.id)) log(copy.id, `the keeper has this room as ${same.join(' and ')}`);
   return { record, ids };
 }
 
