@@ -191,6 +191,15 @@ export function dayTests(): void {
     await expect(write(path, [writeOf('more', 1, 'x'.repeat(50_000))])).rejects.toMatchObject({ kind: 'full' });
   });
 
+  test('a write that is far too large is refused before it costs a snapshot', async () => {
+    await write(path, [writeOf('a', 1, 'tea')]);
+    const before = daysIn(path);
+    setDay(1);
+    const newKey = { ...writeOf('b', 1, 'x'.repeat(2 * roomBytes)), drop: [] };
+    await expect(write(path, [newKey])).rejects.toMatchObject({ kind: 'full' });
+    expect(daysIn(path)).toEqual(before);
+  });
+
   test('[DAY-2] a date on which the room is replaced many times keeps its first snapshots and its latest', async () => {
     for (let n = 1; n <= 20; n++) {
       setDay(n / 100);

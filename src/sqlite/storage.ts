@@ -21,6 +21,8 @@ import { keyIn, type Sqlite, type Statement, usedBytesSql } from './sqlite.ts';
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
 const keysAtOnce = 5000;
 
+const pageBytes = 4096;
+
 interface Group {
   readonly batches: WriteBatch[];
   readonly done: Promise<void>;
@@ -254,6 +256,7 @@ export class SqlStorage implements StoragePort {
 
   #write(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[], isStrict: boolean): void {
     const { keeper } = this.#disk;
+    this.#refuseIfHopeless(connection, writes);
     const keepsDays = keeper && writes.some(isChange) && this.#prepareDays(connection, writes);
     const isNote = shards.length === 0 && writes.every(({ kind }) => kind === 'alive' || kind === 'epoch');
     connection.transact(isStrict, () => {
@@ -273,6 +276,17 @@ export class SqlStorage implements StoragePort {
     if (rules === undefined) return hasDays(sqlite);
     if (isDayDue(sqlite, rules, now, writes)) connection.transact(false, () => takeDay(sqlite, rules, now));
     return true;
+  }
+
+  /** Cloudflare also bills the rows that are rolled back. A few values may still fit into pages that are in use, so those are tried. */
+  #refuseIfHopeless(connection: Connection, writes: readonly Write[]): void {
+    const ofKeys = writes.filter((write) => write.kind === 'key');
+    if (this.#maxBytes === Number.POSITIVE_INFINITY || ofKeys.some(({ entry, drop }) => !entry || drop.length > 0))
+      return;
+    const growth = ofKeys.flatMap(({ values }) => values).reduce((sum, [, value]) => sum + value.length, -pageBytes);
+    if (growth <= 0) return;
+    const before = usedBytes(connection);
+    this.#checkLimit(writes, before, before + growth);
   }
 
   /**
