@@ -1,5 +1,6 @@
 /** The updates of this tab on their way into the store. The invariant: an update waits here until it has a receipt ([YJS-7]). */
 import type { Doc } from 'yjs';
+import { retryDelay } from '../core/retry-policy.ts';
 import { ValueTooLargeError } from '../index.ts';
 import { excerptOf } from './excerpt.ts';
 import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
@@ -35,7 +36,7 @@ export class Batches {
   #retry: ReturnType<typeof setTimeout> | undefined;
   /** Set during the pause that follows a batch, if many are under way. */
   #pause: ReturnType<typeof setTimeout> | undefined;
-  #retryMs: number = limits.retryMs;
+  #retries = 0;
 
   constructor(log: UpdateLog, doc: Doc, listener: Listener) {
     this.#doc = doc;
@@ -159,17 +160,19 @@ export class Batches {
           'Reload the page, and keep large data in files or in several documents',
       );
     const slot = await this.#log.append(batch);
-    this.#retryMs = limits.retryMs;
+    this.#retries = 0;
     if (!this.#isEnded) this.#listener.wrote(batch, slot);
   }
 
   #failed(batch: Uint8Array, error: unknown): void {
     if (!this.#isEnded && this.#retry === undefined) {
-      this.#retry = setTimeout(() => {
-        this.#retry = undefined;
-        this.#sendIfFree();
-      }, this.#retryMs);
-      this.#retryMs = Math.min(2 * this.#retryMs, limits.longestRetryMs);
+      this.#retry = setTimeout(
+        () => {
+          this.#retry = undefined;
+          this.#sendIfFree();
+        },
+        retryDelay(this.#retries++),
+      );
     }
     this.#edits.unshift(batch);
     if (!this.#isEnded) this.#listener.busy();

@@ -22,9 +22,6 @@ export const limits = {
   /** [PUT-18] While so many batches wait for their receipts, further edits share one batch in each such time. */
   batchesAtOnce: 4,
   paceMs: 100,
-  /** [YJS-7] The first and the longest wait after a write has failed. */
-  retryMs: 1000,
-  longestRetryMs: 30_000,
   /** [YJS-8] The awareness states of several documents take at most this much of a tab's presence together. */
   awarenessBytes: 2048,
 } as const;

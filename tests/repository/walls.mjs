@@ -422,6 +422,7 @@ export const walls = {
     imports: [
       'src/store/internals.ts',
       'src/index.ts',
+      'src/core/retry-policy.ts',
       'src/store/extensions/{attachments,document-tools}.ts',
       'yjs',
       'y-protocols',
