@@ -1,6 +1,8 @@
 /** Tabs that wait for space, a photo or a readable value. The room sleeps meanwhile, and the wait ends with its cause. */
 import assert from 'node:assert/strict';
 import { listenToKey } from '../../src/bindings/shared-watch.ts';
+import { openFiles } from '../../src/files/index.ts';
+import { copiesOf } from './audits.ts';
 import { abandonUpload, expectSleep, limitRoom, showPhotos } from './idle.ts';
 import type { Page, PageOptions } from './page.ts';
 import { sleep, until } from './platform/clock.ts';
@@ -83,6 +85,18 @@ export const retryStories: Readonly<Record<string, Story>> = {
       }
       await expectSleep(world);
       assert.equal(pages.at(-1)?.state.keeper, 'full');
+    },
+  ),
+
+  '[RETRY-3] a room sleeps while a held photo is missing, which is fetched when its phone returns': kept(
+    async (world) => {
+      const tablet = await world.open(await world.found());
+      const { device, photo } = await abandonUpload(world);
+      const hold = async () => photo.file && openFiles(tablet.store).hold(photo.file);
+      await tablet.tab.do(() => assert.rejects(hold, { reason: 'unreachable' }));
+      await expectSleep(world);
+      await world.synced(await world.open(device));
+      assert.ok(await until(async () => (await copiesOf(tablet, photo)).some(({ isHere }) => isHere), 5000));
     },
   ),
 

@@ -23,6 +23,12 @@ export const chunksOf = (id: string): string => `${allChunks}${id}/`;
 const chunkKeys = (id: string, count: number): string[] =>
   Array.from({ length: count }, (_, index) => chunkKey(id, index));
 
+/** The keys whose change lets a download go on that has stopped after so many bytes. */
+export const awaitedKeys = (id: string, loaded: number): string[] => [
+  recordKey(id),
+  chunkKey(id, Math.floor(loaded / chunkBytes)),
+];
+
 /** The bytes of these chunks of a file. Other keys count for nothing. */
 export function bytesOfChunks(
   keys: readonly string[] | Set<string>,

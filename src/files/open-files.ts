@@ -2,12 +2,13 @@
 
 import { allChunks } from '../core/file-keys.ts';
 import { releasePrefix, type Store } from '../index.ts';
+import { ReadRetries } from '../store/extensions/read-retries.ts';
 import type { FileReference, Files, TransferOptions, Transfers } from './api.ts';
 import { catalogOf, type Entry, listFiles } from './catalog.ts';
 import { deleteFile } from './delete.ts';
-import { isError, problemOf } from './errors.ts';
+import { FileError, isError, problemOf } from './errors.ts';
 import { hold, holdOnDisk, isDiskFull } from './hold.ts';
-import { bytesOfChunks, checked, chunksBy, chunksOf, newId, recordKey } from './keys.ts';
+import { awaitedKeys, bytesOfChunks, checked, chunksBy, chunksOf, newId, recordKey } from './keys.ts';
 import { safeTypeOf, urlOf } from './safe-types.ts';
 import { describe, handOver, saveFile } from './save-file.ts';
 import { freeSurplusChunks } from './surplus-chunks.ts';
@@ -57,7 +58,7 @@ function open(store: Store<unknown>): { files: Files; transfers: Transfers } {
   return both;
 }
 
-/** A hold that fails is tried again when other nodes come within reach, or at the next visit. */
+/** Goes on with the holds of earlier visits, and with those that have failed. */
 function resumeHolds(
   store: Store<unknown>,
   { files, transfers }: ReturnType<typeof open>,
@@ -110,6 +111,41 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
     return { ...file };
   };
 
+  /** By id, the held files that are out of reach ([RETRY-3]). */
+  const awaited = new Map<string, ReadRetries>();
+
+  const endWait = (id: string): void => {
+    awaited.get(id)?.stop();
+    awaited.delete(id);
+  };
+
+  const holdLater = (file: FileReference, loaded: number): void => {
+    const retries = awaited.get(file.id) ?? new ReadRetries(store);
+    awaited.set(file.id, retries);
+    retries.schedule(awaitedKeys(file.id, loaded), () => {
+      if (store.closed.aborted || !attached(store).files().isAskedToHold(chunksOf(file.id))) endWait(file.id);
+      else holdFile(file).catch(() => undefined);
+    });
+  };
+
+  const holdFile = async (file: FileReference, options?: TransferOptions): Promise<void> => {
+    let loaded = 0;
+    async function* chunks(transfer: Transfer): AsyncGenerator<Uint8Array> {
+      for await (const bytes of list.download(transfer, file)) {
+        loaded += bytes.length;
+        yield bytes;
+      }
+    }
+    try {
+      await writing(file, options, (transfer) => hold(transfer, file, chunks(transfer)));
+      endWait(file.id);
+    } catch (error) {
+      if (error instanceof FileError && error.reason === 'unreachable') holdLater(file, loaded);
+      else endWait(file.id);
+      throw error;
+    }
+  };
+
   return {
     get,
     async put(blob, options) {
@@ -138,10 +174,7 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
       });
     },
     list: (options) => withTransfer(store, options, listFiles),
-    async hold(reference, options) {
-      const file = checked(reference);
-      await writing(file, options, (transfer) => hold(transfer, file, list.download(transfer, file)));
-    },
+    hold: async (reference, options) => holdFile(checked(reference), options),
     release: async (reference) => releasePrefix(store, chunksOf(checked(reference).id)),
     holdAll: () => holdOnDisk(store, allChunks),
     async releaseAll() {

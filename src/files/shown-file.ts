@@ -1,11 +1,9 @@
 /** The URL of a file while a component shows it: the part that React and Lit share ([BLOB-9]). */
-import { chunkKey } from '../core/file-keys.ts';
 import type { Store } from '../index.ts';
 import { ReadRetries } from '../store/extensions/read-retries.ts';
 import type { FileProgress, FileReference } from './api.ts';
 import { FileError } from './errors.ts';
-import { recordKey } from './keys.ts';
-import { chunkBytes } from './limits.ts';
+import { awaitedKeys } from './keys.ts';
 import { openFiles } from './open-files.ts';
 
 /** A file as a component sees it. Without a store or a reference, all fields are undefined. */
@@ -32,9 +30,9 @@ export function showFile(store: Store<unknown>, reference: FileReference, show: 
   };
   let retries: ReadRetries | undefined;
   const load = async (lastError?: unknown): Promise<void> => {
-    let nextChunk: string[] = [];
+    let loaded = 0;
     const onProgress = (progress: FileProgress): void => {
-      nextChunk = [chunkKey(reference.id, Math.floor(progress.loaded / chunkBytes))];
+      loaded = progress.loaded;
       tell({ progress, error: lastError });
     };
     try {
@@ -43,7 +41,7 @@ export function showFile(store: Store<unknown>, reference: FileReference, show: 
       tell({ error });
       if (mayPass(error) && !signal.aborted) {
         retries ??= new ReadRetries(store);
-        return retries.schedule([recordKey(reference.id), ...nextChunk], () => void load(error));
+        return retries.schedule(awaitedKeys(reference.id, loaded), () => void load(error));
       }
     }
     retries?.stop();
