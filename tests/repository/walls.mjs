@@ -242,7 +242,7 @@ export const walls = {
     imports: ['src/core/ring', 'src/core/version', 'pure-rand', hashes],
     tests: [core],
   },
-  'src/core/{node,compose,environment,older-builds,reactions,view}.ts': {
+  'src/core/{node,compose,environment,older-builds,reactions,view,waking}.ts': {
     is: '`step`, and the parts wired together',
     imports: [core],
   },
