@@ -52,7 +52,8 @@ export function tabSentence(tab: Tab, model: RoomModel): Sentence {
 
 export function ringSentence({ view, you, tabs }: RoomModel): Sentence {
   const keeper = keeperAmong(tabs);
-  if (keeper) return msg(html`${nameOf(keeper)} stores every key. The tabs share the other copies.`);
+  if (keeper && !view.alarms.some(({ code }) => code === 'keeper'))
+    return msg(html`${nameOf(keeper)} stores every key. The tabs share the other copies.`);
   const [owners = []] = view.ring.primaries;
   if (owners.length === 1 && view.ring.owners.every((owner) => owner === you.id))
     return msg('All keys belong to this tab, until another one joins.');

@@ -159,10 +159,11 @@ class VersionsPanel extends LitElement {
 
   #version(version: HeldVersion, place: number, names: ActorNames, isChoice: boolean) {
     const { dot, deleted, isSibling } = version;
-    const value = this.values.get(dot);
+    const value = deleted ? undefined : this.values.get(dot);
     const holders = version.holders.map((node) => this.session.names(node).name);
     const facts = [
-      versionName(version, names),
+      // A deletion has the dot of an earlier write, which says nothing of the tab that has deleted.
+      ...(deleted ? [] : [versionName(version, names)]),
       ...(value?.shown.kind === 'item' ? [msg('item of a collection')] : []),
       ...(value?.shown.isCut || value?.shown.kind === 'binary' ? [bytes(version.bytes)] : []),
     ];

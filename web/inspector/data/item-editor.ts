@@ -6,7 +6,7 @@ import { sentenceOf } from '../../errors.ts';
 import { announce } from '../../shell/announce.ts';
 import { icon } from '../../theme/icons.ts';
 import { dataStyles } from './data-styles.ts';
-import { saveEdit } from './save-edit.ts';
+import { Draft } from './draft.ts';
 
 type Mode = 'reading' | 'editing' | 'deleting';
 
@@ -24,8 +24,7 @@ class ItemEditor extends LitElement {
   declare isGone: boolean;
   declare mode: Mode;
   declare problem: string | undefined;
-  /** The item when the form opened. */
-  #before: Fields = {};
+  #draft: Draft | undefined;
 
   static override styles = [
     dataStyles,
@@ -50,14 +49,16 @@ class ItemEditor extends LitElement {
   }
 
   #enter(mode: Mode): void {
-    this.#before = this.collection.input(this.itemId) ?? {};
+    // The outcome of the last edit no longer applies.
+    if (mode !== 'reading') announce(this, '');
+    this.#draft = new Draft(this.collection, this.itemId);
     this.mode = mode;
     this.problem = undefined;
   }
 
-  #save(): Promise<void> {
+  async #save(replaceable?: Fields): Promise<void> {
     const text = this.renderRoot.querySelector('textarea')?.value ?? '';
-    return this.#finish('saved', saveEdit(this.collection, this.itemId, this.#before, text));
+    if (this.#draft) await this.#finish('saved', this.#draft.save(text, replaceable));
   }
 
   async #finish(outcome: 'saved' | 'deleted', edit: Promise<unknown>): Promise<void> {
@@ -72,7 +73,7 @@ class ItemEditor extends LitElement {
 
   protected override render() {
     const { mode, problem } = this;
-    const text = JSON.stringify(this.#before, undefined, 2);
+    const text = JSON.stringify(this.#draft?.before ?? {}, undefined, 2);
     const form = html`<textarea class="mono first" aria-label="The item as JSON" spellcheck="false" autocapitalize="off"
       rows=${Math.min(14, text.split('\n').length + 1)} .value=${text}></textarea>`;
     return html`${mode === 'editing' ? form : html`<slot></slot>`}
@@ -83,7 +84,8 @@ class ItemEditor extends LitElement {
   #buttons() {
     const cancel = html`<button class="compact first" @click=${() => this.#enter('reading')}>Cancel</button>`;
     if (this.mode === 'editing')
-      return html`<button class="compact primary" @click=${this.#save}>Save</button>${cancel}`;
+      return html`<button class="compact primary" @click=${() => this.#save()}>Save</button>${cancel}
+        <button class="compact" ?hidden=${!this.#draft?.newer} @click=${() => this.#save(this.#draft?.newer)}>Overwrite</button>`;
     if (this.mode === 'deleting')
       return html`<span>Delete it on all devices?</span>
         <button class="compact" @click=${() => this.#finish('deleted', this.collection.delete(this.itemId))}>Yes, delete</button>${cancel}`;

@@ -15,8 +15,8 @@ import {
 } from '../../../src/store/store.fixture.ts';
 import { Catalog } from './catalog.ts';
 import { copiesOf } from './copies.ts';
+import { Draft } from './draft.ts';
 import { historyOf } from './reasons.ts';
-import { saveEdit } from './save-edit.ts';
 import { CollectionSource } from './source.ts';
 
 const schema = v.object({
@@ -61,11 +61,11 @@ test('[INSP-9] a row is the merged output of the schema, and names the value tha
 
 test('[INSP-9] an edit writes only the changed fields, obeys the schema, and can be undone', async () => {
   const { cards, there, open } = await twoDevices();
-  const before = open.input('1') ?? nobody();
-  const save = (text: string) => within(saveEdit(open, '1', before, text));
+  const draft = new Draft(open, '1');
+  const save = (text: string) => within(draft.save(text));
   await within(there.patch('1', { title: 'meanwhile' }));
   await until(() => cards.get('1')?.title === 'meanwhile');
-  await expect(save('{"title": 3, "price": 250}')).rejects.toThrow('is invalid');
+  await expect(save('{"title": "tea", "price": "high"}')).rejects.toThrow('is invalid');
   await expect(save('[]')).rejects.toThrow('JSON object');
   await save('{"title": "tea", "price": 400}');
   expect(cards.get('1')).toEqual({ title: 'meanwhile', price: 4 });
@@ -75,12 +75,25 @@ test('[INSP-9] an edit writes only the changed fields, obeys the schema, and can
   await expect(save('{"title": "tea", "price": 400}')).rejects.toThrow('deleted meanwhile');
 });
 
+test('[INSP-9] an edit replaces a newer value of its field only after the user has seen that value', async () => {
+  const { cards, open } = await twoDevices();
+  const draft = new Draft(open, '1');
+  const text = JSON.stringify({ ...draft.before, title: 'mine' });
+  await within(cards.patch('1', { title: 'newer' }));
+  await expect(draft.save(text)).rejects.toThrow('title is now "newer"');
+  await within(cards.patch('1', { title: 'newest' }));
+  await expect(draft.save(text, draft.newer)).rejects.toThrow('title is now "newest"');
+  expect(cards.get('1')?.title).toBe('newest');
+  await within(draft.save(text, draft.newer));
+  expect(cards.get('1')?.title).toBe('mine');
+});
+
 test('[INSP-9] an invalid item is a row with its reason, and an edit repairs it', async () => {
   const { store, cards, open, source } = await twoDevices();
   await within(store.bytes.put('card/2', new TextEncoder().encode('no JSON')));
   await until(() => source.rows().length === 2);
   expect(source.rows()[0]).toMatchObject({ id: '2', problem: expect.stringContaining('no JSON object') });
-  await within(saveEdit(open, '2', {}, '{"title": "milk", "price": 100}'));
+  await within(new Draft(open, '2').save('{"title": "milk", "price": 100}'));
   expect(cards.get('2')).toEqual({ title: 'milk', price: 1 });
 });
 
