@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { keeperZone } from '../ring/kept.ts';
 import { RefusingPeers } from './refusing-peers.ts';
 
 const peer = 'aaaaaaaaaaaa';
@@ -43,4 +44,15 @@ test('[RETRY-1] after three retries, a sleeping keeper is left alone for minutes
   refusing.refused(peer);
   wokeAt = ++env.now;
   expect(refusing.isPaused(peer)).toBe(false);
+});
+
+test('[RETRY-1] a copy that fits into a full keeper earns one quick retry, and the long delays go on', () => {
+  const env = { ...room, ring: { members: new Map([[peer, { zone: keeperZone }]]) }, now: 0, rest: awake };
+  const refusing = new RefusingPeers(env);
+  const seconds = (length: number) => Array.from({ length }, () => pause(refusing, env, env.now) / 1000);
+  expect(seconds(4)).toEqual([1, 2, 4, 300]);
+  refusing.stored(peer);
+  expect(refusing.windowOf(peer)).toBe(2);
+  expect(seconds(2)).toEqual([1, 1200]);
+  expect(refusing.windowOf(peer)).toBe(1);
 });

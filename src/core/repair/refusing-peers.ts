@@ -23,9 +23,11 @@ interface Env {
 interface Breaker {
   /** Undefined once the pause is over. */
   pausedAt: number | undefined;
-  /** The refusals in a row, and the acks since the last of them. */
+  /** The refusals since the delays began, and the acks since the last of them. */
   refusals: number;
   acks: number;
+  /** Whether the refused copy was sent alone. If not, it may fit by itself, and the pause is short. */
+  readonly wasAlone: boolean;
 }
 
 export class RefusingPeers {
@@ -39,13 +41,15 @@ export class RefusingPeers {
   /** Many refusals of writes that were sent together count as one. */
   refused(peer: NodeId): void {
     if (this.isPaused(peer)) return;
-    this.#breakers.set(peer, { pausedAt: this.#env.now, refusals: this.refusalsOf(peer) + 1, acks: 0 });
+    const { refusals = 0, acks } = this.#breakers.get(peer) ?? {};
+    this.#breakers.set(peer, { pausedAt: this.#env.now, refusals: refusals + 1, acks: 0, wasAlone: acks === 0 });
   }
 
-  /** The peer has committed a copy. */
+  /** The peer has committed a copy. A full keeper finds a gap for one now and then, which is no reason to wake it more often. */
   stored(peer: NodeId): void {
     const breaker = this.#breakers.get(peer);
-    this.restart(peer);
+    if (this.#isKeeper(peer)) this.resume(peer);
+    else this.restart(peer);
     if (breaker && ++breaker.acks >= TRUSTED_AFTER) this.clear(peer);
   }
 
@@ -72,19 +76,26 @@ export class RefusingPeers {
   }
 
   isPaused(peer: NodeId): boolean {
-    const { now, ring, reach, rest } = this.#env;
-    const { pausedAt, refusals = 0 } = this.#breakers.get(peer) ?? {};
+    const { now, rest } = this.#env;
+    const { pausedAt, refusals = 0, wasAlone } = this.#breakers.get(peer) ?? {};
     if (pausedAt === undefined) return false;
     // A keeper that has slept has forgotten its refusal, and would not announce free space.
     const wokeAt = rest.asleepUntil(peer);
     if (wokeAt > pausedAt && wokeAt <= now) return false;
-    // Only linked peers hear the keeper's announcement.
-    const isKeeper = ring.members.get(peer)?.zone === keeperZone && reach.isDirect(peer);
-    return now < pausedAt + (isKeeper || rest.defers(peer) ? wakingRetryDelay : retryDelay)(refusals - 1);
+    const delay = this.#isKeeper(peer) || rest.defers(peer) ? wakingRetryDelay : retryDelay;
+    return now < pausedAt + delay(wasAlone ? refusals - 1 : 0);
   }
 
+  /** Only a node with its own link hears the keeper announce free space. */
+  #isKeeper(peer: NodeId): boolean {
+    const { ring, reach } = this.#env;
+    return ring.members.get(peer)?.zone === keeperZone && reach.isDirect(peer);
+  }
+
+  /** 0 if the peer has stored a copy since. */
   refusalsOf(peer: NodeId): number {
-    return this.#breakers.get(peer)?.refusals ?? 0;
+    const breaker = this.#breakers.get(peer);
+    return breaker?.acks === 0 ? breaker.refusals : 0;
   }
 
   /** The most copies that may be under way. A disk refuses a whole commit, also those of its copies that would fit. */
