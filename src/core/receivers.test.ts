@@ -76,7 +76,7 @@ const receivers: {
   compare: [{ type: 'compare', id: 1, uptime: 0, roots: [], strict: false }, 'SyncAnswers'],
   descend: [{ type: 'descend', id: 1, partition: 0, branches: [] }, 'SyncAnswers'],
   list: [{ type: 'list', id: 1, partition: 0, leaves: [], after: '', strict: false }, 'SyncAnswers'],
-  want: [{ type: 'want', id: 1, keys: [] }, 'SyncAnswers'],
+  want: [{ type: 'want', id: 1, keys: [['k', []]] }, 'SyncAnswers'],
   synced: [{ type: 'synced', partitions: [] }, 'SyncAnswers'],
   pull: [{ type: 'pull', id: 1, partitions: [0], after: '' }, 'PullAnswers'],
   page: [{ type: 'page', id: 1, states: [], done: 0, after: '' }, 'Pulls'],
