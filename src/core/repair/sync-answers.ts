@@ -61,7 +61,7 @@ export class SyncAnswers {
   receive(from: NodeId, message: MessageOf<'compare' | 'descend' | 'list' | 'want' | 'synced'>): void {
     const isListing = message.type === 'list' && message.prefix !== undefined;
     // The comparison began before this node's storage was opened again ([STO-7]): the peer begins another one.
-    if (message.type !== 'compare' && !isListing && !this.#replica.isOpen) return;
+    if (message.type !== 'compare' && !(isListing ? this.#replica.hasRoots : this.#replica.isOpen)) return;
     switch (message.type) {
       case 'compare':
         return this.#compare(from, message);
