@@ -16,12 +16,13 @@ import { counted, fileError, formatted, printable, progress, reportFailure } fro
 
 export const help = `Usage: tabring backup FOLDER [--room ROOM] [--data DIR]
 
-Copies the rooms of "tabring serve --keep" into FOLDER, and verifies them. The server may be running.
-If FOLDER has an earlier backup, only changed rooms are copied, and a copy with data that its room lacks
-stays. Exits with 1 if a room fails, which then keeps its earlier backup. A backup has the keeper's secrets.
+Copies the keeper's rooms to FOLDER and verifies them. The server can keep running.
+If FOLDER already contains a backup, only changed rooms are copied. An older copy is kept if it has
+data that the room lacks. If a room fails, its previous backup is kept and the command exits with code 1.
+Store backups safely: they contain the keeper's secrets.
 
-  --room ROOM  only this room: the id or the name that "tabring status" prints
-  --data DIR   the folder that "tabring serve --keep" was given
+  --room ROOM  back up one room, by the id or name that "tabring status" prints
+  --data DIR   the folder passed to "tabring serve --keep"
   --data URL   ${workerHelp}`;
 
 /** A keeper on either host. */

@@ -9,13 +9,13 @@ import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';
 
 export const help = `Usage: tabring export LINK [FILE] [--prefix TEXT]
 
-Writes all keys of the room of an invitation link, one a line, as JSON that you can read and edit.
-"tabring import" reads them. Another node must be in the room: a tab, or a kept node.
+Exports the room of the invitation LINK as editable JSON, one key per line, for "tabring import".
+A tab or a kept node must be online in the room.
 
-The file is replaced when the export has ended. Without a file, the lines go to standard output, where
-characters above ASCII are written as escapes, since some shells would change them.
+FILE is replaced only when the export is complete. Without FILE, the command writes to standard output
+and escapes non-ASCII characters, because some shells would corrupt them.
 
-  --prefix TEXT     only keys that begin with this
+  --prefix TEXT     export only keys with this prefix
 ${visitHelp}`;
 
 export async function run(args: readonly string[]): Promise<void> {

@@ -9,11 +9,11 @@ import { printable } from './output.ts';
 
 export const help = `Usage: tabring forget ROOM [--data DIR]
 
-Deletes a room that "tabring serve --keep" has, with its data and its secret. The server may be running.
-ROOM is the id or the name that "tabring status" prints. Browsers keep their own copies. They can
-bring back a room without an owner, but not the room of an account.
+Deletes a room's data and secret from the keeper. The server can keep running.
+ROOM is the id or name that "tabring status" prints. Browsers keep their own copies, and can upload
+the room again unless it belonged to an account.
 
-  --data DIR   the folder that "tabring serve --keep" was given
+  --data DIR   the folder passed to "tabring serve --keep"
   --data URL   ${workerHelp}`;
 
 export async function run(args: readonly string[]): Promise<void> {

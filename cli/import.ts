@@ -9,15 +9,14 @@ import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';
 
 export const help = `Usage: tabring import LINK [FILE …] [--restore] [--prefix TEXT] [--dry-run]
 
-Merges the keys of each file, or of standard input, into the room of an invitation link. Newer data in
-the room stays, and keys that were deleted there stay deleted, so you can import the same file again.
-A line needs no more than {"key": "a", "value": 1}. Another node must be in the room: a tab, or a kept
-node.
+Merges each FILE, or standard input, into the room of the invitation LINK. Newer values in the room
+are kept and deleted keys stay deleted, so it is safe to import a file twice. A minimal line is
+{"key": "a", "value": 1}. A tab or a kept node must be online in the room.
 
-  --restore         makes the values of the file the present ones, also where the room has newer
-                    ones. Keys that are not in the file stay. Deleted text comes back if yjs is installed
-  --prefix TEXT     only keys that begin with this
-  --dry-run         lists the keys that would change, and changes nothing
+  --restore         overwrite newer values too. Keys that are not in the file are left alone.
+                    Restoring deleted text requires the yjs package
+  --prefix TEXT     import only keys with this prefix
+  --dry-run         list the keys that would change, without changing them
 ${visitHelp}`;
 
 const options = {

@@ -14,16 +14,18 @@ import { keeperAt, workerHelp } from './keeper-argument.ts';
 export const help = `Usage: tabring invitation ROOM [--page URL] [--data DIR]
        tabring invitation RECOVERY_LINK --old LINK
 
-The first form prints a recovery link for a room of "tabring serve --keep", for when the newest invitation
-is lost. A member opens it in a browser that has had the room. Revoked invitations stay revoked.
+Recovers access to a room on the keeper when its newest invitation is lost. Revoked invitations
+stay revoked.
 
-The second form is for a member of a sealed room without such a browser, on the member's own machine.
-It prints the current invitation, and contacts no server. It also takes secrets in place of the links.
+The first form prints a recovery link. A member opens it in a browser that has used the room before.
 
-  --page URL   the URL of the application, with which the link begins
-  --data DIR   the folder that "tabring serve --keep" was given
+If the room is sealed and no such browser is left, a member runs the second form on their own machine.
+It prints the current invitation without contacting a server. It accepts secrets as well as links.
+
+  --page URL   your application's URL, used as the start of the link
+  --data DIR   the folder passed to "tabring serve --keep"
   --data URL   ${workerHelp}
-  --old LINK   any earlier invitation of the room`;
+  --old LINK   any earlier invitation to the room`;
 
 export async function run(args: readonly string[]): Promise<void> {
   const options = { page: { type: 'string' }, data: { type: 'string' }, old: { type: 'string' } } as const;

@@ -15,21 +15,25 @@ import { onShutdown } from './shutdown.ts';
 
 export const help = `Usage: tabring keep [LINK …] [--data DIR] [--weight N] [--udp-port PORT] [--app NAME] [--signaling URL]
 
-Keeps a node in the room of each invitation link, with all of its data. Tabs may all close.
-Other users of this machine may see the arguments of a process. So a link can also come from
-the variable TABRING_LINK, or from standard input. For a sealed room, "tabring keeper-link"
-prints a link that cannot read.
+Runs a node in the room of each invitation LINK. The node stores all of the room's data, which stays
+available when every tab is closed. For a sealed room, use the link from "tabring keeper-link".
 
-  --data DIR        where the data goes: TABRING_DATA, or ${dataFolder()}
-  --weight N        its share of the ring, from 0.1 to 100; a tab has 1. It has all keys at any weight
-  --udp-port PORT   the UDP port of all its links, which the firewall must pass; or a range such as
-                    50000-50200, of which each link takes one. Default: any
-  --app NAME        the option "app" of your application's openStore, if it has one
-  --signaling URL   the signaling server, if it is not where the page is
+  --data DIR        the data folder. Default: TABRING_DATA, or ${dataFolder()}
+  --weight N        the node's share of the ring, from 0.1 to 100 (a tab has 1). It stores all keys
+                    at any weight
+  --udp-port PORT   one UDP port for all connections, or a range such as 50000-50200 with one port per
+                    connection. Open it in the firewall. Default: any free port
+  --app NAME        the "app" option that your application passes to openStore, if any
+  --signaling URL   the signaling server, if it is not on the page's host
 
-The node uses the STUN and TURN servers that the signaling server names. TABRING_ICE_SERVERS has
-others, in JSON as "iceServers" of openStore takes them. Behind a NAT, as in most clouds,
-TABRING_PUBLIC_ADDRESS names the public address. TABRING_UDP_HOST binds UDP to one address.`;
+Other users of this machine may see command-line arguments. To hide a link, pass it in TABRING_LINK
+or on standard input.
+
+Environment variables:
+  TABRING_ICE_SERVERS      STUN and TURN servers, as JSON in the format of openStore's "iceServers".
+                           Default: those that the signaling server announces
+  TABRING_PUBLIC_ADDRESS   the public address, if this machine is behind a NAT (most clouds)
+  TABRING_UDP_HOST         bind UDP to one address`;
 
 const options = {
   data: { type: 'string' },

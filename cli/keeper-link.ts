@@ -6,9 +6,10 @@ import { readArguments, unusedArgument } from './arguments.ts';
 
 export const help = `Usage: tabring keeper-link [LINK]
 
-Prints the link of a sealed room for "tabring keep". It admits to the room, and cannot read its values.
-Run this command on your own machine, and give only its result to the machine that keeps the room.
-It contacts no server. The link can also come from the variable TABRING_LINK, or from standard input.`;
+Prints a link that lets "tabring keep" store a sealed room without being able to read its values.
+Run this command on your own machine, and copy only its output to the machine that keeps the room.
+It contacts no server. You can also pass LINK in the environment variable TABRING_LINK or on
+standard input.`;
 
 export async function run(args: readonly string[]): Promise<void> {
   const { positionals } = readArguments({ args: [...args], options: {}, allowPositionals: true });

@@ -16,22 +16,22 @@ interface Command {
 
 /** By name: what each command does, in one line, and its module. */
 const commands: Readonly<Record<string, { readonly does: string; readonly load: () => Promise<Command> }>> = {
-  init: { does: 'starts an application from a template', load: () => import('./init/init.ts') },
-  serve: { does: 'introduces tabs to each other, and serves a page if you have one', load: () => import('./serve.ts') },
-  check: { does: 'tests a deployment from outside, and says what to mend', load: () => import('./check/check.ts') },
-  export: { does: 'writes all keys of a room to a file', load: () => import('./export.ts') },
-  import: { does: 'merges such a file into a room, or restores it', load: () => import('./import.ts') },
-  keep: { does: 'keeps a node in a room, so that its data outlives all tabs', load: () => import('./keep.ts') },
+  init: { does: 'create an application from a template', load: () => import('./init/init.ts') },
+  serve: { does: 'run the server: signaling, your page and a keeper', load: () => import('./serve.ts') },
+  check: { does: 'test a deployment from outside and suggest fixes', load: () => import('./check/check.ts') },
+  export: { does: 'export a room to a file', load: () => import('./export.ts') },
+  import: { does: 'merge an exported file into a room, or restore it', load: () => import('./import.ts') },
+  keep: { does: 'run a standalone node that stores a room', load: () => import('./keep.ts') },
   'keeper-link': {
-    does: 'prints the link of a sealed room that can keep it, and cannot read it',
+    does: 'print a link that can store a sealed room but not read it',
     load: () => import('./keeper-link.ts'),
   },
-  status: { does: 'says what the kept nodes hold', load: () => import('./status.ts') },
-  backup: { does: 'copies the rooms of "tabring serve --keep" while it runs', load: () => import('./backup.ts') },
-  restore: { does: 'merges such a backup with the rooms', load: () => import('./restore.ts') },
-  invitation: { does: 'recovers the lost invitation of such a room', load: () => import('./invitation.ts') },
-  move: { does: 'moves such rooms to another keeper', load: () => import('./move.ts') },
-  forget: { does: 'deletes a room that "tabring serve --keep" has', load: () => import('./forget.ts') },
+  status: { does: 'list the stored rooms', load: () => import('./status.ts') },
+  backup: { does: 'back up the rooms of a keeper', load: () => import('./backup.ts') },
+  restore: { does: 'merge a backup into a keeper', load: () => import('./restore.ts') },
+  invitation: { does: 'recover the lost invitation to a kept room', load: () => import('./invitation.ts') },
+  move: { does: 'move rooms to another keeper', load: () => import('./move.ts') },
+  forget: { does: 'delete a room from a keeper', load: () => import('./forget.ts') },
 };
 
 const width = Math.max(...Object.keys(commands).map((name) => name.length)) + 2;

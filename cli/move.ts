@@ -11,13 +11,14 @@ import { counted, fileError, formatted, messageOf, printable, progress } from '.
 
 export const help = `Usage: tabring move LABELS --to DIR [--data DIR]
 
-Moves all rooms with these labels to the folder of another keeper, with their earlier days, owners and
-revocations. The first keeper refuses those labels from then on. Both servers may be running.
-If the command is cut off, repeat it. LABELS is a range such as 800-fff, or the label of one room, as
-"tabring status --json" prints it, or several of these with commas.
+Moves all rooms with these labels to another keeper's folder, including their snapshots, owners and
+revocations. The old keeper then refuses those labels. Both servers can keep running. If the command
+is interrupted, run it again.
 
-  --to DIR     the folder of the other keeper, or a new one
-  --data DIR   the folder that "tabring serve --keep" was given`;
+  LABELS       a range such as 800-fff, one room's label from "tabring status --json", or a
+               comma-separated list of these
+  --to DIR     the other keeper's folder, or a new folder
+  --data DIR   the folder passed to "tabring serve --keep"`;
 
 export async function run(args: readonly string[]): Promise<void> {
   const { labels, from, to } = moveArguments(args);

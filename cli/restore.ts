@@ -16,12 +16,12 @@ import { counted, printable, reportFailure } from './output.ts';
 
 export const help = `Usage: tabring restore FOLDER [--room ROOM] [--data DIR]
 
-Verifies the rooms of the backup in FOLDER, and merges them with those of "tabring serve --keep". The
-server may be running. A room keeps its later writes and deletes, and its newest secret, so you can
-restore several backups in any order. Exits with 1 if a room fails.
+Verifies the backup in FOLDER and merges its rooms into the keeper. The server can keep running.
+Each room keeps its newer writes and deletes and its newest secret, so you can restore several
+backups in any order. Exits with code 1 if a room cannot be restored.
 
-  --room ROOM  only this room: the id or the name that "tabring status --data FOLDER" prints
-  --data DIR   the folder that "tabring serve --keep" was given, or a new one
+  --room ROOM  restore one room, by the id or name that "tabring status --data FOLDER" prints
+  --data DIR   the folder passed to "tabring serve --keep", or a new folder
   --data URL   ${workerHelp}`;
 
 /** A running server merges this many rooms at a time. */

@@ -13,37 +13,46 @@ import { onShutdown } from './shutdown.ts';
 
 export const help = `Usage: tabring serve [OPTIONS]
 
-Introduces the tabs of a page to each other. Without --keep, it never sees their data.
+Runs the signaling server, which lets tabs find each other. Without --keep, it never sees their data.
 
-  --static DIR     also serves the built page in this folder, from the same port
-  --port PORT      default: 7420, or the next that is free. 0 takes any free port
-  --host ADDRESS   default: 127.0.0.1, for this machine alone. 0.0.0.0 lets other devices connect
-  --origin ORIGIN  also lets pages of this origin use the server, for example
-                   http://localhost:5173; can be repeated
-  --https          serves by https, with a certificate that it makes itself
-  --keep DIR       keeps the rooms whose pages have the option keep or call store.keep(), in this folder.
-                   The server can read those rooms, unless they are sealed. Needs Node.js 22.13
-  --keep-days N    with --keep, also keeps each room's earlier days for N days, so that its members
-                   can go back to one. Deleted data stays on the disk for that long
-  --udp-port PORT  with --keep, only for tabs of earlier versions, which link by WebRTC and need the package
-                   node-datachannel here: their UDP port, or a range such as 50000-50200. Default: any
+  --static DIR     also serve the built page in DIR, on the same port
+  --port PORT      default: 7420, or the next free port. 0 picks any free port
+  --host ADDRESS   default: 127.0.0.1 (this machine only). Use 0.0.0.0 to let other devices connect
+  --origin ORIGIN  also allow pages from this origin, such as http://localhost:5173. Repeatable
+  --https          serve over HTTPS with a self-signed certificate
+  --keep DIR       run a keeper, which stores a room in DIR if its page sets the keep option or calls
+                   store.keep(). The server can read rooms that are not sealed. Requires Node.js 22.13
+  --keep-days N    with --keep, store daily snapshots for N days, which members can restore.
+                   Deleted data stays on disk for that long
+  --udp-port PORT  with --keep, the UDP port or range (50000-50200) for old tabs that reach the keeper
+                   over WebRTC. Requires the node-datachannel package. Default: any free port
 
-The environment variables PORT, HOST, TABRING_ORIGINS and TABRING_KEEPER_DAYS do the same as these options.
-TABRING_CERT and TABRING_KEY name the files of a certificate, TABRING_HOSTS the names of this server,
-TABRING_PROXIES the addresses of proxies in front of it, TABRING_TURN and TABRING_TURN_SECRET a TURN server
-for the tabs.
-A TURN server with a fixed password takes TABRING_TURN_USER and TABRING_TURN_PASSWORD instead of the secret.
-TABRING_ALLOW_NO_ORIGIN=1 admits clients that are no web pages.
+Environment variables:
+  PORT, HOST, TABRING_ORIGINS      same as --port, --host and --origin
+  TABRING_CERT, TABRING_KEY        paths of a TLS certificate and its key
+  TABRING_HOSTS                    this server's host names
+  TABRING_PROXIES                  IP addresses of the proxies in front of it
+  TABRING_ALLOW_NO_ORIGIN=1        allow clients that are not web pages
+  TABRING_STUN_PORT                answer STUN on this UDP port. Set it to 3478 behind a proxy
+  TABRING_STUN                     other STUN servers to use instead, or "off"
+  TABRING_TURN                     a TURN server for the tabs. Also set TABRING_TURN_SECRET, or
+                                   TABRING_TURN_USER and TABRING_TURN_PASSWORD
+  TABRING_UDP_HOST                 bind STUN and the keeper's UDP port to one address
+  TABRING_PUBLIC_ADDRESS           the public address, for --udp-port behind a NAT (most clouds)
 
-If it listens on more than loopback, it answers STUN on the UDP port of the same number, so that tabs in
-different homes can link. Behind a proxy, TABRING_STUN_PORT=3478 switches that on. TABRING_STUN names other
-STUN servers to use instead, or is "off". TABRING_UDP_HOST binds STUN and the keeper to one address.
-Behind a NAT, as in most clouds, --udp-port needs TABRING_PUBLIC_ADDRESS. "tabring check URL" tests the
-result from outside.
+With --keep:
+  TABRING_KEEPER_DAYS              same as --keep-days
+  TABRING_KEEPER_ROOMS             maximum number of stored rooms
+  TABRING_KEEPER_OPEN_ROOMS        maximum number of rooms awake at once
+  TABRING_KEEPER_ROOM_BYTES        maximum size of a room
+  TABRING_KEEPER_ROOMS_PER_HOUR    maximum new rooms per hour from one IP address
+  TABRING_KEEPER_SECRET            require a token signed with this secret for each new room
+  TABRING_KEEPER_UNUSED_DAYS       delete rooms that are unused for this many days
 
-With --keep, TABRING_KEEPER_ROOMS, TABRING_KEEPER_OPEN_ROOMS, TABRING_KEEPER_ROOM_BYTES and
-TABRING_KEEPER_ROOMS_PER_HOUR set limits. With TABRING_KEEPER_SECRET, a new room needs a token. With
-TABRING_KEEPER_UNUSED_DAYS, unused rooms are deleted. "tabring status --data DIR" lists the rooms.`;
+Unless it listens only on loopback, the server also answers STUN on the same port number over UDP,
+so that tabs on different networks can connect directly.
+
+Test a deployment with "tabring check URL". List its rooms with "tabring status --data DIR".`;
 
 const options = {
   static: { type: 'string' },

@@ -16,13 +16,13 @@ import { counted, formatted, printable } from './output.ts';
 
 export const help = `Usage: tabring status [--data DIR] [--owner OWNER] [--json]
 
-Prints the rooms of "tabring serve --keep", and what each node of "tabring keep" holds. Exits with 1 if
-the server or a node does not run, if a room cannot be opened, or if the keeper's disk is full.
+Lists the rooms stored by "tabring serve --keep" or "tabring keep". Exits with code 1 if the server or
+a node is not running, a room cannot be opened, or the keeper's disk is full.
 
-  --data DIR      the folder that "tabring serve --keep" or "tabring keep" was given
+  --data DIR      the data folder of "tabring serve --keep" or "tabring keep"
   --data URL      ${workerHelp}
-  --owner OWNER   only the rooms of this account
-  --json          one line of JSON for each room`;
+  --owner OWNER   list only this account's rooms
+  --json          print one line of JSON per room`;
 
 export async function run(args: readonly string[]): Promise<void> {
   const { values } = readArguments({

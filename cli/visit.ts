@@ -4,12 +4,12 @@ import { readInvitation } from '../src/node/invitation.ts';
 import { isKeeperSecret } from '../src/secret/sealed-secret.ts';
 import { iceServersOfEnvironment, unusedArgument } from './arguments.ts';
 
-export const visitHelp = `  --app NAME        the option "app" of your application's openStore, if it has one
-  --signaling URL   the signaling server, if it is not where the page is
+export const visitHelp = `  --app NAME        the "app" option that your application passes to openStore, if any
+  --signaling URL   the signaling server, if it is not on the page's host
 
-Other users of this machine may see the arguments of a process: the link can also come from the
-variable TABRING_LINK. TABRING_ICE_SERVERS has STUN and TURN servers, in JSON as "iceServers" of
-openStore takes them.`;
+Environment variables:
+  TABRING_LINK          the link. Use this if other users of the machine can see command-line arguments
+  TABRING_ICE_SERVERS   STUN and TURN servers, as JSON in the format of openStore's "iceServers"`;
 
 export const visitOptions = {
   app: { type: 'string' },

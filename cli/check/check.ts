@@ -15,11 +15,12 @@ import { trySocketLink } from './socket-trial.ts';
 export const help = `Usage: tabring check URL [OPTIONS]
 
 Tests a deployment from outside: the page, its build, the WebSocket, the origin, STUN, TURN and the keeper.
-Prints a line for each, with the fix, and exits with 1 if one fails. Run it on another machine than the server.
-It leaves no room at the keeper. With the package node-datachannel, it also tries the keeper's WebRTC.
+Prints one line per check, with a fix for each problem, and exits with code 1 if a check fails.
+Run it from a machine other than the server. It leaves no room behind on the keeper. If the
+node-datachannel package is installed, it also tests WebRTC to the keeper.
 
-  URL              the address that your users open, such as https://shop.example
-  --signaling URL  the signaling server, if the page names one of its own in openStore`;
+  URL              the URL that your users open, such as https://shop.example
+  --signaling URL  the signaling server, if the page sets its own in openStore`;
 
 export async function run(args: readonly string[]): Promise<void> {
   const options = { signaling: { type: 'string' } } as const;

@@ -9,18 +9,17 @@ import { askForTemplate, defaultTemplate, templateLines, templateNamed } from '.
 
 export const help = `Usage: tabring init [DIR] [OPTIONS]
 
-Starts an application from a template. Each has a room with a secret and an invitation, the inspector in
-development, and a test of a network partition in real tabs.
+Creates an application from a template. Every template includes a private room with an invitation link,
+the inspector during development, and a network partition test in real tabs.
 
-  DIR                  the folder, which is made if it is missing. Default: the present one
-  -t, --template NAME  default: a question on a terminal, else ${defaultTemplate}
-  --cloudflare         adds a Worker: "wrangler deploy" then publishes the page, signaling and a keeper
+  DIR                  the project folder, created if needed. Default: the current folder
+  -t, --template NAME  one of the templates below. Default: ask on a terminal, otherwise ${defaultTemplate}
+  --cloudflare         add a Worker, so that "wrangler deploy" publishes the page, signaling and a keeper
 
 ${templateLines.map((line) => `  ${line}`).join('\n')}
 
-It overwrites nothing: if a file is in the way, it writes none. A package.json that is there gets the
-template's scripts and dependencies. The project depends on Tabring as you got it: as a packed file, by a
-git address, or from a registry.`;
+If a file would be overwritten, nothing is written. An existing package.json gets the template's scripts
+and dependencies. The project installs Tabring the way you did: from a tarball, a git URL or a registry.`;
 
 /** The folder of the package: this module is two levels below it, in the source and in the build. */
 const root = resolve(fileURLToPath(new URL('../..', import.meta.url)));
