@@ -1,9 +1,6 @@
 /** Reads the arguments of a command. The invariant: an argument is used or refused, and never ignored. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
-import { iceServersIn, iceServersRule } from '../src/api/ice-servers.ts';
-
-/** A mistake in the arguments. The message is followed by a pointer to `--help`. */
-export class UsageError extends Error {}
+import { UsageError } from './usage-error.ts';
 
 /** As `parseArgs`, which would take the last of two values for one option. Throws a UsageError. */
 export function readArguments<const C extends ParseArgsConfig>(config: C): ReturnType<typeof parseArgs<C>> {
@@ -25,18 +22,4 @@ export function readArguments<const C extends ParseArgsConfig>(config: C): Retur
 export function unusedArgument(argument: string, why: string): UsageError {
   const name = /#|%23|s=/.test(argument) ? 'a further link' : `the argument "${argument}"`;
   return new UsageError(`${name} is not used: ${why}`);
-}
-
-/** STUN and TURN servers from the environment, as options of a node. */
-export function iceServersOfEnvironment(): { iceServers?: RTCIceServer[] } {
-  const text = process.env.TABRING_ICE_SERVERS ?? '';
-  if (text === '') return {};
-  let iceServers: RTCIceServer[] | undefined;
-  try {
-    iceServers = iceServersIn(JSON.parse(text));
-  } catch {
-    throw new Error('TABRING_ICE_SERVERS must be JSON, such as [{"urls":"stun:stun.example"}]');
-  }
-  if (iceServers === undefined) throw new Error(`TABRING_ICE_SERVERS: iceServers must be ${iceServersRule}`);
-  return { iceServers };
 }

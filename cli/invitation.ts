@@ -5,11 +5,12 @@ import type { RoomRecord } from '../src/keeper/record.ts';
 import { isSecret } from '../src/secret/keys.ts';
 import { withAdmission } from '../src/secret/rotation.ts';
 import { isSealed, rootOf } from '../src/secret/sealed-secret.ts';
-import { readArguments, UsageError, unusedArgument } from './arguments.ts';
+import { readArguments, unusedArgument } from './arguments.ts';
 import { damagedRecord, type KeeperFolder } from './keeper/folder.ts';
 import { listingOf, roomNamed } from './keeper/listing.ts';
 import { WorkerClient } from './keeper/worker-client.ts';
 import { keeperAt, workerHelp } from './keeper-argument.ts';
+import { UsageError } from './usage-error.ts';
 
 export const help = `Usage: tabring invitation ROOM [--page URL] [--data DIR]
        tabring invitation RECOVERY_LINK --old LINK

@@ -6,10 +6,10 @@ import { linksIn } from '../src/node/invitation.ts';
 import { fileOf } from '../src/node/keep-room.ts';
 import { loadWebRtc } from '../src/node/natives.ts';
 import { nodeIdOf } from '../src/runtime/random-id.ts';
-import { iceServersOfEnvironment, readArguments, unusedArgument } from './arguments.ts';
+import { readArguments, unusedArgument } from './arguments.ts';
 import { KeptRoom } from './kept-room.ts';
 import { dataFolder } from './kept-status.ts';
-import { readNetwork } from './network.ts';
+import { iceServersOfEnvironment, readNetwork } from './network.ts';
 import { messageOf, printable } from './output.ts';
 import { onShutdown } from './shutdown.ts';
 

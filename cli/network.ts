@@ -7,9 +7,10 @@ import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { isIP, isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { iceServersIn, iceServersRule } from '../src/api/ice-servers.ts';
 import { isPrivate } from '../src/node/addresses.ts';
 import { type NodeNetwork, type PortRange, parsePortRange } from '../src/node/ice-config.ts';
-import { UsageError } from './arguments.ts';
+import { UsageError } from './usage-error.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -72,4 +73,18 @@ export function publicAddressNote(environment: Environment): string | undefined 
   const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
   if (own.some(({ family, address }) => family === 'IPv4' && !isPrivate(address))) return undefined;
   return 'This machine has no public IPv4 address of its own. If tabs of earlier versions come from the internet, set TABRING_PUBLIC_ADDRESS, so that they reach the keeper.';
+}
+
+/** STUN and TURN servers from the environment, as options of a node. */
+export function iceServersOfEnvironment(): { iceServers?: RTCIceServer[] } {
+  const text = process.env.TABRING_ICE_SERVERS ?? '';
+  if (text === '') return {};
+  let iceServers: RTCIceServer[] | undefined;
+  try {
+    iceServers = iceServersIn(JSON.parse(text));
+  } catch {
+    throw new Error('TABRING_ICE_SERVERS must be JSON, such as [{"urls":"stun:stun.example"}]');
+  }
+  if (iceServers === undefined) throw new Error(`TABRING_ICE_SERVERS: iceServers must be ${iceServersRule}`);
+  return { iceServers };
 }

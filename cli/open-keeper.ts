@@ -1,8 +1,8 @@
 /** Opens the keeper of `tabring serve --keep` and of `attachKeeper`. */
-import { iceServersOfEnvironment } from './arguments.ts';
+
 import type { Keeper } from './keeper/keeper.ts';
 import { keeperSettings } from './keeper/settings.ts';
-import { readNetwork } from './network.ts';
+import { iceServersOfEnvironment, readNetwork } from './network.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { serve } from '../signaling-server/command.ts';
-import { readArguments, UsageError } from './arguments.ts';
+import { readArguments } from './arguments.ts';
 import { builtPage } from './built-page.ts';
 import { keepHeapSmall } from './keeper/heap.ts';
 import type { Keeper } from './keeper/keeper.ts';
@@ -10,6 +10,7 @@ import { publicAddressNote } from './network.ts';
 import { openKeeper } from './open-keeper.ts';
 import { counted } from './output.ts';
 import { onShutdown } from './shutdown.ts';
+import { UsageError } from './usage-error.ts';
 
 export const help = `Usage: tabring serve [OPTIONS]
 

@@ -2,7 +2,8 @@
 import { openStore, type Store, type WaitsFor } from '../src/node/index.ts';
 import { readInvitation } from '../src/node/invitation.ts';
 import { isKeeperSecret } from '../src/secret/sealed-secret.ts';
-import { iceServersOfEnvironment, unusedArgument } from './arguments.ts';
+import { unusedArgument } from './arguments.ts';
+import { iceServersOfEnvironment } from './network.ts';
 
 export const visitHelp = `  --app NAME        the "app" option that your application passes to openStore, if any
   --signaling URL   the signaling server, if it is not on the page's host
