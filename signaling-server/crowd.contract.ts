@@ -1,6 +1,6 @@
 /** [SIG-13] Who hears of whom in a room with many clients, on every host. */
 import { expect, test } from 'vitest';
-import type { ServerMessage } from '../src/signaling/protocol.ts';
+import type { ServerMessage } from '../src/wire/signaling/protocol.ts';
 import { TestClient } from './test-client.ts';
 
 const idOf = (at: number): string =>

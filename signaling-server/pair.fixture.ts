@@ -1,6 +1,6 @@
 /** Two clients in one room, for the tests of each host. */
 import { expect } from 'vitest';
-import type { Signal } from '../src/signaling/protocol.ts';
+import type { Signal } from '../src/wire/signaling/protocol.ts';
 import { TestClient } from './test-client.ts';
 
 export const ann = 'aaaaaaaaaaaa';

@@ -12,7 +12,7 @@ import {
   withIntegrity,
 } from '../../signaling-server/stun/message.ts';
 import { isPrivate } from '../../src/node/addresses.ts';
-import { type IceUrl, parseIceUrl } from '../../src/signaling/ice-url.ts';
+import { type IceUrl, parseIceUrl } from '../../src/wire/signaling/ice-url.ts';
 import { explainConnectionError, type Finding } from './finding.ts';
 import { StunClient } from './stun-client.ts';
 

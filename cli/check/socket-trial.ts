@@ -9,7 +9,7 @@ import { newTrialRoom, trialBytes } from '../../src/node/trial-link.ts';
 import { nodeIdOf } from '../../src/runtime/random-id.ts';
 import { createKeyPair } from '../../src/secret/key-pair.ts';
 import { openGate } from '../../src/secret/open-gate.ts';
-import type { LinkSocket } from '../../src/signaling/link-request.ts';
+import type { LinkSocket } from '../../src/wire/signaling/link-request.ts';
 import { answerTimeoutMs } from './finding.ts';
 
 /** `declined`: the server has taken the socket for signaling. `broken`: it has taken it for a link, which has not worked. */

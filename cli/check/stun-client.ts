@@ -5,7 +5,7 @@ import { EventEmitter, on, once } from 'node:events';
 import { connect, isIP } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import { headerBytes, parse, type StunMessage } from '../../signaling-server/stun/message.ts';
-import type { IceUrl } from '../../src/signaling/ice-url.ts';
+import type { IceUrl } from '../../src/wire/signaling/ice-url.ts';
 import { answerTimeoutMs } from './finding.ts';
 
 /** A datagram may be lost, so the client repeats its request. */

@@ -1,8 +1,8 @@
 /** A backup's note on the database of one room. The invariant: a note is missing, or was made of the file beside it. */
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync } from 'node:fs';
-import { parseJson } from '../../src/schema/parse.ts';
-import * as v from '../../src/schema/valibot.ts';
+import { parseJson } from '../../src/wire/validation/parse.ts';
+import * as v from '../../src/wire/validation/valibot.ts';
 import type { KeeperFolder } from './folder.ts';
 
 const noteSchema = v.object({

@@ -22,8 +22,8 @@ import { isRoomId, type RoomRecord, recordSchema } from '../../src/keeper/record
 import { derivedOf } from '../../src/keeper/same-room.ts';
 import { isTombstone, tombstoneFor } from '../../src/keeper/tombstones.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
-import { parseJson } from '../../src/schema/parse.ts';
-import * as v from '../../src/schema/valibot.ts';
+import { parseJson } from '../../src/wire/validation/parse.ts';
+import * as v from '../../src/wire/validation/valibot.ts';
 import { flushFolder, makeFolder, namesIn, writeWhole } from './durable.ts';
 import { handOver } from './hand-over.ts';
 

@@ -9,8 +9,8 @@
 import { existsSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { parseJson } from '../../src/schema/parse.ts';
-import * as v from '../../src/schema/valibot.ts';
+import { parseJson } from '../../src/wire/validation/parse.ts';
+import * as v from '../../src/wire/validation/valibot.ts';
 import { makeFolder, writeWhole } from './durable.ts';
 import { damagedRecord, type KeeperFolder } from './folder.ts';
 import { handOver } from './hand-over.ts';

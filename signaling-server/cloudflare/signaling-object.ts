@@ -2,7 +2,7 @@
  * The Durable Object: the host of the room logic for all rooms with one label ([SIG-6]). The runtime removes an idle
  * object from memory and keeps its sockets open. Invariant: the constructor finds all rooms again ([EDGE-2]).
  */
-import { signalingProtocol } from '../../src/signaling/protocol.ts';
+import { signalingProtocol } from '../../src/wire/signaling/protocol.ts';
 import { AddressLimiter } from '../address-limiter.ts';
 import { type ClientSocket, Dispatcher } from '../dispatcher.ts';
 import { iceServersFor } from '../ice-servers.ts';

@@ -10,8 +10,8 @@
  * localStorage, which names no room, and which that tab removes.
  */
 import type { Eviction, Orphans, StoreHost } from '../runtime/host.ts';
-import { parse } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
+import { parse } from '../wire/validation/parse.ts';
+import * as v from '../wire/validation/valibot.ts';
 import { browserApis, nodeOf, nodesAmong } from './identity/identity.ts';
 import { forgetRoom, type RoomHere } from './identity/room-notes.ts';
 import { recall, remember } from './identity/web-storage.ts';

@@ -1,8 +1,8 @@
 /** Decides whether the keeper takes a new room ([KEEP-5], [KEEP-6]). The invariant: a refused request costs its address nothing. */
 
 import type { Account } from '../../signaling-server/admit.ts';
-import type { KeepRequest } from '../signaling/client-messages.ts';
-import { TokenBucket } from '../signaling/token-bucket.ts';
+import type { KeepRequest } from '../wire/signaling/client-messages.ts';
+import { TokenBucket } from '../wire/signaling/token-bucket.ts';
 import { hasPlace, type OwnedRooms } from './ownership.ts';
 import type { KeeperSettings } from './settings.ts';
 import { tokenRefusal } from './token.ts';

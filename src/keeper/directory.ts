@@ -4,8 +4,8 @@
  */
 import { isSecret } from '../secret/keys.ts';
 import { handleOf, toTold } from '../secret/lineage.ts';
-import type { KeeperQuestion, KeepRequest } from '../signaling/client-messages.ts';
-import type { KeepAnswer, KeeperWelcome } from '../signaling/protocol.ts';
+import type { KeeperQuestion, KeepRequest } from '../wire/signaling/client-messages.ts';
+import type { KeepAnswer, KeeperWelcome } from '../wire/signaling/protocol.ts';
 import type { ListedRoom } from './record.ts';
 import type { RoomIndex } from './room-index.ts';
 import { keyOf, lineageIn, nameAtServer } from './same-room.ts';

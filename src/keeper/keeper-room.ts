@@ -3,10 +3,10 @@
 import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { joinLineages, withReplaced } from '../secret/lineage.ts';
-import type { KeepAnswer } from '../signaling/protocol.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import type { Condition } from '../store/extensions/attachments.ts';
 import { attachmentsOf } from '../store/internals.ts';
+import type { KeepAnswer } from '../wire/signaling/protocol.ts';
 import { messageOf } from './message-of.ts';
 import type { RoomRecord } from './record.ts';
 import { type DayHost, RoomDays } from './room-days.ts';

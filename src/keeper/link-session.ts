@@ -1,9 +1,10 @@
 /** All that outlasts the sleep of a room's node about one of its links, as a short text ([SLEEP-4]). It has keys, so no log may have it. */
-import { parseJson } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
+
 import { CipherState, type Ciphers } from '../secret/noise.ts';
-import { id, instance, type PeerName } from '../signaling/protocol.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
+import { id, instance, type PeerName } from '../wire/signaling/protocol.ts';
+import { parseJson } from '../wire/validation/parse.ts';
+import * as v from '../wire/validation/valibot.ts';
 
 export interface LinkSession {
   /** The room's name at the server, and the keeper's node. With another secret or another disk, the tab needs a new link. */

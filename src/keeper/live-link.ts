@@ -7,8 +7,8 @@ import type { ConnectionEvents } from '../network/links/connection.ts';
 import { sleeping } from '../network/links/link-payloads.ts';
 import type { Hello } from '../network/socket/hello.ts';
 import { SocketConnection } from '../network/socket/socket-connection.ts';
-import type { LinkSocket, SocketListener } from '../signaling/link-request.ts';
 import { decodeGreeting, encodeGreeting } from '../wire/greeting.ts';
+import type { LinkSocket, SocketListener } from '../wire/signaling/link-request.ts';
 import { type LinkSession, textOfSession } from './link-session.ts';
 
 /** A tab is frozen if it has answered none of so many frames within so many ms. A single frame may be an answer, which gets none. */

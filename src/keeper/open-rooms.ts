@@ -4,7 +4,7 @@
  *
  * The invariant: a room is opened only because a tab needs it.
  */
-import { largestGroup } from '../signaling/largest-group.ts';
+import { largestGroup } from '../wire/signaling/largest-group.ts';
 import type { KeeperRoom } from './keeper-room.ts';
 
 type Openable = Pick<KeeperRoom, 'wake' | 'sleep' | 'close' | 'hasTabs' | 'isAwake' | 'silentMs'>;

@@ -1,8 +1,8 @@
 /** The facts that a keeper stores about a room, beside the room's data. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import * as v from '../schema/valibot.ts';
 import { randomBytes } from '../secret/derive.ts';
 import { isSecret } from '../secret/keys.ts';
+import * as v from '../wire/validation/valibot.ts';
 
 export const recordSchema = v.object({
   app: v.string(),

@@ -17,8 +17,8 @@ import {
 import type { KeyPair } from '../secret/noise.ts';
 import { withAdmission } from '../secret/rotation.ts';
 import { KeepersEnd, type Outcome, type Succession } from '../secret/succession.ts';
-import type { KeepRequest } from '../signaling/client-messages.ts';
-import type { KeepAnswer } from '../signaling/protocol.ts';
+import type { KeepRequest } from '../wire/signaling/client-messages.ts';
+import type { KeepAnswer } from '../wire/signaling/protocol.ts';
 import type { ListedRoom, RoomRecord } from './record.ts';
 import type { RoomIndex } from './room-index.ts';
 import { keyOf, lineageIn, nameAtServer, withSecret } from './same-room.ts';

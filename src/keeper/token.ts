@@ -9,7 +9,7 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { hexToBytes } from '@noble/hashes/utils.js';
 import { utf8Of } from '../core/utf8.ts';
-import type { KeepRequest } from '../signaling/client-messages.ts';
+import type { KeepRequest } from '../wire/signaling/client-messages.ts';
 
 /** Undefined if the token is good. `now`: wall time in ms. */
 export function tokenRefusal(

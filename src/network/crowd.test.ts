@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type Delivery, Rooms } from '../../signaling-server/rooms.ts';
 import type { TransportPort } from '../api/ports.ts';
-import { parseClientMessage } from '../signaling/client-messages.ts';
+import { parseClientMessage } from '../wire/signaling/client-messages.ts';
 import { cut, heal, network } from './room.fixture.ts';
 import { FakeChannel } from './signaling/channel.fixture.ts';
 import { LinkTransport } from './transport.ts';

@@ -18,7 +18,7 @@ import { admissionOf } from '../secret/sealed-secret.ts';
 import { serverClock } from '../secret/server-clock.ts';
 import type { Outcome } from '../secret/succession.ts';
 import { successorOf } from '../secret/successor.ts';
-import { lineageMax } from '../signaling/protocol.ts';
+import { lineageMax } from '../wire/signaling/protocol.ts';
 import { type MakeSecretTransport, RotatingTransport, type SecretTransport } from './rotating-transport.ts';
 import { type SecretEvent, type SecretState, stateOf } from './secret-state.ts';
 import type { KeeperRequests } from './signaling/keeper-requests.ts';

@@ -4,7 +4,7 @@
  * being made.
  */
 import type { NodeId } from '../core/ids.ts';
-import type { PeerName } from '../signaling/protocol.ts';
+import type { PeerName } from '../wire/signaling/protocol.ts';
 import type { Connection, ConnectionEvents, MakeConnection } from './links/connection.ts';
 
 /** Milliseconds of each step: to the signaling server, from it, or over a link. */

@@ -16,7 +16,7 @@ import type { NodeId } from '../core/ids.ts';
 import { fromTold, toTold } from '../secret/lineage.ts';
 import { type Gate, openGate } from '../secret/open-gate.ts';
 import { newSecretPayload } from '../secret/rotation.ts';
-import type { PeerName } from '../signaling/protocol.ts';
+import type { PeerName } from '../wire/signaling/protocol.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
 import { channelConnections } from './links/channel-connection.ts';
 import type { MakeConnection } from './links/connection.ts';

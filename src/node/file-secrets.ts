@@ -1,10 +1,11 @@
 /** A room's secrets in a node's file ([SEC-25]), in notes beside the present secret. */
-import { parseJson } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
+
 import { isRevokedIn, keysIn, lineageKeyOf, type Named } from '../secret/lineage.ts';
 import type { SecretDisk, SecretRecord } from '../secret/room-secrets.ts';
 import { serverClock } from '../secret/server-clock.ts';
 import { storageErrorOf } from '../store/shutdown.ts';
+import { parseJson } from '../wire/validation/parse.ts';
+import * as v from '../wire/validation/valibot.ts';
 import type { SqliteStorage } from './sqlite-storage.ts';
 
 const recordSchema = v.object({

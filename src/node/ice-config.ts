@@ -1,6 +1,6 @@
 /** The configuration of a connection, as libdatachannel can use it ([HOST-20]). */
 import { isIPv6 } from 'node:net';
-import { parseIceUrl } from '../signaling/ice-url.ts';
+import { parseIceUrl } from '../wire/signaling/ice-url.ts';
 
 /** The UDP ports of a node's links, both ends included. */
 export interface PortRange {

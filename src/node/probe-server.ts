@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { WebSocket } from 'ws';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
-import type { ClientMessage } from '../signaling/client-messages.ts';
-import { parseServerMessage } from '../signaling/protocol.ts';
+import type { ClientMessage } from '../wire/signaling/client-messages.ts';
+import { parseServerMessage } from '../wire/signaling/protocol.ts';
 
 export type Outcome =
   | { readonly kind: 'welcome'; readonly iceServers: unknown; readonly hasKeeper?: boolean }

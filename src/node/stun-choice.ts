@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { attributeTypes, endpointOf, messageTypes, parse, serialize } from '../../signaling-server/stun/message.ts';
-import { parseIceUrl } from '../signaling/ice-url.ts';
+import { parseIceUrl } from '../wire/signaling/ice-url.ts';
 import { isPrivate } from './addresses.ts';
 
 /** In ms: how long the servers get to answer, how often a request is repeated meanwhile, and how long a choice holds. */

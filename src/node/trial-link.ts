@@ -12,8 +12,8 @@ import { parseSteps, type SignalStep } from '../network/signaling/negotiation-st
 import { connectionsOf, type Natives } from '../network/webrtc/connection.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { openGate } from '../secret/open-gate.ts';
-import type { ClientMessage } from '../signaling/client-messages.ts';
-import { type PeerName, parseServerMessage } from '../signaling/protocol.ts';
+import type { ClientMessage } from '../wire/signaling/client-messages.ts';
+import { type PeerName, parseServerMessage } from '../wire/signaling/protocol.ts';
 
 export const newTrialRoom = (): string => `keeper-trial-${randomUUID()}`;
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseClientMessage } from '../signaling/client-messages.ts';
+import { parseClientMessage } from '../wire/signaling/client-messages.ts';
 import { gateOf } from './gate.fixture.ts';
 import { createSecret, keysOf } from './keys.ts';
 

@@ -4,8 +4,8 @@
  */
 import type { NodeId } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
-import { lineageMax, type ToldLineage } from '../signaling/protocol.ts';
 import { toBase64Url } from '../wire/base64-url.ts';
+import { lineageMax, type ToldLineage } from '../wire/signaling/protocol.ts';
 import { deriveKey } from './derive.ts';
 import { keysOf } from './keys.ts';
 import { serverClock } from './server-clock.ts';

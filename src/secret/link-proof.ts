@@ -17,8 +17,8 @@
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { PeerName } from '../signaling/protocol.ts';
 import { toBase64Url } from '../wire/base64-url.ts';
+import type { PeerName } from '../wire/signaling/protocol.ts';
 import { listBytes, randomBytes } from './derive.ts';
 
 /** One end of a connection: a page load, and the fingerprint of the certificate that it says it has. */

@@ -1,7 +1,7 @@
 /** Decides which tabs this one listens to in its room ([SEC-1]). Without a secret: all that the signaling server, or a peer, names. */
 import type { NodeId } from '../core/ids.ts';
-import type { PeerName, Signal } from '../signaling/protocol.ts';
 import { toBase64Url } from '../wire/base64-url.ts';
+import type { PeerName, Signal } from '../wire/signaling/protocol.ts';
 import { randomBytes } from './derive.ts';
 import type { LinkProof } from './link-proof.ts';
 

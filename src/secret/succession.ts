@@ -8,10 +8,10 @@
  *   device ◄─ the outcome, encrypted ───────────────────── keeper
  */
 import { jsonBytes, utf8Of } from '../core/utf8.ts';
-import { parseJson } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
-import { toldLineage } from '../signaling/protocol.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
+import { toldLineage } from '../wire/signaling/protocol.ts';
+import { parseJson } from '../wire/validation/parse.ts';
+import * as v from '../wire/validation/valibot.ts';
 import { deriveKey } from './derive.ts';
 import { isSecret } from './keys.ts';
 import { Handshake, type KeyPair } from './noise.ts';

@@ -1,7 +1,7 @@
 /** [API-15] Old libraries add enumerable methods to the prototypes of all objects and arrays. */
 import { expect, test } from 'vitest';
-import { parseClientMessage } from '../signaling/client-messages.ts';
-import { parseServerMessage } from '../signaling/protocol.ts';
+import { parseClientMessage } from '../wire/signaling/client-messages.ts';
+import { parseServerMessage } from '../wire/signaling/protocol.ts';
 import { heal, isolate, open, ring, sorted, until, within } from './store.fixture.ts';
 
 /** Some have the names of options. */

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoreOptions } from '../api/api.ts';
 import { createSecret } from '../secret/keys.ts';
-import { parseClientMessage } from '../signaling/client-messages.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
+import { parseClientMessage } from '../wire/signaling/client-messages.ts';
 import { asGiven, settingsOf } from './settings.ts';
 
 const settled = (options: StoreOptions<unknown>) => settingsOf(asGiven(options));

@@ -5,12 +5,12 @@
 
 import { limits } from '../core/limits.ts';
 import type { Message } from '../core/message.ts';
-import { parse } from '../schema/parse.ts';
 import { pack } from './pack.ts';
 import { type Rejected, rejected } from './rejected.ts';
 import { schemaByType, type WireMessage } from './schema.ts';
 import { unpack } from './unpack.ts';
 import { soundHistory } from './valid-history.ts';
+import { parse } from './validation/parse.ts';
 
 /** The schemas accept each message of the core. `decode` shows the other direction: they accept nothing else. */
 export const encode = (message: Message): Uint8Array => pack(message satisfies WireMessage);

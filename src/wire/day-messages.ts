@@ -2,8 +2,8 @@
  * The payloads by which a tab reads a room's earlier days from its keeper ([DAY-4]). The invariant: each question says where to go on, so the
  * keeper remembers nothing, and a question may be repeated on another link.
  */
-import { parseJson } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
+import { parseJson } from './validation/parse.ts';
+import * as v from './validation/valibot.ts';
 
 /** The bounds of a question's `bytes`. An answer may be longer by two keys, and a payload has at most 64 KiB. */
 export const answerBytes = { least: 4000, most: 48_000 };

@@ -4,9 +4,9 @@
  */
 
 import { jsonBytes } from '../core/utf8.ts';
-import { parseJson } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
 import { counter, nodeId } from './schema-parts.ts';
+import { parseJson } from './validation/parse.ts';
+import * as v from './validation/valibot.ts';
 
 const bytesMax = 65_536;
 const listMax = 1000;

@@ -1,7 +1,7 @@
 /** The parts of the messages of groups, as schemas ([GROUP-2]). */
 import { limits } from '../core/limits.ts';
-import * as v from '../schema/valibot.ts';
 import { counter, digest, listOf, nodeId, partitions, zone } from './schema-parts.ts';
+import * as v from './validation/valibot.ts';
 
 const flag = v.exactOptional(v.literal(true));
 

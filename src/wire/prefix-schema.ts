@@ -1,7 +1,7 @@
 /** The parts of the messages of prefix watches, as schemas ([PREFIX-1]). */
 import { limits } from '../core/limits.ts';
-import * as v from '../schema/valibot.ts';
 import { counter, dots, hash, isSound, key, listOf, partitions, seen, told } from './schema-parts.ts';
+import * as v from './validation/valibot.ts';
 
 /** A ring has at most one partition for each bucket. */
 const buckets = limits.partitionsMax;

@@ -13,8 +13,8 @@ import { utf8Of } from '../core/utf8.ts';
 import { byAge, PERIODS_MAX } from '../core/version/periods.ts';
 import { covers } from '../core/version/seen.ts';
 import type { KeyContext } from '../core/version/state.ts';
-import * as v from '../schema/valibot.ts';
 import { isWellFormed } from './text.ts';
+import * as v from './validation/valibot.ts';
 
 /**
  * The longest list that has no closer bound. Senders cut siblings and keys

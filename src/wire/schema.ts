@@ -6,7 +6,6 @@
 import { limits } from '../core/limits.ts';
 import type { MessageType } from '../core/message.ts';
 import { REAPED_SHARDS } from '../core/storage.ts';
-import * as v from '../schema/valibot.ts';
 import { groupStatus, listedTabs } from './group-schema.ts';
 import { checksums, keyedStates, prefixQuery, pushedStates, sourceSummary } from './prefix-schema.ts';
 import {
@@ -43,6 +42,7 @@ import {
   wallTime,
   zone,
 } from './schema-parts.ts';
+import * as v from './validation/valibot.ts';
 
 const message = <T extends MessageType, const E extends v.ObjectEntries>(type: T, entries: E) =>
   v.object({ type: v.literal(type), ...entries });

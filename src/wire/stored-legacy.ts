@@ -6,9 +6,9 @@
 
 import type { Entry } from '../core/storage.ts';
 import { joinSeen, type Seen, seenOf, UNDATED } from '../core/version/seen.ts';
-import { parse } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
 import { dotsInOrder, inDotOrder, metadataEntries, nodeIds, vector } from './schema-parts.ts';
+import { parse } from './validation/parse.ts';
+import * as v from './validation/valibot.ts';
 
 /** All writes of each actor up to a number, and single ones apart from those. */
 export const earlierContext = v.object({ vector, dots: dotsInOrder });

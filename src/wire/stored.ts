@@ -7,8 +7,6 @@
 import { bytesOf } from '../core/bytes.ts';
 import type { KeeperNote } from '../core/keeper-note.ts';
 import type { Entry, ReapedShard } from '../core/storage.ts';
-import { parse } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
 import {
   counter,
   history,
@@ -28,6 +26,8 @@ import {
   wallTime,
 } from './schema-parts.ts';
 import { earlierEntry } from './stored-legacy.ts';
+import { parse } from './validation/parse.ts';
+import * as v from './validation/valibot.ts';
 
 /** By place: the names in `meta`, and the records of each key. */
 export const storedSchemas = {

@@ -9,13 +9,13 @@
 
 import { positionOf } from '../core/ring/position.ts';
 import type { KeyContext } from '../core/version/state.ts';
-import { parse } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import { pack } from './pack.ts';
 import { dotsInOrder, isSound, seen } from './schema-parts.ts';
 import { earlierContext, seenOfContext } from './stored-legacy.ts';
 import { unpack } from './unpack.ts';
+import { parse } from './validation/parse.ts';
+import * as v from './validation/valibot.ts';
 
 /** Far more characters than the writers of a key take, and few enough to check. */
 const longest = 16_777_216;

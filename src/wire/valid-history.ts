@@ -5,9 +5,9 @@
 
 import { limits } from '../core/limits.ts';
 import { compareStamps, type MembershipHistory, type RingEvent } from '../core/ring/history.ts';
-import { parse } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
 import { nodeId, ringConfig, ringEvent, weight, zone } from './schema-parts.ts';
+import { parse } from './validation/parse.ts';
+import * as v from './validation/valibot.ts';
 
 export interface SoundHistory {
   readonly events: MembershipHistory;

@@ -22,7 +22,7 @@ import {
 } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { keysOf } from '../../src/secret/keys.ts';
-import { protocolsOf } from '../../src/signaling/link-request.ts';
+import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 
 /** A folder in which the command finds the package for WebRTC. */

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
 import { createSecret, keysOf } from '../../src/secret/keys.ts';
-import { protocolsOf } from '../../src/signaling/link-request.ts';
+import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
 import { keeperId, startRoom, tabId } from './socket-link.fixture.ts';
 
 afterEach(() => void vi.unstubAllGlobals());

@@ -14,7 +14,7 @@ import { ann, bob, cat, expectUnharmed, pair, payload } from '../../signaling-se
 import { startServer } from '../../signaling-server/server.ts';
 import { type HostOptions, signalingContract } from '../../signaling-server/signaling.contract.ts';
 import { TestClient } from '../../signaling-server/test-client.ts';
-import { heartbeat } from '../../src/signaling/protocol.ts';
+import { heartbeat } from '../../src/wire/signaling/protocol.ts';
 
 async function run(options: WorkerdOptions = {}): Promise<Workerd> {
   const workerd = await Workerd.start(options);

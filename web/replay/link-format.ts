@@ -2,8 +2,9 @@
  * A recording as the end of a link: `2.LENGTH.DATA`, with its format, and its JSON deflated in base64url. The length tells a link that
  * was cut from one that was changed, which the checksum of deflate finds.
  */
-import { safeParse } from '../../src/schema/valibot.ts';
+
 import { fromBase64Url, toBase64Url } from '../../src/wire/base64-url.ts';
+import { safeParse } from '../../src/wire/validation/valibot.ts';
 import { recordingSchema, type SplitRecording } from './recording.ts';
 
 /** Format 2 adds to format 1, so one schema reads both. Pages that know only format 1 ask for a reload. */

@@ -1,5 +1,5 @@
 /** A network partition and the merge after it, as one tab saw them. The schema checks recordings that come in links, and bounds each of their parts. */
-import * as v from '../../src/schema/valibot.ts';
+import * as v from '../../src/wire/validation/valibot.ts';
 import { slotCount } from '../animals.ts';
 
 export const most = {

@@ -3,7 +3,7 @@
  * that a reload continues them.
  */
 import { type AddWinsMap, addWinsMap, type NodeId } from '../../src/index.ts';
-import * as v from '../../src/schema/valibot.ts';
+import * as v from '../../src/wire/validation/valibot.ts';
 import type { Names } from '../animals.ts';
 import { firstGraphemes } from '../graphemes.ts';
 import { type Lines, most, type SplitRecording, stepFields, tabFields, unlistedSchema } from './recording.ts';

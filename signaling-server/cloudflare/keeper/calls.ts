@@ -4,8 +4,8 @@
  */
 import type { OperatorCalls, RoomOperatorCalls, StagedBackup } from '../../../src/keeper/operator-calls.ts';
 import type { RoomRecord } from '../../../src/keeper/record.ts';
-import type { KeepRequest } from '../../../src/signaling/client-messages.ts';
-import type { KeepAnswer, PeerName } from '../../../src/signaling/protocol.ts';
+import type { KeepRequest } from '../../../src/wire/signaling/client-messages.ts';
+import type { KeepAnswer, PeerName } from '../../../src/wire/signaling/protocol.ts';
 import type { Account } from '../../admit.ts';
 
 /** A room's record, as its label's object has decided it. Each decision has a higher version. */

@@ -16,7 +16,7 @@ import {
 } from '../../../src/keeper/same-room.ts';
 import { joinLineages } from '../../../src/secret/lineage.ts';
 import { labelOf } from '../../../src/secret/successor.ts';
-import type { KeepAnswer, PeerName } from '../../../src/signaling/protocol.ts';
+import type { KeepAnswer, PeerName } from '../../../src/wire/signaling/protocol.ts';
 import type { Listing } from './calls.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
 import { logFailure, type Objects } from './objects.ts';

@@ -1,6 +1,6 @@
 /** The signaling server of the node in a room's object. Tabs meet in another object, so this one only welcomes the node and brings it links. */
-import { parseClientMessage } from '../../../src/signaling/client-messages.ts';
-import { heartbeat, type PeerName, type ServerMessage } from '../../../src/signaling/protocol.ts';
+import { parseClientMessage } from '../../../src/wire/signaling/client-messages.ts';
+import { heartbeat, type PeerName, type ServerMessage } from '../../../src/wire/signaling/protocol.ts';
 import type { IncomingLink, KeeperServer, LocalEvents, LocalLine } from '../../keeper-port.ts';
 
 export class NodeSignaling implements KeeperServer {

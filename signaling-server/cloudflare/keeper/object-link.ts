@@ -2,7 +2,7 @@
  * The socket of one link in a room's object. The invariant: its attachment has a session only while no node uses that, so no
  * eviction can make a node repeat a nonce ([EDGE-8]).
  */
-import type { SocketListener } from '../../../src/signaling/link-request.ts';
+import type { SocketListener } from '../../../src/wire/signaling/link-request.ts';
 import type { IncomingLink, LinkBell } from '../../keeper-port.ts';
 import { LinkInbox, linkMessageBytes } from '../../link-inbox.ts';
 import type { BinarySocket } from './platform.ts';

@@ -5,8 +5,8 @@
 
 import { isTrialRoom } from '../../../src/keeper/trial.ts';
 import { labelOf } from '../../../src/secret/successor.ts';
-import { linkRequestIn } from '../../../src/signaling/link-request.ts';
-import { probeHeaders } from '../../../src/signaling/probe.ts';
+import { linkRequestIn } from '../../../src/wire/signaling/link-request.ts';
+import { probeHeaders } from '../../../src/wire/signaling/probe.ts';
 import { type Account, type Admit, askHook } from '../../admit.ts';
 import { corsHeadersFor, labelIn } from '../front.ts';
 import { answer } from '../page.ts';

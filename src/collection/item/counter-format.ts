@@ -8,7 +8,7 @@
  * `opening` is the editor's name without its device. `pause` is the time in ms since the previous step or gap began. The first pause
  * counts from `settledUntil` in `steps`, and from 0 in `gaps`. In `steps`, `settled` includes the steps in gaps, so that it adds up without them.
  */
-import * as v from '../../schema/valibot.ts';
+import * as v from '../../wire/validation/valibot.ts';
 import { type Counter, mergeCounters } from './counter.ts';
 import { type Gap, type Share, type Step, shareOf, sumOf, wholeShare } from './share.ts';
 import { deviceOf, editorName, openingOf, stampIn, stampPattern, stampText } from './stamp.ts';

@@ -12,7 +12,7 @@
  * The invariant: the fields at the top level are the truth. A program that knows nothing of collections may change them, and keep or drop
  * the metadata. The checksums show which fields it has changed, and each such change counts as a *foreign* write.
  */
-import * as v from '../../schema/valibot.ts';
+import * as v from '../../wire/validation/valibot.ts';
 import { canonicalOf, checksumText, type Fields, fieldOf, isDeeperThan, isRecord, isSameJson } from '../json.ts';
 import { collectionLimits } from '../limits.ts';
 import { totalOf } from './counter.ts';

@@ -5,7 +5,7 @@
  * old field later differs from the record, an older page has changed it. The reader then upgrades both old states, and applies their
  * difference: a three-way merge. The invariant: reading depends only on the stored item, and old fields are never removed.
  */
-import * as v from '../../schema/valibot.ts';
+import * as v from '../../wire/validation/valibot.ts';
 import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from '../json.ts';
 
 /** The field that has the records, oldest first. Unlike metadata, a field survives the patches of 1.0.0. */

@@ -1,6 +1,6 @@
 /** One attempt of a link, by WebRTC, a socket or a channel between tabs. */
 import type { KnownLink, Lane } from '../../api/ports.ts';
-import type { PeerName } from '../../signaling/protocol.ts';
+import type { PeerName } from '../../wire/signaling/protocol.ts';
 import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import type { StreamEvents, StreamFailure } from './frame-stream.ts';
 

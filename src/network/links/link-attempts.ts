@@ -6,7 +6,7 @@
  */
 
 import { backoff } from '../../core/backoff.ts';
-import { TokenBucket } from '../../signaling/token-bucket.ts';
+import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
 import { timings } from './link-state.ts';
 
 /** How often the peer can make this node set up a connection: at once, and per second. */

@@ -1,6 +1,6 @@
 /** The transport as a PeerLink sees it, and the states and timeouts of a link. */
 import type { NodeId } from '../../core/ids.ts';
-import type { PeerName, Signal } from '../../signaling/protocol.ts';
+import type { PeerName, Signal } from '../../wire/signaling/protocol.ts';
 import type { Connection, MakeConnection } from './connection.ts';
 
 /** A path for signals that needs no link: the channel between this browser's tabs, or the room at the signaling server. */

@@ -1,6 +1,6 @@
 /** Listed tabs that claim to be a peer, or that never answer. */
 import { describe, expect, test, vi } from 'vitest';
-import type { PeerName } from '../../signaling/protocol.ts';
+import type { PeerName } from '../../wire/signaling/protocol.ts';
 import { ping, pong } from './link-payloads.ts';
 import { timings } from './link-state.ts';
 import { ask, exchange, large, offer, open, Side, small } from './peer-link.fixture.ts';

@@ -1,7 +1,7 @@
 /** The two ends of a link, in tests. Their connections are made up, and their signals wait until a test delivers them. */
 import { afterEach, beforeEach, vi } from 'vitest';
 import type { KnownLink } from '../../api/ports.ts';
-import type { PeerName, Signal } from '../../signaling/protocol.ts';
+import type { PeerName, Signal } from '../../wire/signaling/protocol.ts';
 import type { Connection, ConnectionEvents } from './connection.ts';
 import type { Path } from './link-state.ts';
 import { PeerLink } from './peer-link.ts';

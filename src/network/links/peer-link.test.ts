@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { PeerName } from '../../signaling/protocol.ts';
+import type { PeerName } from '../../wire/signaling/protocol.ts';
 import { timings } from './link-state.ts';
 import { ask, exchange, FakeConnection, large, offer, offering, open, Side, small } from './peer-link.fixture.ts';
 

@@ -22,8 +22,8 @@
  */
 import type { KnownLink, Lane, LinkState } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
-import type { PeerName, Signal } from '../../signaling/protocol.ts';
 import { decodeGreeting } from '../../wire/greeting.ts';
+import type { PeerName, Signal } from '../../wire/signaling/protocol.ts';
 import { parseSteps } from '../signaling/negotiation-steps.ts';
 import type { CloseReason, Connection, ConnectionEvents } from './connection.ts';
 import { LinkAttempts } from './link-attempts.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { closeCodes, heartbeat } from '../../signaling/protocol.ts';
+import { closeCodes, heartbeat } from '../../wire/signaling/protocol.ts';
 import { SignalingClient } from './client.ts';
 import { stepsMax } from './negotiation-steps.ts';
 import { ServerAddress } from './server-address.ts';

@@ -1,5 +1,5 @@
 /** Asks by HTTP who answers at an address, since a socket that does not open tells a page nothing ([SIG-40]). */
-import { probeType } from '../../signaling/probe.ts';
+import { probeType } from '../../wire/signaling/probe.ts';
 
 export type HostAnswer =
   /** No network, or no host. */

@@ -4,8 +4,8 @@ import { withTimeout } from '../../async/timeout.ts';
 import { createKeyPair } from '../../secret/key-pair.ts';
 import { fromTold, handleOf, type Lineage } from '../../secret/lineage.ts';
 import { DevicesEnd, type Outcome, type Succession } from '../../secret/succession.ts';
-import type { ClientMessage, KeeperQuestion, KeepRequest } from '../../signaling/client-messages.ts';
-import type { KeepAnswer, KeeperWelcome } from '../../signaling/protocol.ts';
+import type { ClientMessage, KeeperQuestion, KeepRequest } from '../../wire/signaling/client-messages.ts';
+import type { KeepAnswer, KeeperWelcome } from '../../wire/signaling/protocol.ts';
 
 /** In ms, for each step of a succession. */
 const stepMs = 10_000;

@@ -3,8 +3,8 @@
  * that simple-peer needs, and nothing else that it would take from a stranger ([NET-3]).
  */
 
-import { parseJson } from '../../schema/parse.ts';
-import * as v from '../../schema/valibot.ts';
+import { parseJson } from '../../wire/validation/parse.ts';
+import * as v from '../../wire/validation/valibot.ts';
 
 const step = v.variant('type', [
   v.object({

@@ -1,7 +1,7 @@
 /** The signaling client behind a proxy that wants a login or a token, or redirects. */
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { addressFrom, type SignalingFunction } from '../../api/signaling-function.ts';
-import { probeHeaders } from '../../signaling/probe.ts';
+import { probeHeaders } from '../../wire/signaling/probe.ts';
 import { SignalingClient } from './client.ts';
 import { ServerAddress } from './server-address.ts';
 

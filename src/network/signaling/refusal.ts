@@ -5,7 +5,7 @@
 import { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { ServerTrouble } from '../../api/server-trouble.ts';
-import { closeCodes } from '../../signaling/protocol.ts';
+import { closeCodes } from '../../wire/signaling/protocol.ts';
 import { originOf } from './content-security-policy.ts';
 import { askHost, findNewSite, showsApplication } from './host-answer.ts';
 import { lacksLocalNetworkAccess } from './local-network.ts';

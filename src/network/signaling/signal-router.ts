@@ -8,7 +8,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import { jsonBytes } from '../../core/utf8.ts';
 import { newSecretIn } from '../../secret/rotation.ts';
-import type { ClientMessage } from '../../signaling/client-messages.ts';
+import type { ClientMessage } from '../../wire/signaling/client-messages.ts';
 import {
   type PassedSignal,
   type PeerName,
@@ -20,8 +20,8 @@ import {
   type Signal,
   type ToldLineage,
   typeOf,
-} from '../../signaling/protocol.ts';
-import { TokenBucket } from '../../signaling/token-bucket.ts';
+} from '../../wire/signaling/protocol.ts';
+import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
 import { pong } from '../links/link-payloads.ts';
 import { type DirectPath, isDirect, type Neighbour, type Path } from '../links/link-state.ts';
 

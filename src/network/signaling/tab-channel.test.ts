@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { PeerName } from '../../signaling/protocol.ts';
+import type { PeerName } from '../../wire/signaling/protocol.ts';
 import { FakeChannel } from './channel.fixture.ts';
 import { TabChannel } from './tab-channel.ts';
 

@@ -2,7 +2,7 @@
  * Introduces the tabs of one browser profile to each other without a server ([SIG-7]), over a BroadcastChannel of the
  * room. Each tab names itself when it comes, and all tabs there answer. Steps travel as they would through the signaling server.
  */
-import { type PeerName, parseTabMessage, type Signal, type TabMessage } from '../../signaling/protocol.ts';
+import { type PeerName, parseTabMessage, type Signal, type TabMessage } from '../../wire/signaling/protocol.ts';
 
 export interface TabChannelEvents {
   /** This tab is there, and listens. */

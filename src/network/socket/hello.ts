@@ -6,12 +6,12 @@
  *   tab ── the tab's hello, and its first frames ──► keeper
  */
 import { jsonBytes, utf8Of } from '../../core/utf8.ts';
-import { parseJson } from '../../schema/parse.ts';
-import * as v from '../../schema/valibot.ts';
 import { type Ciphers, Handshake, type KeyPair } from '../../secret/noise.ts';
 import type { Gate } from '../../secret/open-gate.ts';
-import type { LinkSocket } from '../../signaling/link-request.ts';
-import { id, instance } from '../../signaling/protocol.ts';
+import type { LinkSocket } from '../../wire/signaling/link-request.ts';
+import { id, instance } from '../../wire/signaling/protocol.ts';
+import { parseJson } from '../../wire/validation/parse.ts';
+import * as v from '../../wire/validation/valibot.ts';
 
 const hello = v.object({
   id,

@@ -10,10 +10,10 @@ import type { Neighbour } from '../../../src/network/links/link-state.ts';
 import { SignalRouter } from '../../../src/network/signaling/signal-router.ts';
 import { gateOf } from '../../../src/secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../../../src/secret/keys.ts';
-import { parseClientMessage } from '../../../src/signaling/client-messages.ts';
-import { parseServerMessage, typeOf } from '../../../src/signaling/protocol.ts';
 import { decodePayload } from '../../../src/wire/digest-messages.ts';
 import { mutated } from '../../../src/wire/mutated.fixture.ts';
+import { parseClientMessage } from '../../../src/wire/signaling/client-messages.ts';
+import { parseServerMessage, typeOf } from '../../../src/wire/signaling/protocol.ts';
 import { wrong } from './mutations.ts';
 import { type Target, targetOf } from './property.ts';
 

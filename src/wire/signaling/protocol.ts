@@ -4,8 +4,8 @@
  * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-10]).
  * client-messages.ts has those that only the signaling server reads.
  */
-import { parseJson } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
+import { parseJson } from '../validation/parse.ts';
+import * as v from '../validation/valibot.ts';
 
 /** Close codes of the signaling server that a tab understands. */
 export const closeCodes = {

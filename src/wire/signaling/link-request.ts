@@ -5,10 +5,10 @@
  *   tabring                  signaling. It comes first, since an earlier server chooses the first one
  *   tabring-link.REQUEST     a link. REQUEST is JSON in base64url
  */
-import { jsonBytes } from '../core/utf8.ts';
-import { parseJson } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
-import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
+import { jsonBytes } from '../../core/utf8.ts';
+import { fromBase64Url, toBase64Url } from '../base64-url.ts';
+import { parseJson } from '../validation/parse.ts';
+import * as v from '../validation/valibot.ts';
 import { id, signalingProtocol } from './protocol.ts';
 
 const prefix = 'tabring-link.';

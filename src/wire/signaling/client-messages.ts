@@ -2,8 +2,8 @@
  * The schemas by which the signaling server checks the messages of a tab. protocol.ts has the rules for all messages.
  * A page imports only the types from here, so its bundle lacks these schemas.
  */
-import { parseJson } from '../schema/parse.ts';
-import * as v from '../schema/valibot.ts';
+import { parseJson } from '../validation/parse.ts';
+import * as v from '../validation/valibot.ts';
 import { addressedSignal, id, instance, lineageMax, requestId, shortKey } from './protocol.ts';
 
 /** The options of `openStore` that name a room, and the token of `keep()`. */
