@@ -120,6 +120,6 @@ export { eraseRoom, listRooms, type PageRoom, pageRooms } from './store/device/r
 export { type RoomSpace, roomSpace } from './store/keeper/room-space.ts';
 export { openStore } from './store/open-store.ts';
 export { createEditor } from './store/requests/editor.ts';
+export type { Sync, SyncDevice, SyncState } from './store/sync/api.ts';
+export { openSync } from './store/sync/open-sync.ts';
 export { holdPrefix, releasePrefix } from './store/watches/hold-prefix.ts';
-export type { Sync, SyncDevice, SyncState } from './sync/api.ts';
-export { openSync } from './sync/open-sync.ts';

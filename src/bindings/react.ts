@@ -10,7 +10,7 @@ import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import { openUserName } from '../names/user-name.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
-import type { SyncState } from '../sync/api.ts';
+import type { SyncState } from '../store/sync/api.ts';
 import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
 import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';

@@ -1,7 +1,7 @@
 /** One component's use of the sync state ([SYNC-10]). */
 import type { Store } from '../api/api.ts';
-import type { Sync, SyncState } from '../sync/api.ts';
-import { openSync } from '../sync/open-sync.ts';
+import type { Sync, SyncState } from '../store/sync/api.ts';
+import { openSync } from '../store/sync/open-sync.ts';
 
 /** The state while the store opens, and the one that a server renders. */
 export const checking: SyncState = {

@@ -5,7 +5,7 @@ import { namespaceOf } from '../network/namespace.ts';
 import { LinkTransport } from '../network/transport.ts';
 import { Deadlines } from '../runtime/deadlines.ts';
 import { openStore } from '../store/open-store.ts';
-import { openSync } from '../sync/open-sync.ts';
+import { openSync } from '../store/sync/open-sync.ts';
 import { silentFor } from './identity/orphans.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
 import { signaling } from './page.fixture.ts';

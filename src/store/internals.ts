@@ -9,9 +9,9 @@ import type { FaultPort } from '../api/fault-port.ts';
 import type { Revocation } from '../api/ports.ts';
 import type { ClientRequest } from '../core/client-requests.ts';
 import type { PresencePort } from '../runtime/presence-port.ts';
-import type { Sync } from '../sync/api.ts';
 import type { Attachments } from './extensions/attachments.ts';
 import type { FreeOffer } from './extensions/free-offer.ts';
+import type { Sync } from './sync/api.ts';
 
 /** Its members are closures, so that no Proxy such as Vue's wraps their results. */
 export interface StoreInternals {

@@ -17,7 +17,6 @@ import { waitingBytesMax } from '../runtime/pending-requests.ts';
 import { PresencePort } from '../runtime/presence-port.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
 import type { Cipher, Sealing } from '../sealed/sealing.ts';
-import { StoreSync } from '../sync/store-sync.ts';
 import type { OtherTabs } from './device/other-tabs.ts';
 import type { SetAside } from './device/set-aside.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
@@ -33,6 +32,7 @@ import { expectReply } from './requests/answers.ts';
 import { KeyRequests } from './requests/key-requests.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
 import { Shutdown } from './shutdown.ts';
+import { StoreSync } from './sync/store-sync.ts';
 
 /** The receivers of a store's events. */
 interface Events {

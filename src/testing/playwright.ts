@@ -6,7 +6,7 @@
 import { type Browser, type BrowserContext, test as base, expect, type Page, type TestInfo } from '@playwright/test';
 import type { NodeId, Store } from '../api/api.ts';
 import { withTimeout } from '../async/timeout.ts';
-import type { SyncState } from '../sync/api.ts';
+import type { SyncState } from '../store/sync/api.ts';
 import { checkCut, keeper, type RingNode } from './tabs/groups.ts';
 import { nodeNotesOf, peersOf, ringOf, syncStateOf, unsyncedKeysOf } from './tabs/readings.ts';
 import { RingFaults } from './tabs/ring-faults.ts';

@@ -1,5 +1,5 @@
 /** The ids of a collection that have unsynced writes ([SYNC-10]). On a device that is alone, these may be all its ids. */
-import type { UnsyncedKeys } from '../../sync/unsynced-keys.ts';
+import type { UnsyncedKeys } from '../../store/sync/unsynced-keys.ts';
 import { minVersionId } from '../item/markers.ts';
 import { type LazyMap, SortedItems } from './sorted-items.ts';
 

@@ -5,7 +5,7 @@
  *   stale ─ a source comes within reach ─► receiving ─ all is compared and fetched ─► current
  *
  * The invariant: a node is current only by comparisons that have ended since its contact with each source was last broken.
- * Tests: src/sync/freshness.test.ts.
+ * Tests: src/store/sync/freshness.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';

@@ -5,7 +5,7 @@
  * The invariant: if a disk names a run, it has all that the keeper has confirmed in that run. A backup from before or during the run does not.
  * Each wake needs its own name, since a backup may be of any sleep. So that wakes push no absent device's run out, the keeper also
  * keeps the last runs of each peer.
- * Tests: src/sync/restored-keeper.test.ts.
+ * Tests: src/store/sync/restored-keeper.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';

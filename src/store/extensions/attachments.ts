@@ -3,7 +3,7 @@
 import type { NodeView } from '../../api/api.ts';
 import { abortable } from '../../async/abortable.ts';
 import type { Driver } from '../../runtime/driver.ts';
-import { UnsyncedKeys } from '../../sync/unsynced-keys.ts';
+import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { borrowing } from '../watches/lent-values.ts';
 import type { DayPort } from './day-port.ts';
 import type { FilePort } from './file-port.ts';

@@ -1,8 +1,8 @@
 /** For work that judges by what the room lacks. */
 import type { Store } from '../../api/api.ts';
 import { abortable } from '../../async/abortable.ts';
-import { openSync } from '../../sync/open-sync.ts';
 import { attachmentsOf } from '../internals.ts';
+import { openSync } from '../sync/open-sync.ts';
 
 /** In ms: how long a tab may take to catch up, and the time between two looks. */
 const catchUpMs = 60_000;

@@ -12,7 +12,7 @@ import { isChunk } from '../../core/file-keys.ts';
 import type { CopiedWrite } from '../../core/version/copy.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import type { Cipher } from '../../sealed/sealing.ts';
-import type { UnsyncedKeys } from '../../sync/unsynced-keys.ts';
+import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { type CallOptions, checkKey, encodedBy, type Given } from '../validation.ts';
 import { contextOf, expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
 import { Session } from './session.ts';

@@ -1,7 +1,7 @@
 /** Questions to the store of a page. Playwright sends the source of each function, so none uses an import. */
 import type { NodeId, Store } from '../../api/api.ts';
 import type { WithInternals } from '../../store/internals.ts';
-import type { Sync, SyncState } from '../../sync/api.ts';
+import type { Sync, SyncState } from '../../store/sync/api.ts';
 
 /** A store of 1.3.0 has no internals, and its sync state is under a symbol. */
 type PageStore = Store<unknown> & WithInternals;

@@ -1,10 +1,10 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { Store } from '../api/api.ts';
-import type { Alive } from '../core/storage.ts';
-import { ClosedError, openCollection, openSync } from '../index.ts';
-import { type CartItems, heal, isolate, newDisk, open, ring, until, within } from '../store/store.fixture.ts';
-import { type MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
-import { MemoryHub } from '../testing/memory-transport.ts';
+import type { Store } from '../../api/api.ts';
+import type { Alive } from '../../core/storage.ts';
+import { ClosedError, openCollection, openSync } from '../../index.ts';
+import { type MemoryDisk, MemoryStorage } from '../../testing/memory-storage.ts';
+import { MemoryHub } from '../../testing/memory-transport.ts';
+import { type CartItems, heal, isolate, newDisk, open, ring, until, within } from '../store.fixture.ts';
 import { keysOf, pass, Server, stateOf, synced } from './sync.fixture.ts';
 
 const codesOf = (store: Store<CartItems>) => store.view().alarms.map(({ code }) => code);

@@ -1,10 +1,10 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Store } from '../api/api.ts';
-import { StorageFailure } from '../api/ports.ts';
-import { RingNode } from '../core/node.ts';
-import { openCollection, openSync } from '../index.ts';
-import { type CartItems, newDisk, until, within } from '../store/store.fixture.ts';
-import { MemoryDisk } from '../testing/memory-storage.ts';
+import type { Store } from '../../api/api.ts';
+import { StorageFailure } from '../../api/ports.ts';
+import { RingNode } from '../../core/node.ts';
+import { openCollection, openSync } from '../../index.ts';
+import { MemoryDisk } from '../../testing/memory-storage.ts';
+import { type CartItems, newDisk, until, within } from '../store.fixture.ts';
 import { keysOf, pass, Server, stateOf, synced } from './sync.fixture.ts';
 
 const phone = { keep: true, zone: 'phone' };

@@ -1,11 +1,11 @@
 /** The sync state of one store ([SYNC-7]). The invariant: it stores nothing, and says only what its node and its transport know. */
-import { isReplaced } from '../api/link-replaced.ts';
-import type { TransportPort } from '../api/ports.ts';
-import { abortable } from '../async/abortable.ts';
-import { isSignal } from '../async/on-abort.ts';
-import { Subscribers } from '../async/subscribers.ts';
-import { keeperZone } from '../core/ring/kept.ts';
-import type { SyncView } from '../core/view.ts';
+import { isReplaced } from '../../api/link-replaced.ts';
+import type { TransportPort } from '../../api/ports.ts';
+import { abortable } from '../../async/abortable.ts';
+import { isSignal } from '../../async/on-abort.ts';
+import { Subscribers } from '../../async/subscribers.ts';
+import { keeperZone } from '../../core/ring/kept.ts';
+import type { SyncView } from '../../core/view.ts';
 import type { Sync, SyncDevice, SyncState } from './api.ts';
 import type { UnsyncedKeys } from './unsynced-keys.ts';
 

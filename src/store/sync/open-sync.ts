@@ -1,5 +1,5 @@
-import type { Store } from '../api/api.ts';
-import { internalsOf } from '../store/internals.ts';
+import type { Store } from '../../api/api.ts';
+import { internalsOf } from '../internals.ts';
 import type { Sync } from './api.ts';
 
 /**

@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { keeperZone } from '../core/ring/kept.ts';
-import * as tabring from '../index.ts';
-import { newDisk, open, optionsOn, until, within } from '../store/store.fixture.ts';
-import type { MemoryDisk } from '../testing/memory-storage.ts';
-import { MemoryHub } from '../testing/memory-transport.ts';
+import { keeperZone } from '../../core/ring/kept.ts';
+import * as tabring from '../../index.ts';
+import type { MemoryDisk } from '../../testing/memory-storage.ts';
+import { MemoryHub } from '../../testing/memory-transport.ts';
+import { newDisk, open, optionsOn, until, within } from '../store.fixture.ts';
 
 const { openSync } = tabring;
 
 function recorded(name: string): Promise<typeof tabring> {
-  const code = gunzipSync(readFileSync(new URL(`../../e2e/builds/tabring-${name}.js.gz`, import.meta.url)));
+  const code = gunzipSync(readFileSync(new URL(`../../../e2e/builds/tabring-${name}.js.gz`, import.meta.url)));
   return import(/* @vite-ignore */ `data:text/javascript;base64,${code.toString('base64')}`);
 }
 const [earlier, ofProtocol9] = await Promise.all([recorded('1.0.0'), recorded('336c95d3')]);

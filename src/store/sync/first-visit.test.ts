@@ -1,9 +1,9 @@
 /** A kept room whose only visit has ended as soon as its write was saved, before the keeper had compared its partitions. */
 import { expect, test } from 'vitest';
-import type { Store } from '../api/api.ts';
-import type { TransportPort } from '../api/ports.ts';
-import { exportRoom, importRoom, openCollection } from '../index.ts';
-import { type CartItems, within } from '../store/store.fixture.ts';
+import type { Store } from '../../api/api.ts';
+import type { TransportPort } from '../../api/ports.ts';
+import { exportRoom, importRoom, openCollection } from '../../index.ts';
+import { type CartItems, within } from '../store.fixture.ts';
 import { pass, Server, stateOf } from './sync.fixture.ts';
 
 /** Without a delay, a comparison would end at the same moment as the write. */

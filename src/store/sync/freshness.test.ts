@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { Store } from '../api/api.ts';
-import { openCollection, openSync } from '../index.ts';
-import { type CartItems, heal, isolate, newDisk, open, ring, until, within } from '../store/store.fixture.ts';
-import { MemoryHub } from '../testing/memory-transport.ts';
+import type { Store } from '../../api/api.ts';
+import { openCollection, openSync } from '../../index.ts';
+import { MemoryHub } from '../../testing/memory-transport.ts';
+import { type CartItems, heal, isolate, newDisk, open, ring, until, within } from '../store.fixture.ts';
 import { pass, Server, stateOf, synced } from './sync.fixture.ts';
 
 const current = (store: Store<CartItems>) => until(() => stateOf(store).freshness === 'current', 3000);

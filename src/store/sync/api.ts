@@ -1,6 +1,6 @@
 /** The public types of the sync state. Ids such as [SYNC-1] are rules of docs/SPEC.md. */
-import type { NodeId } from '../api/api.ts';
-import type { ServerTrouble } from '../api/server-trouble.ts';
+import type { NodeId } from '../../api/api.ts';
+import type { ServerTrouble } from '../../api/server-trouble.ts';
 
 /** Where the writes of this device are, and whether it is up to date. A device is a browser profile with all its tabs, or a `zone`. */
 export interface SyncState {

@@ -1,12 +1,12 @@
 /** For tests of the sync state, in simulated time. */
 import { onTestFinished, vi } from 'vitest';
-import type { Store, StoreOptions } from '../api/api.ts';
-import type { KeeperAnswer, KeeperState } from '../api/ports.ts';
-import { keeperZone } from '../core/ring/kept.ts';
-import { openStore, openSync } from '../index.ts';
-import { type CartItems, newDisk, open, optionsOn, within } from '../store/store.fixture.ts';
-import type { MemoryDisk } from '../testing/memory-storage.ts';
-import { MemoryHub } from '../testing/memory-transport.ts';
+import type { Store, StoreOptions } from '../../api/api.ts';
+import type { KeeperAnswer, KeeperState } from '../../api/ports.ts';
+import { keeperZone } from '../../core/ring/kept.ts';
+import { openStore, openSync } from '../../index.ts';
+import type { MemoryDisk } from '../../testing/memory-storage.ts';
+import { MemoryHub } from '../../testing/memory-transport.ts';
+import { type CartItems, newDisk, open, optionsOn, within } from '../store.fixture.ts';
 
 export const stateOf = (store: Store<CartItems>) => openSync(store).snapshot();
 export const keysOf = (store: Store<CartItems>) => [...openSync(store).keys()].sort();

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { exportRoom, importRoom, openSync } from '../index.ts';
-import { ring, within } from '../store/store.fixture.ts';
+import { exportRoom, importRoom, openSync } from '../../index.ts';
+import { ring, within } from '../store.fixture.ts';
 import { pass, stateOf } from './sync.fixture.ts';
 
 test('[SYNC-15] `whenSynced` waits for an import that reads its file, unless the loop of that import calls it', async () => {
