@@ -1,10 +1,11 @@
 /** `tabring invitation`: lets members back into a kept room whose newest invitation is lost ([KEEP-36]). */
-import { formatInvitation, readInvitation } from '../src/invitations/invitation.ts';
-import { isClosed } from '../src/invitations/invitation-url.ts';
+
 import type { RoomRecord } from '../src/keeper/record.ts';
-import { isSecret } from '../src/secret/keys.ts';
-import { withAdmission } from '../src/secret/rotation.ts';
-import { isSealed, rootOf } from '../src/secret/sealed-secret.ts';
+import { formatInvitation, readInvitation } from '../src/room/invitations/invitation.ts';
+import { isClosed } from '../src/room/invitations/invitation-url.ts';
+import { withAdmission } from '../src/room/revocation/rotation.ts';
+import { isSecret } from '../src/room/secret/keys.ts';
+import { isSealed, rootOf } from '../src/room/secret/sealed-secret.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { damagedRecord, type KeeperFolder } from './keeper/folder.ts';
 import { listingOf, roomNamed } from './keeper/listing.ts';

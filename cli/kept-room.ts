@@ -1,11 +1,11 @@
 /** One room of `tabring keep`: holds its node open, and reports its status to the log and to a file. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { nameOfRoom } from '../src/invitations/invitation-url.ts';
 import { type NodeView, SignalingError } from '../src/node/index.ts';
 import { type Invitation, readInvitation } from '../src/node/invitation.ts';
 import { type KeepOptions, type KeptNode, keepRoom } from '../src/node/keep-room.ts';
 import type { Predecessor } from '../src/node/predecessors.ts';
-import { admissionOf, rootOf } from '../src/secret/sealed-secret.ts';
+import { nameOfRoom } from '../src/room/invitations/invitation-url.ts';
+import { admissionOf, rootOf } from '../src/room/secret/sealed-secret.ts';
 import { everyMs, type KeptStatus, removeStatus, statusOf, writeStatus } from './kept-status.ts';
 import { messageOf, printable } from './output.ts';
 

@@ -1,7 +1,7 @@
 /** Shared by `export` and `import`: a visit to the room of an invitation. */
 import { openStore, type Store, type WaitsFor } from '../src/node/index.ts';
 import { readInvitation } from '../src/node/invitation.ts';
-import { isKeeperSecret } from '../src/secret/sealed-secret.ts';
+import { isKeeperSecret } from '../src/room/secret/sealed-secret.ts';
 import { unusedArgument } from './arguments.ts';
 import { iceServersOfEnvironment } from './network.ts';
 

@@ -27,13 +27,13 @@ const curves = '@noble/curves/ed25519.js';
 buildSync({
   stdin: { contents: `export { x25519 } from '${curves}';`, resolveDir: process.cwd() },
   absWorkingDir: process.cwd(),
-  outfile: 'lib/src/secret/x25519.js',
+  outfile: 'lib/src/room/secret/x25519.js',
   bundle: true,
   format: 'esm',
   external: ['@noble/hashes'],
   sourcemap: true,
 });
-importBundled('lib/src/secret/key-pair.js', curves, './x25519.js');
+importBundled('lib/src/room/secret/key-pair.js', curves, './x25519.js');
 await buildOneFile('lib/tabring.min.js');
 
 // The code of cli/ is in its bundles, so only its types stay. Of the server's modules, those stay that the Worker or

@@ -77,19 +77,6 @@ export type {
 } from './collection/api.ts';
 export { InvalidItemError, type ItemIssue, MissingItemError, OutdatedError } from './collection/errors.ts';
 export { openCollection } from './collection/open-collection.ts';
-export {
-  createInvitation,
-  formatInvitation,
-  type Invitation,
-  InvitationError,
-  type InvitationOptions,
-  readInvitation,
-} from './invitations/invitation.ts';
-export { goToLogin } from './invitations/login.ts';
-export { type PageInvitationOptions, pageInvitation, pageLink } from './invitations/page-invitation.ts';
-export type { LiveName } from './names/api.ts';
-export { openRoomName } from './names/room-name.ts';
-export { openUserName } from './names/user-name.ts';
 export { openPresence, type Presence, type PresenceOptions } from './presence/open-presence.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';
@@ -108,13 +95,26 @@ export type {
 export { fetchDay, listDays } from './restore/days.ts';
 export { type ImportOptions, importRoom, type LineOutcome } from './restore/import-room.ts';
 export { restoreRoom } from './restore/restore-room.ts';
+export {
+  createInvitation,
+  formatInvitation,
+  type Invitation,
+  InvitationError,
+  type InvitationOptions,
+  readInvitation,
+} from './room/invitations/invitation.ts';
+export { goToLogin } from './room/invitations/login.ts';
+export { type PageInvitationOptions, pageInvitation, pageLink } from './room/invitations/page-invitation.ts';
+export type { LiveName } from './room/names/api.ts';
+export { openRoomName } from './room/names/room-name.ts';
+export { openUserName } from './room/names/user-name.ts';
+export { createSecret } from './room/secret/keys.ts';
+export { createSealedSecret, keeperSecretOf } from './room/secret/sealed-secret.ts';
 export type { LineEffect } from './room-file/changes.ts';
 export { exportRoom, type RoomExport } from './room-file/export-room.ts';
 export type { FileSource } from './room-file/lines.ts';
 export { OtherFileError } from './room-file/other-file.ts';
 export { timerClock } from './runtime/timer-clock.ts';
-export { createSecret } from './secret/keys.ts';
-export { createSealedSecret, keeperSecretOf } from './secret/sealed-secret.ts';
 export { joinBranches, resolveSetAside, revocationOf, revokeInvitation } from './store/device/revoke-invitation.ts';
 export { eraseRoom, listRooms, type PageRoom, pageRooms } from './store/device/rooms-on-device.ts';
 export { type RoomSpace, roomSpace } from './store/keeper/room-space.ts';

@@ -3,7 +3,7 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { createSecret, type Store } from '../src/index.ts';
-import { isClosed, nameOfRoom } from '../src/invitations/invitation-url.ts';
+import { isClosed, nameOfRoom } from '../src/room/invitations/invitation-url.ts';
 import { enterRoom, invitationTo, secretOf, secretReplaced } from './room-secrets.ts';
 import { cutShort, formatRoute, newRoom, parseRoute, type RingRoute, type RoomRoute, type Route } from './router.ts';
 import type { Announcement, Announcer } from './shell/announce.ts';

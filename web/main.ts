@@ -1,6 +1,6 @@
 /** The page's entry: opens the store of a room, and shows the page or the gallery. */
 import { holdPrefix, json, openStore } from '../src/index.ts';
-import { isClosed } from '../src/invitations/invitation-url.ts';
+import { isClosed } from '../src/room/invitations/invitation-url.ts';
 import type { App } from './app.ts';
 import './app.ts';
 import { showLanguage, wantedLanguage } from './language.ts';

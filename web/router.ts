@@ -7,9 +7,9 @@
  *   #/r/kitchen/cart/main               a room without a secret
  */
 import { msg, str } from '@lit/localize';
-import { isClosed, longestRoom, readRoom, roomIn, type WrongRoom } from '../src/invitations/invitation-url.ts';
-import { ownPartOf } from '../src/invitations/pasted-invitation.ts';
-import { decode, decodeAll, nameIn, segmentOf, tidied } from '../src/invitations/room-names.ts';
+import { isClosed, longestRoom, readRoom, roomIn, type WrongRoom } from '../src/room/invitations/invitation-url.ts';
+import { ownPartOf } from '../src/room/invitations/pasted-invitation.ts';
+import { decode, decodeAll, nameIn, segmentOf, tidied } from '../src/room/invitations/room-names.ts';
 import { shortened } from './words.ts';
 
 export type Route =
@@ -239,6 +239,6 @@ export function newRoom(random: (bytes: Uint8Array<ArrayBuffer>) => Uint8Array):
   const bytes = random(new Uint8Array(2 + tailLength));
   const pick = (from: readonly string[], at: number) => from[(bytes[at] ?? 0) % from.length] ?? '';
   const tail = Array.from(bytes.slice(2), (byte) => letters[byte % letters.length] ?? '').join('');
-  // src/invitations/invitation-url.ts reads links by this form.
+  // src/room/invitations/invitation-url.ts reads links by this form.
   return `~${pick(adjectives, 0)}-${pick(places, 1)}-${tail}`;
 }

@@ -1,7 +1,7 @@
 /** Links as people, mail programs and social networks change them: each leads into the room of the original link. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { tidied } from '../src/invitations/room-names.ts';
+import { tidied } from '../src/room/invitations/room-names.ts';
 import { cutShort, formatRoute, parseRoute } from './router.ts';
 
 const secret = 'AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8';

@@ -9,7 +9,7 @@ import { newRoomId } from '../../src/keeper/record.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { SqliteStorage } from '../../src/node/sqlite-storage.ts';
-import { withNextEpoch } from '../../src/secret/sealed-secret.ts';
+import { withNextEpoch } from '../../src/room/secret/sealed-secret.ts';
 import { type Served, Tabring } from '../../tests/servers/keeper.fixture.ts';
 import { type Contender, itemAt, until, upTo } from './contender.ts';
 

@@ -1,7 +1,7 @@
 /** The works of the contest in which a lone device opens its list. Their times count from the start of the page's script. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { createSealedSecret } from '../../src/secret/sealed-secret.ts';
+import { createSealedSecret } from '../../src/room/secret/sealed-secret.ts';
 import { quantiles } from '../figures.ts';
 import type { Visit } from './contender.ts';
 import type { Devices } from './devices.ts';

@@ -6,9 +6,9 @@ import { KeeperCall } from '../../src/network/socket/keeper-call.ts';
 import { SocketConnection } from '../../src/network/socket/socket-connection.ts';
 import { socketsOf } from '../../src/node/natives.ts';
 import { newTrialRoom, trialBytes } from '../../src/node/trial-link.ts';
+import { createKeyPair } from '../../src/room/secret/key-pair.ts';
+import { openGate } from '../../src/room/secret/open-gate.ts';
 import { nodeIdOf } from '../../src/runtime/random-id.ts';
-import { createKeyPair } from '../../src/secret/key-pair.ts';
-import { openGate } from '../../src/secret/open-gate.ts';
 import type { LinkSocket } from '../../src/wire/signaling/link-request.ts';
 import { answerTimeoutMs } from './finding.ts';
 

@@ -6,7 +6,7 @@ import type { HostNatives } from '../../src/keeper/natives.ts';
 import type { WebRtc } from '../../src/network/webrtc/connection.ts';
 import type { NodeNetwork } from '../../src/node/ice-config.ts';
 import { nativesOf } from '../../src/node/natives.ts';
-import type { KeyPair } from '../../src/secret/noise.ts';
+import type { KeyPair } from '../../src/room/secret/noise.ts';
 
 /**
  * Whether the keeper may send ICE checks to this candidate of a peer ([KEEP-8]). It does so only to open its own NAT, which

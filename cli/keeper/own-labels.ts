@@ -3,7 +3,7 @@
  * The invariant: the keeper reports its labels only when it has closed the files of all other rooms.
  */
 import type { RoomRecord } from '../../src/keeper/record.ts';
-import { labelOf } from '../../src/secret/successor.ts';
+import { labelOf } from '../../src/room/revocation/successor.ts';
 import type { KeeperFolder } from './folder.ts';
 import { Labels } from './labels.ts';
 import { labelOfRoom, replacedElsewhere, Share } from './share.ts';

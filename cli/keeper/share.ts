@@ -10,7 +10,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RoomRecord } from '../../src/keeper/record.ts';
 import { derivedOf } from '../../src/keeper/same-room.ts';
-import { labelOf } from '../../src/secret/successor.ts';
+import { labelOf } from '../../src/room/revocation/successor.ts';
 import { writeWhole } from './durable.ts';
 import type { KeeperFolder } from './folder.ts';
 import { handOver } from './hand-over.ts';

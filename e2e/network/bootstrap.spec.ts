@@ -4,7 +4,7 @@
  */
 import { expect } from '@playwright/test';
 import { TestClient } from '../../signaling-server/test-client.ts';
-import { createSecret } from '../../src/secret/keys.ts';
+import { createSecret } from '../../src/room/secret/keys.ts';
 import { figure, test } from '../support/fixtures.ts';
 import type { Tab } from '../support/tab.ts';
 

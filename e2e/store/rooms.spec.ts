@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
-import { createInvitation, formatInvitation } from '../../src/invitations/invitation.ts';
+import { createInvitation, formatInvitation } from '../../src/room/invitations/invitation.ts';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import type {} from '../support/bare-page/invited.ts';
 import { builtCommand } from '../support/built-command.ts';

@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type BrowserContext, test as base, expect, type Page } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
 import type { StoreOptions } from '../../src/index.ts';
-import { createSecret } from '../../src/secret/keys.ts';
+import { createSecret } from '../../src/room/secret/keys.ts';
 import { bundleLibrary } from '../builds/library.ts';
 import { Firefox } from '../support/firefox.ts';
 import { skip } from '../support/fixtures.ts';

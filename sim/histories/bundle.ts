@@ -24,7 +24,7 @@ function withOwnSingletons(text: string, path: string): string {
 
 /** The search for a secret with the room's label would take a sixth of a history. With 16 labels, it still takes several turns. */
 function withFewLabels(text: string, path: string): string {
-  if (path !== join(root, 'src/secret/successor.ts')) return text;
+  if (path !== join(root, 'src/room/revocation/successor.ts')) return text;
   return text.replace('.slice(0, 3)', '[0].repeat(3)').replace('triesAtOnce = 128', 'triesAtOnce = 2');
 }
 

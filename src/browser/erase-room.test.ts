@@ -2,7 +2,7 @@ import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { namespaceOf } from '../network/namespace.ts';
 import { FakeChannel } from '../network/signaling/channel.fixture.ts';
-import { createSecret } from '../secret/keys.ts';
+import { createSecret } from '../room/secret/keys.ts';
 import { eraseRoom, listRooms } from '../store/device/rooms-on-device.ts';
 import { openStore } from '../store/open-store.ts';
 import { signaling } from './page.fixture.ts';

@@ -3,8 +3,8 @@
  * what was committed.
  */
 import { expect, test, vi } from 'vitest';
-import { RotatingTransport } from '../network/rotating-transport.ts';
-import { createSecret } from '../secret/keys.ts';
+import { RotatingTransport } from '../room/revocation/rotating-transport.ts';
+import { createSecret } from '../room/secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
 import { FakeLocks, fakeStorage } from './identity/profile.fixture.ts';
 import { signaling } from './page.fixture.ts';

@@ -1,7 +1,7 @@
 /** A page is opened again after something happened to it or to its databases. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { ServerAddress } from '../network/signaling/server-address.ts';
-import { createSecret } from '../secret/keys.ts';
+import { createSecret } from '../room/secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
 import { edges, signaling } from './page.fixture.ts';

@@ -5,7 +5,7 @@
 import { expect, test, vi } from 'vitest';
 import type { StoreOptions } from '../api/api.ts';
 import { FakeChannel } from '../network/signaling/channel.fixture.ts';
-import { createSecret } from '../secret/keys.ts';
+import { createSecret } from '../room/secret/keys.ts';
 import { revokeInvitation } from '../store/device/revoke-invitation.ts';
 import { eraseRoom, listRooms } from '../store/device/rooms-on-device.ts';
 import { openStore } from '../store/open-store.ts';

@@ -5,9 +5,9 @@ import { withTimeout } from '../async/timeout.ts';
 import { homeOf, isServerless, type Namespace, namespaceOf } from '../network/namespace.ts';
 import type { RoomOptions, Token } from '../network/room-transport.ts';
 import { secretTransportOf } from '../network/secret-transport.ts';
-import { joinLineages, keysIn, type Lineage, lineageKeyOf } from '../secret/lineage.ts';
-import { RoomSecrets, type SecretDisk } from '../secret/room-secrets.ts';
-import { hasEarlierEpoch } from '../secret/sealed-secret.ts';
+import { joinLineages, keysIn, type Lineage, lineageKeyOf } from '../room/revocation/lineage.ts';
+import { RoomSecrets, type SecretDisk } from '../room/revocation/room-secrets.ts';
+import { hasEarlierEpoch } from '../room/secret/sealed-secret.ts';
 import { evict } from './evictions.ts';
 import { contactNotesOf, noteRetired } from './identity/contact-notes.ts';
 import {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Store, StoreOptions } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { FakeChannel } from '../network/signaling/channel.fixture.ts';
-import { createSecret } from '../secret/keys.ts';
+import { createSecret } from '../room/secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
 import { edges, signaling } from './page.fixture.ts';
 

@@ -2,8 +2,9 @@
  * Answers what clients ask a keeper over signaling, on any host: whether a room is kept, and under which secret ([KEEP-4], [KEEP-20]).
  * It needs only the records of rooms. The host answers for their nodes.
  */
-import { isSecret } from '../secret/keys.ts';
-import { handleOf, toTold } from '../secret/lineage.ts';
+
+import { handleOf, toTold } from '../room/revocation/lineage.ts';
+import { isSecret } from '../room/secret/keys.ts';
 import type { KeeperQuestion, KeepRequest } from '../wire/signaling/client-messages.ts';
 import type { KeepAnswer, KeeperWelcome } from '../wire/signaling/protocol.ts';
 import type { ListedRoom } from './record.ts';

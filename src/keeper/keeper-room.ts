@@ -2,7 +2,7 @@
 
 import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
-import { joinLineages, withReplaced } from '../secret/lineage.ts';
+import { joinLineages, withReplaced } from '../room/revocation/lineage.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import type { Condition } from '../store/extensions/attachments.ts';
 import { attachmentsOf } from '../store/internals.ts';

@@ -1,6 +1,6 @@
 /** All that outlasts the sleep of a room's node about one of its links, as a short text ([SLEEP-4]). It has keys, so no log may have it. */
 
-import { CipherState, type Ciphers } from '../secret/noise.ts';
+import { CipherState, type Ciphers } from '../room/secret/noise.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
 import { id, instance, type PeerName } from '../wire/signaling/protocol.ts';
 import { parseJson } from '../wire/validation/parse.ts';

@@ -1,7 +1,7 @@
 /** The facts that a keeper stores about a room, beside the room's data. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { randomBytes } from '../secret/derive.ts';
-import { isSecret } from '../secret/keys.ts';
+import { randomBytes } from '../room/secret/derive.ts';
+import { isSecret } from '../room/secret/keys.ts';
 import * as v from '../wire/validation/valibot.ts';
 
 export const recordSchema = v.object({

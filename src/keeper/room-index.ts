@@ -2,7 +2,7 @@
  * Finds the keeper's rooms by their present secrets and by their earlier ones ([KEEP-20]). Rooms with one secret are *twins*: a tab has kept
  * that secret before the keeper knew which room it continues. The invariant: only one of them opens, and it takes over the others.
  */
-import { handleOf, keysIn } from '../secret/lineage.ts';
+import { handleOf, keysIn } from '../room/revocation/lineage.ts';
 import type { ListedRoom } from './record.ts';
 import { derivedOf, keyOf, lineageIn } from './same-room.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSecret } from '../secret/keys.ts';
+import { createSecret } from '../room/secret/keys.ts';
 import { derivedOf, nameAtServer } from './same-room.ts';
 
 test('[KEEP-7] the stored name of a room counts only with the secret that it was derived from', () => {

@@ -1,7 +1,15 @@
 /** The secrets in a room's record: which records are of one room, and how a record takes a new secret ([KEEP-20], [KEEP-32]). */
 import { checksumOf } from '../core/utf8.ts';
 import { namespaceOf } from '../network/namespace.ts';
-import { handleOf, joinLineages, keysIn, type Lineage, lacksOf, lineageKeyOf, unmarked } from '../secret/lineage.ts';
+import {
+  handleOf,
+  joinLineages,
+  keysIn,
+  type Lineage,
+  lacksOf,
+  lineageKeyOf,
+  unmarked,
+} from '../room/revocation/lineage.ts';
 import type { RoomRecord } from './record.ts';
 
 type Place = Pick<RoomRecord, 'app' | 'room' | 'secret'>;

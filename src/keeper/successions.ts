@@ -1,8 +1,8 @@
 /**
- * Gives rooms the secrets and lineages that devices tell ([SEC-21], [SEC-25]). src/secret/succession.ts draws the session.
+ * Gives rooms the secrets and lineages that devices tell ([SEC-21], [SEC-25]). src/room/revocation/succession.ts draws the session.
  * The invariant: a room takes a secret only from a client that names the lineage key of its present one.
  */
-import { isSecret } from '../secret/keys.ts';
+
 import {
   fromTold,
   handleOf,
@@ -13,10 +13,11 @@ import {
   lineageKeyOf,
   toTold,
   withReplaced,
-} from '../secret/lineage.ts';
-import type { KeyPair } from '../secret/noise.ts';
-import { withAdmission } from '../secret/rotation.ts';
-import { KeepersEnd, type Outcome, type Succession } from '../secret/succession.ts';
+} from '../room/revocation/lineage.ts';
+import { withAdmission } from '../room/revocation/rotation.ts';
+import { KeepersEnd, type Outcome, type Succession } from '../room/revocation/succession.ts';
+import { isSecret } from '../room/secret/keys.ts';
+import type { KeyPair } from '../room/secret/noise.ts';
 import type { KeepRequest } from '../wire/signaling/client-messages.ts';
 import type { KeepAnswer } from '../wire/signaling/protocol.ts';
 import type { ListedRoom, RoomRecord } from './record.ts';

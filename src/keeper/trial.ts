@@ -2,8 +2,8 @@
 
 import type { Connection, ConnectionEvents } from '../network/links/connection.ts';
 import type { Callee } from '../network/webrtc/connection.ts';
+import { openGate } from '../room/secret/open-gate.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
-import { openGate } from '../secret/open-gate.ts';
 
 /** Trials at a time. */
 export const trialsMax = 4;

@@ -11,8 +11,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { StoreOptions } from '../api/api.ts';
 import { jsonBytes } from '../core/utf8.ts';
-import { keysOf } from '../secret/keys.ts';
-import { labelOf } from '../secret/successor.ts';
+import { labelOf } from '../room/revocation/successor.ts';
+import { keysOf } from '../room/secret/keys.ts';
 
 export interface Namespace {
   /** The room's name at the signaling server. */

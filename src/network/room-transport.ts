@@ -2,7 +2,7 @@
 import type { StoreOptions } from '../api/api.ts';
 import type { TransportPort } from '../api/ports.ts';
 import { callListener } from '../async/call-listener.ts';
-import { RoomSecrets, type SecretDisk, type SecretRecord } from '../secret/room-secrets.ts';
+import { RoomSecrets, type SecretDisk, type SecretRecord } from '../room/revocation/room-secrets.ts';
 import { type Housed, namespaceOf } from './namespace.ts';
 import { secretTransportOf } from './secret-transport.ts';
 import { LinkTransport, type TransportOptions } from './transport.ts';

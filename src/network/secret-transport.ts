@@ -1,14 +1,14 @@
 /** Puts together the transport of a room with a secret ([SEC-1]). */
 import type { StoreOptions } from '../api/api.ts';
 import type { TransportPort } from '../api/ports.ts';
-import { SecretGate } from '../secret/gate.ts';
-import { keysOf } from '../secret/keys.ts';
-import { handleOf } from '../secret/lineage.ts';
-import type { RoomSecrets } from '../secret/room-secrets.ts';
-import { admissionOf } from '../secret/sealed-secret.ts';
-import { serverClock } from '../secret/server-clock.ts';
-import { RevokingTransport } from './revoking-transport.ts';
-import { type MakeSecretTransport, RotatingTransport } from './rotating-transport.ts';
+import { handleOf } from '../room/revocation/lineage.ts';
+import { RevokingTransport } from '../room/revocation/revoking-transport.ts';
+import type { RoomSecrets } from '../room/revocation/room-secrets.ts';
+import { type MakeSecretTransport, RotatingTransport } from '../room/revocation/rotating-transport.ts';
+import { serverClock } from '../room/revocation/server-clock.ts';
+import { SecretGate } from '../room/secret/gate.ts';
+import { keysOf } from '../room/secret/keys.ts';
+import { admissionOf } from '../room/secret/sealed-secret.ts';
 import { LinkTransport, type TransportOptions } from './transport.ts';
 
 export function secretTransportOf(

@@ -1,6 +1,6 @@
 /** The signals between the two ends of each link: sealed and routed on their way out, opened and given to the link on their way in. */
 import type { NodeId } from '../core/ids.ts';
-import type { Gate } from '../secret/open-gate.ts';
+import type { Gate } from '../room/secret/open-gate.ts';
 import type { PeerName, Signal } from '../wire/signaling/protocol.ts';
 import type { DirectPath, LinkHost, Path } from './links/link-state.ts';
 import type { LinkTable } from './links/link-table.ts';

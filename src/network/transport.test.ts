@@ -1,7 +1,7 @@
 import '../browser/page.fixture.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { gateOf } from '../secret/gate.fixture.ts';
-import { keysOf } from '../secret/keys.ts';
+import { gateOf } from '../room/secret/gate.fixture.ts';
+import { keysOf } from '../room/secret/keys.ts';
 import { parseClientMessage } from '../wire/signaling/client-messages.ts';
 import type { Connection, ConnectionEvents } from './links/connection.ts';
 import { FakeChannel } from './signaling/channel.fixture.ts';

@@ -4,7 +4,7 @@
  */
 import { UnsupportedError } from '../api/errors.ts';
 import type { KeeperState } from '../api/ports.ts';
-import type { Gate } from '../secret/open-gate.ts';
+import type { Gate } from '../room/secret/open-gate.ts';
 import { channelConnections } from './links/channel-connection.ts';
 import type { MakeConnection } from './links/connection.ts';
 import type { Roster } from './links/roster.ts';

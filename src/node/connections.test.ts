@@ -2,8 +2,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Connection, ConnectionEvents } from '../network/links/connection.ts';
 import { parseSteps } from '../network/signaling/negotiation-steps.ts';
 import { connectionsOf } from '../network/webrtc/connection.ts';
+import { openGate } from '../room/secret/open-gate.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
-import { openGate } from '../secret/open-gate.ts';
 import type { NodeIceConfig } from './ice-config.ts';
 import { loadWebRtc, nativesOf } from './natives.ts';
 

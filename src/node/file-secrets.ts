@@ -1,8 +1,8 @@
 /** A room's secrets in a node's file ([SEC-25]), in notes beside the present secret. */
 
-import { isRevokedIn, keysIn, lineageKeyOf, type Named } from '../secret/lineage.ts';
-import type { SecretDisk, SecretRecord } from '../secret/room-secrets.ts';
-import { serverClock } from '../secret/server-clock.ts';
+import { isRevokedIn, keysIn, lineageKeyOf, type Named } from '../room/revocation/lineage.ts';
+import type { SecretDisk, SecretRecord } from '../room/revocation/room-secrets.ts';
+import { serverClock } from '../room/revocation/server-clock.ts';
 import { storageErrorOf } from '../store/shutdown.ts';
 import { parseJson } from '../wire/validation/parse.ts';
 import * as v from '../wire/validation/valibot.ts';

@@ -3,9 +3,9 @@
  * in a message. No browser opens it first, so the address of its page is read here, too.
  */
 
-import { InvitationError, readInvitation as readRoomOfLink } from '../invitations/invitation.ts';
-import type { RoomOfLink } from '../invitations/invitation-url.ts';
-import { decodeAll } from '../invitations/room-names.ts';
+import { InvitationError, readInvitation as readRoomOfLink } from '../room/invitations/invitation.ts';
+import type { RoomOfLink } from '../room/invitations/invitation-url.ts';
+import { decodeAll } from '../room/invitations/room-names.ts';
 
 export interface Invitation extends RoomOfLink {
   /** The page that the link opens. */

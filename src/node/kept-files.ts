@@ -9,8 +9,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { nameOfRoom } from '../invitations/invitation-url.ts';
-import { admissionOf } from '../secret/sealed-secret.ts';
+import { nameOfRoom } from '../room/invitations/invitation-url.ts';
+import { admissionOf } from '../room/secret/sealed-secret.ts';
 import type { Invitation } from './invitation.ts';
 
 /** The end of a name, after the words of the room. */

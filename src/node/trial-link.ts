@@ -10,8 +10,8 @@ import { trialEvents } from '../keeper/trial.ts';
 import type { Connection } from '../network/links/connection.ts';
 import { parseSteps, type SignalStep } from '../network/signaling/negotiation-steps.ts';
 import { connectionsOf, type Natives } from '../network/webrtc/connection.ts';
+import { openGate } from '../room/secret/open-gate.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
-import { openGate } from '../secret/open-gate.ts';
 import type { ClientMessage } from '../wire/signaling/client-messages.ts';
 import { type PeerName, parseServerMessage } from '../wire/signaling/protocol.ts';
 

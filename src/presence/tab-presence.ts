@@ -4,8 +4,8 @@
  */
 import type { Store } from '../api/api.ts';
 import type { NodeId } from '../core/ids.ts';
+import { plain } from '../room/sealed/sealing.ts';
 import { PresencePort } from '../runtime/presence-port.ts';
-import { plain } from '../sealed/sealing.ts';
 import { internalsOf, selfOf } from '../store/internals.ts';
 import { decodeStates, encodeStates, type States } from './states.ts';
 

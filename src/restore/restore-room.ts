@@ -4,7 +4,7 @@
  */
 import type { Store } from '../api/api.ts';
 import { allFiles, isChunk } from '../core/file-keys.ts';
-import { latestName, nameKey } from '../names/stored-name.ts';
+import { latestName, nameKey } from '../room/names/stored-name.ts';
 import type { FileSource } from '../room-file/lines.ts';
 import { OtherFileError } from '../room-file/other-file.ts';
 import { IncompleteFileError, type ParsedLine, parseBackup } from '../room-file/parse.ts';

@@ -5,7 +5,7 @@
 import type { NodeId, Store } from '../api/api.ts';
 import type { KeyListing, KeysOptions } from '../api/request-options.ts';
 import { withRoomKeys } from '../api/room-keys.ts';
-import { latestName, nameKey } from '../names/stored-name.ts';
+import { latestName, nameKey } from '../room/names/stored-name.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { ExportedFiles } from './exported-files.ts';
 import { lineOf, textOf, withMembers } from './record.ts';

@@ -1,7 +1,7 @@
 /** The presence of a node as bytes: the way from `openPresence` to the core, and back. It is not public. */
 import type { NodeId } from '../core/ids.ts';
 import type { OwnPresence } from '../core/ready.ts';
-import type { Cipher } from '../sealed/sealing.ts';
+import type { Cipher } from '../room/sealed/sealing.ts';
 
 export class PresencePort {
   /** Called with the states of all other nodes, whenever one has changed. */

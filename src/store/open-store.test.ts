@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { SignalingError } from '../api/errors.ts';
+import { takeFailure } from '../api/failed-opening.ts';
 import { timerClock } from '../runtime/timer-clock.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
-import { takeFailure } from './extensions/failed-opening.ts';
 import { openStore } from './open-store.ts';
 import { newDisk, open, optionsOn, until, within } from './store.fixture.ts';
 

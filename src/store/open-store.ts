@@ -4,15 +4,15 @@
  */
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
+import { announceFailure, takeFailure } from '../api/failed-opening.ts';
 import type { Ports } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { browserHost } from '../browser/ports.ts';
+import { sealingOf } from '../room/sealed/sealing.ts';
 import { givenHost, type StoreHost } from '../runtime/host.ts';
-import { sealingOf } from '../sealed/sealing.ts';
-import { announceFailure, takeFailure } from './extensions/failed-opening.ts';
 import { identityOf } from './extensions/room-identity.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
 import { checkBrowser } from './required-features.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoreOptions } from '../api/api.ts';
-import { createSecret } from '../secret/keys.ts';
+import { createSecret } from '../room/secret/keys.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { parseClientMessage } from '../wire/signaling/client-messages.ts';

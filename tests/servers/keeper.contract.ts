@@ -17,8 +17,8 @@ import {
   revokeInvitation,
   roomSpace,
 } from '../../src/index.ts';
-import { RevokingTransport } from '../../src/network/revoking-transport.ts';
-import { successorOf } from '../../src/secret/successor.ts';
+import { RevokingTransport } from '../../src/room/revocation/revoking-transport.ts';
+import { successorOf } from '../../src/room/revocation/successor.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';
 import { keepKeys, openTab, type Place, repeatRevocation, valuesIn } from './kept-tabs.fixture.ts';
 

@@ -21,7 +21,7 @@ import {
   type Store,
 } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
-import { keysOf } from '../../src/secret/keys.ts';
+import { keysOf } from '../../src/room/secret/keys.ts';
 import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 

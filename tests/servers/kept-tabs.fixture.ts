@@ -3,10 +3,10 @@ import { TestClient } from '../../signaling-server/test-client.ts';
 import { json, type Store } from '../../src/index.ts';
 import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { addressOf } from '../../src/network/namespace.ts';
-import { KeeperRequests } from '../../src/network/signaling/keeper-requests.ts';
 import { type OpenNodeOptions, openNode } from '../../src/node/open-node.ts';
+import { KeeperRequests } from '../../src/room/revocation/keeper-requests.ts';
+import { lineageKeyOf, toTold, withReplaced } from '../../src/room/revocation/lineage.ts';
 import { nodeIdOf, randomId } from '../../src/runtime/random-id.ts';
-import { lineageKeyOf, toTold, withReplaced } from '../../src/secret/lineage.ts';
 
 interface Server {
   readonly url: string;

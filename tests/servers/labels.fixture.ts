@@ -1,6 +1,6 @@
 import { Labels } from '../../cli/keeper/labels.ts';
-import { createSecret, roomNameOf } from '../../src/secret/keys.ts';
-import { labelOf } from '../../src/secret/successor.ts';
+import { labelOf } from '../../src/room/revocation/successor.ts';
+import { createSecret, roomNameOf } from '../../src/room/secret/keys.ts';
 
 /** A new room whose label is one of these. */
 export function roomWithin(labels: string, room: string, draw = createSecret): { room: string; secret: string } {

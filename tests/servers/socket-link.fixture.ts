@@ -6,8 +6,8 @@ import { startServer } from '../../signaling-server/server.ts';
 import { keeperNatives } from '../../src/keeper/natives.ts';
 import { LinkTransport } from '../../src/network/transport.ts';
 import { type Connections, type Natives, webRtcConnections } from '../../src/network/webrtc/connection.ts';
-import { gateOf } from '../../src/secret/gate.fixture.ts';
-import { createSecret, keysOf, type RoomKeys } from '../../src/secret/keys.ts';
+import { gateOf } from '../../src/room/secret/gate.fixture.ts';
+import { createSecret, keysOf, type RoomKeys } from '../../src/room/secret/keys.ts';
 
 export const keeperId = 'kkkkkkkkkkkk';
 export const tabId = 'tttttttttttt';

@@ -1,7 +1,7 @@
 /** The socket link between a tab and its keeper, below the stores. */
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createSecret, keysOf } from '../../src/secret/keys.ts';
+import { createSecret, keysOf } from '../../src/room/secret/keys.ts';
 import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
 import { keeperId, startRoom, tabId } from './socket-link.fixture.ts';
 

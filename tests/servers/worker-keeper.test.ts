@@ -8,7 +8,7 @@ import worker, { createWorker } from '../../signaling-server/cloudflare/keeper/i
 import { ann } from '../../signaling-server/pair.fixture.ts';
 import { TestClient } from '../../signaling-server/test-client.ts';
 import { createSecret, openCollection, openSync, revokeInvitation, roomSpace } from '../../src/index.ts';
-import { labelOf, successorOf } from '../../src/secret/successor.ts';
+import { labelOf, successorOf } from '../../src/room/revocation/successor.ts';
 import { keepKeys, openTab, valuesIn } from './kept-tabs.fixture.ts';
 
 async function run(options: WorkerdOptions = {}): Promise<Workerd> {

@@ -10,7 +10,7 @@ const bytesOf = (text: string) => new TextEncoder().encode(text);
 /** Browsers have Web Crypto only for pages that came by https, or from this computer. */
 export const canSign = (): boolean => crypto.subtle !== undefined;
 
-/** 20 letters, 94 bits, in the form of the names that src/invitations/invitation-url.ts finds in broken links. */
+/** 20 letters, 94 bits, in the form of the names that src/room/invitations/invitation-url.ts finds in broken links. */
 async function roomOf(publicKey: string): Promise<string> {
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', bytesOf(publicKey)));
   const letters = String.fromCharCode(...hash.slice(0, 20).map((byte) => 97 + (byte % 26)));

@@ -1,8 +1,8 @@
 /** `<tabring-badge>` ([APP-3]). Invariant: its height is the same in all states, so a notice that needs more room floats above the page ([APP-8]). */
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { takeFailure } from '../../src/api/failed-opening.ts';
 import { formatInvitation, goToLogin, pageRooms } from '../../src/index.ts';
-import { takeFailure } from '../../src/store/extensions/failed-opening.ts';
 import { PageUpdate } from '../room-parts/page-update.ts';
 import type { BadgeElement, ShownTransfer } from './api.ts';
 import type { TextName } from './english.ts';

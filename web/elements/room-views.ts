@@ -1,7 +1,7 @@
 /** The views in which the user changes to another room, and gives names. */
 import { html, nothing } from 'lit';
 import { formatInvitation, type LiveName, type PageRoom, pageInvitation, readInvitation } from '../../src/index.ts';
-import { longestName } from '../../src/names/name-length.ts';
+import { longestName } from '../../src/room/names/name-length.ts';
 import type { TextName } from './english.ts';
 import { labelOf } from './room-labels.ts';
 import type { Menu, View } from './view.ts';

@@ -7,7 +7,7 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { TraceEvent } from '../../src/index.ts';
-import { nameOfRoom } from '../../src/invitations/invitation-url.ts';
+import { nameOfRoom } from '../../src/room/invitations/invitation-url.ts';
 import { base, controls } from '../theme/shared.ts';
 import { shortened, timeOfDay } from '../words.ts';
 import type { Inspected } from './inspected.ts';

@@ -1,5 +1,5 @@
 /** The name of the file that a room is saved to: it contains the room's name, and every system accepts it. */
-import { nameOfRoom } from '../../src/invitations/invitation-url.ts';
+import { nameOfRoom } from '../../src/room/invitations/invitation-url.ts';
 import { firstGraphemes } from '../graphemes.ts';
 
 /** Characters that file names may not have, and those that change the order of letters; joiners belong to letters and emoji. */

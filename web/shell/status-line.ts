@@ -6,7 +6,7 @@
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
-import { isClosed, nameOfRoom } from '../../src/invitations/invitation-url.ts';
+import { isClosed, nameOfRoom } from '../../src/room/invitations/invitation-url.ts';
 import { explained } from '../errors.ts';
 import { type Health, health } from '../state/health.ts';
 import type { OpenSession } from '../state/room-controller.ts';

@@ -14,8 +14,8 @@ import {
   nameAtServer,
   withSecret,
 } from '../../../src/keeper/same-room.ts';
-import { joinLineages } from '../../../src/secret/lineage.ts';
-import { labelOf } from '../../../src/secret/successor.ts';
+import { joinLineages } from '../../../src/room/revocation/lineage.ts';
+import { labelOf } from '../../../src/room/revocation/successor.ts';
 import type { KeepAnswer, PeerName } from '../../../src/wire/signaling/protocol.ts';
 import type { Listing } from './calls.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';

@@ -3,7 +3,7 @@ import type { OperatorCalls } from '../../../src/keeper/operator-calls.ts';
 import { isRoomId, recordSchema } from '../../../src/keeper/record.ts';
 import { nameAtServer } from '../../../src/keeper/same-room.ts';
 import { tombstonesOf } from '../../../src/keeper/tombstones.ts';
-import { labelOf } from '../../../src/secret/successor.ts';
+import { labelOf } from '../../../src/room/revocation/successor.ts';
 import * as v from '../../../src/wire/validation/valibot.ts';
 import type { KeptRoom } from '../../admit.ts';
 import { fingerprintOf } from './calls.ts';

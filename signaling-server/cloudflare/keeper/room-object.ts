@@ -11,7 +11,7 @@ import { RoomLinks } from '../../../src/keeper/room-links.ts';
 import { nameAtServer } from '../../../src/keeper/same-room.ts';
 import { echoFor, isTrialRoom, trialMs, trialsMax } from '../../../src/keeper/trial.ts';
 import { webRtcConnections } from '../../../src/network/webrtc/connection.ts';
-import { labelOf } from '../../../src/secret/successor.ts';
+import { labelOf } from '../../../src/room/revocation/successor.ts';
 import { moveInlineValues } from '../../../src/sqlite/inline-values.ts';
 import { fileVersion } from '../../../src/sqlite/sqlite.ts';
 import { linkRequestIn } from '../../../src/wire/signaling/link-request.ts';

@@ -4,7 +4,7 @@
  */
 
 import { isTrialRoom } from '../../../src/keeper/trial.ts';
-import { labelOf } from '../../../src/secret/successor.ts';
+import { labelOf } from '../../../src/room/revocation/successor.ts';
 import { linkRequestIn } from '../../../src/wire/signaling/link-request.ts';
 import { probeHeaders } from '../../../src/wire/signaling/probe.ts';
 import { type Account, type Admit, askHook } from '../../admit.ts';

@@ -1,7 +1,7 @@
 /** Names the keeper's nodes to the tabs of their rooms. A node is in another object, and may sleep, so a *seat* stands in for its socket. */
-import { SecretGate } from '../../../src/secret/gate.ts';
-import { keysOf } from '../../../src/secret/keys.ts';
-import { openGate } from '../../../src/secret/open-gate.ts';
+import { SecretGate } from '../../../src/room/secret/gate.ts';
+import { keysOf } from '../../../src/room/secret/keys.ts';
+import { openGate } from '../../../src/room/secret/open-gate.ts';
 import type { ClientSocket } from '../../dispatcher.ts';
 import type { LabelSignaling } from '../keeper-port.ts';
 import type { LabelRoom } from './label-rooms.ts';

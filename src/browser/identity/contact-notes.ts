@@ -8,9 +8,9 @@
  *   tabring/writers/PREFIX   the names under which this device's tabs have written
  */
 import type { Actor } from '../../core/ids.ts';
-import { type Voucher, voucherOf } from '../../secret/lineage.ts';
-import type { ContactNotes } from '../../secret/room-secrets.ts';
-import { serverClock } from '../../secret/server-clock.ts';
+import { type Voucher, voucherOf } from '../../room/revocation/lineage.ts';
+import type { ContactNotes } from '../../room/revocation/room-secrets.ts';
+import { serverClock } from '../../room/revocation/server-clock.ts';
 import { recall, remember } from './web-storage.ts';
 
 type Kind = 'retired' | 'revoking' | 'met' | 'writers';

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { namespaceOf } from '../../network/namespace.ts';
-import { createSecret } from '../../secret/keys.ts';
+import { createSecret } from '../../room/secret/keys.ts';
 import { announceNamespace, findNamespace, noteNamespace, withFormer } from './former-namespaces.ts';
 import { fakeStorage } from './profile.fixture.ts';
 

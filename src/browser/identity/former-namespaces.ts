@@ -20,10 +20,10 @@ import {
   type Namespace,
   namespaceOf,
 } from '../../network/namespace.ts';
-import { joinLineages } from '../../secret/lineage.ts';
-import type { RecordChange } from '../../secret/room-secrets.ts';
-import { withAdmission } from '../../secret/rotation.ts';
-import { admissionOf } from '../../secret/sealed-secret.ts';
+import { joinLineages } from '../../room/revocation/lineage.ts';
+import type { RecordChange } from '../../room/revocation/room-secrets.ts';
+import { withAdmission } from '../../room/revocation/rotation.ts';
+import { admissionOf } from '../../room/secret/sealed-secret.ts';
 import { allRecords, changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
 import { type Notes, recall } from './web-storage.ts';
 

@@ -1,9 +1,9 @@
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { namespaceOf } from '../../network/namespace.ts';
-import { createSecret } from '../../secret/keys.ts';
-import { type Lineage, lineageKeyOf, voucherOf, withReplaced } from '../../secret/lineage.ts';
-import { createSealedSecret, withNextEpoch } from '../../secret/sealed-secret.ts';
+import { type Lineage, lineageKeyOf, voucherOf, withReplaced } from '../../room/revocation/lineage.ts';
+import { createSecret } from '../../room/secret/keys.ts';
+import { createSealedSecret, withNextEpoch } from '../../room/secret/sealed-secret.ts';
 import { contactNotesOf, noteRetired } from './contact-notes.ts';
 import { noteNamespace, withFormer } from './former-namespaces.ts';
 import { descriptionOf, relativesOf } from './lineage.ts';

@@ -6,7 +6,6 @@
  */
 import { utf8Of } from '../../core/utf8.ts';
 import { isServerless, type Namespace } from '../../network/namespace.ts';
-import { deriveKey } from '../../secret/derive.ts';
 import {
   isRevokedIn,
   joinLineages,
@@ -15,10 +14,11 @@ import {
   lineageKeyOf,
   type Named,
   withReplaced,
-} from '../../secret/lineage.ts';
-import type { SecretRecord } from '../../secret/room-secrets.ts';
-import { hasEarlierEpoch, rootOf } from '../../secret/sealed-secret.ts';
-import { serverClock } from '../../secret/server-clock.ts';
+} from '../../room/revocation/lineage.ts';
+import type { SecretRecord } from '../../room/revocation/room-secrets.ts';
+import { serverClock } from '../../room/revocation/server-clock.ts';
+import { deriveKey } from '../../room/secret/derive.ts';
+import { hasEarlierEpoch, rootOf } from '../../room/secret/sealed-secret.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
 import { noteOf } from '../indexeddb/contents.ts';
 import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';

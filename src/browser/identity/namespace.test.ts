@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../core/limits.ts';
 import { addressOf, namespaceOf } from '../../network/namespace.ts';
-import { createSecret, keysOf } from '../../secret/keys.ts';
+import { createSecret, keysOf } from '../../room/secret/keys.ts';
 
 const plain = { room: 'kitchen', signaling: 'ws://a.example/' };
 

@@ -1,6 +1,6 @@
 /** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
-import { isDangling } from '../../invitations/keyring.ts';
-import { isSecret, keysOf } from '../../secret/keys.ts';
+import { isDangling } from '../../room/invitations/keyring.ts';
+import { isSecret, keysOf } from '../../room/secret/keys.ts';
 
 /** A room on this device. Earlier builds have not stored the names of rooms with a secret. */
 export interface RoomHere {

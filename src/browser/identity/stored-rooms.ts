@@ -2,7 +2,7 @@
 import type { StoreOptions } from '../../api/api.ts';
 import type { StoredRoom } from '../../api/stored-room.ts';
 import { isSameSecret, isServerless, namespaceOf } from '../../network/namespace.ts';
-import { keysOf } from '../../secret/keys.ts';
+import { keysOf } from '../../room/secret/keys.ts';
 import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';
 import { formerIn } from './former-namespaces.ts';
 import { withHome } from './home.ts';

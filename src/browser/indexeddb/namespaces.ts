@@ -3,7 +3,7 @@
  * for each, by the namespace's prefix ([SEC-3]). A record is on the disk before any tab is told.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { SecretRecord } from '../../secret/room-secrets.ts';
+import type { SecretRecord } from '../../room/revocation/room-secrets.ts';
 import { atOnce, isTaken } from './at-once.ts';
 import { BlockedError, unlessBeingMade } from './blocked.ts';
 

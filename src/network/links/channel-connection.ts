@@ -9,7 +9,7 @@
  * The invariant: `open` and `closed` are each reported at most once, `closed` last, and nothing after `close()` was called.
  */
 import type { KnownLink } from '../../api/ports.ts';
-import { createSecret } from '../../secret/keys.ts';
+import { createSecret } from '../../room/secret/keys.ts';
 import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from './connection.ts';
 import { healing, isPayload } from './link-payloads.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { createSecret } from '../../secret/keys.ts';
-import { newSecretPayload } from '../../secret/rotation.ts';
+import { newSecretPayload } from '../../room/revocation/rotation.ts';
+import { createSecret } from '../../room/secret/keys.ts';
 import { goodbye, hangingUp, healing, ping, pong } from '../links/link-payloads.ts';
 import { SignalRouter } from './signal-router.ts';
 

@@ -7,7 +7,7 @@
  */
 import type { NodeId } from '../../core/ids.ts';
 import { jsonBytes } from '../../core/utf8.ts';
-import { newSecretIn } from '../../secret/rotation.ts';
+import { newSecretIn } from '../../room/revocation/rotation.ts';
 import type { ClientMessage } from '../../wire/signaling/client-messages.ts';
 import {
   type PassedSignal,

@@ -6,8 +6,8 @@
  *   tab ── the tab's hello, and its first frames ──► keeper
  */
 import { jsonBytes, utf8Of } from '../../core/utf8.ts';
-import { type Ciphers, Handshake, type KeyPair } from '../../secret/noise.ts';
-import type { Gate } from '../../secret/open-gate.ts';
+import { type Ciphers, Handshake, type KeyPair } from '../../room/secret/noise.ts';
+import type { Gate } from '../../room/secret/open-gate.ts';
 import type { LinkSocket } from '../../wire/signaling/link-request.ts';
 import { id, instance } from '../../wire/signaling/protocol.ts';
 import { parseJson } from '../../wire/validation/parse.ts';

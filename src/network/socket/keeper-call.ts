@@ -1,6 +1,6 @@
 /** One attempt of a tab to open a socket link, from the request until the keeper's hello is there. */
 import type { NodeId } from '../../core/ids.ts';
-import { createSecret } from '../../secret/keys.ts';
+import { createSecret } from '../../room/secret/keys.ts';
 import { type LinkSocket, protocolsOf, type SocketListener } from '../../wire/signaling/link-request.ts';
 import { heartbeat } from '../../wire/signaling/protocol.ts';
 import { openState } from '../signaling/client.ts';

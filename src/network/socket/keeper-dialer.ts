@@ -6,9 +6,9 @@
  * another one. If not, the call has cost nothing.
  */
 import type { NodeId } from '../../core/ids.ts';
-import { createKeyPair } from '../../secret/key-pair.ts';
-import type { KeyPair } from '../../secret/noise.ts';
-import type { Gate } from '../../secret/open-gate.ts';
+import { createKeyPair } from '../../room/secret/key-pair.ts';
+import type { KeyPair } from '../../room/secret/noise.ts';
+import type { Gate } from '../../room/secret/open-gate.ts';
 import { fromBase64Url } from '../../wire/base64-url.ts';
 import type { LinkSocket } from '../../wire/signaling/link-request.ts';
 import type { LinkTable } from '../links/link-table.ts';

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { gateOf } from '../../secret/gate.fixture.ts';
-import { createSecret, keysOf } from '../../secret/keys.ts';
-import type { Gate } from '../../secret/open-gate.ts';
+import { gateOf } from '../../room/secret/gate.fixture.ts';
+import { createSecret, keysOf } from '../../room/secret/keys.ts';
+import type { Gate } from '../../room/secret/open-gate.ts';
 import { FrameWriter } from '../../wire/frames.ts';
 import type { Connection } from '../links/connection.ts';
 import { webRtcConnections } from './connection.ts';

@@ -8,8 +8,8 @@
  */
 import type { KnownLink, Lane } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
-import type { LinkProof } from '../../secret/link-proof.ts';
-import type { Gate } from '../../secret/open-gate.ts';
+import type { LinkProof } from '../../room/secret/link-proof.ts';
+import type { Gate } from '../../room/secret/open-gate.ts';
 import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from '../links/connection.ts';
 import { FrameStream } from '../links/frame-stream.ts';
 import { knowsMarks } from '../links/link-payloads.ts';

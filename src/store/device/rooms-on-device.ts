@@ -5,10 +5,10 @@ import type { StoredRoom } from '../../api/stored-room.ts';
 import { erase } from '../../browser/erase-room.ts';
 import { isNamedBy, storedRooms } from '../../browser/identity/stored-rooms.ts';
 import { roomSummary } from '../../browser/room-summary.ts';
-import { formatInvitation } from '../../invitations/invitation.ts';
-import { Keyring, type KnownRoom } from '../../invitations/keyring.ts';
-import { latestName, nameKey } from '../../names/stored-name.ts';
-import { sealingOf } from '../../sealed/sealing.ts';
+import { formatInvitation } from '../../room/invitations/invitation.ts';
+import { Keyring, type KnownRoom } from '../../room/invitations/keyring.ts';
+import { latestName, nameKey } from '../../room/names/stored-name.ts';
+import { sealingOf } from '../../room/sealed/sealing.ts';
 import { asGiven } from '../settings.ts';
 import { checkNames, isObject, optionOf } from '../validation.ts';
 

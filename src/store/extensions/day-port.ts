@@ -2,7 +2,7 @@
 import type { TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { jsonBytes } from '../../core/utf8.ts';
-import type { Cipher } from '../../sealed/sealing.ts';
+import type { Cipher } from '../../room/sealed/sealing.ts';
 import { typeOf } from '../../wire/signaling/protocol.ts';
 
 type Listener = (peer: NodeId, text: string) => void;

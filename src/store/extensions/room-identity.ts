@@ -1,7 +1,7 @@
 /** Tells rooms apart in their backups, without revealing a secret ([BACK-9]). */
 import { utf8Of } from '../../core/utf8.ts';
-import { deriveKey } from '../../secret/derive.ts';
-import { rootOf } from '../../secret/sealed-secret.ts';
+import { deriveKey } from '../../room/secret/derive.ts';
+import { rootOf } from '../../room/secret/sealed-secret.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
 
 export interface RoomIdentity {

@@ -17,8 +17,8 @@ import type { PutOutcome } from '../../core/message.ts';
 import { includes, joinSeen, type Seen } from '../../core/version/seen.ts';
 import { type KeyContext, merge, nothing, type Version } from '../../core/version/state.ts';
 import { withLastWriters } from '../../core/version/writer-limit.ts';
+import { type Cipher, DecryptionError, plain } from '../../room/sealed/sealing.ts';
 import { failure } from '../../runtime/pending-requests.ts';
-import { type Cipher, DecryptionError, plain } from '../../sealed/sealing.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 import { checkSettled } from '../validation.ts';
 

@@ -4,7 +4,7 @@ import type { KeyChange } from '../../api/prefix-changes.ts';
 import type { Context } from '../../api/request-options.ts';
 import { dotName } from '../../core/ids.ts';
 import type { KeyContext, KeyState, Version } from '../../core/version/state.ts';
-import type { Cipher } from '../../sealed/sealing.ts';
+import type { Cipher } from '../../room/sealed/sealing.ts';
 import { encodeToken } from '../../wire/token.ts';
 import { decodedValue, decodeErrorOf } from '../requests/answers.ts';
 

@@ -1,6 +1,6 @@
 /** A prefix watch copies each value, since an application may change the bytes. A collection only reads them, and so borrows them. */
 import type { ByteStore } from '../../api/api.ts';
-import { type Cipher, plain } from '../../sealed/sealing.ts';
+import { type Cipher, plain } from '../../room/sealed/sealing.ts';
 
 /** The option of `watchPrefix` by which its caller promises to change no value. It is not public. */
 const borrowsValues = Symbol('borrows values');

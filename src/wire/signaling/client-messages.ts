@@ -16,7 +16,7 @@ const keepRequest = v.object({
   successor: v.optional(v.pipe(v.string(), v.maxLength(64))),
 });
 
-/** A step of a succession (src/secret/succession.ts). Without one, it asks how the room fares, and is answered as `keep` is. */
+/** A step of a succession (src/room/revocation/succession.ts). Without one, it asks how the room fares, and is answered as `keep` is. */
 const keeperQuestion = v.object({
   handles: v.optional(v.pipe(v.array(shortKey), v.maxLength(lineageMax + 1))),
   sealed: v.optional(v.string()),

@@ -57,7 +57,7 @@ const keepAnswer = v.object({
   overflows: v.optional(v.number()),
   /** Answers a request with a `successor`: the keeper has no room under the old secret any longer. */
   isRevoked: v.optional(v.boolean()),
-  /** The keeper's steps of a succession (src/secret/succession.ts). */
+  /** The keeper's steps of a succession (src/room/revocation/succession.ts). */
   handle: v.optional(v.string()),
   sealed: v.optional(v.string()),
 });

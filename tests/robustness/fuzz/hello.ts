@@ -4,8 +4,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { keysOf } from '../../../src/secret/keys.ts';
-import { LinkProof } from '../../../src/secret/link-proof.ts';
+import { keysOf } from '../../../src/room/secret/keys.ts';
+import { LinkProof } from '../../../src/room/secret/link-proof.ts';
 import { type Target, targetOf } from './property.ts';
 
 const { link: key } = keysOf('AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8', '', 'kitchen');

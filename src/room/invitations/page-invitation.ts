@@ -1,0 +1,129 @@
+/**
+ * The room of a page, by its address ([INV-2]). The invariants: a reload leads to the same room with its newest secret, and the page
+ * writes into no room that is less protected than it has asked for ([INV-5]).
+ */
+
+import { noteFailure } from '../../api/failed-opening.ts';
+import { withAdmission } from '../revocation/rotation.ts';
+import { isKeeperSecret, isSealed } from '../secret/sealed-secret.ts';
+import { checksumIn } from './checksum.ts';
+import {
+  createInvitation,
+  formatInvitation,
+  type Invitation,
+  InvitationError,
+  type InvitationOptions,
+  readInvitation,
+} from './invitation.ts';
+import type { RoomOfLink } from './invitation-url.ts';
+import { Keyring } from './keyring.ts';
+import { returnFromLogin } from './login.ts';
+import { ownPartOf } from './pasted-invitation.ts';
+
+/** The options of `pageInvitation`. */
+export interface PageInvitationOptions extends InvitationOptions {
+  /**
+   * The least protection of a room into which the page writes: it is sealed, it has a secret, or it is open to all. Any other room is
+   * `readOnly`. Default: 'sealed' if the page passes `sealed: true`, else 'open'.
+   */
+  atLeast?: 'sealed' | 'secret' | 'open';
+  /**
+   * Default true. With false, the address names the room only to this browser, and `pageLink` gives the invitation. A bookmark is then no
+   * copy of the secret, so the room is lost to this device if the browser deletes the site's data.
+   */
+  secretInAddress?: boolean;
+  /** Makes a new room, whatever the address says. The browser keeps its other rooms. */
+  newRoom?: boolean;
+}
+
+const protections = ['open', 'secret', 'sealed'] as const;
+
+function protectionOf({ secret }: RoomOfLink): (typeof protections)[number] {
+  if (secret === undefined) return 'open';
+  return isSealed(secret) ? 'sealed' : 'secret';
+}
+
+const ofKeeper =
+  "this link is for the room's keeper, and cannot read the room: open it in a browser that has had the room, or ask a member for the invitation";
+
+/**
+ * Returns the options of `openStore` for the room in this page's address. Without one, the page returns to the last room of this browser,
+ * or makes a new room with this name. The address names the room from then on, and the browser keeps its invitation until `eraseRoom`.
+ *
+ * Throws an InvitationError if the address has a damaged invitation.
+ */
+export function pageInvitation(
+  name: string,
+  options: PageInvitationOptions = {},
+): Invitation & { readonly onSecret: (secret: string) => void; readonly readOnly?: true } {
+  const { secretInAddress = true, newRoom = false } = options;
+  const isWritable = writableBy(options);
+  returnFromLogin();
+  const keyring = new Keyring(name);
+  const known = newRoom ? undefined : (inAddress(keyring, true) ?? keyring.last() ?? keyring.all().find(isWritable));
+  const found = known ?? createInvitation(name, options);
+  const { room, secret } = found;
+  if (known === undefined) keyring.setMadeHere(found);
+
+  const enter = (entered: RoomOfLink): void => {
+    const isStored = keyring.add(entered);
+    if (isWritable(entered)) keyring.setLast(entered);
+    const link = formatInvitation(entered);
+    // Without storage, the address has the only copy of the secret.
+    const shown = secretInAddress || !isStored ? link : link.replace(/&s=.*/, '');
+    history.replaceState(history.state, '', location.pathname + location.search + shown);
+  };
+  enter(found);
+  return {
+    room,
+    ...(secret !== undefined && { secret }),
+    // The maker of a room may reload the page before the room is founded.
+    invited: known !== undefined && !keyring.isMadeHere(found),
+    onSecret: (successor) => enter({ room, secret: successor }),
+    ...(!isWritable(found) && { readOnly: true }),
+  };
+}
+
+/**
+ * Returns the whole invitation of the room that `pageInvitation(name)` has opened in this page, with its newest secret. Throws an
+ * InvitationError if the address no longer names a room.
+ */
+export function pageLink(name: string): string {
+  const room = inAddress(new Keyring(name));
+  if (room === undefined) throw new InvitationError('no-link', 'this page has no room in its address: reload it');
+  return formatInvitation(room, location.href);
+}
+
+function writableBy({ sealed, atLeast = sealed ? 'sealed' : 'open' }: PageInvitationOptions) {
+  const possible = sealed === false ? protections.slice(0, -1) : protections;
+  if (!possible.includes(atLeast)) throw new TypeError(`pageInvitation: atLeast must be one of ${possible.join(', ')}`);
+  return (room: RoomOfLink): boolean => protections.indexOf(protectionOf(room)) >= protections.indexOf(atLeast);
+}
+
+/** A keeper's secret has the room's epoch, and each earlier invitation has its root ([KEEP-36]). */
+function recovered(keyring: Keyring, { room, secret: admission = '' }: RoomOfLink): RoomOfLink {
+  for (const known of keyring.all()) {
+    const secret = known.room === room && withAdmission(known.secret ?? '', admission);
+    if (secret && !isKeeperSecret(secret)) return { room, secret };
+  }
+  throw new InvitationError('cut', ofKeeper);
+}
+
+/** Undefined if the hash is the page's own, such as `#settings`. */
+function inAddress(keyring: Keyring, isOpening = false): RoomOfLink | undefined {
+  try {
+    const room = readInvitation(location.hash);
+    return isKeeperSecret(room.secret) ? recovered(keyring, room) : room;
+  } catch (error) {
+    const namesNoRoom = error instanceof InvitationError && ['no-link', 'nameless'].includes(error.reason);
+    if (namesNoRoom && !/^#\/r(\/|$)/.test(location.hash)) return undefined;
+    // The secret is missing or damaged, but this browser may have it.
+    const [, query] = ownPartOf(location.hash);
+    const checksum = checksumIn(query);
+    const known = checksum === undefined ? undefined : keyring.find(checksum);
+    if (known !== undefined) return known;
+    // The badge may load after this error has ended the page's script.
+    if (isOpening) noteFailure(error);
+    throw error;
+  }
+}

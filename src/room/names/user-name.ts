@@ -1,0 +1,46 @@
+/** The name of this device's user ([NAME-4]). */
+import { Subscribers } from '../../async/subscribers.ts';
+import type { LiveName } from './api.ts';
+import { checkName } from './name-length.ts';
+
+const entry = 'tabring/user-name';
+
+let opened: LiveName | undefined;
+
+/**
+ * Follows the name of this browser's user, which `localStorage` keeps for all tabs and rooms of the site. Other devices learn it only if the
+ * application puts it into an item or a presence. If the browser refuses to store it, it lasts until the page closes.
+ */
+export function openUserName(): LiveName {
+  opened ??= followName();
+  return opened;
+}
+
+function followName(): LiveName {
+  let unstored: string | undefined;
+  const snapshot = (): string => unstored ?? storedName();
+  const subscribers = new Subscribers(snapshot);
+  globalThis.addEventListener?.('storage', () => subscribers.announceSoon());
+  return {
+    snapshot,
+    subscribe: (listener) => subscribers.add(listener),
+    async set(name) {
+      checkName(name);
+      try {
+        localStorage.setItem(entry, name);
+        unstored = undefined;
+      } catch {
+        unstored = name;
+      }
+      subscribers.announceNow();
+    },
+  };
+}
+
+function storedName(): string {
+  try {
+    return localStorage.getItem(entry) ?? '';
+  } catch {
+    return '';
+  }
+}
