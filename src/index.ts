@@ -66,6 +66,23 @@ export type { SignalingFunction } from './api/signaling-function.ts';
 export type { StoredRoom } from './api/stored-room.ts';
 export type { TraceEvent, TreePart } from './api/trace.ts';
 export type {
+  EarlierDay,
+  FetchDayOptions,
+  FetchedDay,
+  RestoreCounts,
+  RestoreEntry,
+  RestoreOptions,
+  RestoreProblem,
+  RestoreReport,
+} from './backup/restore/api.ts';
+export { fetchDay, listDays } from './backup/restore/days.ts';
+export { type ImportOptions, importRoom, type LineOutcome } from './backup/restore/import-room.ts';
+export { restoreRoom } from './backup/restore/restore-room.ts';
+export type { LineEffect } from './backup/room-file/changes.ts';
+export { exportRoom, type RoomExport } from './backup/room-file/export-room.ts';
+export type { FileSource } from './backup/room-file/lines.ts';
+export { OtherFileError } from './backup/room-file/other-file.ts';
+export type {
   ArrayField,
   Collection,
   CollectionOptions,
@@ -82,19 +99,6 @@ export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';
 export * as lastWriteWins from './reconcile/last-write-wins.ts';
 export * as union from './reconcile/union.ts';
-export type {
-  EarlierDay,
-  FetchDayOptions,
-  FetchedDay,
-  RestoreCounts,
-  RestoreEntry,
-  RestoreOptions,
-  RestoreProblem,
-  RestoreReport,
-} from './restore/api.ts';
-export { fetchDay, listDays } from './restore/days.ts';
-export { type ImportOptions, importRoom, type LineOutcome } from './restore/import-room.ts';
-export { restoreRoom } from './restore/restore-room.ts';
 export {
   createInvitation,
   formatInvitation,
@@ -110,10 +114,6 @@ export { openRoomName } from './room/names/room-name.ts';
 export { openUserName } from './room/names/user-name.ts';
 export { createSecret } from './room/secret/keys.ts';
 export { createSealedSecret, keeperSecretOf } from './room/secret/sealed-secret.ts';
-export type { LineEffect } from './room-file/changes.ts';
-export { exportRoom, type RoomExport } from './room-file/export-room.ts';
-export type { FileSource } from './room-file/lines.ts';
-export { OtherFileError } from './room-file/other-file.ts';
 export { timerClock } from './runtime/timer-clock.ts';
 export { joinBranches, resolveSetAside, revocationOf, revokeInvitation } from './store/device/revoke-invitation.ts';
 export { eraseRoom, listRooms, type PageRoom, pageRooms } from './store/device/rooms-on-device.ts';

@@ -32,16 +32,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...tests('src/room/revocation', 'rotating-transport'),
     ...tests('tests/repository', 'browsers', 'walls', 'workflow'),
     // Unit tests that take some seconds each.
-    ...[
-      'sim/',
-      'src/files/',
-      'src/restore/',
-      'src/room-file/',
-      'src/yjs/',
-      'web/helpers/',
-      'web/picture/',
-      'web/replay/',
-    ],
+    ...['sim/', 'src/files/', 'src/backup/', 'src/yjs/', 'web/helpers/', 'web/picture/', 'web/replay/'],
     ...tests('sim/world', 'absurd'),
     ...tests('src/collection/item', 'item.property', 'page-loads'),
     ...tests('src/store', 'aborted-opening', 'reopening.property'),

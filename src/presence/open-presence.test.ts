@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { ClosedError, ValueTooLargeError } from '../api/errors.ts';
-import { exportRoom } from '../room-file/export-room.ts';
+import { exportRoom } from '../backup/room-file/export-room.ts';
 import { internalsOf } from '../store/internals.ts';
 import { heal, idOf, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { openPresence, type Presence } from './open-presence.ts';

@@ -2,12 +2,12 @@
  * Restores the files of `tabring/files` under their old ids ([BACK-3]). The invariant: nothing of a file is written before the backup has
  * given all its chunks with the right hashes. An export has the chunks of a file in a row, so only those of one file wait.
  */
-import type { Search } from '../core/client-requests.ts';
-import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../core/file-keys.ts';
-import { nothing } from '../core/version/state.ts';
+import type { Search } from '../../core/client-requests.ts';
+import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../../core/file-keys.ts';
+import { nothing } from '../../core/version/state.ts';
+import { decodeToken } from '../../wire/token.ts';
 import { type FileRecord, hashOf, standingRecord } from '../room-file/imported-files.ts';
 import type { KeyLine } from '../room-file/record.ts';
-import { decodeToken } from '../wire/token.ts';
 import type { DistantChunks } from './day-content.ts';
 import { chunksIn, restoredChunk, restoredManifest } from './file-writes.ts';
 import { type Run, read, restoreThing, Unrestorable } from './run.ts';

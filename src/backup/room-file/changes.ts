@@ -3,13 +3,13 @@
  * has seen with another meaning. The merge would drop its value, and still remove the versions that it replaces.
  */
 
-import type { KeyCopy } from '../api/request-options.ts';
-import { isChunk } from '../core/file-keys.ts';
-import { compareDots, type Dot } from '../core/ids.ts';
-import { covers, includes, joinSeen, type Seen, seenOf } from '../core/version/seen.ts';
-import { type KeyContext, merge, nothing, versionAt } from '../core/version/state.ts';
-import { randomId } from '../runtime/random-id.ts';
-import { encodeToken } from '../wire/token.ts';
+import type { KeyCopy } from '../../api/request-options.ts';
+import { isChunk } from '../../core/file-keys.ts';
+import { compareDots, type Dot } from '../../core/ids.ts';
+import { covers, includes, joinSeen, type Seen, seenOf } from '../../core/version/seen.ts';
+import { type KeyContext, merge, nothing, versionAt } from '../../core/version/state.ts';
+import { randomId } from '../../runtime/random-id.ts';
+import { encodeToken } from '../../wire/token.ts';
 import { checksumOf, type KeyLine, nameOf } from './record.ts';
 
 /**

@@ -2,14 +2,14 @@
  * The writes that restore a file ([BACK-3]). All devices that undo the same deletion give a chunk the same dot. So their writes are one
  * version, and the file takes its space once.
  */
-import { type Dot, dotName } from '../core/ids.ts';
-import { utf8Of } from '../core/utf8.ts';
-import { covers, joinSeen, seenOf } from '../core/version/seen.ts';
-import { type KeyContext, merge, nothing, versionAt } from '../core/version/state.ts';
+import { type Dot, dotName } from '../../core/ids.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { covers, joinSeen, seenOf } from '../../core/version/seen.ts';
+import { type KeyContext, merge, nothing, versionAt } from '../../core/version/state.ts';
+import { decodeToken } from '../../wire/token.ts';
 import { isAmong, type Present } from '../room-file/changes.ts';
 import { type FileRecord, standingRecord } from '../room-file/imported-files.ts';
 import { nameOf } from '../room-file/record.ts';
-import { decodeToken } from '../wire/token.ts';
 
 export const chunksIn = ({ state, chunks }: FileRecord): { sha256: string; context: string }[] | undefined =>
   state === 'whole' && Array.isArray(chunks) ? chunks.map(Object) : undefined;

@@ -1,10 +1,10 @@
 /** Imports into rings of real stores. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Store } from '../api/api.ts';
-import { utf8Of } from '../core/utf8.ts';
+import type { Store } from '../../api/api.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { type CartItems, ring, within } from '../../store/store.fixture.ts';
 import { type ImportOptions, importRoom } from '../restore/import-room.ts';
-import { type CartItems, ring, within } from '../store/store.fixture.ts';
 import { exportRoom } from './export-room.ts';
 import type { FileSource } from './lines.ts';
 
@@ -39,7 +39,7 @@ async function textsOf(room: Room, key: string): Promise<string[]> {
 const set = (room: Room, key: string, item: string) => within(room.update(key, () => [item]));
 
 const recorded = (name: string): string =>
-  readFileSync(new URL(`../../e2e/builds/tabring-4fdff1c0.${name}.jsonl`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../e2e/builds/tabring-4fdff1c0.${name}.jsonl`, import.meta.url), 'utf8');
 
 describe('an edited line', () => {
   test('[FILE-2] can set a value that an earlier edit had set', async () => {

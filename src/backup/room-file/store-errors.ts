@@ -1,5 +1,5 @@
 /** A store may come from another copy of the package, with other classes: the inspector has its own. So errors are known by their codes. */
-import type { ClosedError, DecodeError, SiblingsTooLargeError } from '../api/errors.ts';
+import type { ClosedError, DecodeError, SiblingsTooLargeError } from '../../api/errors.ts';
 
 const hasCode = (error: unknown, code: (ClosedError | DecodeError | SiblingsTooLargeError)['code']): boolean =>
   error instanceof Error && 'code' in error && error.code === code;

@@ -1,9 +1,9 @@
 /** The shared state of one call of `restoreRoom`, and the one place that decides whether a thing is written ([BACK-8]). */
-import type { Store } from '../api/api.ts';
-import type { Context } from '../api/request-options.ts';
-import type { Search } from '../core/client-requests.ts';
+import type { Store } from '../../api/api.ts';
+import type { Context } from '../../api/request-options.ts';
+import type { Search } from '../../core/client-requests.ts';
+import type { FilePort } from '../../store/extensions/file-port.ts';
 import { isClosedError, isHalfReadError } from '../room-file/store-errors.ts';
-import type { FilePort } from '../store/extensions/file-port.ts';
 import type { RestoreCounts, RestoreEntry, RestoreProblem, RestoreReport } from './api.ts';
 
 export interface Run {

@@ -12,11 +12,11 @@
  * characters that a shell may turn into question marks, the number of its real question marks.
  */
 
-import type { KeyCopy } from '../api/request-options.ts';
-import { isChunk } from '../core/file-keys.ts';
-import { md5Of, utf8Of } from '../core/utf8.ts';
-import { type KeyContext, nothing } from '../core/version/state.ts';
-import { decodeToken, encodeToken } from '../wire/token.ts';
+import type { KeyCopy } from '../../api/request-options.ts';
+import { isChunk } from '../../core/file-keys.ts';
+import { md5Of, utf8Of } from '../../core/utf8.ts';
+import { type KeyContext, nothing } from '../../core/version/state.ts';
+import { decodeToken, encodeToken } from '../../wire/token.ts';
 
 /** The bytes of a value: as JSON if `JSON.stringify` writes the same ones, else as text, else in base64. */
 type Entry = { readonly value: unknown } | { readonly text: string } | { readonly base64: string };

@@ -1,14 +1,14 @@
 /** Restores Yjs documents, each as a whole ([BACK-4]). A program without Yjs can do that only if the room has no later update ([BACK-5]). */
-import type { Store } from '../api/api.ts';
-import { isAmong } from '../room-file/changes.ts';
-import type { ParsedLine } from '../room-file/parse.ts';
+import type { Store } from '../../api/api.ts';
 import {
   allDocuments,
   Documents,
   type DocumentValues,
   documentOf,
   documentTools,
-} from '../store/extensions/document-tools.ts';
+} from '../../store/extensions/document-tools.ts';
+import { isAmong } from '../room-file/changes.ts';
+import type { ParsedLine } from '../room-file/parse.ts';
 import { shortened } from './labels.ts';
 import { type Comparison, Unrestorable } from './run.ts';
 

@@ -3,20 +3,20 @@
  * done to its key ([FILE-6]).
  */
 
-import type { Receipt, Store } from '../api/api.ts';
-import type { RequestOptions } from '../api/request-options.ts';
-import { nothing } from '../core/version/state.ts';
+import type { Receipt, Store } from '../../api/api.ts';
+import type { RequestOptions } from '../../api/request-options.ts';
+import { nothing } from '../../core/version/state.ts';
+import { attachmentsOf } from '../../store/internals.ts';
+import { type BulkRequest, outcomesOf } from '../../store/requests/bulk-requests.ts';
+import { KeyedQueue } from '../../store/requests/keyed-queue.ts';
+import { checkValue } from '../../store/validation.ts';
+import { decodeToken } from '../../wire/token.ts';
 import { type LineEffect, mergeLine, type Present } from '../room-file/changes.ts';
 import { ImportedFiles } from '../room-file/imported-files.ts';
 import type { FileSource } from '../room-file/lines.ts';
 import { type ParsedLine, parseBackup, parseFile } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
 import { isClosedError, isHalfReadError } from '../room-file/store-errors.ts';
-import { attachmentsOf } from '../store/internals.ts';
-import { type BulkRequest, outcomesOf } from '../store/requests/bulk-requests.ts';
-import { KeyedQueue } from '../store/requests/keyed-queue.ts';
-import { checkValue } from '../store/validation.ts';
-import { decodeToken } from '../wire/token.ts';
 import { announceRestore } from './days.ts';
 import { RestoredLines } from './restored-lines.ts';
 

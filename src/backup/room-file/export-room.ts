@@ -2,11 +2,11 @@
  * A room as a file ([FILE-1]): a function beside the store, so that a page that does not use it does not load it.
  * The invariant: each key has a line of its own, in order. The lines for incomplete files come last.
  */
-import type { NodeId, Store } from '../api/api.ts';
-import type { KeyListing, KeysOptions } from '../api/request-options.ts';
-import { withRoomKeys } from '../api/room-keys.ts';
-import { latestName, nameKey } from '../room/names/stored-name.ts';
-import { attachmentsOf } from '../store/internals.ts';
+import type { NodeId, Store } from '../../api/api.ts';
+import type { KeyListing, KeysOptions } from '../../api/request-options.ts';
+import { withRoomKeys } from '../../api/room-keys.ts';
+import { latestName, nameKey } from '../../room/names/stored-name.ts';
+import { attachmentsOf } from '../../store/internals.ts';
 import { ExportedFiles } from './exported-files.ts';
 import { lineOf, textOf, withMembers } from './record.ts';
 import { isClosedError } from './store-errors.ts';

@@ -1,15 +1,15 @@
 /** The earlier days of a room at its keeper, as backups ([DAY-4]). The invariant: each value that a day has lost becomes a problem. */
 import { concatBytes } from '@noble/hashes/utils.js';
-import type { Store } from '../api/api.ts';
-import type { RequestOptions } from '../api/request-options.ts';
-import { abortable } from '../async/abortable.ts';
-import { isChunk } from '../core/file-keys.ts';
-import { nothing } from '../core/version/state.ts';
+import type { Store } from '../../api/api.ts';
+import type { RequestOptions } from '../../api/request-options.ts';
+import { abortable } from '../../async/abortable.ts';
+import { isChunk } from '../../core/file-keys.ts';
+import { nothing } from '../../core/version/state.ts';
+import type { DayPort } from '../../store/extensions/day-port.ts';
+import { attachmentsOf } from '../../store/internals.ts';
+import { fromBase64Url } from '../../wire/base64-url.ts';
+import type { DayPiece } from '../../wire/day-messages.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
-import type { DayPort } from '../store/extensions/day-port.ts';
-import { attachmentsOf } from '../store/internals.ts';
-import { fromBase64Url } from '../wire/base64-url.ts';
-import type { DayPiece } from '../wire/day-messages.ts';
 import type { EarlierDay, FetchDayOptions, FetchedDay } from './api.ts';
 import { type DayContent, dayContent } from './day-content.ts';
 import { DayReader } from './day-reader.ts';

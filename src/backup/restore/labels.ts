@@ -1,5 +1,5 @@
 /** The names under which a preview lists things ([BACK-8]). */
-import type { Fields } from '../collection/json.ts';
+import type { Fields } from '../../collection/json.ts';
 
 const titleFields = ['title', 'name', 'label', 'subject', 'text'];
 

@@ -1,14 +1,14 @@
 /** An import with `restore`: it applies the rules of items.ts, file-writes.ts and documents.ts, and gives each line an outcome ([FILE-5]). */
-import type { Receipt } from '../api/api.ts';
-import type { KeyCopy } from '../api/request-options.ts';
-import { allRecords, fileOf, isChunk } from '../core/file-keys.ts';
-import { nothing } from '../core/version/state.ts';
+import type { Receipt } from '../../api/api.ts';
+import type { KeyCopy } from '../../api/request-options.ts';
+import { allRecords, fileOf, isChunk } from '../../core/file-keys.ts';
+import { nothing } from '../../core/version/state.ts';
+import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';
 import { type Change, changeTo, haveSameValues, leaveKey, type Present, replaceKey } from '../room-file/changes.ts';
 import { standingRecord } from '../room-file/imported-files.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
 import { isClosedError } from '../room-file/store-errors.ts';
-import { documentNameOf, documentOf } from '../store/extensions/document-tools.ts';
 import { type DocumentTarget, SavedDocuments } from './documents.ts';
 import { chunksIn, restoredChunk, restoredManifest } from './file-writes.ts';
 import { compareItem, isMinVersion } from './items.ts';

@@ -2,16 +2,16 @@
  * Brings the content of a backup back as new writes ([BACK-1]). The invariants: each thing ends as it is or as in the backup,
  * and is counted in the report or named as a problem. It keeps no state, so a restore that was cut off is simply repeated.
  */
-import type { Store } from '../api/api.ts';
-import { allFiles, isChunk } from '../core/file-keys.ts';
-import { latestName, nameKey } from '../room/names/stored-name.ts';
+import type { Store } from '../../api/api.ts';
+import { allFiles, isChunk } from '../../core/file-keys.ts';
+import { latestName, nameKey } from '../../room/names/stored-name.ts';
+import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';
+import { isUpToDate } from '../../store/extensions/up-to-date.ts';
+import { attachmentsOf } from '../../store/internals.ts';
 import type { FileSource } from '../room-file/lines.ts';
 import { OtherFileError } from '../room-file/other-file.ts';
 import { IncompleteFileError, type ParsedLine, parseBackup } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
-import { documentNameOf, documentOf } from '../store/extensions/document-tools.ts';
-import { isUpToDate } from '../store/extensions/up-to-date.ts';
-import { attachmentsOf } from '../store/internals.ts';
 import type { FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
 import { contentOf } from './day-content.ts';
 import { announceRestore } from './days.ts';

@@ -13,8 +13,8 @@ import {
   photo,
   reasonOf,
   room,
-} from '../files/files.fixture.ts';
-import { type FileUrl, showFile } from '../files/shown-file.ts';
+} from '../../files/files.fixture.ts';
+import { type FileUrl, showFile } from '../../files/shown-file.ts';
 import {
   createSealedSecret,
   exportRoom,
@@ -24,11 +24,11 @@ import {
   openSync,
   type RestoreOptions,
   restoreRoom,
-} from '../index.ts';
-import { documentTools, provideDocumentTools } from '../store/extensions/document-tools.ts';
-import { until, within } from '../store/store.fixture.ts';
-import { MemoryHub } from '../testing/index.ts';
-import { TabringProvider } from '../yjs/index.ts';
+} from '../../index.ts';
+import { documentTools, provideDocumentTools } from '../../store/extensions/document-tools.ts';
+import { until, within } from '../../store/store.fixture.ts';
+import { MemoryHub } from '../../testing/index.ts';
+import { TabringProvider } from '../../yjs/index.ts';
 
 type Card = { title: string; done?: boolean; tags?: string[]; likes?: number };
 

@@ -1,14 +1,14 @@
 /** Restores the items of collections, and plain keys ([BACK-2]). The invariant: an item gets all fields of the backup and no other, or stays. */
-import { roomKeys } from '../api/room-keys.ts';
-import { ItemWriter } from '../collection/editing/item-writer.ts';
-import { isSeedText, readFields } from '../collection/item/item-format.ts';
-import { minVersionId, tombstone } from '../collection/item/markers.ts';
-import { isSameJson } from '../collection/json.ts';
-import { utf8Of } from '../core/utf8.ts';
+import { roomKeys } from '../../api/room-keys.ts';
+import { ItemWriter } from '../../collection/editing/item-writer.ts';
+import { isSeedText, readFields } from '../../collection/item/item-format.ts';
+import { minVersionId, tombstone } from '../../collection/item/markers.ts';
+import { isSameJson } from '../../collection/json.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { randomId } from '../../runtime/random-id.ts';
+import { checkValue } from '../../store/validation.ts';
 import { isAmong } from '../room-file/changes.ts';
 import type { KeyLine } from '../room-file/record.ts';
-import { randomId } from '../runtime/random-id.ts';
-import { checkValue } from '../store/validation.ts';
 import type { RestoreCounts } from './api.ts';
 import { titleOf } from './labels.ts';
 import { type Run, read, restoreThing } from './run.ts';

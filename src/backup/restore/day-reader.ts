@@ -1,11 +1,11 @@
 /** Asks the keeper about earlier days ([DAY-4]). One answer is under way at a time, and takes about half a second of the line. */
-import { KeepError } from '../api/errors.ts';
-import { abortable } from '../async/abortable.ts';
-import { sleep } from '../async/sleep.ts';
-import { withTimeout } from '../async/timeout.ts';
-import type { NodeId } from '../core/ids.ts';
-import type { Attachments } from '../store/extensions/attachments.ts';
-import { answerBytes, type DayAnswer, type DayQuestion, parseDayAnswer } from '../wire/day-messages.ts';
+import { KeepError } from '../../api/errors.ts';
+import { abortable } from '../../async/abortable.ts';
+import { sleep } from '../../async/sleep.ts';
+import { withTimeout } from '../../async/timeout.ts';
+import type { NodeId } from '../../core/ids.ts';
+import type { Attachments } from '../../store/extensions/attachments.ts';
+import { answerBytes, type DayAnswer, type DayQuestion, parseDayAnswer } from '../../wire/day-messages.ts';
 
 /** In ms. Waits count by their looks, so the time of a frozen tab does not. */
 const lookMs = 250;

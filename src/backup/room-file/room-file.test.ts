@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { Receipt, Versions } from '../api/api.ts';
-import type { KeyCopy } from '../api/request-options.ts';
-import { dotName } from '../core/ids.ts';
-import { utf8Of } from '../core/utf8.ts';
-import { type KeyContext, type KeyState, merge, nothing } from '../core/version/state.ts';
+import type { Receipt, Versions } from '../../api/api.ts';
+import type { KeyCopy } from '../../api/request-options.ts';
+import { dotName } from '../../core/ids.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { type KeyContext, type KeyState, merge, nothing } from '../../core/version/state.ts';
+import { decodeToken, encodeToken } from '../../wire/token.ts';
 import { importRoom } from '../restore/import-room.ts';
-import { decodeToken, encodeToken } from '../wire/token.ts';
 import { exportRoom } from './export-room.ts';
 
 type Held = KeyState<{ dot: readonly [string, number]; value: Uint8Array }>;
@@ -224,8 +224,8 @@ describe('a room’s file', () => {
 
 test('[FILE-1] an import and an export know the errors of a store from another copy of the package', async () => {
   vi.resetModules();
-  const { ClosedError } = await import('../api/errors.ts');
-  const { NoRoomError } = await import('../runtime/admission.ts');
+  const { ClosedError } = await import('../../api/errors.ts');
+  const { NoRoomError } = await import('../../runtime/admission.ts');
   const file = await fileOf(new Room().write('note', 'tea'));
   const busy = new Room();
   const putCopy = vi.fn(busy.putCopy).mockRejectedValueOnce(new NoRoomError('too much waits'));
