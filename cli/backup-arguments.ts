@@ -1,12 +1,12 @@
 /** The arguments of `tabring backup` and `tabring restore`. */
 import { realpathSync } from 'node:fs';
+import { KeeperFolder } from '../src/keeper/node/folder.ts';
+import type { WorkerClient } from '../src/keeper/node/worker-client.ts';
 import { sqliteOfNode } from '../src/node/sqlite.ts';
+import { UsageError } from '../src/node/usage-error.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
-import { KeeperFolder } from './keeper/folder.ts';
-import type { WorkerClient } from './keeper/worker-client.ts';
 import { keeperAt } from './keeper-argument.ts';
 import { isUrl } from './kept-status.ts';
-import { UsageError } from './usage-error.ts';
 
 interface BackupArguments {
   readonly keeper: KeeperFolder | WorkerClient;

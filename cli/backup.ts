@@ -1,18 +1,18 @@
 /** `tabring backup`: copies the rooms of `tabring serve --keep`, whether or not that server runs ([KEEP-30]). */
 
+import { backUpRoom, lacksDataOf, type Outcome } from '../src/keeper/node/backup-room.ts';
+import type { KeeperFolder } from '../src/keeper/node/folder.ts';
+import { type ListedRoom, listingOf, roomNamed } from '../src/keeper/node/listing.ts';
+import { adviceOn, unfinishedMove } from '../src/keeper/node/moving.ts';
+import { discard, replacementsIn } from '../src/keeper/node/replacements.ts';
+import { RoomFinder } from '../src/keeper/node/room-finder.ts';
+import { Share } from '../src/keeper/node/share.ts';
+import { backUpFromWorker } from '../src/keeper/node/worker-backup.ts';
+import { WorkerClient } from '../src/keeper/node/worker-client.ts';
 import { doubtOf } from '../src/keeper/same-room.ts';
+import { counted, fileError, formatted, printable, progress, reportFailure } from '../src/node/output.ts';
 import { backupArguments } from './backup-arguments.ts';
-import { backUpRoom, lacksDataOf, type Outcome } from './keeper/backup-room.ts';
-import type { KeeperFolder } from './keeper/folder.ts';
-import { type ListedRoom, listingOf, roomNamed } from './keeper/listing.ts';
-import { adviceOn, unfinishedMove } from './keeper/moving.ts';
-import { discard, replacementsIn } from './keeper/replacements.ts';
-import { RoomFinder } from './keeper/room-finder.ts';
-import { Share } from './keeper/share.ts';
-import { backUpFromWorker } from './keeper/worker-backup.ts';
-import { WorkerClient } from './keeper/worker-client.ts';
 import { workerHelp } from './keeper-argument.ts';
-import { counted, fileError, formatted, printable, progress, reportFailure } from './output.ts';
 
 export const help = `Usage: tabring backup FOLDER [--room ROOM] [--data DIR]
 

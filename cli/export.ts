@@ -2,8 +2,8 @@
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { exportRoom, type RoomExport } from '../src/node/index.ts';
+import { counted, escaped, progress } from '../src/node/output.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
-import { counted, escaped, progress } from './output.ts';
 import { checkWritable, replaceFile } from './replace-file.ts';
 import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';
 

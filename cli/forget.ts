@@ -1,12 +1,13 @@
 /** `tabring forget`: deletes a room of `tabring serve --keep`, whether or not that server runs ([KEEP-11]). */
+
+import type { KeeperFolder } from '../src/keeper/node/folder.ts';
+import { forgetRoom } from '../src/keeper/node/forgetting.ts';
+import { type ListedRoom, listingOf, roomNamed } from '../src/keeper/node/listing.ts';
+import { WorkerClient } from '../src/keeper/node/worker-client.ts';
+import { printable } from '../src/node/output.ts';
+import { UsageError } from '../src/node/usage-error.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
-import type { KeeperFolder } from './keeper/folder.ts';
-import { forgetRoom } from './keeper/forgetting.ts';
-import { type ListedRoom, listingOf, roomNamed } from './keeper/listing.ts';
-import { WorkerClient } from './keeper/worker-client.ts';
 import { keeperAt, workerHelp } from './keeper-argument.ts';
-import { printable } from './output.ts';
-import { UsageError } from './usage-error.ts';
 
 export const help = `Usage: tabring forget ROOM [--data DIR]
 

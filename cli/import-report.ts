@@ -1,7 +1,7 @@
 /** What `tabring import` prints. Problems and counts go to standard error, and the keys of a dry run to standard output. */
 import { type ImportOptions, type LineEffect, type LineOutcome, OtherFileError, type Receipt } from '../src/index.ts';
+import { counted, formatted, messageOf, printable, progress } from '../src/node/output.ts';
 import { documentOf } from '../src/store/extensions/document-tools.ts';
-import { counted, formatted, messageOf, printable, progress } from './output.ts';
 
 /** Further problems are only counted. */
 const problemsMax = 20;

@@ -2,9 +2,9 @@
 import { createReadStream } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
 import { importRoom } from '../src/node/index.ts';
+import { fileError } from '../src/node/output.ts';
 import { readArguments } from './arguments.ts';
 import { ImportReport } from './import-report.ts';
-import { fileError } from './output.ts';
 import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';
 
 export const help = `Usage: tabring import LINK [FILE …] [--restore] [--prefix TEXT] [--dry-run]

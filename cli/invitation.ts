@@ -1,17 +1,17 @@
 /** `tabring invitation`: lets members back into a kept room whose newest invitation is lost ([KEEP-36]). */
 
+import { damagedRecord, type KeeperFolder } from '../src/keeper/node/folder.ts';
+import { listingOf, roomNamed } from '../src/keeper/node/listing.ts';
+import { WorkerClient } from '../src/keeper/node/worker-client.ts';
 import type { RoomRecord } from '../src/keeper/record.ts';
+import { UsageError } from '../src/node/usage-error.ts';
 import { formatInvitation, readInvitation } from '../src/room/invitations/invitation.ts';
 import { isClosed } from '../src/room/invitations/invitation-url.ts';
 import { withAdmission } from '../src/room/revocation/rotation.ts';
 import { isSecret } from '../src/room/secret/keys.ts';
 import { isSealed, rootOf } from '../src/room/secret/sealed-secret.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
-import { damagedRecord, type KeeperFolder } from './keeper/folder.ts';
-import { listingOf, roomNamed } from './keeper/listing.ts';
-import { WorkerClient } from './keeper/worker-client.ts';
 import { keeperAt, workerHelp } from './keeper-argument.ts';
-import { UsageError } from './usage-error.ts';
 
 export const help = `Usage: tabring invitation ROOM [--page URL] [--data DIR]
        tabring invitation RECOVERY_LINK --old LINK

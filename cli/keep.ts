@@ -5,12 +5,12 @@ import { keptZone } from '../src/core/ring/kept.ts';
 import { linksIn } from '../src/node/invitation.ts';
 import { fileOf } from '../src/node/keep-room.ts';
 import { loadWebRtc } from '../src/node/natives.ts';
+import { iceServersOfEnvironment, readNetwork } from '../src/node/network.ts';
+import { messageOf, printable } from '../src/node/output.ts';
 import { nodeIdOf } from '../src/runtime/random-id.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { KeptRoom } from './kept-room.ts';
 import { dataFolder } from './kept-status.ts';
-import { iceServersOfEnvironment, readNetwork } from './network.ts';
-import { messageOf, printable } from './output.ts';
 import { onShutdown } from './shutdown.ts';
 
 export const help = `Usage: tabring keep [LINK …] [--data DIR] [--weight N] [--udp-port PORT] [--app NAME] [--signaling URL]

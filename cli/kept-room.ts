@@ -3,11 +3,11 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { type NodeView, SignalingError } from '../src/node/index.ts';
 import { type Invitation, readInvitation } from '../src/node/invitation.ts';
 import { type KeepOptions, type KeptNode, keepRoom } from '../src/node/keep-room.ts';
+import { messageOf, printable } from '../src/node/output.ts';
 import type { Predecessor } from '../src/node/predecessors.ts';
 import { nameOfRoom } from '../src/room/invitations/invitation-url.ts';
 import { admissionOf, rootOf } from '../src/room/secret/sealed-secret.ts';
 import { everyMs, type KeptStatus, removeStatus, statusOf, writeStatus } from './kept-status.ts';
-import { messageOf, printable } from './output.ts';
 
 /** The pause after a refusal, which may pass. */
 const againMs = 5000;

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 /** The command `tabring`: loads only the command that the user asks for. */
 import { version } from '../package.json';
+import { messageOf, printable } from '../src/node/output.ts';
+import { UsageError } from '../src/node/usage-error.ts';
 import { unusedArgument } from './arguments.ts';
-import { messageOf, printable } from './output.ts';
-import { UsageError } from './usage-error.ts';
 
 interface Command {
   /** The text of `--help`. */

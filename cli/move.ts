@@ -1,14 +1,14 @@
 /** `tabring move`: gives labels with their rooms to another keeper, whether or not the servers run ([KEEP-55]). */
 import { realpathSync } from 'node:fs';
+import { KeeperFolder } from '../src/keeper/node/folder.ts';
+import { Labels } from '../src/keeper/node/labels.ts';
+import { adviceOn, moveLabels, unfinishedMove } from '../src/keeper/node/moving.ts';
+import { Share } from '../src/keeper/node/share.ts';
+import { counted, fileError, formatted, messageOf, printable, progress } from '../src/node/output.ts';
 import { sqliteOfNode } from '../src/node/sqlite.ts';
+import { UsageError } from '../src/node/usage-error.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
-import { KeeperFolder } from './keeper/folder.ts';
-import { Labels } from './keeper/labels.ts';
-import { adviceOn, moveLabels, unfinishedMove } from './keeper/moving.ts';
-import { Share } from './keeper/share.ts';
 import { dataFolder } from './kept-status.ts';
-import { counted, fileError, formatted, messageOf, printable, progress } from './output.ts';
-import { UsageError } from './usage-error.ts';
 
 export const help = `Usage: tabring move LABELS --to DIR [--data DIR]
 

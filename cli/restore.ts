@@ -1,18 +1,18 @@
 /** `tabring restore`: merges the rooms of a backup with those of `tabring serve --keep`, whether or not that server runs ([KEEP-31]). */
 
 import { existsSync } from 'node:fs';
+import type { KeeperFolder } from '../src/keeper/node/folder.ts';
+import { listingOf, roomNamed } from '../src/keeper/node/listing.ts';
+import { discard, type Replacement, replacementsIn } from '../src/keeper/node/replacements.ts';
+import { type Copy, Restoring } from '../src/keeper/node/restoring.ts';
+import { labelOfRoom, Share } from '../src/keeper/node/share.ts';
+import { WorkerClient } from '../src/keeper/node/worker-client.ts';
+import { WorkerRestoring } from '../src/keeper/node/worker-restoring.ts';
 import { isSameRoom } from '../src/keeper/same-room.ts';
-import { backupDays } from '../src/sqlite/merge.ts';
+import { backupDays } from '../src/keeper/sqlite/merge.ts';
+import { counted, printable, reportFailure } from '../src/node/output.ts';
 import { backupArguments } from './backup-arguments.ts';
-import type { KeeperFolder } from './keeper/folder.ts';
-import { listingOf, roomNamed } from './keeper/listing.ts';
-import { discard, type Replacement, replacementsIn } from './keeper/replacements.ts';
-import { type Copy, Restoring } from './keeper/restoring.ts';
-import { labelOfRoom, Share } from './keeper/share.ts';
-import { WorkerClient } from './keeper/worker-client.ts';
-import { WorkerRestoring } from './keeper/worker-restoring.ts';
 import { workerHelp } from './keeper-argument.ts';
-import { counted, printable, reportFailure } from './output.ts';
 
 export const help = `Usage: tabring restore FOLDER [--room ROOM] [--data DIR]
 

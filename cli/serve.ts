@@ -2,15 +2,15 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { serve } from '../signaling-server/command.ts';
+import { keepHeapSmall } from '../src/keeper/node/heap.ts';
+import type { Keeper } from '../src/keeper/node/keeper.ts';
+import { openKeeper } from '../src/keeper/node/open-keeper.ts';
+import { publicAddressNote } from '../src/node/network.ts';
+import { counted } from '../src/node/output.ts';
+import { UsageError } from '../src/node/usage-error.ts';
 import { readArguments } from './arguments.ts';
 import { builtPage } from './built-page.ts';
-import { keepHeapSmall } from './keeper/heap.ts';
-import type { Keeper } from './keeper/keeper.ts';
-import { publicAddressNote } from './network.ts';
-import { openKeeper } from './open-keeper.ts';
-import { counted } from './output.ts';
 import { onShutdown } from './shutdown.ts';
-import { UsageError } from './usage-error.ts';
 
 export const help = `Usage: tabring serve [OPTIONS]
 

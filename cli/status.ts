@@ -2,17 +2,17 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { KeeperFolder } from '../src/keeper/node/folder.ts';
+import { diskProblem } from '../src/keeper/node/health.ts';
+import { type ListedRoom, lineOf, listingOf } from '../src/keeper/node/listing.ts';
+import { adviceOn, unfinishedMove } from '../src/keeper/node/moving.ts';
+import { asideBytes } from '../src/keeper/node/replacements.ts';
+import { Share } from '../src/keeper/node/share.ts';
+import { WorkerClient } from '../src/keeper/node/worker-client.ts';
+import { counted, formatted, printable } from '../src/node/output.ts';
 import { readArguments } from './arguments.ts';
-import type { KeeperFolder } from './keeper/folder.ts';
-import { diskProblem } from './keeper/health.ts';
-import { type ListedRoom, lineOf, listingOf } from './keeper/listing.ts';
-import { adviceOn, unfinishedMove } from './keeper/moving.ts';
-import { asideBytes } from './keeper/replacements.ts';
-import { Share } from './keeper/share.ts';
-import { WorkerClient } from './keeper/worker-client.ts';
 import { keeperAt, workerHelp } from './keeper-argument.ts';
 import { type FoundStatus, readStatus } from './kept-status.ts';
-import { counted, formatted, printable } from './output.ts';
 
 export const help = `Usage: tabring status [--data DIR] [--owner OWNER] [--json]
 

@@ -1,9 +1,9 @@
 /** Shared by `export` and `import`: a visit to the room of an invitation. */
 import { openStore, type Store, type WaitsFor } from '../src/node/index.ts';
 import { readInvitation } from '../src/node/invitation.ts';
+import { iceServersOfEnvironment } from '../src/node/network.ts';
 import { isKeeperSecret } from '../src/room/secret/sealed-secret.ts';
 import { unusedArgument } from './arguments.ts';
-import { iceServersOfEnvironment } from './network.ts';
 
 export const visitHelp = `  --app NAME        the "app" option that your application passes to openStore, if any
   --signaling URL   the signaling server, if it is not on the page's host

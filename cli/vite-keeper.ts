@@ -2,10 +2,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { Service, type ServiceOptions } from '../signaling-server/service.ts';
+import type { Keeper } from '../src/keeper/node/keeper.ts';
+import { openKeeper } from '../src/keeper/node/open-keeper.ts';
+import { messageOf } from '../src/node/output.ts';
 import { sqliteOfNode } from '../src/node/sqlite.ts';
-import type { Keeper } from './keeper/keeper.ts';
-import { openKeeper } from './open-keeper.ts';
-import { messageOf } from './output.ts';
 import type { GivenConfig, KeeperConfig } from './vite-types.ts';
 
 const defaultName = 'tabring-rooms';

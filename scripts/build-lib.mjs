@@ -5,7 +5,8 @@
  * existing import maps do not name.
  */
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { buildCli } from './build-cli.mjs';
@@ -36,12 +37,11 @@ buildSync({
 importBundled('lib/src/room/secret/key-pair.js', curves, './x25519.js');
 await buildOneFile('lib/tabring.min.js');
 
-// The code of cli/ is in its bundles, so only its types stay. Of the server's modules, those stay that the Worker or
-// `tabring/node` imports.
+// Of the server's modules, those stay that the Worker or `tabring/node` imports.
 const { metafile } = buildSync({
   entryPoints: [
     'lib/signaling-server/cloudflare/index.js',
-    'lib/signaling-server/cloudflare/keeper/index.js',
+    'lib/src/keeper/cloudflare/index.js',
     'lib/src/node/index.js',
   ],
   outdir: 'lib',
@@ -58,10 +58,24 @@ for (const name of readdirSync('lib/signaling-server', { recursive: true, encodi
   const isUsed = module in metafile.inputs || /^lib\/signaling-server\/(cloudflare\/|admit\.)/.test(path);
   if (module.endsWith('.js') && !isUsed) rmSync(path);
 }
-for (const name of readdirSync('lib/cli'))
-  if (!/^(server|vite|vite-types|precache)\.d\.ts/.test(name)) rmSync(`lib/cli/${name}`, { recursive: true });
+// This code is in the bundles of lib/cli, so only its public types stay.
+for (const folder of ['lib/src/keeper/node', 'lib/cli'])
+  for (const name of readdirSync(folder))
+    if (!/^(server|vite|vite-types|precache)\.d\.ts/.test(name)) rmSync(`${folder}/${name}`, { recursive: true });
 buildCli('lib/cli');
 await buildWebEntries();
+
+// A file that an entry has named stays in each 1.x (docs/COMPATIBILITY.md).
+for (const [file, module] of Object.entries({
+  'lib/cli/server.d.ts': '../src/keeper/node/server.js',
+  'lib/signaling-server/cloudflare/keeper/index.d.ts': '../../../src/keeper/cloudflare/index.js',
+  'lib/signaling-server/cloudflare/keeper/index.js': '../../../src/keeper/cloudflare/index.js',
+})) {
+  const types = readFileSync(join(dirname(file), module.replace(/js$/, 'd.ts')), 'utf8');
+  const exported = /^export default /m.test(types) ? ['*', '{ default }'] : ['*'];
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, exported.map((names) => `export ${names} from '${module}';\n`).join(''));
+}
 
 /**
  * Makes a compiled module import a file of the package in place of a library.

@@ -2,9 +2,9 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { KeeperFolder } from '../../cli/keeper/folder.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { createInvitation, keeperSecretOf, openCollection, openSync } from '../../src/index.ts';
+import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { newRoomId } from '../../src/keeper/record.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';

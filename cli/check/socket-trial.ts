@@ -1,11 +1,11 @@
 /** Opens a socket link to the server's keeper as a tab does, in a room without a node, and has one message returned ([SIG-18]). */
 import { randomBytes, randomUUID } from 'node:crypto';
+import { newTrialRoom, trialBytes } from '../../src/keeper/node/trial-link.ts';
 import { trialEvents } from '../../src/keeper/trial.ts';
 import { HelloExchange } from '../../src/network/socket/hello.ts';
 import { KeeperCall } from '../../src/network/socket/keeper-call.ts';
 import { SocketConnection } from '../../src/network/socket/socket-connection.ts';
 import { socketsOf } from '../../src/node/natives.ts';
-import { newTrialRoom, trialBytes } from '../../src/node/trial-link.ts';
 import { createKeyPair } from '../../src/room/secret/key-pair.ts';
 import { openGate } from '../../src/room/secret/open-gate.ts';
 import { nodeIdOf } from '../../src/runtime/random-id.ts';

@@ -1,9 +1,9 @@
 /** `tabring init`: starts an application from one of the examples ([INIT-1]). */
 import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { printable } from '../../src/node/output.ts';
+import { UsageError } from '../../src/node/usage-error.ts';
 import { readArguments, unusedArgument } from '../arguments.ts';
-import { printable } from '../output.ts';
-import { UsageError } from '../usage-error.ts';
 import { type PackageManager, packageManagerFor } from './package-manager.ts';
 import { createProject } from './project.ts';
 import { askForTemplate, defaultTemplate, templateLines, templateNamed } from './templates.ts';

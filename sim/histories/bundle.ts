@@ -9,8 +9,8 @@ export type Transform = (text: string, path: string) => string;
 
 const root = join(import.meta.dirname, '../..');
 
-/** The core and the codec keep only caches in their modules. */
-const mayHaveState = /^src\/(?!core\/|wire\/)/;
+/** The core and the codec keep only caches in their modules, and no tab runs the code of the server. */
+const mayHaveState = /^src\/(?!core\/|wire\/|keeper\/node\/|node\/output)/;
 
 /** A line such as `const openings = new KeyedQueue();`, at the top level of a module. */
 const singleton = /^((?:export )?const \w+(?:: [^=\n]+)? = )(new (?!Weak|RegExp|Text|\w+Array).*\));$/gm;

@@ -1,9 +1,9 @@
 /** Stories in which a member goes back to an earlier day. They use a list of their own, since the ledger lets no deleted edit return. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { KeeperFolder } from '../../cli/keeper/folder.ts';
 import { type FileReference, openFiles } from '../../src/files/index.ts';
 import { fetchDay, listDays, openCollection, pageLink, restoreRoom, revokeInvitation } from '../../src/index.ts';
+import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { type Page, roomName } from './page.ts';
 import { clock, sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';

@@ -1,7 +1,7 @@
 /** The operator of a kept room with `--rescues`, who runs the real `tabring backup` and `tabring restore`. */
 import { run as backUp } from '../../cli/backup.ts';
-import { KeeperFolder } from '../../cli/keeper/folder.ts';
 import { run as restore } from '../../cli/restore.ts';
+import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { digestOf, withSqlite } from '../../src/node/sqlite.ts';
 import { vandalize } from './access-events.ts';
 import { auditKeeper } from './audits.ts';

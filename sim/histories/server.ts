@@ -1,13 +1,13 @@
 /** `tabring serve`: the product's signaling server and keeper, with SQLite in a temporary folder. */
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { KeeperFolder } from '../../cli/keeper/folder.ts';
-import { Keeper } from '../../cli/keeper/keeper.ts';
-import { keeperSettings } from '../../cli/keeper/settings.ts';
 import { limitsWith } from '../../signaling-server/limits.ts';
 import { Proxies } from '../../signaling-server/proxies.ts';
 import { Signaling } from '../../signaling-server/signaling.ts';
 import { Replica } from '../../src/core/replica/replica.ts';
+import { KeeperFolder } from '../../src/keeper/node/folder.ts';
+import { Keeper } from '../../src/keeper/node/keeper.ts';
+import { keeperSettings } from '../../src/keeper/node/settings.ts';
 import { OpenRooms } from '../../src/keeper/open-rooms.ts';
 import { Line } from './platform/line.ts';
 import { callingProgram, type Machine, Program, runningProgram } from './platform/program.ts';

@@ -77,7 +77,7 @@ export const rescues: readonly Mutant[] = [
   },
   {
     name: 'rescues: in a history, a restored backup replaces the room on the keeper',
-    file: '../node/sqlite-merge.ts',
+    file: '../keeper/node/sqlite/sqlite-merge.ts',
     find: 'const source of sources',
     replace: 'const source of sources.slice(-1)',
     seed: 71000,
@@ -85,7 +85,7 @@ export const rescues: readonly Mutant[] = [
   },
   {
     name: 'rescues: in a history, the operator overwrites a backup that has unseen writes',
-    file: '../sqlite/replicas.ts',
+    file: '../keeper/sqlite/replicas.ts',
     find: 'const [theirs, own] =',
     replace: 'if (copy) return false; const [theirs, own] =',
     seed: 7,

@@ -3,8 +3,8 @@
  * `/tabring-operator/METHOD`, with `?id=` for a room. The two ends may be different builds, so fields may only be added.
  */
 import type { KeptRoom } from '../../signaling-server/admit.ts';
-import type { Page } from '../sqlite/pages.ts';
 import type { RoomRecord } from './record.ts';
+import type { Page } from './sqlite/pages.ts';
 
 export const operatorPath = '/tabring-operator/';
 

@@ -1,13 +1,13 @@
 /** The earlier days of one room: the work on them beside the node's writes ([DAY-1] to [DAY-5]). */
 
-import { answerOf } from '../sqlite/day-answers.ts';
-import { expireDays, freeDayValues } from '../sqlite/day-expiry.ts';
 import { type DayRules, hasDays, isDayDue, takeDay } from '../sqlite/days.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { type DayAnswer, type DayQuestion, parseDayQuestion } from '../wire/day-messages.ts';
 import { messageOf } from './message-of.ts';
 import type { RoomDisk } from './room-disk.ts';
+import { answerOf } from './sqlite/day-answers.ts';
+import { expireDays, freeDayValues } from './sqlite/day-expiry.ts';
 
 /** In ms, between two looks for days that are too old. */
 const sweepMs = 3_600_000;

@@ -112,7 +112,9 @@ test('TROUBLESHOOTING has every error and alarm, and quotes what the commands pr
   expect([...errors, ...alarms].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 
   const quoted = idsIn(page, /^\| `([^`]+ [^`]+)` \|/gm);
-  const commands = code.filter((file) => /^(cli|signaling-server|src\/node)\//.test(file) && !file.includes('.test.'));
+  const commands = code.filter(
+    (file) => /^(cli|signaling-server|src\/(node|keeper))\//.test(file) && !file.includes('.test.'),
+  );
   const printed = commands.map(read).join('\n');
   expect(quoted.length).toBeGreaterThan(5);
   expect(quoted.filter((text) => !text.split('…').every((part) => printed.includes(part)))).toEqual([]);

@@ -4,10 +4,10 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Workerd, type WorkerdOptions } from '../../e2e/support/workerd.ts';
-import worker, { createWorker } from '../../signaling-server/cloudflare/keeper/index.ts';
 import { ann } from '../../signaling-server/pair.fixture.ts';
 import { TestClient } from '../../signaling-server/test-client.ts';
 import { createSecret, openCollection, openSync, revokeInvitation, roomSpace } from '../../src/index.ts';
+import worker, { createWorker } from '../../src/keeper/cloudflare/index.ts';
 import { labelOf, successorOf } from '../../src/room/revocation/successor.ts';
 import { keepKeys, openTab, valuesIn } from './kept-tabs.fixture.ts';
 

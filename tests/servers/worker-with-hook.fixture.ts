@@ -1,13 +1,8 @@
 /** A Worker with a login. A PUT of /USER sets that account's quota, or ends it by null. */
-import {
-  createWorker,
-  type KeeperEnvironment,
-  keeperOf,
-  type Quota,
-} from '../../signaling-server/cloudflare/keeper/index.ts';
+import { createWorker, type KeeperEnvironment, keeperOf, type Quota } from '../../src/keeper/cloudflare/index.ts';
 
 // biome-ignore lint/performance/noBarrelFile: the runtime finds the classes among the exports of the entry.
-export { KeptRooms, SignalingRooms } from '../../signaling-server/cloudflare/keeper/index.ts';
+export { KeptRooms, SignalingRooms } from '../../src/keeper/cloudflare/index.ts';
 
 const quotas = new Map<string, Quota | null>();
 

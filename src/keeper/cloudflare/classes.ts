@@ -1,0 +1,88 @@
+/** The two Durable Object classes of a Worker with a keeper. They pass the runtime's events on. */
+
+import type { HibernatingSocket } from '../../../signaling-server/cloudflare/platform.ts';
+import { SignalingObject } from '../../../signaling-server/cloudflare/signaling-object.ts';
+import { isUpgrade } from '../../../signaling-server/cloudflare/upgrade.ts';
+import { AccountPlaces } from './account-places.ts';
+import { writeProbe } from './health.ts';
+import { LabelKeeper } from './label-keeper.ts';
+import { Ledger } from './ledger.ts';
+import { ObjectSqlite } from './object-sqlite.ts';
+import { answerCall, Objects } from './objects.ts';
+import type { BinarySocket, KeeperEnvironment, KeeperState } from './platform.ts';
+import { RoomObject } from './room-object.ts';
+
+/** The Durable Object class to bind as `SIGNALING`, with SQLite storage. Only the runtime calls its methods. */
+export class SignalingRooms {
+  readonly #object: SignalingObject<LabelKeeper>;
+
+  constructor(state: KeeperState, environment: KeeperEnvironment) {
+    const objects = new Objects(environment);
+    this.#object = new SignalingObject(
+      state,
+      objects.settings,
+      (signaling) => new LabelKeeper(state, objects, signaling),
+    );
+  }
+
+  async fetch(request: Request): Promise<Response> {
+    return isUpgrade(request) ? this.#object.fetch(request) : answerCall(request, { label: () => this.#object.keeper });
+  }
+
+  webSocketMessage(socket: HibernatingSocket, data: string | ArrayBuffer): void {
+    this.#object.webSocketMessage(socket, data);
+  }
+
+  webSocketClose(socket: HibernatingSocket): void {
+    this.#object.webSocketClose(socket);
+  }
+
+  webSocketError(socket: HibernatingSocket): void {
+    this.#object.webSocketError(socket);
+  }
+}
+
+/** The Durable Object class to bind as `KEEPER`, with SQLite storage. Only the runtime calls its methods. */
+export class KeptRooms {
+  readonly #state: KeeperState;
+  readonly #objects: Objects;
+  #roomObject: RoomObject | undefined;
+
+  constructor(state: KeeperState, environment: KeeperEnvironment) {
+    this.#state = state;
+    this.#objects = new Objects(environment);
+  }
+
+  /** The ledger and the accounts are objects of this class too, so that a Worker needs no further binding. */
+  fetch(request: Request): Promise<Response> {
+    if (isUpgrade(request)) return this.#room.upgrade(request);
+    const sqlite = new ObjectSqlite(this.#state.storage);
+    return answerCall(request, {
+      room: () => this.#room,
+      ledger: () => new Ledger(sqlite, this.#objects),
+      health: () => ({ write: async () => writeProbe(sqlite) }),
+      account: () => new AccountPlaces(sqlite, this.#objects),
+    });
+  }
+
+  alarm(): Promise<void> {
+    return this.#room.alarm();
+  }
+
+  webSocketMessage(socket: BinarySocket, data: string | ArrayBuffer): void {
+    this.#room.links.linkOf(socket)?.receive(data);
+  }
+
+  webSocketClose(socket: BinarySocket): void {
+    this.#room.links.linkOf(socket)?.close();
+  }
+
+  webSocketError(socket: BinarySocket): void {
+    this.webSocketClose(socket);
+  }
+
+  get #room(): RoomObject {
+    this.#roomObject ??= new RoomObject(this.#state, this.#objects);
+    return this.#roomObject;
+  }
+}

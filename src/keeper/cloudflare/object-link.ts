@@ -1,0 +1,105 @@
+/**
+ * The socket of one link in a room's object. The invariant: its attachment has a session only while no node uses that, so no
+ * eviction can make a node repeat a nonce ([EDGE-8]).
+ */
+
+import type { IncomingLink, LinkBell } from '../../../signaling-server/keeper-port.ts';
+import { LinkInbox, linkMessageBytes } from '../../../signaling-server/link-inbox.ts';
+import type { SocketListener } from '../../wire/signaling/link-request.ts';
+import type { BinarySocket } from './platform.ts';
+
+/** A Worker cannot pause a socket. A tab sends fewer frames than this before it waits for an answer. */
+const heldMax = 512;
+
+/** A deployment ends all sockets, so no other build reads this format. A socket that has ended has none. */
+export interface LinkAttachment {
+  readonly protocol: string;
+  readonly address: string;
+  readonly owner: string | undefined;
+  /** When the object itself last got a message of the client, in ms since 1970. */
+  heardAt: number;
+  /** The tab's node, with the hash of its token. Undefined until it has proved the secret. */
+  claim?: { readonly id: string; readonly proof: string | undefined };
+  /** Set while the link is parked. */
+  session?: string | undefined;
+}
+
+interface Handlers extends Pick<IncomingLink, 'claim'> {
+  ended(): void;
+}
+
+export class ObjectLink implements IncomingLink {
+  readonly attachment: LinkAttachment;
+  readonly protocol: string;
+  readonly first: Promise<Uint8Array | undefined>;
+  readonly claim: IncomingLink['claim'];
+  readonly #socket: BinarySocket;
+  readonly #handlers: Handlers;
+  readonly #inbox = new LinkInbox();
+  #isOpen = true;
+
+  constructor(socket: BinarySocket, attachment: LinkAttachment, helloMs: number, handlers: Handlers) {
+    this.attachment = attachment;
+    this.protocol = attachment.protocol;
+    this.claim = handlers.claim;
+    this.#socket = socket;
+    this.#handlers = handlers;
+    this.first =
+      attachment.session === undefined ? this.#inbox.first(helloMs, () => this.close()) : Promise.resolve(undefined);
+  }
+
+  listen(listener: SocketListener): void {
+    this.#attach(undefined);
+    this.#inbox.listen(listener);
+  }
+
+  park(session: string, bell: LinkBell): void {
+    this.#inbox.park(bell);
+    this.#attach(session);
+  }
+
+  receive(data: string | ArrayBuffer): void {
+    if (typeof data === 'string' || data.byteLength > linkMessageBytes || this.#inbox.size >= heldMax)
+      return this.close();
+    this.attachment.heardAt = Date.now();
+    // An eviction would lose a waiting message, so the link must not outlast one.
+    if (this.attachment.session !== undefined) this.#attach(undefined);
+    this.#inbox.receive(new Uint8Array(data));
+  }
+
+  send(data: Uint8Array | string): void {
+    try {
+      if (this.#isOpen) this.#socket.send(data);
+    } catch {
+      // The socket has broken, and the runtime is about to report that.
+    }
+  }
+
+  refuse(): void {
+    this.close();
+  }
+
+  close(): void {
+    if (!this.#isOpen) return;
+    this.#isOpen = false;
+    endSocket(this.#socket);
+    this.#handlers.ended();
+    // Later, since the caller may be the listener.
+    queueMicrotask(() => this.#inbox.end());
+  }
+
+  #attach(session: string | undefined): void {
+    this.attachment.session = session;
+    if (this.#isOpen) this.#socket.serializeAttachment(this.attachment);
+  }
+}
+
+export function endSocket(socket: BinarySocket): void {
+  // The runtime lists the socket until the client answers the close, which a dead one never does.
+  socket.serializeAttachment(null);
+  try {
+    socket.close(1000, '');
+  } catch {
+    // It has closed already.
+  }
+}

@@ -1,0 +1,68 @@
+/**
+ * Leads each socket to its object: a link to that of its room, and signaling to that of its label ([EDGE-7]).
+ * The invariant: no socket passes through another object, which could then not hibernate.
+ */
+
+import { type Account, type Admit, askHook } from '../../../signaling-server/admit.ts';
+import { corsHeadersFor, labelIn } from '../../../signaling-server/cloudflare/front.ts';
+import { answer } from '../../../signaling-server/cloudflare/page.ts';
+import type { Environment } from '../../../signaling-server/cloudflare/platform.ts';
+import { readSettings } from '../../../signaling-server/cloudflare/settings.ts';
+import { forObject } from '../../../signaling-server/cloudflare/upgrade.ts';
+import { labelOf } from '../../room/revocation/successor.ts';
+import { linkRequestIn } from '../../wire/signaling/link-request.ts';
+import { probeHeaders } from '../../wire/signaling/probe.ts';
+import { isTrialRoom } from '../trial.ts';
+import type { Place } from './calls.ts';
+import { logFailure, type Objects } from './objects.ts';
+import { declined } from './room-object.ts';
+
+type Routed = readonly [Place, Response];
+
+const refusals = {
+  403: 'This application has not admitted the socket: log in',
+  503: 'The socket cannot be admitted now: try again later',
+};
+
+/** A browser hides the status of a refused socket, so the tab asks again by HEAD. Undefined for other requests, and if the hook admits it. */
+export async function refuseProbe(
+  request: Request,
+  admit: Admit,
+  environment: Environment,
+): Promise<Response | undefined> {
+  const status = request.method === 'HEAD' && labelIn(request) !== 'none' && (await askHook(admit, request));
+  if (typeof status !== 'number') return undefined;
+  const cors = corsHeadersFor(request, readSettings(environment).originRule);
+  return answer(request, status, '', { ...probeHeaders, ...cors });
+}
+
+export async function route(request: Request, objects: Objects, admit: Admit | undefined): Promise<Response> {
+  const askedAt = Date.now();
+  const account = admit && (await askHook(admit, request));
+  if (typeof account === 'number') return answer(request, account, refusals[account]);
+  // If there can be no link, the socket is one of signaling ([LINK-1]).
+  const link = await toRoom(request, objects, account).catch(logFailure);
+  const [place, response] = link ?? (await toLabel(request, objects, account));
+  if (account === undefined || response.status !== 101) return response;
+  const isValid = await objects.of('account', account.owner).connected({ place, askedAt });
+  if (!isValid) await objects.of(...place).disconnect(account.owner);
+  return response;
+}
+
+async function toLabel(request: Request, objects: Objects, account: Account | undefined): Promise<Routed> {
+  const place: Place = ['label', labelIn(request)];
+  return [place, await objects.stub(...place).fetch(forObject(request, { account }))];
+}
+
+async function toRoom(request: Request, objects: Objects, account: Account | undefined): Promise<Routed | undefined> {
+  const asked = linkRequestIn(request.headers.get('Sec-WebSocket-Protocol') ?? '');
+  if (asked === undefined) return undefined;
+  const { room: name, node } = asked;
+  const label = objects.of('label', labelOf(name));
+  const ticket = isTrialRoom(name) ? { id: 'trials', version: 0 } : await label.locate({ name, node });
+  if (ticket === undefined) return undefined;
+  const { id, version } = ticket;
+  const response = await objects.stub('room', id).fetch(forObject(request, { account, version }));
+  if (response.status === declined.outdated) await label.refresh(id);
+  return response.status === 101 ? [['room', id], response] : undefined;
+}

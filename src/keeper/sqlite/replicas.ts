@@ -1,0 +1,64 @@
+/** Compares stored replicas of a room, on any host. An entry forgets old writes, so it counts only together with the reaped set ([REAP-1]). */
+import { limits } from '../../core/limits.ts';
+import { ReapedSet } from '../../core/replica/reaped-set.ts';
+import { joinSeen } from '../../core/version/seen.ts';
+import { lacks, nothing } from '../../core/version/state.ts';
+import { entryIn, mergedEntry } from '../../sqlite/arrivals.ts';
+import { dayMs, hasDays, salvagedMark } from '../../sqlite/days.ts';
+import { keyIn, type Sqlite } from '../../sqlite/sqlite.ts';
+import { shardsIn } from '../../sqlite/storage.ts';
+import { soundShard } from '../../wire/stored.ts';
+
+export const soundShardsIn = (sqlite: Sqlite) => shardsIn(sqlite).flatMap((shard) => soundShard(shard) ?? []);
+
+/** Its `save` writes to this database. */
+export function reapedSetOf(sqlite: Sqlite): ReapedSet {
+  const put = sqlite.prepare('replace into meta values (?, ?)');
+  const reaped = new ReapedSet(
+    {
+      writeReaped(shards) {
+        for (const shard of shards) put.run(`reaped ${shard.shard}`, JSON.stringify(shard));
+        return 0;
+      },
+    },
+    limits.reapedMax,
+  );
+  reaped.open(soundShardsIn(sqlite));
+  return reaped;
+}
+
+/**
+ * Whether `copy` has a write or a delete that `room` has never seen, or an unexpired snapshot that `room` lacks ([KEEP-35]).
+ * `until`: the wall time in ms from which the changes of `copy` do not count.
+ */
+export function hasNews(copy: Sqlite, room: Sqlite, now: number, until = Infinity): boolean {
+  const [theirs, own] = [entriesOf(copy, until), entriesOf(room, Infinity)];
+  const [theirReaped, ownReaped] = [reapedSetOf(copy), reapedSetOf(room)];
+  for (const [key, entry] of theirs) {
+    const { seen, live } = own.get(key) ?? nothing;
+    if (lacks({ seen: joinSeen(seen, ownReaped.storedOf(key, entry.seen)), live }, entry)) return true;
+  }
+  for (const [key, entry] of own)
+    if (
+      theirReaped.applyTo(key, entry, entry.live, 0).live.length <
+      ownReaped.applyTo(key, entry, entry.live, 0).live.length
+    )
+      return true;
+  const days = new Set(daysOf(room, 0));
+  return daysOf(copy, now).some((id) => !days.has(id) && !days.has(id.replace(salvagedMark, '')));
+}
+
+function entriesOf(sqlite: Sqlite, until: number) {
+  const rows = sqlite.prepare('select key, entry from entries').all();
+  return new Map(rows.map((row) => [keyIn(row), mergedEntry(undefined, entryIn(row), until) ?? nothing]));
+}
+
+function daysOf(sqlite: Sqlite, now: number): string[] {
+  const sql = `select id from days where count > 0 and at + term * ${dayMs} > ${now}`;
+  return hasDays(sqlite)
+    ? sqlite
+        .prepare(sql)
+        .all()
+        .map((row) => Object(row).id)
+    : [];
+}
