@@ -2,13 +2,13 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
-import { filesOfPage } from './cli/precache.ts';
-import { signalingPlugin } from './cli/vite-signaling.ts';
 import { simplePeerPlugin } from './scripts/simple-peer/build.mjs';
 import { certificateIfAsked } from './signaling-server/certificate.ts';
 import { certificateNote, portNote } from './signaling-server/notes.ts';
 import { lessons } from './sim/lessons/lessons.ts';
 import { oldestBrowsers } from './src/api/browsers.ts';
+import { filesOfPage } from './src/vite/precache.ts';
+import { signalingPlugin } from './src/vite/vite-signaling.ts';
 
 /** Says what people should know of this start. */
 const notes = (): Plugin => ({

@@ -22,7 +22,7 @@ export function buildCli(outdir) {
     absWorkingDir: root,
     alias: { [simplePeer]: ownPeer },
     // Each command is a separate file, so it loads only the code that it needs.
-    entryPoints: ['cli/main.ts', 'cli/serve.ts', 'src/keeper/node/server.ts', 'cli/vite.ts', clockWorker],
+    entryPoints: ['cli/main.ts', 'cli/serve.ts', 'src/keeper/node/server.ts', 'src/vite/vite.ts', clockWorker],
     entryNames: '[name]',
     outdir,
     bundle: true,

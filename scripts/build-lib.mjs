@@ -59,7 +59,7 @@ for (const name of readdirSync('lib/signaling-server', { recursive: true, encodi
   if (module.endsWith('.js') && !isUsed) rmSync(path);
 }
 // This code is in the bundles of lib/cli, so only its public types stay.
-for (const folder of ['lib/src/keeper/node', 'lib/cli'])
+for (const folder of ['lib/src/keeper/node', 'lib/src/vite'])
   for (const name of readdirSync(folder))
     if (!/^(server|vite|vite-types|precache)\.d\.ts/.test(name)) rmSync(`${folder}/${name}`, { recursive: true });
 buildCli('lib/cli');
@@ -68,6 +68,7 @@ await buildWebEntries();
 // A file that an entry has named stays in each 1.x (docs/COMPATIBILITY.md).
 for (const [file, module] of Object.entries({
   'lib/cli/server.d.ts': '../src/keeper/node/server.js',
+  'lib/cli/vite.d.ts': '../src/vite/vite.js',
   'lib/signaling-server/cloudflare/keeper/index.d.ts': '../../../src/keeper/cloudflare/index.js',
   'lib/signaling-server/cloudflare/keeper/index.js': '../../../src/keeper/cloudflare/index.js',
 })) {

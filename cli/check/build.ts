@@ -1,5 +1,5 @@
 /** Downloads the page's build as its service worker does: one wrong file keeps all devices on their old build ([SIG-46]). */
-import { type BuiltFile, isContentOf, mayBeEdited, mayBeRecoded, stampName } from '../../web/offline/revision.ts';
+import { type BuiltFile, isContentOf, mayBeEdited, mayBeRecoded, stampName } from '../../src/wire/revision.ts';
 import type { Finding } from './finding.ts';
 
 /** In ms. A file may have 10 MB. */

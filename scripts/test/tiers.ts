@@ -28,7 +28,15 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
   ci: [
     // Unit tests with processes, sockets or a simulated browser.
     ...['cli/', 'scripts/', 'signaling-server/', 'tests/servers/', 'tests/robustness/fuzz/'],
-    ...['src/bindings/', 'src/browser/', 'src/network/', 'src/node/', 'src/keeper/node/', 'src/keeper/cloudflare/'],
+    ...[
+      'src/bindings/',
+      'src/browser/',
+      'src/network/',
+      'src/node/',
+      'src/vite/',
+      'src/keeper/node/',
+      'src/keeper/cloudflare/',
+    ],
     ...tests('src/room/revocation', 'rotating-transport'),
     ...tests('tests/repository', 'browsers', 'walls', 'workflow'),
     // Unit tests that take some seconds each.

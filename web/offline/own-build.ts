@@ -1,7 +1,7 @@
 /** The build of this worker, which Workbox downloads. Invariant: only verified files are stored ([APP-20]). */
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
+import { type BuiltFile, isContentOf, isPage, mayBeEdited, mayBeRecoded, revisionOf } from '../../src/wire/revision.ts';
 import { type FetchEvent, type LastingEvent, worker } from './globals.ts';
-import { type BuiltFile, isContentOf, isPage, mayBeEdited, mayBeRecoded, revisionOf } from './revision.ts';
 import { type Build, cacheName, fileOf, keyOf, stored, storedFiles } from './stored-builds.ts';
 
 /** The page's build fills it in. */

@@ -1,7 +1,8 @@
 /** Answers navigations. Invariant: while the build is whole, only a login waits for the network ([APP-1], [APP-23]). */
+
+import { stampName } from '../../src/wire/revision.ts';
 import { type FetchEvent, scope } from './globals.ts';
 import { isOwnBuildWhole, ownBuild, ownKeyFor, storeOwnBuild } from './own-build.ts';
-import { stampName } from './revision.ts';
 import { stored, sweep } from './stored-builds.ts';
 import { assign, ofNetwork } from './tabs.ts';
 

@@ -2,8 +2,9 @@
  * The files of all builds in one cache, with notes that say which build each tab and worker uses. Invariant: a file stays while a note
  * names it ([APP-22]). The cache and its keys are Workbox's, so the worker of 1.2.0 finds its files after a rollback, and deletes the notes.
  */
+
+import type { BuiltFile } from '../../src/wire/revision.ts';
 import { scope, worker } from './globals.ts';
-import type { BuiltFile } from './revision.ts';
 
 /** The keys of its files. If several have one address, the first counts. */
 export type Build = readonly string[];

@@ -1,6 +1,6 @@
 /** Gives the files of a build the revisions by which its service worker verifies them ([APP-20]). */
 import { createHash } from 'node:crypto';
-import { isPage, revisionLength, stampName } from '../web/offline/revision.ts';
+import { isPage, revisionLength, stampName } from '../wire/revision.ts';
 
 const stamp = new RegExp(`<meta name="${stampName}" content="\\w+">`);
 /** The stamp follows these: a byte order mark, and the tags that must come first. */
