@@ -57,7 +57,7 @@ const loaded = new Promise((resolve) => window.addEventListener('load', resolve,
 const rest = (isShop ? Promise.race([isOpen.then(() => after(calm)), after(latest)]) : loaded)
   .then(() =>
     Promise.all([
-      import('./ring/ring.ts'),
+      import('./ring.ts'),
       import('./learn/learn.ts'),
       import('./optional-parts.ts'),
       import('./locales/de.ts'),

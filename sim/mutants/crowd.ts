@@ -4,7 +4,7 @@ import type { Change, Mutant } from './mutant.ts';
 const changes: readonly Change[] = [
   {
     name: 'in a crowd, newcomers do not believe the signaling server',
-    file: 'crowd/crowd.ts',
+    file: 'membership/crowd.ts',
     find: 'this.#isLarge ||= isCrowd',
     replace: 'this.#isLarge &&= isCrowd',
   },
@@ -16,7 +16,7 @@ const changes: readonly Change[] = [
   },
   {
     name: 'a crowd never ends',
-    file: 'crowd/crowd.ts',
+    file: 'membership/crowd.ts',
     find: 'this.#isLarge = now - this.#largeAt <',
     replace: 'this.#isLarge ||= now - this.#largeAt <',
   },

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Connection, ConnectionEvents } from '../network/links/connection.ts';
-import { parseSteps } from '../network/signaling/negotiation-steps.ts';
+import { parseSteps } from '../network/links/negotiation-steps.ts';
 import { connectionsOf } from '../network/webrtc/connection.ts';
 import { openGate } from '../room/secret/open-gate.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';

@@ -7,7 +7,7 @@
  */
 
 import type { NodeId } from '../core/ids.ts';
-import type { SignalStep } from '../network/signaling/negotiation-steps.ts';
+import type { SignalStep } from '../network/links/negotiation-steps.ts';
 import { type Connections, webRtcConnections } from '../network/webrtc/connection.ts';
 import { isSinglePort, type NodeNetwork, nodeIceConfig, publicCandidateOf } from './ice-config.ts';
 import { StunChoice } from './stun-choice.ts';

@@ -5,7 +5,7 @@
  */
 import { allFiles, fileOf, isChunk, isLongChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
-import type { Origin } from '../replica/origin.ts';
+import type { Origin } from '../origin.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { OpenedEntry } from '../storage.ts';
 import { type KeyState, sizeOf } from '../version/state.ts';

@@ -7,11 +7,11 @@
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
+import { type Crowd, sizeOf, spareMembers } from '../membership/crowd.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { OutVoting } from '../membership/out-voting.ts';
 import type { GatewayLoad, GatewayStatus } from '../message.ts';
-import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
 
 type Env = Needs<'out' | 'random' | 'reach' | 'group'>;
 

@@ -9,10 +9,10 @@ import { backoff } from '../backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
+import type { Crowd } from '../membership/crowd.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { GatewayLoad, GatewayStatus } from '../message.ts';
 import { keepersOf } from '../ring/kept.ts';
-import type { Crowd } from './crowd.ts';
 
 type Env = Needs<'random' | 'reach' | 'inventory'>;
 

@@ -6,11 +6,11 @@
 
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
+import type { Crowd } from '../membership/crowd.ts';
 import type { Lifecycle } from '../membership/lifecycle.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { MessageOf } from '../message.ts';
 import type { LinkPlan } from '../ready.ts';
-import type { Crowd } from './crowd.ts';
 import type { GatewayRole } from './gateway-role.ts';
 import type { Gateways } from './gateways.ts';
 

@@ -9,7 +9,7 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import type { Origin } from '../replica/origin.ts';
+import type { Origin } from '../origin.ts';
 import { keeperZone } from '../ring/kept.ts';
 import { listedTabOf, TabList } from './tab-list.ts';
 

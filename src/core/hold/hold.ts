@@ -13,6 +13,7 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Told } from '../message.ts';
+import type { Watched } from '../origin.ts';
 import type { Feed } from '../prefix/feed.ts';
 import type { ViewListener } from '../prefix/prefix-clients.ts';
 import type { PrefixWatch } from '../prefix/prefix-watch.ts';
@@ -22,7 +23,6 @@ import type { ReplicaFeeds } from '../prefix/replica-feeds.ts';
 import { hasValue, missingValues, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
 import type { Entrance } from '../replica/entrance.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
-import type { Watched } from '../replica/origin.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { StoredEntries } from '../storage.ts';

@@ -8,11 +8,11 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
-import { spareMembers } from '../crowd/crowd.ts';
 import type { NodeId } from '../ids.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Absence, Alive } from '../storage.ts';
 import { BREAK_MS, type Uptime } from '../uptime.ts';
+import { spareMembers } from './crowd.ts';
 
 const DAY_MS = 86_400_000;
 /** In ms: between two roll calls of one visit. */

@@ -16,9 +16,9 @@
 
 import { backoff } from '../backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
-import { type Crowd, sizeOf, spareMembers } from '../crowd/crowd.ts';
 import type { GatewayLoad, VisitorStatus } from '../message.ts';
 import { type Fact, hasRoomFor, type MembershipHistory } from '../ring/history.ts';
+import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
 import type { Membership } from './membership.ts';
 
 /** What a visitor in a crowd hears from its gateways (crowd/gateways.ts). */

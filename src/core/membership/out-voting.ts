@@ -18,12 +18,12 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
-import { spareMembers } from '../crowd/crowd.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { Fact } from '../ring/history.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { Attendance } from './attendance.ts';
+import { spareMembers } from './crowd.ts';
 import type { Detector } from './detector.ts';
 
 type Env = Needs<'out' | 'clocks' | 'placement' | 'reach'>;

@@ -13,7 +13,7 @@ import { mustBeStrict } from '../config.ts';
 import { allChunks, isChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
 import type { Outgoing } from '../line/outgoing.ts';
-import type { Origin } from '../replica/origin.ts';
+import type { Origin } from '../origin.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Alive } from '../storage.ts';
 import { dotsInBoth, lacks } from '../version/state.ts';

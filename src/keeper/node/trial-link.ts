@@ -7,7 +7,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { isIceServers } from '../../api/ice-servers.ts';
 import { onAbort } from '../../async/on-abort.ts';
 import type { Connection } from '../../network/links/connection.ts';
-import { parseSteps, type SignalStep } from '../../network/signaling/negotiation-steps.ts';
+import { parseSteps, type SignalStep } from '../../network/links/negotiation-steps.ts';
 import { connectionsOf, type Natives } from '../../network/webrtc/connection.ts';
 import { openGate } from '../../room/secret/open-gate.ts';
 import { nodeIdOf } from '../../runtime/random-id.ts';

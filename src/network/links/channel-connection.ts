@@ -10,9 +10,9 @@
  */
 import type { KnownLink } from '../../api/ports.ts';
 import { createSecret } from '../../room/secret/keys.ts';
-import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from './connection.ts';
 import { healing, isPayload } from './link-payloads.ts';
+import type { SignalStep } from './negotiation-steps.ts';
 
 type Parcel = readonly [kind: 'message' | 'payload', bytes: Uint8Array];
 

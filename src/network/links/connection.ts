@@ -1,8 +1,8 @@
 /** One attempt of a link, by WebRTC, a socket or a channel between tabs. */
 import type { KnownLink, Lane } from '../../api/ports.ts';
 import type { PeerName } from '../../wire/signaling/protocol.ts';
-import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import type { StreamEvents, StreamFailure } from './frame-stream.ts';
+import type { SignalStep } from './negotiation-steps.ts';
 
 /** `refused`: the other end has closed a socket link before its first frame. */
 export type CloseReason = StreamFailure | 'ended' | 'refused';

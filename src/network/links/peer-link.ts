@@ -24,12 +24,12 @@ import type { KnownLink, Lane, LinkState } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { decodeGreeting } from '../../wire/greeting.ts';
 import type { PeerName, Signal } from '../../wire/signaling/protocol.ts';
-import { parseSteps } from '../signaling/negotiation-steps.ts';
 import type { CloseReason, Connection, ConnectionEvents } from './connection.ts';
 import { LinkAttempts } from './link-attempts.ts';
 import { freezing, isPayload, ping } from './link-payloads.ts';
 import { type Connecting, isDirect, type LinkHost, type Path, type PeerLinkState, timings } from './link-state.ts';
 import { LivenessProbe } from './liveness-probe.ts';
+import { parseSteps } from './negotiation-steps.ts';
 import { PeerInstances } from './peer-instances.ts';
 
 const idle: PeerLinkState = { kind: 'idle' };

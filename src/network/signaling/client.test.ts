@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { closeCodes, heartbeat } from '../../wire/signaling/protocol.ts';
+import { stepsMax } from '../links/negotiation-steps.ts';
 import { SignalingClient } from './client.ts';
-import { stepsMax } from './negotiation-steps.ts';
 import { ServerAddress } from './server-address.ts';
 
 const self = { id: 'aaaaaaaaaaaa', instance: 'mine' };

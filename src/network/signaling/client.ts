@@ -19,9 +19,9 @@ import { serverClock } from '../../room/revocation/server-clock.ts';
 import type { ClientMessage } from '../../wire/signaling/client-messages.ts';
 import { type PeerName, parseServerMessage, type Signal } from '../../wire/signaling/protocol.ts';
 import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
+import { stepsMax } from '../links/negotiation-steps.ts';
 import { onForbidden } from './content-security-policy.ts';
 import { Heartbeat } from './heartbeat.ts';
-import { stepsMax } from './negotiation-steps.ts';
 import { diagnose, type Failure } from './refusal.ts';
 import type { ServerAddress } from './server-address.ts';
 

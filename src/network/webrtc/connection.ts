@@ -13,8 +13,8 @@ import type { Gate } from '../../room/secret/open-gate.ts';
 import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from '../links/connection.ts';
 import { FrameStream } from '../links/frame-stream.ts';
 import { knowsMarks } from '../links/link-payloads.ts';
+import type { SignalStep } from '../links/negotiation-steps.ts';
 import { paceOfSctp } from '../links/send-window.ts';
-import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import { DataPeer, type DataPeerOptions } from './data-peer.ts';
 
 /** The most bytes in the channel's own buffer. With a peer that answers no marks, only this keeps small messages from waiting long. */

@@ -4,7 +4,7 @@
  */
 import type { TraceEvent } from '../../api/trace.ts';
 import type { Traces } from '../../runtime/traces.ts';
-import { Latest, type Signals } from '../watches/latest.ts';
+import { Latest, type Signals } from '../latest.ts';
 
 const waitingMax = 1000;
 

@@ -10,8 +10,8 @@ import { nextTask } from '../../async/next-task.ts';
 import { onAbort } from '../../async/on-abort.ts';
 import { isNoRoomError } from '../../runtime/admission.ts';
 import { requestBytesMax } from '../../runtime/pending-requests.ts';
+import { Latest, type Signals } from '../latest.ts';
 import { describeValue } from '../validation.ts';
-import { Latest, type Signals } from '../watches/latest.ts';
 
 /** Requests under way and outcomes that were not read yet, together: room is left for other requests. */
 const windowMax = 512;

@@ -10,10 +10,10 @@ import type { Entry } from '../../core/storage.ts';
 import type { KeyState, Version } from '../../core/version/state.ts';
 import { soundOrNothing } from '../../runtime/damaged-records.ts';
 import type { PrefixReader } from '../../runtime/prefix-reading.ts';
+import type { Latest } from '../latest.ts';
 import type { Session } from '../requests/session.ts';
 import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { changeOf, type Decoding } from './key-change.ts';
-import type { Latest } from './latest.ts';
 import { Preview } from './preview.ts';
 
 export interface ResultParts<T> extends Decoding<T> {

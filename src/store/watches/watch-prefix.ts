@@ -9,9 +9,9 @@ import type { Context } from '../../api/request-options.ts';
 import type { ClientReply, KnownKey, PrefixRefusal } from '../../core/client-requests.ts';
 import { limits } from '../../core/limits.ts';
 import type { Driver } from '../../runtime/driver.ts';
+import { Latest, type Signals } from '../latest.ts';
 import { expectReply, seenIn } from '../requests/answers.ts';
 import { checkKey, describeValue, type Given, isObject } from '../validation.ts';
-import { Latest, type Signals } from './latest.ts';
 import { PrefixResults, type ResultParts } from './prefix-results.ts';
 
 type KnownEntry = readonly [key: string, context: Context];

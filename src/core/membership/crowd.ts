@@ -1,7 +1,7 @@
 /**
  * Whether the room is a crowd, and what linked nodes report about it in their `status` ([CROWD-1]). In a crowd, members
  * link to each other, and each visitor links to a few members, its gateways. Members count the room, and visitors
- * believe them.
+ * believe them. The other parts are in src/core/crowd:
  *
  *   gateway-role.ts   a member tells its visitors which members it reaches, spreads them, and calls some to join
  *   gateways.ts       a visitor chooses its gateways

@@ -2,8 +2,8 @@
  * An async iterator over the latest of something: a slow consumer skips to the newest item, or the newest few. The
  * invariant: an item and a waiting consumer never exist at once.
  */
-import { bindMethods } from '../../api/bind-methods.ts';
-import { onAbort } from '../../async/on-abort.ts';
+import { bindMethods } from '../api/bind-methods.ts';
+import { onAbort } from '../async/on-abort.ts';
 
 /** The first that aborts counts. */
 export type Signals = readonly (AbortSignal | undefined)[];
