@@ -1,212 +1,107 @@
-/**
- * The walls between folders hold. In a copy of the linter's configuration, planted files import what they may not, and
- * each such import is reported. Allowed imports are not reported.
- */
+/** Planted files break the walls between folders and the purity of the core, and each breach is reported. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, posix } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { isFile, isPackage, linterRules, parse, rulesFile } from './build-walls.mjs';
-import { codeFolders, walls } from './walls.mjs';
+import { expect, onTestFinished, test } from 'vitest';
+import { breachesIn, pathsOf } from './check-walls.mjs';
+import { layers, libraries, narrow, withoutNode } from './walls.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Lines of a planted file. This rule must report all of them, or none if they are allowed. */
-interface Planted {
-  readonly file: string;
-  readonly lines: readonly string[];
-  readonly rule: string;
-  readonly may?: boolean;
-}
-
-const importing = (names: readonly string[]): string[] => names.map((name) => `import '${name}';`);
-const wall = (file: string, ...names: string[]): Planted => ({
-  file,
-  lines: importing(names),
-  rule: 'noRestrictedImports',
+test.for([
+  [
+    'src/core/a.ts',
+    'node:crypto',
+    'idb',
+    'valibot',
+    '../wire/codec.ts',
+    '../api/ports.ts',
+    '../async/sleep.ts',
+    './node.ts',
+  ],
+  ['src/core/node.ts', '../runtime/driver.ts', '../../sim/world/host.ts'],
+  ['src/core/ring/a.ts', '../node.ts', '../reactions.ts', '../replica/merkle.ts'],
+  ['src/core/replica/a.ts', '../coordinator/put.ts', '../membership/a.ts', '../repair/sync.ts', '../node.ts'],
+  ['src/core/membership/a.ts', '../repair/sync.ts', '../coordinator/put.ts', '../node.ts'],
+  ['src/core/coordinator/a.ts', '../membership/a.ts', '../repair/sync.ts', '../node.ts'],
+  ['src/core/repair/a.ts', '../coordinator/get.ts', '../environment.ts', '../older-builds.ts', '../compose.ts'],
+  ['src/core/capabilities/a.ts', '../environment.ts', '../compose.ts'],
+  ['src/wire/a.ts', '../runtime/driver.ts', '../api/ports.ts', 'ws'],
+  ['src/runtime/a.ts', '../browser/clock.ts', '../store/store.ts'],
+  ['src/browser/a.ts', '../store/store.ts', '../index.ts', 'simple-peer', 'idb'],
+  ['src/reconcile/a.ts', '../core/ids.ts', '../api/api.ts', 'valibot'],
+  ['src/store/a.ts', '../network/transport.ts', '../../sim/world/host.ts', '../collection/api.ts', 'node:fs'],
+  ['src/index.ts', './files/index.ts', './yjs/index.ts', './node/index.ts', 'react', 'lit', 'yjs'],
+  ['src/yjs/a.ts', '../store/store.ts', '../files/index.ts'],
+  ['src/keeper/a.ts', 'node:fs', '../../cli/main.ts'],
+  ['sim/world/a.ts', '../load/clients.ts', '../checkers/acks.ts', '../../src/runtime/driver.ts'],
+  ['web/main.ts', '../src/store/store.ts', '../sim/world/world.ts', 'node:fs'],
+  ['web/ring/a.ts', '../../src/node/index.ts', '../../signaling-server/server.ts', 'idb'],
+  ['signaling-server/a.ts', '../src/core/ids.ts', '../src/index.ts', '../src/keeper/directory.ts'],
+])('%s cannot import across its walls', ([file = '', ...names]) => {
+  for (const name of names)
+    expect(breachesIn({ [file]: `import '${name}';` }), name).toEqual([expect.stringContaining('may not import')]);
 });
 
-/** Holds whatever the table says. */
-const promises: Planted[] = [
-  wall('src/core/random-a.ts', 'node:crypto', 'idb', 'valibot', '../wire/codec.ts', '../api/ports.ts', './node.ts'),
-  wall('src/core/node.ts', '../runtime/driver.ts', '../../sim/world/host.ts'),
-  wall('src/core/ring/claim.ts', '../version/vector.ts', '../node.ts', '../reactions.ts', '../replica/merkle.ts'),
-  wall('src/core/version/siblings.ts', '../ring/fold.ts', '../replica/merkle.ts'),
-  wall('src/core/replica/keys.ts', '../coordinator/put.ts', '../membership/a.ts', '../repair/sync.ts', '../node.ts'),
-  wall('src/core/membership/gossip.ts', '../repair/sync.ts', '../coordinator/put.ts', '../node.ts'),
-  wall('src/core/coordinator/put.ts', '../membership/gossip.ts', '../repair/sync.ts', '../node.ts'),
-  wall('src/core/repair/sync.ts', '../coordinator/get.ts', '../membership/gossip.ts', '../../api/ports.ts'),
-  wall('src/core/repair/part.ts', '../environment.ts', '../older-builds.ts', '../compose.ts'),
-  wall('src/core/capabilities/all.ts', '../environment.ts', '../compose.ts'),
-  wall('src/core/ring/claim.test.ts', '../../runtime/driver.ts', '../../../sim/world/host.ts', 'node:fs', 'idb'),
-  wall('src/wire/codec.ts', '../runtime/driver.ts', '../api/ports.ts'),
-  wall('src/runtime/driver.ts', '../browser/storage.ts', '../store/store.ts'),
-  wall('src/browser/clock.ts', '../store/store.ts', '../index.ts'),
-  wall('src/browser/lock.ts', 'simple-peer', 'idb'),
-  wall('src/network/transport.ts', 'idb'),
-  wall('src/browser/indexeddb/storage.ts', 'simple-peer'),
-  wall('src/signaling/protocol.ts', '../core/ids.ts', 'ws'),
-  wall('src/reconcile/union.ts', '../core/ids.ts', '../api/api.ts', 'valibot'),
-  wall('src/store/store.ts', '../network/transport.ts', '../wire/codec.ts', '../../sim/world/host.ts'),
-  wall('src/index.ts', './wire/codec.ts', './browser/ports.ts'),
-  wall('sim/run/a.ts', '../../src/browser/clock.ts', '../../src/runtime/driver.ts', '../../src/index.ts', 'ws'),
-  wall('sim/world/a.ts', '../load/clients.ts', '../faults/faults.ts', '../checkers/acks.ts', '../run/run.ts'),
-  wall('sim/checkers/a.ts', '../run/run.ts', '../../src/runtime/driver.ts'),
-  wall('web/ring/view.ts', '../../src/core/node.ts', '../../src/api/api.ts', 'idb'),
-  wall('web/main.ts', '../src/store/store.ts', '../sim/world/world.ts', 'node:fs'),
-  wall('signaling-server/server.ts', '../src/core/ids.ts', '../src/index.ts'),
-  wall('e2e/cart.spec.ts', 'simple-peer', 'idb'),
-  {
-    file: 'src/store/later.ts',
-    lines: ["export const load = () => import('../network/transport.ts');"],
-    rule: 'noRestrictedImports',
-  },
-  { file: 'src/core/clock.ts', lines: ['export const now = () => Date.now();'], rule: 'noRestrictedGlobals' },
-  {
-    file: 'src/core/timer.ts',
-    lines: ['export const later = (f: () => void) => setTimeout(f, 1);'],
-    rule: 'noRestrictedGlobals',
-  },
-  { file: 'src/core/promise.ts', lines: ['export const none = Promise.resolve();'], rule: 'noRestrictedGlobals' },
-  { file: 'src/core/dice.ts', lines: ['export const dice = () => Math.random();'], rule: 'plugin' },
-  { file: 'src/core/wait.ts', lines: ['export const wait = async (f: () => unknown) => await f();'], rule: 'plugin' },
-];
+test.for([
+  "import type { A } from '%';",
+  "export { a } from '%';",
+  "export * from '%';",
+  "const load = () => import('%');",
+])('%s may lead down, and not up', (line) => {
+  expect(breachesIn({ 'src/wire/a.ts': line.replace('%', '../core/a.ts') })).toEqual([]);
+  expect(breachesIn({ 'src/core/a.ts': line.replace('%', '../wire/a.ts') })).toHaveLength(1);
+});
 
-/** Circular imports, also of types only. */
-const circles: Planted[] = [
-  { file: 'src/core/ring/one.ts', lines: ["export { two as one } from './two.ts';"], rule: 'noImportCycles' },
-  { file: 'src/core/ring/two.ts', lines: ["export { one as two } from './one.ts';"], rule: 'noImportCycles' },
-  { file: 'web/theme/one.ts', lines: ["import type { Two } from './two.ts';"], rule: 'noImportCycles' },
-  { file: 'web/theme/two.ts', lines: ["import type { One } from './one.ts';"], rule: 'noImportCycles' },
-];
+test('subfolders may not import each other, also through a third one', () => {
+  const chain = { 'web/a/x.ts': "import '../b/y.ts';", 'web/b/x.ts': "import '../c/y.ts';" };
+  expect(breachesIn(chain)).toEqual([]);
+  expect(breachesIn({ ...chain, 'web/c/x.ts': "import '../a/y.ts';" })).toHaveLength(3);
+});
 
-const rows = Object.keys(walls).filter((name) => walls[name]?.imports !== 'anything');
-/** A file for each row that has no other planted file. */
-const sampleOf = (name: string): string => {
-  const { folder, files } = parse(name);
-  return `${folder}/${files[0]?.replace(/\*+/, 'sample').replace(/(sample)$/, '$1.ts')}`;
-};
-const listOf = (name: string, isTest: boolean): string[] => {
-  const { imports = [], tests = [] } = walls[name] ?? {};
-  return isTest ? [...imports, ...tests, 'vitest', 'fast-check'] : [...imports];
-};
-const packages = [...new Set(['simple-peer', 'ws', ...rows.flatMap((name) => listOf(name, true)).filter(isPackage)])];
+test('a Worker loads no module of Node, also through other files', () => {
+  const entry = { 'src/keeper/cloudflare/index.ts': "import '../../node/a.ts';" };
+  expect(breachesIn({ ...entry, 'src/node/a.ts': "import type { Stats } from 'node:fs';" })).toEqual([]);
+  expect(breachesIn({ ...entry, 'src/node/a.ts': "import 'node:fs';" })).toHaveLength(1);
+});
 
-/** All that a file of this row could import, and whether it may. */
-function imported(name: string, isTest: boolean): { text: string; may: boolean }[] {
-  const list = listOf(name, isTest);
-  const { folder } = parse(name);
-  const covers = (listed: string, target: string): boolean =>
-    listed.endsWith('/**') ? target.startsWith(listed.slice(0, -2)) : listed === target;
-  const files = Object.keys(walls).map((row) => {
-    const isOwn = isTest ? parse(row).folder === folder : row === name;
-    return { target: sampleOf(row), may: isOwn || list.some((each) => each === row || covers(each, sampleOf(row))) };
-  });
-  const single = list.filter(isFile).map(sampleOf);
-  const texts = [...files, ...single.map((target) => ({ target, may: true }))].map(({ target, may }) => {
-    const way = posix.relative(folder, target);
-    return { text: way.startsWith('.') ? way : `./${way}`, may };
-  });
-  const named = packages.map((each) => {
-    const text = each === 'node:*' ? 'node:os' : each;
-    const isListed = list.some((other) => text === other || text.startsWith(`${other}/`));
-    return { text, may: isListed || (text.startsWith('node:') && list.includes('node:*')) };
-  });
-  return [...texts, ...named];
-}
+test('a new folder needs a layer, and the walls name only paths that exist', () => {
+  expect(breachesIn({ 'src/new/a.ts': '' })).toEqual(['src/new/a.ts is in no layer']);
+  const names = [...layers, ...Object.entries(narrow).flat(), ...Object.values(libraries), ...withoutNode];
+  expect(names.flatMap(pathsOf).filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});
 
-/** The imports that the table allows and forbids to its rows and their tests. */
-const derived: Planted[] = rows.flatMap((name) =>
-  [false, true].flatMap((isTest) => {
-    if (isTest && name.endsWith('.ts')) return [];
-    const file = isTest ? sampleOf(name).replace(/\.ts$/, '.test.ts') : sampleOf(name);
-    const all = imported(name, isTest);
-    return [
-      wall(file, ...all.filter(({ may }) => !may).map(({ text }) => text)),
-      { ...wall(file, ...all.filter(({ may }) => may).map(({ text }) => text)), may: true },
-    ];
-  }),
-);
-
-const planted = [...promises, ...circles, ...derived];
-
-let folder: string;
-/** `rule file:line` for everything that was reported. */
-const reported = new Set<string>();
-/** All lines that are planted in a file. */
-const contents = new Map<string, string[]>();
-
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabring-walls-'));
-  for (const name of ['tests/repository/pure-core.grit', 'package.json', rulesFile])
-    cpSync(join(root, name), join(folder, name));
+test('the linter reports time, randomness and promises in the core, and files that import each other', () => {
+  const planted = [
+    ['src/core/clock.ts', 'export const now = () => Date.now();', 'noRestrictedGlobals'],
+    ['src/core/timer.ts', 'export const later = (f: () => void) => setTimeout(f, 1);', 'noRestrictedGlobals'],
+    ['src/core/promise.ts', 'export const none = Promise.resolve();', 'noRestrictedGlobals'],
+    ['src/core/dice.ts', 'export const dice = () => Math.random();', 'plugin'],
+    ['src/core/wait.ts', 'export const wait = async (f: () => unknown) => await f();', 'plugin'],
+    ['src/core/ring/one.ts', "export { two as one } from './two.ts';", 'noImportCycles'],
+    ['src/core/ring/two.ts', "export { one as two } from './one.ts';", 'noImportCycles'],
+    ['web/theme/one.ts', "import type { Two } from './two.ts';", 'noImportCycles'],
+    ['web/theme/two.ts', "import type { One } from './one.ts';", 'noImportCycles'],
+  ] as const;
+  const folder = mkdtempSync(join(tmpdir(), 'tabring-walls-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const name of ['tests/repository/pure-core.grit', 'package.json']) cpSync(join(root, name), join(folder, name));
   const config = JSON.parse(readFileSync(join(root, 'biome.json'), 'utf8'));
   writeFileSync(join(folder, 'biome.json'), JSON.stringify({ ...config, vcs: { enabled: false } }));
-  for (const { file, lines } of planted) contents.set(file, [...(contents.get(file) ?? []), ...lines]);
-  for (const [file, lines] of contents) {
+  for (const [file, line] of planted) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), `${lines.join('\n')}\n`);
+    writeFileSync(join(folder, file), `${line}\n`);
   }
   const biome = join(root, 'node_modules/@biomejs/biome/bin/biome');
   const parameters = [biome, 'lint', '--reporter=json', '--max-diagnostics=none', folder];
-  const { stdout } = spawnSync(process.execPath, parameters, { cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 28 });
-  for (const { category, severity, location } of JSON.parse(stdout).diagnostics) {
-    const file = [...contents.keys()].find((name) => location.path.endsWith(name));
-    if (severity === 'error') reported.add(`${category.split('/').at(-1)} ${file}:${location.start.line}`);
-  }
-}, 300_000);
-
-afterAll(() => rmSync(folder, { recursive: true }));
-
-/** The lines whose result differs from what was expected. */
-function wrong({ file, lines, rule, may = false }: Planted): string[] {
-  const lineOf = (line: string): number => (contents.get(file) ?? []).indexOf(line) + 1;
-  return lines.filter((line) => reported.has(`${rule} ${file}:${lineOf(line)}`) === may);
-}
-
-describe('the walls between the folders', () => {
-  it.each([...promises, ...circles])('$file: $rule, $lines', (each) => {
-    expect(wrong(each)).toEqual([]);
-  });
-
-  it.each(derived.filter(({ may }) => !may))('$file may not import more than its row says', (each) => {
-    expect(each.lines.length).toBeGreaterThan(10);
-    expect(wrong(each)).toEqual([]);
-  });
-
-  it.each(derived.filter(({ may }) => may))('$file may import what its row says', (each) => {
-    expect(wrong(each)).toEqual([]);
-  });
-});
-
-describe('the table of walls', () => {
-  it('is what the rules of the linter were made from; "npm run format" makes them', () => {
-    expect(readFileSync(join(root, rulesFile), 'utf8')).toBe(linterRules());
-  });
-
-  it('has a row for every folder, and no other', () => {
-    const inTree = (file: string): boolean =>
-      Object.keys(walls).some((name) => name.endsWith('/**') && file.startsWith(name.slice(0, -2)));
-    const folders = codeFolders.flatMap((name) =>
-      readdirSync(join(root, name), { recursive: true, encoding: 'utf8' })
-        .filter((file) => /\.(ts|mjs)$/.test(file))
-        .map((file) => posix.join(name, file)),
+  const { stdout } = spawnSync(process.execPath, parameters, { cwd: folder, encoding: 'utf8' });
+  const reports: { category: string; severity: string; location: { path: string } }[] = JSON.parse(stdout).diagnostics;
+  const isReported = (file: string, rule: string): boolean =>
+    reports.some(
+      ({ category, severity, location }) =>
+        severity === 'error' && category.endsWith(rule) && location.path.endsWith(file),
     );
-    const found = new Set(folders.filter((file) => !inTree(file)).map((file) => posix.dirname(file)));
-    expect(
-      Object.keys(walls)
-        .filter((name) => !/\.ts$|\*$/.test(name))
-        .sort(),
-    ).toEqual([...found].sort());
-  });
-
-  it('names files that there are', () => {
-    const files = [...new Set(rows.flatMap((name) => [name, ...listOf(name, true)]))].filter(
-      (name) => isFile(name) && !name.includes('*'),
-    );
-    const paths = files.flatMap((name) => parse(name).files.map((file) => `${parse(name).folder}/${file}`));
-    expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
-  });
+  expect(planted.filter(([file, , rule]) => !isReported(file, rule))).toEqual([]);
 });
