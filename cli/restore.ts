@@ -10,6 +10,7 @@ import { WorkerClient } from '../src/keeper/node/worker-client.ts';
 import { WorkerRestoring } from '../src/keeper/node/worker-restoring.ts';
 import { isSameRoom } from '../src/keeper/same-room.ts';
 import { backupDays } from '../src/keeper/sqlite/merge.ts';
+import { tombstoneFor, tombstonesOf } from '../src/keeper/tombstones.ts';
 import { counted, printable, reportFailure } from '../src/node/output.ts';
 import { backupArguments } from './backup-arguments.ts';
 import { workerHelp } from './keeper-argument.ts';
@@ -39,8 +40,14 @@ export async function run(args: readonly string[]): Promise<void> {
     }
   };
   const job = { backup, room, asked: copiesIn(backup, room), report };
+  const tombstones = new Set(await keeper.tombstones());
   const before = await (keeper instanceof WorkerClient ? toWorker(keeper, job) : toFolder(keeper, job));
-  const deleted = job.asked.filter(({ record }) => room === undefined && record && backup.wasDeleted(record));
+  const deleted = job.asked.filter(({ id, record }) => {
+    if (room !== undefined || record === undefined) return false;
+    const isBack = restored.has(id) && !before.has(id);
+    const wasDeletedHere = [tombstoneFor(record), ...tombstonesOf(record)].some((each) => tombstones.has(each));
+    return backup.wasDeleted(record) || (isBack && wasDeletedHere);
+  });
   for (const id of new Set(deleted.map((copy) => copy.id)))
     console.log(
       printable(

@@ -7,16 +7,24 @@
 
 import type { NodeView, Store, StoreOptions } from '../api/api.ts';
 import { KeepError, UnreachableError } from '../api/errors.ts';
+import type { KeeperAnswer } from '../api/ports.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { isChunk } from '../core/file-keys.ts';
 import { attachmentsOf } from '../store/internals.ts';
+import { keepersIn } from '../store/keeper/keep.ts';
+import { refusalError } from '../store/keeper/keeper-errors.ts';
 import { waitForPrefixes } from './loaded-prefixes.ts';
 import { openNode } from './open-node.ts';
+import { messageOf } from './output.ts';
 import type { Opening } from './read-arguments.ts';
+import { alarmText, isAlone, isRevoked, refusalIn } from './refusal.ts';
 
 /** In ms. A hand-over is given up when it has not advanced for this long. A request to another node takes less. */
 const stalledMs = 5000;
+
+const nobody =
+  'nobody is in this room now: open a tab of it, or keep a node there, and try again. If the server kept it, it may have been deleted';
 
 /** The stores that are open. */
 const open = new Set<Store<unknown>>();
@@ -39,19 +47,19 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
     closing ??= attachmentsOf(store)?.flushThen(end) ?? end();
     return closing;
   };
-  if (await isDeleted(store, wish)) {
+  const answer = await askKeeper(store, wish);
+  if (answer?.refusal === 'deleted') {
     await store.close();
     throw new KeepError('failed', 'this room was deleted on the server: use the invitation of another room');
   }
-  if (whenAlone === 'reject' && !store.view().links.some(({ state }) => state === 'open')) {
-    const isReplaced = store.view().alarms.some(({ code }) => code === 'link-replaced');
+  const view = store.view();
+  // A keeper that has accepted the room is about to join it.
+  const isAccepted = answer !== undefined && answer.refusal === undefined;
+  if (whenAlone === 'reject' && isAlone(view) && !isAccepted) {
     await store.close();
-    throw new UnreachableError(
-      isReplaced
-        ? 'the link of this room was replaced, and this is the old one: ask a member for the new link'
-        : 'nobody is in this room now: open a tab of it, or keep a node there, and try again. If the server kept it, it may have been deleted',
-    );
+    throw new UnreachableError(refusalIn(view) ?? (answer?.refusal ? refusalError(answer.refusal).message : nobody));
   }
+  if (isRevoked(view)) warn(`this store cannot read or change the room, since ${refusalIn(view)}`);
 
   if (open.size === 0) process.on('exit', warnOfOpenStores);
   open.add(store);
@@ -72,20 +80,20 @@ async function tokenOf(wish: KeepWish): Promise<string | undefined> {
 }
 
 /** A deleted room looks like a new one. The keeper tells them apart only when it is asked to keep the room. */
-async function isDeleted(store: Store<unknown>, wish: KeepWish): Promise<boolean> {
+async function askKeeper(store: Store<unknown>, wish: KeepWish): Promise<KeeperAnswer | undefined> {
   const keeper = attachmentsOf(store)?.files().keeper();
-  if (!wish || wish === 'auto' || keeper?.state !== 'offered') return false;
-  const answer = await tokenOf(wish)
+  if (!wish || wish === 'auto') return undefined;
+  if (keeper?.state !== 'offered') return keeper?.state === 'kept' ? {} : undefined;
+  return tokenOf(wish)
     .then((token) => keeper.ask(token?.trim()))
     .catch(() => undefined);
-  return answer?.refusal === 'deleted';
 }
 
 /** Resolves with the reason if the keeper has not taken the room. */
 const handToKeeper = (store: Store<unknown>, wish: KeepWish): Promise<string | undefined> =>
   tokenOf(wish)
     .then((token) => store.keep(token ? { token } : {}))
-    .then(() => undefined, String);
+    .then(() => undefined, messageOf);
 
 async function handOverAndClose(
   store: Store<unknown>,
@@ -100,17 +108,20 @@ async function handOverAndClose(
   const hasData = before.keys > 0 || [...(attachmentsOf(store)?.unsynced().keys() ?? [])].some(isChunk);
   const isIdleVisitor = before.self.visits && !hasData;
   // Without data, only nodes within reach need to hear that this member is gone.
-  const isUnmissed = !hasData && !before.links.some(({ state }) => state === 'open');
+  const isUnmissed = !hasData && isAlone(before);
   // The keeper of a new room may not have joined yet.
   const refusal = wish && hasData && !before.self.visits && (await handToKeeper(store, wish));
+  // Leaving may close the store, which then knows no cause.
+  const earlierCause = refusalIn(store.view()) ?? (refusal || causeOfLoss(store));
   const hasLeft = !isIdleVisitor && !isUnmissed && (await leaveWhileAdvancing(store));
+  const cause = earlierCause ?? causeOfLoss(store);
   await closeAtOnce();
 
   const after = store.view();
   // The last member leaves with its data.
   const isHandedOver = hasLeft && after.members.some(({ id, status }) => id !== after.self.id && status !== 'left');
   if (isHandedOver || after.keys === 0) return;
-  const message = lossOf('this store was closed', after) + (refusal ? ` (${refusal})` : '');
+  const message = lossOf('this store was closed', after, cause);
   if (whenAlone === 'reject') throw new UnreachableError(message);
   warn(message);
 }
@@ -136,12 +147,22 @@ function warnOfOpenStores(): void {
   for (const store of open) {
     const view = store.view();
     const hasCopies = view.members.some(({ id, status }) => id !== view.self.id && status === 'up');
-    if (view.hints.held > 0 || (view.keys > 0 && !hasCopies)) warn(lossOf('the process ends with an open store', view));
+    if (view.hints.held > 0 || (view.keys > 0 && !hasCopies))
+      warn(lossOf('the process ends with an open store', view, causeOfLoss(store)));
   }
 }
 
-const lossOf = (event: string, { keys }: NodeView): string =>
+function causeOfLoss(store: Store<unknown>): string | undefined {
+  const view = store.view();
+  const isDropped = keepersIn(view).length > 0 && attachmentsOf(store)?.files().keeper()?.state === 'offered';
+  const dropped = isDropped
+    ? 'the server no longer keeps this room: ask its operator whether it was deleted'
+    : undefined;
+  return refusalIn(view) ?? alarmText(view, 'keeper') ?? dropped;
+}
+
+const lossOf = (event: string, { keys }: NodeView, cause: string | undefined): string =>
   `${event}, and no other node has taken over the ${keys === 1 ? 'key' : `${keys} keys`} in its memory: writes that only this ` +
-  'node had are lost. Pass "folder" to openStore, or keep a tab or a kept node in the room';
+  `node had are lost. ${cause ? `Cause: ${cause}` : 'Pass "folder" to openStore, or keep a tab or a kept node in the room'}`;
 
 const warn = (message: string): void => console.warn(`tabring: ${message}.`);

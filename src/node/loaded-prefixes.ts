@@ -7,6 +7,7 @@ import { UnreachableError } from '../api/errors.ts';
 import type { PrefixChanges } from '../api/prefix-changes.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { attachmentsOf } from '../store/internals.ts';
+import { isAlone, isRevoked, refusalIn } from './refusal.ts';
 
 type Results<T> = AsyncIterator<PrefixChanges<T>>;
 
@@ -32,12 +33,18 @@ export function waitForPrefixes<T>(store: Store<T>, patienceMs: number): void {
     return !self.visits || (reached.length > 0 && (hasKeys || reached.length < present.length));
   }
 
+  /** A script that the server refuses meets nobody, so its room looks new. */
+  function isShutOut(): boolean {
+    const view = store.view();
+    return isRevoked(view) || (isAlone(view) && refusalIn(view) !== undefined);
+  }
+
   async function load(prefix: string, results: Results<T>): ReturnType<Results<T>['next']> {
     const changes: PrefixChanges<T>['changes'] = new Map();
     const giveUp = (): never => {
-      throw new UnreachableError(
-        `cannot load ${JSON.stringify(prefix)}: the nodes with the room's data do not answer. Check the server, and try again`,
-      );
+      const cause =
+        refusalIn(store.view()) ?? "the nodes with the room's data do not answer. Check the server, and try again";
+      throw new UnreachableError(`cannot load ${JSON.stringify(prefix)}: ${cause}`);
     };
     let deadline = Number.POSITIVE_INFINITY;
     for (;;) {
@@ -47,6 +54,7 @@ export function waitForPrefixes<T>(store: Store<T>, patienceMs: number): void {
       const { status } = next.value;
       for (const [key, change] of next.value.changes) changes.set(key, change);
       if (status === 'live' || (status === 'offline' && (loaded.has(prefix) || isAllInReach(changes.size > 0)))) {
+        if (!loaded.has(prefix) && isShutOut()) giveUp();
         loaded.add(prefix);
         return { done: false, value: { changes, status } };
       }

@@ -168,6 +168,29 @@ test('[HOST-32] a script with `keep` fills a new room, and does not take a delet
   await expect(open(true)).rejects.toThrow('deleted on the server');
 });
 
+test('[HOST-32] a script that must not be alone opens a new kept room, and its errors name their cause', async ({
+  skip,
+}) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  await fetch(`${server.url}/finn`, { method: 'PUT', body: '{"rooms":1}' });
+  const signaling = `${server.url}/sync/?user=finn`;
+  const open = (room: string) =>
+    openStore({ room, signaling, keep: true, whenAlone: 'reject', signalingTimeoutMs: 60_000 });
+  {
+    await using writer = await open('shed');
+    await (await openCollection(writer, 'list/')).set('tea', { done: false });
+  }
+  await expect(open('barn')).rejects.toThrow('as many kept rooms as it may');
+  const script = await open('shed');
+  const list = await openCollection(script, 'list/');
+  expect(list.get('tea')).toEqual({ done: false });
+  await fetch(`${server.url}/finn`, { method: 'DELETE' });
+  await expect.poll(() => openSync(script).snapshot().refusal, { timeout: 60_000 }).toBe('deleted');
+  await list.set('milk', { done: false });
+  await expect(script.close()).rejects.toThrow(/are lost.*deleted on the server/);
+}, 120_000);
+
 test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the report of 1.3.0', async ({ skip }) => {
   if (node === undefined) return skip(withoutNewerNode);
   const report = { pid: 1, at: Date.now(), hasEnded: true, jumpedAt: 7, rooms: {} };

@@ -67,3 +67,23 @@ test('[HOST-34] in a kept room, a member that lacks items does not stand in for 
   await within(openCollection(keeper, 'card/').then((cards) => cards.set('tea', {})));
   await expect(within(openCollection(script, 'card/'))).rejects.toThrow(UnreachableError);
 });
+
+test.each([
+  [{ 'link-replaced': 'replaced' }, 'ask a member for the new link'],
+  [{ signaling: 'log in again' }, 'log in again'],
+])('[HOST-34] a script that is refused with %o does not take its room for a new one', async (refusal, cause) => {
+  using _ = vi.spyOn(console, 'warn').mockReturnValue();
+  const { hub, a: tab } = await ring(1);
+  await within(tab.close());
+  let troubles = {};
+  const transport = Object.assign(hub.transport(), { troubles: () => troubles });
+  const script = await open(hub, undefined, { join: 'visit', ports: { ...optionsOn(hub).ports, transport } });
+  waitForPrefixes(script, 10_000);
+  expect((await within(openCollection(script, 'card/'))).snapshot().items.size).toBe(0);
+  troubles = refusal;
+  // A store reads its transport's troubles when a link changes.
+  await within((await open(hub, undefined, { join: 'visit' })).close());
+  await vi.advanceTimersByTimeAsync(2000);
+  await expect(within(openCollection(script, 'list/'))).rejects.toThrow(cause);
+  await expect(within(openFiles(script).list())).rejects.toThrow(UnreachableError);
+});

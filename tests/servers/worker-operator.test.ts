@@ -199,9 +199,12 @@ describe.skipIf(node === undefined)('against a Worker', () => {
     for (const host of [server, second]) await expect(keepKeys(host, place, [])).rejects.toThrow('was deleted');
     await using open = await openTab(server, place, { keep: true });
     await expect.poll(() => openSync(open).snapshot().refusal).toBe('deleted');
-    expect(await succeed(first, 'backup', before)).toContain('was deleted from its account');
+    // First only the keepers know of the deletion, and then the backup does too.
     for (const keeper of [folder, second])
       expect(await succeed(keeper, 'restore', before)).toContain('was once deleted');
+    expect(await succeed(second, 'restore', before)).not.toContain('was once deleted');
+    expect(await succeed(first, 'backup', before)).toContain('was deleted from its account');
+    expect(await succeed(second, 'restore', before)).toContain('was once deleted');
     await expect.poll(() => openSync(open).snapshot()).toMatchObject({ keeper: 'connected', refusal: undefined });
     for (const host of [server, second]) expect(await valuesIn(host, place)).toEqual(['tea']);
   });
