@@ -41,8 +41,7 @@ export interface WorkerdOptions {
   readonly prelude?: string;
 }
 
-const sourceOf = (entry: string): string =>
-  fileURLToPath(new URL(`../../signaling-server/${entry}/index.ts`, import.meta.url));
+const sourceOf = (entry: string): string => fileURLToPath(new URL(`../../${entry}/index.ts`, import.meta.url));
 const bundles = new Map<string, string>();
 
 /** Fails if the Worker imports a module of Node. */
@@ -242,7 +241,7 @@ export class Workerd {
   /** Replaces the Worker at once. The port and the storage stay. */
   async deploy(options: WorkerdOptions): Promise<void> {
     const [folder, classes] = [this.#folder, classesOf(options)];
-    const { main = sourceOf(options.hasKeeper ? 'cloudflare/keeper' : 'cloudflare') } = options;
+    const { main = sourceOf(options.hasKeeper ? 'src/keeper/cloudflare' : 'signaling-server/cloudflare') } = options;
     await this.kill();
     for (const binding of Object.keys(classes)) await mkdir(join(folder, binding), { recursive: true });
     await writeFile(join(folder, 'worker.js'), (options.prelude ?? '') + (await bundle(main, folder)));
