@@ -80,7 +80,8 @@ export class SentOnceChecker {
   }
 
   #sent(count: Count, { key, dot, size }: LongValue, message: Message): void {
-    if (key === undefined) return;
+    // The answer to a get has the values, whether the get is alone or in a page ([VER-14]).
+    if (key === undefined || message.type === 'fetched-page') return;
     const name = `${key} ${dotName(dot)}`;
     const peer = this.#nodes.get(count.to);
     const isRecent = clock.now - (peer?.committedAt(key) ?? 0) < NEWS_MS;
