@@ -19,9 +19,14 @@ import { LiveLink, type NewSession } from './live-link.ts';
 
 const nameOf = (room: string, { gate }: Callee): string => `${gate.self.id} ${room}`;
 
+export interface LinkEvents {
+  /** A parked link needs the node. The host opens it unless it is opening, or calls `closeParked` if it cannot. */
+  needed(): void;
+}
+
 export class RoomLinks {
   readonly #createKeyPair: () => KeyPair;
-  readonly #wake: (() => void) | undefined;
+  readonly #events: LinkEvents | undefined;
   readonly #live = new Set<LiveLink>();
   /** With their sessions. */
   readonly #parked = new Map<IncomingLink, string>();
@@ -29,10 +34,9 @@ export class RoomLinks {
   /** When a link has last become live, or has ended, by `performance.now()`. */
   changedAt = 0;
 
-  /** `wake`: a parked link needs the node. The host opens it unless it is opening, or calls `closeParked` if it cannot. */
-  constructor(natives: { readonly createKeyPair?: () => KeyPair }, wake?: () => void) {
+  constructor(natives: { readonly createKeyPair?: () => KeyPair }, events?: LinkEvents) {
     this.#createKeyPair = natives.createKeyPair ?? createKeyPair;
-    this.#wake = wake;
+    this.#events = events;
   }
 
   get live(): readonly LiveLink[] {
@@ -102,11 +106,11 @@ export class RoomLinks {
     this.#parked.set(socket, session);
     socket.park(session, {
       message: () => {
-        if (this.#parked.has(socket)) this.#wake?.();
+        if (this.#parked.has(socket)) this.#events?.needed();
       },
       closed: () => {
         // The other tabs must hear that this one has gone.
-        if (this.#parked.delete(socket) && this.hasParked) this.#wake?.();
+        if (this.#parked.delete(socket) && this.hasParked) this.#events?.needed();
       },
     });
   }

@@ -12,7 +12,7 @@ import type { SqlStorage } from '../sqlite/storage.ts';
 import { openStore } from '../store/open-store.ts';
 import { type HostNatives, keeperNatives } from './natives.ts';
 import type { RoomRecord } from './record.ts';
-import { RoomLinks } from './room-links.ts';
+import { type LinkEvents, RoomLinks } from './room-links.ts';
 
 /** A node needs an address of its signaling server. Its sockets ignore it. */
 const signaling = 'ws://keeper.invalid/';
@@ -43,9 +43,7 @@ export interface NodeHost {
   readonly idleMs?: number | undefined;
 }
 
-interface NodeEvents {
-  /** A parked link needs the node. */
-  needed(): void;
+interface NodeEvents extends LinkEvents {
   /** The node should sleep now: `links.suspend`, and then the opening's signal. */
   quiet(): void;
 }
@@ -77,7 +75,7 @@ export class RoomNode {
   constructor(host: NodeHost, events: NodeEvents) {
     this.#events = events;
     this.#host = host;
-    this.links = new RoomLinks(host.natives, events.needed);
+    this.links = new RoomLinks(host.natives, events);
   }
 
   /** A tab has joined the room or has asked for it, and its link may follow. */

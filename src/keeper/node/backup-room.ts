@@ -14,7 +14,7 @@ import { flushFile, move, writeWhole } from './durable.ts';
 import type { KeeperFolder } from './folder.ts';
 import { discard, moveTo, newReplacement, type Replacement } from './replacements.ts';
 import { damageOf, sizeOf, stampOf } from './sqlite/sqlite-check.ts';
-import { snapshot } from './sqlite/sqlite-snapshot.ts';
+import { snapshot } from './sqlite/sqlite-copy.ts';
 
 export interface Outcome {
   readonly isCopied: boolean;

@@ -26,7 +26,7 @@ import {
 import { RoomFiles } from './room-files.ts';
 import { RoomFinder } from './room-finder.ts';
 import { sizeOf } from './sqlite/sqlite-check.ts';
-import { snapshot } from './sqlite/sqlite-snapshot.ts';
+import { snapshot } from './sqlite/sqlite-copy.ts';
 
 /** How long a running server gets for the next room, in ms. */
 const patienceMs = 120_000;
