@@ -57,7 +57,7 @@ class Holders extends LitElement {
     const away = [...model.missing.tabs, ...(model.cut?.there.tabs ?? [])].map(({ id }) => id);
     const visitors = this.file ? [] : model.visitors.tabs.map(({ id }) => id);
     return html`<div data-testid="holders">
-      ${copies.holders.length > 0 ? line('Stored on', copies.holders) : html`<p class="nodes soft">No node that was asked has all of it.</p>`}
+      ${copies.holders.length > 0 ? line('Stored on', copies.holders) : html`<p class="nodes soft">No node that was asked has all of it. It may be deleted, or only on another device.</p>`}
       ${line(isGroup(keyName) ? 'In part on' : 'Out of date on', copies.behind)}
       ${line('Out of reach', away)}
       ${line(

@@ -65,7 +65,7 @@ class ItemEditor extends LitElement {
     try {
       await edit;
       this.#enter('reading');
-      announce(this, `The item was ${outcome}.`);
+      announce(this, `The item ${this.itemId} was ${outcome}.`);
     } catch (error) {
       this.problem = `Not ${outcome}. ${sentenceOf(String(Object(error).message))}`;
     }
