@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { objectDiskTests } from '../keeper/cloudflare/object-disk.contract.ts';
 import { damageTests } from '../keeper/node/sqlite/sqlite-damage.contract.ts';
 import { dayTests } from '../keeper/node/sqlite/sqlite-days.contract.ts';
 import type { Sqlite } from '../sqlite/sqlite.ts';
@@ -79,6 +80,7 @@ if (openSqlite === undefined) {
   describe('damaged and shared files', damageTests);
   describe('earlier days', dayTests);
   describe('inline values', inlineTests);
+  describe('a Durable Object', () => objectDiskTests(sqliteOfNode()));
 
   describe('SQLite', () => {
     const keysOf = async (path: string): Promise<string[]> => {

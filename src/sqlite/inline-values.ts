@@ -24,6 +24,9 @@ const keyBytes = 16_384;
 
 const mark = 'inline ';
 
+/** Has a row for each key that may have inline values. */
+export const inlineMarksSql = `select name from meta where name > '${mark}' and name < '${mark}~'`;
+
 function fieldsIn(row: unknown): { readonly inline?: InlineValues; readonly changed?: number } {
   try {
     return Object(JSON.parse(Object(row).entry ?? 'null'));
@@ -36,7 +39,7 @@ function fieldsIn(row: unknown): { readonly inline?: InlineValues; readonly chan
 export const inlineValuesIn = (row: unknown): InlineValues => fieldsIn(row).inline ?? {};
 
 function markedKeys(sqlite: Sqlite): string[] {
-  const rows = sqlite.prepare(`select name from meta where name > '${mark}' and name < '${mark}~'`).all();
+  const rows = sqlite.prepare(inlineMarksSql).all();
   return rows.map((row) => JSON.parse(Object(row).name.slice(mark.length)));
 }
 

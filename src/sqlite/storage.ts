@@ -208,7 +208,7 @@ export class SqlStorage implements StoragePort {
     this.#forget();
   }
 
-  /** Earlier builds do not read inline values, and an operator may deploy one again. */
+  /** Lets 1.3.0 open the closed room. A deployment ends a room without `close`, so its values then stay inline. */
   #moveInlineValues(): void {
     const connection = this.#connection;
     try {

@@ -8,6 +8,7 @@
 import { StorageFailure } from '../../api/ports.ts';
 import { lastUseIn } from '../../sqlite/arrivals.ts';
 import { beginDay } from '../../sqlite/days.ts';
+import { inlineMarksSql } from '../../sqlite/inline-values.ts';
 import { fileVersion, numberOf, type Sqlite, tables } from '../../sqlite/sqlite.ts';
 import { type Disk, SqlStorage } from '../../sqlite/storage.ts';
 import { messageOf } from '../message-of.ts';
@@ -26,6 +27,13 @@ const tablesSql = `
   create table if not exists listing (format int, json text);
   ${tables.map(([name, columns]) => `create table if not exists ${name} (${columns}) ${name === 'bytes' ? '' : 'without rowid'};`).join('')}
   create table if not exists aside (at int, key blob, dot text, bytes blob)`;
+
+/**
+ * The format of a room while it has inline values. 1.3.0 would erase them, but refuses a higher format than its own ([EDGE-10]).
+ * The next whole number stays free for a format that this build must refuse.
+ */
+const inlineFormat = fileVersion + 0.5;
+const formatSql = `iif(exists (${inlineMarksSql}), ${inlineFormat}, ${fileVersion})`;
 
 /** Any member can cause values to be set aside, and each may be a last copy. So the room stays closed at this many times its space. */
 const asideMax = 3;
@@ -47,7 +55,7 @@ export class ObjectDisk implements RoomDisk {
       ? sqlite.rows<{ format: number; json: string }>('select * from listing')
       : [];
     if (row === undefined) return undefined;
-    if (row.format > fileVersion)
+    if (row.format > inlineFormat)
       throw new Error('a newer version of Tabring has written this room: deploy that one again');
     return new ObjectDisk(sqlite, JSON.parse(row.json));
   }
@@ -79,8 +87,7 @@ export class ObjectDisk implements RoomDisk {
 
   list(listing: StoredListing): void {
     this.#sqlite.exec(
-      'insert or replace into listing (rowid, format, json) values (1, ?, ?)',
-      fileVersion,
+      `insert or replace into listing (rowid, format, json) values (1, ${formatSql}, ?)`,
       JSON.stringify(listing),
     );
     this.#listing = listing;
@@ -94,7 +101,7 @@ export class ObjectDisk implements RoomDisk {
     if (record !== this.#listing.record) this.list({ ...this.#listing, record });
   }
 
-  storage(maxBytes: number, { dayRules }: StorageEvents): SqlStorage {
+  storage(maxBytes: number, { dayRules }: Pick<StorageEvents, 'dayRules'>): SqlStorage {
     const sqlite = this.#sqlite;
     const disk: Disk = {
       name: 'the database of this room',
@@ -102,7 +109,7 @@ export class ObjectDisk implements RoomDisk {
       connect: () => ({
         sqlite,
         statements: new Map(),
-        transact: (_, write) => sqlite.transact(write),
+        transact: (_, write) => this.change(true, write),
         close: () => undefined,
       }),
       afterTurn: (commit) => void setTimeout(commit),
@@ -119,7 +126,11 @@ export class ObjectDisk implements RoomDisk {
   }
 
   change<T>(_isChecked: boolean, work: (sqlite: Sqlite) => T): T {
-    return this.#sqlite.transact(() => work(this.#sqlite));
+    return this.#sqlite.transact(() => {
+      const result = work(this.#sqlite);
+      this.#sqlite.exec(`update listing set format = ${formatSql} where format != ${formatSql}`);
+      return result;
+    });
   }
 
   /** The object of the label merges twins, since each has an object of its own. */
