@@ -10,7 +10,7 @@ import { WorkerClient } from '../src/keeper/node/worker-client.ts';
 import { WorkerRestoring } from '../src/keeper/node/worker-restoring.ts';
 import { isSameRoom } from '../src/keeper/same-room.ts';
 import { backupDays } from '../src/keeper/sqlite/merge.ts';
-import { tombstoneFor, tombstonesOf } from '../src/keeper/tombstones.ts';
+import { possibleTombstonesOf, tombstoneFor, tombstonesOf } from '../src/keeper/tombstones.ts';
 import { counted, printable, reportFailure } from '../src/node/output.ts';
 import { backupArguments } from './backup-arguments.ts';
 import { workerHelp } from './keeper-argument.ts';
@@ -86,12 +86,14 @@ async function toFolder(folder: KeeperFolder, { backup, room, asked, report }: J
   const before = new Set(folder.ids());
   for (let from = 0; from < chosen.length; from += roomsAtOnce)
     report(await restoreAll(restoring, chosen.slice(from, from + roomsAtOnce)));
+  folder.removeStaleTombstones();
   return before;
 }
 
 async function toWorker(worker: WorkerClient, { backup, room, asked, report }: Job): Promise<Set<string>> {
   const before = new Set((await worker.rooms()).map(({ id }) => id));
-  const tombstones = room === undefined ? backup.tombstones() : [];
+  const stale = new Set([...worker.records.values()].flatMap(possibleTombstonesOf));
+  const tombstones = room === undefined ? backup.tombstones().filter((each) => !stale.has(each)) : [];
   while (tombstones.length > 0) await worker.calls.addTombstones(tombstones.splice(0, tombstonesAtOnce));
   const restoring = new WorkerRestoring(worker);
   for (const copy of asked) {

@@ -7,6 +7,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { Workerd, type WorkerdOptions } from '../../e2e/support/workerd.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode } from '../../scripts/newer-node.mjs';
+import { ann, bob } from '../../signaling-server/pair.fixture.ts';
+import { TestClient } from '../../signaling-server/test-client.ts';
 import { openFiles } from '../../src/files/index.ts';
 import {
   createSealedSecret,
@@ -19,6 +21,8 @@ import {
   restoreRoom,
   revokeInvitation,
 } from '../../src/index.ts';
+import { nameAtServer } from '../../src/keeper/same-room.ts';
+import { addressOf } from '../../src/network/namespace.ts';
 import { Tabring } from './keeper.fixture.ts';
 import { keepKeys, openTab, type Place, valuesIn } from './kept-tabs.fixture.ts';
 
@@ -183,6 +187,22 @@ describe.skipIf(node === undefined)('against a Worker', () => {
     expect(await valuesIn(workerd, place)).toEqual(['tea']);
   });
 
+  test('[EDGE-20] a request to keep a room during its transfer does not take the keeper from its tabs', async () => {
+    const [workerd, room] = [await start(), 'kitchen'];
+    await keepKeys(workerd, { room }, ['tea']);
+    await workerd.restart();
+    const { id } = (await (await call(workerd, 'list', { after: '' })).json()).result[0];
+    expect((await call(workerd, `stage?id=${id}`, { format: 3, page: { rows: [], isLast: false } })).ok).toBe(true);
+    const name = nameAtServer({ app: '', room });
+    const { href } = addressOf({ signaling: workerd.url, room: name });
+    const withKeeper = { peers: expect.arrayContaining([expect.objectContaining({ takesSockets: true })]) };
+    const client = await TestClient.join(href, name, ann);
+    expect(await client.hear()).toMatchObject(withKeeper);
+    client.say({ type: 'keep', id: 1, app: '', room });
+    expect(await client.hear()).toMatchObject({ type: 'keep-answer', id: 1 });
+    expect(await (await TestClient.join(href, name, bob)).hear()).toMatchObject(withKeeper);
+  });
+
   test("[KEEP-60] an account's deleted room stays deleted on the next host, until it is restored", async () => {
     const first = await start({ main: fileURLToPath(new URL('worker-with-hook.fixture.ts', import.meta.url)) });
     const [place, folder, second] = [newRoom(), await newFolder(), await start()];
@@ -207,6 +227,11 @@ describe.skipIf(node === undefined)('against a Worker', () => {
     expect(await succeed(second, 'restore', before)).toContain('was once deleted');
     await expect.poll(() => openSync(open).snapshot()).toMatchObject({ keeper: 'connected', refusal: undefined });
     for (const host of [server, second]) expect(await valuesIn(host, place)).toEqual(['tea']);
+
+    // A tombstone that stayed, or came again, would refuse the room after it has expired.
+    await succeed(folder, 'restore', before);
+    expect(await readdir(join(folder, 'deleted'))).toEqual([]);
+    expect((await (await call(second, 'tombstones', '')).json()).result).toEqual([]);
   });
 
   test.each([

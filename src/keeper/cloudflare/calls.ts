@@ -75,6 +75,7 @@ export interface LedgerRow
 export interface LedgerCalls extends Pick<OperatorCalls, 'list' | 'tombstones' | 'addTombstones'> {
   /** Adds a restored room regardless of all limits, unless it has the id. Resolves with the label whose object finds the room. */
   enter(room: LedgerRow): Promise<string>;
+  removeTombstones(tombstones: readonly string[]): Promise<void>;
   admit(room: NewRoom): Promise<{ id: string } | { refusal: string }>;
   /** Resolves with whether the room belongs to the account now. */
   adopt(asked: { id: string; account: Account }): Promise<boolean>;

@@ -132,6 +132,7 @@ export class LabelRooms {
     const { answer, ...report } = await this.#objects.of('room', room.id).open(asked);
     if (this.get(room.id) !== room) return answer;
     const record = { ...report.record, usedAt: room.record.usedAt, keys: 0 };
+    // During a transfer, the JSON of a report may lack `node`. The known one then stays, so tabs keep trying to link.
     const row = { ...room, ...report, record, isSent: this.#host.isOwn(nameAtServer(record)) };
     if (textOf(row) !== textOf(room)) this.#store(row);
     return answer;

@@ -89,6 +89,11 @@ export class Ledger implements LedgerCalls {
     for (const hash of tombstones) this.#sqlite.exec('insert or ignore into tombstones values (?)', hash);
   }
 
+  async removeTombstones(tombstones: readonly string[]): Promise<void> {
+    if (!this.#sqlite.hasTable('tombstones')) return;
+    for (const hash of tombstones) this.#sqlite.exec('delete from tombstones where hash = ?', hash);
+  }
+
   async adopt({ id, account }: { id: string; account: Account }): Promise<boolean> {
     if (hasPlace(account, this.#kept()))
       this.#sqlite.exec('update rooms set owner = ? where id = ? and owner is null', account.owner, id);

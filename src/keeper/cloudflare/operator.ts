@@ -6,7 +6,7 @@ import * as v from '../../wire/validation/valibot.ts';
 import type { OperatorCalls } from '../operator-calls.ts';
 import { isRoomId, recordSchema } from '../record.ts';
 import { nameAtServer } from '../same-room.ts';
-import { tombstonesOf } from '../tombstones.ts';
+import { possibleTombstonesOf, tombstonesOf } from '../tombstones.ts';
 import { fingerprintOf } from './calls.ts';
 import { problemsOf } from './health.ts';
 import { logFailure, type Objects } from './objects.ts';
@@ -39,7 +39,9 @@ export function operatorOf(objects: Objects): OperatorCalls {
       if (!isRoomId(id) || !v.is(recordSchema, record)) throw new Error("the backup's record is damaged");
       const [{ app, room, owner, token, secret }, name] = [record, nameAtServer(record)];
       const row = { id, app, room, owner, token, fingerprint: fingerprintOf(name, secret), label: labelOf(name) };
-      await objects.of('label', await ledger.enter(row)).restore(backup);
+      const label = await ledger.enter(row);
+      await ledger.removeTombstones(possibleTombstonesOf(record));
+      await objects.of('label', label).restore(backup);
     },
 
     async forget(id) {

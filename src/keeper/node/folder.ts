@@ -23,7 +23,7 @@ import { parseJson } from '../../wire/validation/parse.ts';
 import * as v from '../../wire/validation/valibot.ts';
 import { isRoomId, type RoomRecord, recordSchema } from '../record.ts';
 import { derivedOf } from '../same-room.ts';
-import { isTombstone, tombstoneFor } from '../tombstones.ts';
+import { isTombstone, possibleTombstonesOf, tombstoneFor } from '../tombstones.ts';
 import { flushFolder, makeFolder, namesIn, writeWhole } from './durable.ts';
 import { handOver } from './hand-over.ts';
 
@@ -142,7 +142,7 @@ export class KeeperFolder {
     return namesIn(this.#deleted);
   }
 
-  /** Whether this room was deleted from its account. It may have been restored since. */
+  /** Whether this room was deleted from its account. A backup still says so after the room was restored. */
   wasDeleted(room: Pick<RoomRecord, 'app' | 'room' | 'secret'>): boolean {
     return existsSync(join(this.#deleted, tombstoneFor(room)));
   }
@@ -155,6 +155,17 @@ export class KeeperFolder {
     for (const each of added) writeFileSync(join(this.#deleted, each), '', { mode: 0o600 });
     flushFolder(this.#deleted);
     handOver(this, this.#deleted);
+  }
+
+  /** Removes the tombstones of rooms that exist. They would refuse such a room after it has expired. */
+  removeStaleTombstones(): void {
+    if (!existsSync(this.#deleted)) return;
+    for (const id of this.ids()) {
+      const record = this.record(id);
+      if (record === undefined || existsSync(join(this.#forget, id))) continue;
+      for (const each of possibleTombstonesOf(record)) rmSync(join(this.#deleted, each), { force: true });
+    }
+    flushFolder(this.#deleted);
   }
 
   askToForget(id: string): void {

@@ -71,6 +71,7 @@ export async function moveLabels(
     show(at, rooms.length);
     await moveRoom(from, to, paths);
   }
+  to.removeStaleTombstones();
 
   rmSync(notePath(from));
   handOver(to);
