@@ -5,7 +5,16 @@
  */
 import { type Doc, getItem, type ID, Item, type Transaction } from 'yjs';
 import { contains, type Extent, extentOf, unionOf } from './extent.ts';
-import { concurrentEdits, drop, firstRevivedClient, giveWay, keepReplaced, type Passage } from './passages.ts';
+import {
+  type Conflict,
+  conflictOf,
+  drop,
+  firstRevivedClient,
+  giveWay,
+  keepTexts,
+  type Passage,
+  reviveReplaced,
+} from './passages.ts';
 import type { UpdateLog } from './update-log.ts';
 
 export const restoresName = '$tabring.restores';
@@ -86,25 +95,33 @@ function deletedBesides(logs: readonly UpdateLog[], restores: readonly number[])
   return ({ client, clock }) => others.some((extent) => contains(extent, { [`-${client}`]: [[clock, clock + 1]] }));
 }
 
+function conflictsOf(doc: Doc, all: readonly Restore[]): Conflict[] {
+  const conflicts: Conflict[] = [];
+  for (const { client, after, passages } of [...all].sort((a, b) => a.after.length - b.after.length)) {
+    const later = all.filter((other) => other.after.includes(client)).map((other) => other.client);
+    // An edit that follows a concurrent restore is no edit of the replaced text.
+    const hasRival = after.length + 1 + later.length < all.length;
+    if (!hasRival)
+      conflicts.push(...passages.flatMap((passage) => conflictOf(doc, client, passage, later, conflicts) ?? []));
+  }
+  return conflicts;
+}
+
 /** Resolves the conflicts of restores in a document that has the updates of `logs`. Returns these changes, if there are any. */
 export function settleRestores(transaction: Transaction, logs: readonly UpdateLog[]): Extent | undefined {
   const { doc } = transaction;
   const all = restoresIn(doc);
   const losers = losersOf(doc, all);
-  const changes = all.flatMap(({ client, after, passages }) => {
-    for (const passage of passages) keepReplaced(transaction, passage);
-    if (losers.includes(client)) {
-      const isDeleted = deletedBesides(logs, losers);
-      const undone = passages.flatMap((passage) => giveWay(transaction, client, passage, isDeleted));
-      return [...undone, ...drop(transaction, copiesBy(doc, client))];
-    }
-    const later = all.filter((other) => other.after.includes(client)).map((other) => other.client);
-    // An edit that follows a concurrent restore is no edit of the replaced text.
-    const hasRival = after.length + 1 + later.length < all.length;
-    return (hasRival ? [] : passages).flatMap((passage) => {
-      const edits = concurrentEdits(doc, client, passage, later);
-      return edits.length > 0 ? giveWay(transaction, client, passage, deletedBesides(logs, [client]), edits) : [];
-    });
+  const changes = all.flatMap(({ client, passages }) => {
+    for (const passage of passages) keepTexts(transaction, client, passage);
+    if (!losers.includes(client)) return [];
+    const isDeleted = deletedBesides(logs, losers);
+    const isGone = (id: ID): boolean => losers.includes(id.client) || isDeleted(id);
+    const undone = passages.flatMap((passage) => reviveReplaced(transaction, passage, isGone));
+    return [...undone, ...drop(transaction, copiesBy(doc, client))];
   });
+  const conflicts = conflictsOf(doc, all);
+  for (const conflict of conflicts)
+    changes.push(...giveWay(transaction, conflict, conflicts, (client) => deletedBesides(logs, [client])));
   return changes.length > 0 ? unionOf(changes) : undefined;
 }

@@ -4,6 +4,7 @@
  *   left bound | the replaced text, deleted | a marker, deleted | the backup's text | right bound
  *
  * Yjs inserts text after all deleted items at a position. So each later edit builds on the marker, and any other edit is concurrent.
+ * A reader that drops the backup's text adds an *end marker* after it, so that later edits do not look like edits of that text.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import {
@@ -19,7 +20,7 @@ import {
   Item,
   type Transaction,
 } from 'yjs';
-import type { Extent } from './extent.ts';
+import { contains, type Extent, unionOf } from './extent.ts';
 
 type Run = [client: number, clock: number, text: string];
 
@@ -31,6 +32,8 @@ export interface Passage {
   readonly marker: number;
   readonly replaced: Run[];
   readonly restored: string;
+  /** By client, the last clock that the restore saw here. Such text is no concurrent edit, even if its deletion arrives late. */
+  readonly seen?: Record<number, number>;
 }
 
 /** In characters. It bounds the text that a note keeps, and the part of a restore that one edit undoes. */
@@ -60,8 +63,15 @@ export function replaceWholeWords(transaction: Transaction): Passage[] {
     for (const item of after) item.delete(transaction);
     const marker = insertAfter(transaction, last, new ContentDeleted(1));
     if (restored !== '') insertAfter(transaction, marker, new ContentString(restored));
-    return { left: left ? { ...left } : null, marker: marker.id.clock, replaced: runsOf(before), restored };
+    const seen = lastClocksOf(span.filter((item) => !isCopy(item) && item.id.client < firstRevivedClient));
+    return { left: left ? { ...left } : null, marker: marker.id.clock, replaced: runsOf(before), restored, seen };
   });
+}
+
+function lastClocksOf(items: readonly Item[]): Record<number, number> {
+  const clocks: Record<number, number> = {};
+  for (const { lastId } of items) clocks[lastId.client] = Math.max(clocks[lastId.client] ?? 0, lastId.clock);
+  return clocks;
 }
 
 /** Cuts a list at the spaces, formats and elements that the restore has left in place. */
@@ -111,9 +121,12 @@ function itemsOf(transaction: Transaction, [client, from, { length }]: Run): Ite
   return items;
 }
 
-/** A compaction that freed the replaced text would store its deletion again, which would look like a user's. */
-export function keepReplaced(transaction: Transaction, { replaced }: Passage): void {
-  for (const item of replaced.flatMap((run) => itemsOf(transaction, run))) item.keep = true;
+const restoredRun = (client: number, { marker, restored }: Passage): Run => [client, marker + 1, restored];
+
+/** A compaction that freed the passage's texts would store their deletion again, which would look like a user's. */
+export function keepTexts(transaction: Transaction, client: number, passage: Passage): void {
+  for (const run of [...passage.replaced, restoredRun(client, passage)])
+    for (const item of itemsOf(transaction, run)) item.keep = true;
 }
 
 const itemAt = ({ store }: Doc, id: ID | null): Item | undefined =>
@@ -122,52 +135,135 @@ const itemAt = ({ store }: Doc, id: ID | null): Item | undefined =>
 const isIn = ([client, clock, text]: Run, id: ID | null): boolean =>
   id?.client === client && id.clock >= clock && id.clock < clock + text.length;
 
-/** The text that users have typed into the passage without knowing of its restore `client`, or of the `later` ones. */
-export function concurrentEdits(doc: Doc, client: number, passage: Passage, later: readonly number[]): Item[] {
-  const marker = itemAt(doc, createID(client, passage.marker));
-  if (!(marker instanceof Item)) return [];
-  const unaware = new Set<Item>();
-  const end = itemAt(doc, marker.rightOrigin);
-  const start: Item | null = passage.left ? itemAt(doc, passage.left)?.right : Object(marker.parent)._start;
-  for (let item = start; item && item !== end; item = item.right) unaware.add(item);
-  const aware = new Set<Item | undefined>();
-  const isAware = ({ id, origin, rightOrigin }: Item): boolean =>
-    [client, ...later].includes(id.client) || aware.has(itemAt(doc, origin)) || aware.has(itemAt(doc, rightOrigin));
-  for (let size = -1; size < aware.size; ) {
-    size = aware.size;
-    for (const item of unaware) if (isAware(item) && unaware.delete(item)) aware.add(item);
-  }
-  const edits = [...unaware].filter((item) => !item.deleted && textOf(item) && item.id.client < firstRevivedClient);
-  // An edit of a still older text says nothing about several replaced words.
-  const touchesReplaced = ({ origin, rightOrigin }: Item): boolean =>
-    passage.replaced.some((run) => isIn(run, origin) || isIn(run, rightOrigin));
-  return !bound.test(passage.restored) || edits.some(touchesReplaced) ? edits : [];
+/** A passage that gives way. */
+export interface Conflict {
+  readonly client: number;
+  readonly passage: Passage;
+  /** The text that users have typed into the passage without knowing of its restore. */
+  readonly edits: readonly Item[];
+  /** The items that users have added to the restored text, including deleted ones. */
+  readonly followUps: readonly Item[];
+  /** The restored text and its follow-ups. */
+  readonly branch: Extent;
 }
 
-/**
- * Takes back the restore of one passage, and returns these changes. The replaced text returns, except for the characters that
- * `isDeleted` names, or that the authors of `edits` have never seen.
- */
+const isTyped = (item: Item): boolean => !item.deleted && textOf(item) !== '' && item.id.client < firstRevivedClient;
+
+/** The roots, and the items that build on them through other `items`. */
+function descendants(doc: Doc, items: readonly Item[], isRoot: (item: Item) => boolean): Item[] {
+  const found = new Set<Item | undefined>(items.filter(isRoot));
+  for (let size = 0; size < found.size; ) {
+    size = found.size;
+    for (const item of items)
+      if (found.has(itemAt(doc, item.origin)) || found.has(itemAt(doc, item.rightOrigin))) found.add(item);
+  }
+  return items.filter((item) => found.has(item));
+}
+
+/** `later`: the restores that follow the restore `client`. `earlier`: the conflicts of those before it. */
+export function conflictOf(
+  doc: Doc,
+  client: number,
+  passage: Passage,
+  later: readonly number[],
+  earlier: readonly Conflict[],
+): Conflict | undefined {
+  const marker = itemAt(doc, createID(client, passage.marker));
+  if (!(marker instanceof Item)) return undefined;
+  const [items, end] = [[] as Item[], itemAt(doc, marker.rightOrigin)];
+  const start: Item | null = passage.left ? itemAt(doc, passage.left)?.right : Object(marker.parent)._start;
+  for (let item = start; item && item !== end; item = item.right) items.push(item);
+  const aware = new Set(descendants(doc, items, ({ id }) => [client, ...later].includes(id.client)));
+  const isNew = ({ lastId }: Item): boolean => lastId.clock > (passage.seen?.[lastId.client] ?? -1);
+  const unaware = items.filter((item) => !aware.has(item) && isNew(item) && isTyped(item));
+  // An edit of a still older text says nothing about several replaced words, unless a restore has replaced that text.
+  const touchesReplaced = (edit: Item): boolean =>
+    passage.replaced.some((run) => isIn(run, edit.origin) || isIn(run, edit.rightOrigin)) ||
+    earlier.some(({ edits }) => edits.includes(edit));
+  const edits = !bound.test(passage.restored) || unaware.some(touchesReplaced) ? unaware : [];
+  const givesWay = edits.length > 0 || itemAt(doc, endMarkerId(client, passage));
+  if (!givesWay) return undefined;
+  const own = items.filter(({ id }) => id.client < firstRevivedClient && !later.includes(id.client));
+  const branch = descendants(doc, own, ({ lastId }) => isIn(restoredRun(client, passage), lastId));
+  const followUps = branch.filter(({ id }) => id.client !== client);
+  return { client, passage, edits, followUps, branch: unionOf(branch.map((item) => extentOfItem('+', item))) };
+}
+
+/** Whether a stored update deletes a character, leaving out the updates with insertions of this client. */
+type DeletedBesides = (client: number) => (id: ID) => boolean;
+
+/** Takes back the restore of one passage, and returns these changes. The replaced text returns as the authors of the edits have left it. */
 export function giveWay(
   transaction: Transaction,
-  client: number,
-  { marker, replaced, restored }: Passage,
+  conflict: Conflict,
+  all: readonly Conflict[],
+  deletedBesides: DeletedBesides,
+): Extent[] {
+  const { client, passage, edits } = conflict;
+  const characters = charactersIn(transaction, passage.replaced);
+  const unseen = new Map(edits.map((edit) => [edit, itemsBetweenOrigins(transaction.doc, edit)]));
+  const isDeleted = deletedBesides(client);
+  const revived = characters.flatMap((character) => {
+    const { old } = character;
+    // The text of an earlier restore that also gives way returns only for edits of that text.
+    const source = all.find(({ branch }) => contains(branch, extentOfItem('+', old)));
+    const wanting = edits.filter((edit) => !source || source.followUps.includes(edit));
+    const isGone = isDeleted(old.id) || wanting.some((edit) => unseen.get(edit)?.includes(old));
+    return wanting.length === 0 ? [] : revive(transaction, revivedId(old.id), character, isGone);
+  });
+  return [...revived, ...settleRestored(transaction, conflict, deletedBesides)];
+}
+
+/** Puts back the replaced text of a restore that has lost to another. */
+export const reviveReplaced = (
+  transaction: Transaction,
+  { replaced }: Passage,
   isDeleted: (id: ID) => boolean,
-  edits: readonly Item[] = [],
+): Extent[] =>
+  charactersIn(transaction, replaced).flatMap((character) =>
+    revive(transaction, revivedId(character.old.id), character, isDeleted(character.old.id)),
+  );
+
+/** Drops the restored text, unless a user has edited it. If that edit arrives after a reader has dropped the text, the text returns. */
+function settleRestored(
+  transaction: Transaction,
+  { client, passage, followUps }: Conflict,
+  deletedBesides: DeletedBesides,
 ): Extent[] {
   const { doc } = transaction;
-  const characters = replaced
-    .flatMap(charactersOf)
-    .flatMap((run) => itemsOf(transaction, run).map((old) => ({ old, text: run[2] })));
-  const unseen = new Set(edits.flatMap((edit) => itemsBetweenOrigins(doc, edit)));
-  const [added, surplus] = [[] as Item[], itemsOf(transaction, [client, marker + 1, restored])];
-  for (const { old, text } of characters) {
-    const id = revivedId(old.id);
-    if (!itemAt(doc, id)) added.push(revive(transaction, id, old, text));
-    if (unseen.has(old) || isDeleted(old.id)) surplus.push(getItem(doc.store, id));
+  const characters = charactersIn(transaction, [restoredRun(client, passage)]);
+  const items = characters.map(({ old }) => old);
+  const [last, endId] = [items.at(-1), endMarkerId(client, passage)];
+  if (!last) return [];
+  // Words that are only added after the text leave it unedited.
+  const [first] = followUps.filter(isTyped).map(textOf);
+  const isTypedInto =
+    followUps.some(({ rightOrigin }) => isIn(restoredRun(client, passage), rightOrigin)) ||
+    (first !== undefined && first.search(bound) !== 0);
+  if (!itemAt(doc, endId)) {
+    if (isTypedInto || items.some(({ deleted }) => deleted)) return [];
+    const right = last.rightOrigin && getItemCleanStart(transaction, last.rightOrigin);
+    const end = new Item(endId, last, last.lastId, right, last.rightOrigin, last.parent, null, new ContentDeleted(1));
+    end.integrate(transaction, 0);
+    return [extentOfItem('+', end), extentOfItem('-', end), ...drop(transaction, items)];
   }
-  return [...added.map((item) => extentOfItem('+', item)), ...drop(transaction, surplus)];
+  const isDeleted = deletedBesides(endId.client);
+  const isEdited = isTypedInto || items.some(({ id }) => isDeleted(id));
+  return characters.flatMap((character) => {
+    const id = revivedId(character.old.id, 'edited');
+    return isEdited || itemAt(doc, id)
+      ? revive(transaction, id, character, !isEdited || isDeleted(character.old.id))
+      : [];
+  });
 }
+
+interface Character {
+  readonly old: Item;
+  readonly text: string;
+}
+
+const charactersIn = (transaction: Transaction, runs: readonly Run[]): Character[] =>
+  runs.flatMap(charactersOf).flatMap((run) => itemsOf(transaction, run).map((old) => ({ old, text: run[2] })));
 
 const charactersOf = ([client, clock, text]: Run): Run[] =>
   Array.from(text.matchAll(/./gsu), ({ 0: character, index }) => [client, clock + index, character]);
@@ -181,17 +277,23 @@ function itemsBetweenOrigins(doc: Doc, edit: Item): Item[] {
 }
 
 /** All readers give a character the same id, so Yjs takes it once. */
-function revivedId({ client, clock }: ID): ID {
-  const hash = sha256(new TextEncoder().encode(`${client} ${clock}`)).subarray(0, 5);
+function revivedId({ client, clock }: ID, reason = ''): ID {
+  const hash = sha256(new TextEncoder().encode(`${client} ${clock}${reason}`)).subarray(0, 5);
   return createID(firstRevivedClient + hash.reduce((sum, byte) => 256 * sum + byte), 0);
 }
 
+const endMarkerId = (client: number, { marker }: Passage): ID => revivedId(createID(client, marker));
+
 /** Yjs orders concurrent insertions by client, so the high client puts the copy directly before the deleted character. */
-function revive(transaction: Transaction, id: ID, old: Item, text: string): Item {
-  const left = old.origin && getItemCleanEnd(transaction, transaction.doc.store, old.origin);
-  const item = new Item(id, left, old.origin, old, old.id, old.parent, null, new ContentString(text));
-  item.integrate(transaction, 0);
-  return item;
+function revive(transaction: Transaction, id: ID, { old, text }: Character, isGone: boolean): Extent[] {
+  const [changes, { doc }] = [[] as Extent[], transaction];
+  if (!itemAt(doc, id)) {
+    const left = old.origin && getItemCleanEnd(transaction, doc.store, old.origin);
+    const item = new Item(id, left, old.origin, old, old.id, old.parent, null, new ContentString(text));
+    item.integrate(transaction, 0);
+    changes.push(extentOfItem('+', item));
+  }
+  return isGone ? [...changes, ...drop(transaction, [getItem(doc.store, id)])] : changes;
 }
 
 const extentOfItem = (sign: '+' | '-', { id, length }: Item): Extent => ({

@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { applyUpdateV2, type Doc, encodeStateAsUpdateV2, getState } from 'yjs';
 import type { DocumentComparison, DocumentValues } from '../store/extensions/document-tools.ts';
-import { noteRestore } from './concurrent-restores.ts';
+import { noteRestore, settleRestores } from './concurrent-restores.ts';
 import { excerptOf } from './excerpt.ts';
 import { extentOf, without } from './extent.ts';
 import { replaceWholeWords } from './passages.ts';
@@ -10,7 +10,7 @@ import { revert } from './revert.ts';
 import { isBlank, jsonOf, rootsOf, wordsOf } from './shown-content.ts';
 import { docOf, isWhole, logOf } from './stored-document.ts';
 
-/** Yjs gives no client so high a number. */
+/** Yjs gives no client so high a number. Restores are numbered from here, so Yjs puts their text after a concurrent word, and not inside it. */
 const trialClient = 2 ** 32;
 
 export function compareDocument(prefix: string, saved: DocumentValues, present: DocumentValues): DocumentComparison {
@@ -32,6 +32,7 @@ export function compareDocument(prefix: string, saved: DocumentValues, present: 
         const doc = Object.assign(docOf(log, savedLog), { clientID });
         // The backup may show characters that its reader has revived, and that no log has.
         applyUpdateV2(doc, encodeStateAsUpdateV2(backup));
+        doc.transact((transaction) => settleRestores(transaction, [log, savedLog]));
         // If the room only lacks updates, as after `deleteDocument`, the backup's own updates are enough.
         if (jsonOf(doc) !== content)
           doc.transact((transaction) => noteRestore(doc, revert(transaction, backup), replaceWholeWords(transaction)));
@@ -48,7 +49,7 @@ export function compareDocument(prefix: string, saved: DocumentValues, present: 
 /** A hash of the copies, as with a seed. So two devices that restore the same at once make the same changes, which Yjs takes once. */
 function clientFor(trial: Doc): number {
   const copies = excerptOf(trial, { [`+${trialClient}`]: [[0, getState(trial.store, trialClient)]] });
-  let client = new DataView(sha256(copies ?? new Uint8Array()).buffer).getUint32(0);
-  while (trial.store.clients.has(client)) client = (client + 1) % trialClient;
-  return client;
+  let hash = new DataView(sha256(copies ?? new Uint8Array()).buffer).getUint32(0);
+  while (trial.store.clients.has(trialClient + hash)) hash = (hash + 1) % trialClient;
+  return trialClient + hash;
 }
