@@ -325,6 +325,17 @@ test('[BACK-7] two devices that restore the same apart get the text once, with t
   expect(room.text()).toBe('Take 2 mg on Friday.');
 });
 
+test('[BACK-7] successive restores that lose to a concurrent one leave none of their words', async () => {
+  const room = new Room();
+  const [one, two] = [room.edit(rewrite('Give 15')), room.edit(rewrite('Give 14'))];
+  const short = new Room().edit(rewrite('Stop'));
+  const other = new Room(room.edit(rewrite('Give 13')));
+  for (const backup of [one, two]) await room.restore(backup);
+  await other.restore(short);
+  await room.meet(other);
+  expect(room.text()).toBe('Stop');
+});
+
 test('[BACK-7] no copy goes that a user has edited', async () => {
   const room = new Room();
   const [one, two] = [room.edit((text) => text.insert(0, '(5 mg)')), room.edit(correct('5', '2'))];

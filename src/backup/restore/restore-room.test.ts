@@ -302,6 +302,31 @@ test('[BACK-10] open editors show an offline correction of a restored word, and 
   expect([`${ada.text}`, `${(await pageOf(a)).text}`]).toEqual(['Give 34 mg.', 'Give 34 mg.']);
 });
 
+test('[BACK-10] open editors keep both an online and an offline correction of a restored word', async () => {
+  const { hub, a, b } = await room(2);
+  const [ada] = [await pageOf(a), await pageOf(b)];
+  const replace = ({ text }: typeof ada, at: number, length: number, digits: string) => {
+    text.delete(at, length);
+    text.insert(at, digits);
+    return pass(2000);
+  };
+  await ada.write('Give 15 mg.');
+  const backup = await backupOf(ada);
+  await replace(ada, 6, 1, '3');
+  await close(b);
+  const offline = await pageOf(await device(new MemoryHub(), b.disk));
+  await replace(offline, 5, 1, '2');
+  await close(offline);
+  await restore(ada, backup);
+  await pass(2000);
+  await replace(ada, 6, 1, '6');
+  const ben = await pageOf(await device(hub, b.disk));
+  await pass(20_000);
+  expect([`${ada.text}`, `${ben.text}`]).toEqual(['Give 2316 mg.', 'Give 2316 mg.']);
+  await replace(ben, 5, 2, '');
+  expect([`${ada.text}`, `${(await pageOf(a)).text}`]).toEqual(['Give 16 mg.', 'Give 16 mg.']);
+});
+
 test('[BACK-8] the preview names each thing, and a chosen card brings its photo and nothing else', async () => {
   const ada = await alone();
   const [tea, rum] = await within(Promise.all([ada.files.put(photo(0.01)), ada.files.put(photo(0.02))]));
