@@ -72,7 +72,7 @@ const summary = (): string =>
   `${totals.seeds} runs, ${totals.failedSeeds.length} failed; ${Math.round(totals.processorMs / totals.seeds)} ms of processor time each`;
 
 function record(task: Task, { violations, counts, processorMs }: Outcome): void {
-  if (totals.seeds > 0 && totals.seeds % 50 === 0) console.log(summary());
+  if (totals.seeds > 0 && totals.seeds % 10 === 0) console.log(summary());
   totals.seeds += 1;
   totals.processorMs += Math.round(processorMs);
   for (const [what, count] of Object.entries(counts)) totals.counts[what] = (totals.counts[what] ?? 0) + count;
