@@ -6,6 +6,7 @@ import type { Store } from '../api/api.ts';
 import { UnreachableError } from '../api/errors.ts';
 import type { PrefixChanges } from '../api/prefix-changes.ts';
 import { withTimeout } from '../async/timeout.ts';
+import { keeperZone } from '../core/ring/kept.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { isAlone, isRevoked, refusalIn } from './refusal.ts';
 
@@ -25,12 +26,13 @@ export function waitForPrefixes<T>(store: Store<T>, patienceMs: number): void {
 
   /** Whether an incomplete result is the best that the room can give. A watch is also `offline` while a member is merely slow. */
   function isAllInReach(hasKeys: boolean): boolean {
-    if (wasKept || isKept()) return false;
-    const { self, members } = store.view();
+    const { self, members, waiting = false } = store.view();
     const present = members.filter(({ status }) => status !== 'left');
     const reached = present.filter(({ status }) => status === 'up' || status === 'hidden');
+    // If all members have only an invitation, no watch becomes live ([INV-3]).
+    if (wasKept || isKept()) return waiting && reached.some(({ zone }) => zone === keeperZone);
     // A script that has founded the room is a member itself.
-    return !self.visits || (reached.length > 0 && (hasKeys || reached.length < present.length));
+    return !self.visits || (reached.length > 0 && (hasKeys || waiting || reached.length < present.length));
   }
 
   /** A script that the server refuses meets nobody, so its room looks new. */

@@ -6,6 +6,7 @@ import { openFiles } from '../../src/files/index.ts';
 import { openCollection, UnreachableError } from '../../src/index.ts';
 import { waitForPrefixes } from '../../src/node/loaded-prefixes.ts';
 import { open, optionsOn, ring, within } from '../../src/store/store.fixture.ts';
+import { MemoryHub } from '../../src/testing/memory-transport.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';
 
 const items = new Map(Array.from({ length: 50 }, (_, at) => [`card ${at}`, { at }]));
@@ -44,6 +45,19 @@ test('[HOST-34] without a member in reach, only data that the script has loaded 
   await within(Promise.all(openings.map((opening) => expect(opening).rejects.toThrow(UnreachableError))));
   expect(await within(read())).toEqual(['offline', items]);
 });
+
+test.each([0, 1])(
+  '[HOST-34] [INV-3] a script opens the %i items of a tab that has only an invitation',
+  async (size) => {
+    const hub = new MemoryHub();
+    const cards = await within(openCollection(await open(hub, undefined, { invited: true }), 'card/'));
+    if (size > 0) await within(cards.set('tea', {}));
+    const script = await open(hub, undefined, { join: 'visit' });
+    waitForPrefixes(script, 10_000);
+    const { status, items } = (await within(openCollection(script, 'card/'))).snapshot();
+    expect([status, items.size]).toEqual(['offline', size]);
+  },
+);
 
 test('[HOST-34] an opening outlasts an outage that is shorter than its patience', async () => {
   const { script, read, members } = await scriptInRoom(Number.POSITIVE_INFINITY);
