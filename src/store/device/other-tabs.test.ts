@@ -28,3 +28,23 @@ test.each([
   await tabs.look();
   expect(orphans.peek).toHaveBeenCalledTimes(copies);
 });
+
+test.each([
+  { link: 'direct', reads: 0 },
+  { link: 'relayed', reads: 1 },
+  { link: 'missing', reads: 1 },
+])('[SYNC-5] a new tab reads the unsynced keys of a tab $reads times if its link is $link', async ({ link, reads }) => {
+  const deadlines = new Deadlines({ now: () => 0, wakeAt: vi.fn(), stop: vi.fn() });
+  const states = [{ key: 'photo', seen: [] }];
+  const orphans: Partial<Orphans> = {
+    all: async () => ['self', 'other'],
+    free: async () => [],
+    unsynced: async () => states,
+    isRunning: async () => true,
+  };
+  const reach = { isUsable: () => link !== 'missing', isUsableDirectly: () => link === 'direct', linked: () => [] };
+  const node = { env: { self: 'self', reach } } as unknown as RingNode;
+  const request = vi.fn();
+  await new OtherTabs({ deadlines, request, until: vi.fn() } as unknown as Driver, orphans as Orphans, node).check();
+  expect(request.mock.calls).toEqual(Array(reads).fill([{ kind: 'unsynced', states }]));
+});

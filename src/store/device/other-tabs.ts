@@ -111,7 +111,8 @@ export class OtherTabs {
     const { env } = this.#node;
     // To read the database of a tab at work would delay its writes.
     await this.#driver.until(() => running.every((node) => env.reach.isUsable(node)), wait.links);
-    for (const node of running) if (!env.reach.isUsable(node)) await this.#tellUnsynced(node);
+    // A relayed tab names its keys by way of the server, where they may wait behind an upload or get lost.
+    for (const node of running) if (!env.reach.isUsableDirectly(node)) await this.#tellUnsynced(node);
     await this.#driver.until(() => false, wait.keys);
   }
 
