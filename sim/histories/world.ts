@@ -173,6 +173,8 @@ export class World {
 
   #look(): void {
     const pages = [...this.#tabs.values()].flatMap((page) => (page?.isOpen ? page : []));
+    // A tab counts the edits of its device's other tabs, so the watchers must know of all edits first.
+    for (const { editedAt } of pages) this.onlooker.excuse(editedAt - clock.now);
     for (const page of pages) {
       for (const watcher of this.watchers) watcher.look(page);
       this.onlooker.look(page);
