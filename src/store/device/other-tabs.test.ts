@@ -48,3 +48,24 @@ test.each([
   await new OtherTabs({ deadlines, request, until: vi.fn() } as unknown as Driver, orphans as Orphans, node).check();
   expect(request.mock.calls).toEqual(Array(reads).fill([{ kind: 'unsynced', states }]));
 });
+
+test.each([
+  { key: 'held', copies: 1 },
+  { key: 'plain', copies: 0 },
+])('[ID-11] a linked, silent tab with an unsynced $key key is copied $copies times', async ({ key, copies }) => {
+  const deadlines = new Deadlines({ now: () => 0, wakeAt: vi.fn(), stop: vi.fn() });
+  const orphans: Partial<Orphans> = {
+    all: async () => ['self', 'other'],
+    free: async () => [],
+    unsynced: async () => [{ key, seen: [] }],
+    isRunning: async () => false,
+    peek: vi.fn().mockResolvedValue(undefined),
+  };
+  const reach = { isUsable: () => true, linked: () => ['other'] };
+  const holds = { covers: (each: string) => each === 'held' };
+  const node = { env: { self: 'self', reach, holds } } as unknown as RingNode;
+  const tabs = new OtherTabs({ deadlines, request: vi.fn() } as unknown as Driver, orphans as Orphans, node);
+  await tabs.look();
+  await tabs.look();
+  expect(orphans.peek).toHaveBeenCalledTimes(copies);
+});

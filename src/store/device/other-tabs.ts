@@ -177,7 +177,9 @@ export class OtherTabs {
     if (wasFrozen || !reach.isUsable(node)) return this.#copy(node);
     // The tab answers on its link, so it is overloaded, or of an earlier build, which may not name its unsynced keys.
     this.#running.add(node);
-    await this.#tellUnsynced(node);
+    const unsynced = await this.#tellUnsynced(node);
+    // It may also have frozen a moment ago, with edits that no other device can bring.
+    if (unsynced.some((key) => this.#node.env.holds.covers(key))) await this.#copyHeld(node);
   }
 
   /** A tab that has run beside this one until it closed may be reloading, and has passed on its writes to their owners, but not its uploads. */
