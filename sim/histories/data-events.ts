@@ -91,7 +91,16 @@ async function saveBackup({ ledger }: World, page: Page) {
   await page.tab.do(async () => {
     for await (const line of exportRoom(page.store)) lines.push(line);
   });
-  return { lines, items, photos, shown: new Set([...shown, ...page.shown]), texts: passages.map(({ edit }) => edit) };
+  // A tab may show a freed photo from its old chunks, while the restored ones are on an absent device. The export must say so.
+  const isLeftOut = ({ name, mayBeFreed }: Edit): boolean =>
+    mayBeFreed !== undefined && lines.some((line) => JSON.parse(line).error?.includes(`"${name}"`));
+  return {
+    lines,
+    items,
+    photos: photos.filter((photo) => !isLeftOut(photo)),
+    shown: new Set([...shown, ...page.shown]),
+    texts: passages.map(({ edit }) => edit),
+  };
 }
 
 type Backup = Awaited<ReturnType<typeof saveBackup>>;

@@ -418,3 +418,25 @@ test('[BACK-5] without Yjs, a wiped note is reported, and still comes back in a 
     expect(await restore(other, backup)).toMatchObject({ documents: { missing }, problems: [] });
   expect(`${other.text}`).toBe('Buy tea.');
 });
+
+test('[BLOB-8] an export names a file whose restore has not brought the chunks yet', async () => {
+  const page = await alone();
+  const file = await within(page.files.put(photo()));
+  const backup = await backupOf(page);
+  await within(page.files.delete(file));
+  await pass(5000);
+  const { key, value } = backup.map((line) => JSON.parse(line)).find((line) => line.value?.state === 'whole');
+  const chunks = value.chunks.map((chunk: object) => ({ ...chunk, context: '' }));
+  const manifest = new TextEncoder().encode(JSON.stringify({ ...value, chunks, restoredBy: 'absent' }));
+  await within(page.store.bytes.put(key, manifest));
+
+  const partial = exportRoom(page.store);
+  const lines = await all(partial);
+  expect(partial.failed).toBe(1);
+  expect(JSON.parse(lines.at(-1) ?? '').error).toContain('"receipt.jpg"');
+
+  await restore(page, backup);
+  const whole = exportRoom(page.store);
+  await all(whole);
+  expect(whole.failed).toBe(0);
+});
