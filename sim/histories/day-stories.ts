@@ -4,10 +4,12 @@ import { readFileSync } from 'node:fs';
 import { type FileReference, openFiles } from '../../src/files/index.ts';
 import { fetchDay, listDays, openCollection, pageLink, restoreRoom, revokeInvitation } from '../../src/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
+import { SeededRandom } from '../world/random.ts';
 import { type Page, roomName } from './page.ts';
 import { clock, sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
 import { kept, type Story } from './story.ts';
+import { undoMishap } from './undo.ts';
 import type { World } from './world.ts';
 
 const [cards, photoBytes] = [50, 300_000];
@@ -78,6 +80,10 @@ const afterWipe = (play: Parameters<typeof withDays>[0]): Story =>
   });
 
 export const dayStories: Readonly<Record<string, Story>> = {
+  '[DAY-1] a member undoes a restore that closely follows an edit': withDays((world) =>
+    undoMishap({ world, random: new SeededRandom(1) }, 1000),
+  ),
+
   '[DAY-4] on a slow line, a day comes with progress, and only a lacking photo travels': afterWipe(
     async (world, ada, ben) => {
       const down = 0.2;

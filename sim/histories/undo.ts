@@ -10,15 +10,16 @@ import { anyDevice, caughtUp } from './rescue-steps.ts';
 
 const minuteMs = 60_000;
 
-export async function undoMishap(scene: Scene): Promise<void> {
+/** With `restoreAfterMs`, the mishap is a restore that long after the last edit. Otherwise it is drawn. */
+export async function undoMishap(scene: Scene, restoreAfterMs?: number): Promise<void> {
   await scene.world.visit(anyDevice(scene), async (page) => {
     await caughtUp(page);
-    await page.tab.do(() => workAndUndo(scene, page));
+    await page.tab.do(() => workAndUndo(scene, page, restoreAfterMs));
   });
   await scene.world.pass(1);
 }
 
-async function workAndUndo({ world, random }: Scene, { store, tab }: Page): Promise<void> {
+async function workAndUndo({ world, random }: Scene, { store, tab }: Page, restoreAfterMs?: number): Promise<void> {
   const files = openFiles(store);
   const list = await openCollection<{ title: string; photo?: FileReference }>(store, 'undo/');
   const provider = new TabringProvider(store, 'undo', new Doc());
@@ -57,8 +58,8 @@ async function workAndUndo({ world, random }: Scene, { store, tab }: Page): Prom
   const lines: string[] = [];
   for await (const line of exportRoom(store)) lines.push(line);
   await work(2);
-  const isWipe = random.chance(0.5);
-  const pauseMs = isWipe ? minuteMs : oneOf(random, 1000, 15_000, minuteMs);
+  const isWipe = restoreAfterMs === undefined && random.chance(0.5);
+  const pauseMs = isWipe ? minuteMs : (restoreAfterMs ?? oneOf(random, 1000, 15_000, minuteMs));
   await settle(pauseMs);
   const [before, at] = [await shown(), world.server.program?.call(Date.now) ?? 0];
   world.log.note(`-- a member ${isWipe ? 'wipes' : 'restores by mistake'} after ${pauseMs} ms`);

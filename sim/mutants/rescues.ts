@@ -72,8 +72,7 @@ export const rescues: readonly Mutant[] = [
     file: '../keeper/room-days.ts',
     find: 'if (question.restores)',
     replace: 'if (false)',
-    seed: 71005,
-    inHistories: { check: 'undo', rescues: true },
+    inHistories: { check: 'undo', story: '[DAY-1] a member undoes a restore that closely follows an edit' },
   },
   {
     name: 'rescues: in a history, a restored backup replaces the room on the keeper',
