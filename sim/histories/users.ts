@@ -87,7 +87,15 @@ export class Users implements Watcher {
     const isForeign = (edit: Edit): boolean => edit.author !== device && !(server.hasKeeper && isSynced(edit));
     const deletesOf = (edit: Edit): Edit[] => (edit.kind === 'delete' ? [edit] : edit.replacedBy.flatMap(deletesOf));
     const held = ledger.heldBy(device, this.#invitedAt.get(device));
-    for (const edit of ledger.edits.filter((each) => each.kind === 'title' && isForeign(each)).flatMap(deletesOf)) {
+    // Nothing but the delete is left of the titles that this device has written in between.
+    const isDeletedHere = (edit: Edit): boolean =>
+      edit.author === device && deletesOf(edit).some((each) => held.includes(each));
+    const goneWith = ({ replacedBy }: Edit): Edit[] =>
+      replacedBy.flatMap((later) => [
+        ...(later.kind === 'delete' || isDeletedHere(later) ? [later] : []),
+        ...goneWith(later),
+      ]);
+    for (const edit of ledger.edits.filter((each) => each.kind === 'title' && isForeign(each)).flatMap(goneWith)) {
       if (!held.includes(edit) || !edit.holders.delete(device)) continue;
       if (!server.hasKeeper) edit.syncedAt = undefined;
       log.count('excused: a delete is set aside');
