@@ -55,6 +55,7 @@ const delivery = (): Plugin => ({
     const files = filesOfPage(dir).filter(({ url }) => url !== `./${serviceWorker}` && !url.startsWith('./written/'));
     const path = join(dir, serviceWorker);
     const code = await readFile(path, 'utf8');
+    if (code.startsWith('import')) this.error(`${serviceWorker} imports a chunk. Add its modules to ofServiceWorker.`);
     await writeFile(
       path,
       code.replaceAll('builtFiles', () => JSON.stringify(files)),
@@ -63,6 +64,8 @@ const delivery = (): Plugin => ({
 });
 
 const serviceWorker = 'service-worker.js';
+/** The service worker is a classic script, so its modules must be in no chunk of the page. */
+const ofServiceWorker = /workbox|service-worker|web.offline|wire.revision/;
 
 /** As `chrome123`. */
 const targets = Object.entries(oldestBrowsers).map(([name, version]) => name.toLowerCase() + version);
@@ -102,7 +105,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'lit', test: /node_modules.@?lit/ },
-            { name: 'page', tags: ['$initial'], test: (id) => !/workbox|service-worker|web.offline/.test(id) },
+            { name: 'page', tags: ['$initial'], test: (id) => !ofServiceWorker.test(id) },
           ],
         },
       },
