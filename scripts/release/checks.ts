@@ -1,4 +1,4 @@
-/** What a release must meet. Each check returns its problems, with what to do about them. */
+/** The requirements of a release. Each check returns its problems, with what to do about them. */
 
 export interface Candidate {
   readonly version: string;

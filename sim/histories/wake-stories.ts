@@ -1,4 +1,4 @@
-/** What a keeper's room reads when it wakes, and when it must not trust its summary. */
+/** When a keeper's room wakes, it reads only the keys that it needs, unless its summary is out of date. */
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import type { Page } from './page.ts';

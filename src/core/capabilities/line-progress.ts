@@ -1,4 +1,4 @@
-/** What the parts of a node may ask about its links' progress. `Lines` (line/lines.ts) answers. */
+/** The parts of a node use this to ask about its links' progress. `Lines` (line/lines.ts) answers. */
 import type { NodeId } from '../ids.ts';
 import type { VersionMetadata } from '../version/state.ts';
 

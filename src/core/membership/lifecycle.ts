@@ -21,7 +21,7 @@ import { type Fact, hasRoomFor, type MembershipHistory } from '../ring/history.t
 import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
 import type { Membership } from './membership.ts';
 
-/** What a visitor in a crowd hears from its gateways (crowd/gateways.ts). */
+/** In a crowd, a visitor gets these reports from its gateways (crowd/gateways.ts). */
 interface GatewayNews {
   takeCall(): boolean;
   loads(): readonly GatewayLoad[];

@@ -29,7 +29,7 @@ export function whyUnsynced(state: SyncState, cut: 'offline' | 'partial' | undef
 
 export interface FieldWrite {
   readonly value: unknown;
-  /** Who has written it, and when. */
+  /** The tab that wrote the value, and the time of the write. */
   readonly origin: string;
 }
 
