@@ -14,6 +14,9 @@ const { waitFor, waitUntil } = vi;
 vi.waitFor = (check, bound) => waitFor(check, patient(bound));
 vi.waitUntil = (check, bound) => waitUntil(check, patient(bound));
 
+// From version 21 on, Node.js reports the system's locale here, and the page formats numbers and times by it.
+if (globalThis.navigator) Object.defineProperty(navigator, 'languages', { value: ['en-US'], configurable: true });
+
 // The next file may run in the same process.
 afterAll(() => {
   Object.assign(vi, { waitFor, waitUntil });

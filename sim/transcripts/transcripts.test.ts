@@ -9,7 +9,7 @@ import { stories as visits } from './visits.ts';
 
 const stories = [...requests, ...repairs, ...ring, ...visits];
 const golden = join(import.meta.dirname, 'golden');
-const files = readdirSync(golden);
+const files = readdirSync(golden).filter((file) => file !== '.DS_Store');
 
 /** With -u, the tests write the files. Without it, a missing file is a failure. */
 const isRewrite = (): boolean => expect.getState().snapshotState.snapshotUpdateState === 'all';
