@@ -37,9 +37,9 @@ const joining = () =>
 const slow = {
   storage: () => html`<h1>${msg('Waiting for this browser’s storage…')}</h1>
     <p>${msg('The browser has not opened this tab’s database yet.')}</p>
-    <p class="soft">${msg('If this takes longer, close other tabs of this page or restart the browser.')}</p>`,
+    <p class="soft">${msg('If this continues, close other tabs of this page or restart the browser.')}</p>`,
   introducer: () => html`<h1>${msg('Waiting for the server…')}</h1>
-    <p>${msg('The server that introduces the tabs of a room to each other has not let this tab in yet. This page keeps trying.')}</p>
+    <p>${msg('The signaling server, which connects the tabs in a room, has not accepted this tab yet. This page keeps trying.')}</p>
     <p class="soft">${msg(html`Check that you are online. If you run Tabring yourself, see whether <span class="mono">npm start</span> is still running.`)}</p>`,
   ring: () => html`<h1>${msg('Waiting for the other tabs…')}</h1>
     <p>${msg('This tab is waiting for the list of tabs in this room, and for its own storage.')}</p>`,
@@ -324,7 +324,7 @@ export class App extends LitElement {
         this.arrival === 'coming'
           ? html`<h1>${msg('Loading this part of the page…')}</h1>`
           : html`<h1>${msg('This part of the page could not be loaded')}</h1>
-            <p>${msg('The server of this page did not answer.')}</p>
+            <p>${msg('The server did not respond.')}</p>
             <p class="soft">${msg('Check that it is running, then reload this page. Your cart is kept.')}</p>`
       }
     </section>`;
@@ -365,7 +365,7 @@ export class App extends LitElement {
         return html`<section class="card wait" role="alert" data-testid="killed">
           <h1>${msg('This tab was stopped')}</h1>
           <p>${isClassRoom(session.room) ? msg('The teacher is demonstrating a crash.') : msg('Another tab of this room is demonstrating a crash.')} ${msg('Your cart is safe, on this device and in the other tabs.')}</p>
-          <p class="soft">${msg(str`This tab starts again by itself after ${outageSeconds} s.`)}</p>
+          <p class="soft">${msg(str`This tab restarts automatically after ${outageSeconds} s.`)}</p>
           <button class="primary" @click=${() => this.#stores?.retry()}>${msg('Start it now')}</button>
         </section>`;
       case 'open':
@@ -426,9 +426,9 @@ const titleOf = (page: Exclude<Route['page'], 'home'>): string =>
 /** Opens no room, because the reader wanted another one. */
 const wrongAddress = ({ why }: Extract<Route, { page: 'wrong' }>) =>
   html`<main id="main" tabindex="-1"><section class="card wait" role="alert" data-testid="wrong-address">
-    <h1>${msg('This address leads nowhere')}</h1>
+    <h1>${msg('There is no page at this URL')}</h1>
     <p>${why}</p>
-    <p class="soft">${msg('Check the address, or ask for the link again: mail programs sometimes cut long links.')}</p>
+    <p class="soft">${msg('Check the URL or ask for the link again. Email apps sometimes truncate long links.')}</p>
     <a class="button primary" href="#/">${msg('Open a new room')}</a>
   </section></main>`;
 

@@ -7,46 +7,46 @@ import { UnsupportedError } from '../src/index.ts';
 import { shownLanguage } from './language.ts';
 
 const nextSteps = (): Readonly<Record<string, string>> => ({
-  OverloadedError: msg('Wait a moment, and try again.'),
+  OverloadedError: msg('Wait a moment and try again.'),
   QuorumError: msg(
     'Your change may still reach the other tabs. Open more tabs of this room, or end the split, and try again.',
   ),
   StorageError: msg(
-    'Free some space on this device, check that this page may store data, or reload the page. Then try again.',
+    'Free up space on this device, check that this page may store data, or reload the page. Then try again.',
   ),
   UnknownOutcomeError: msg('Check whether the change is there. If not, try again.'),
-  UnreachableError: msg('Try again when the other tabs are within reach.'),
+  UnreachableError: msg('Try again when the other tabs are reachable.'),
   SignalingError: msg('Fix the cause, then reload this page.'),
   ClosedError: msg('Reload this page to join again.'),
   KeyError: msg('Use another name.'),
   ValueTooLargeError: msg('Remove something first.'),
-  DecodeError: msg('Another program wrote this cart: use another cart, with another address.'),
-  SiblingsTooLargeError: msg('Open “Ring”, and keep one of the versions that it lists.'),
+  DecodeError: msg('Another program wrote this cart. Use a cart with a different URL.'),
+  SiblingsTooLargeError: msg('Open “Ring” and choose which version to keep.'),
   UnsupportedError: msg('Tabring runs in current versions of Chrome, Edge, Firefox and Safari.'),
-  OtherFileError: msg('Choose a file that “Save to a file” has made.'),
+  OtherFileError: msg('Choose a file created with “Save to a file”.'),
   MemberError: msg('That tab may have left already: check the list of tabs.'),
 });
 
 /** The sources of the translations. `sentence` is the store's English message. */
 const summaries = (sentence: string): Readonly<Record<string, string>> => ({
-  OtherFileError: msg('This is not the file of a room.'),
-  OverloadedError: msg('Too much is being asked at once.'),
-  QuorumError: msg('Too few tabs have saved it in time.'),
+  OtherFileError: msg('This file is not a room export.'),
+  OverloadedError: msg('Too many requests at once.'),
+  QuorumError: msg('Too few tabs saved it in time.'),
   StorageError: msg('This browser could not save it.'),
   UnreachableError: msg('Nothing was deleted: the tabs that may have it cannot be reached.'),
-  SignalingError: msg(str`The server does not let this tab in. The message in English: “${sentence}”`),
+  SignalingError: msg(str`The server denied this tab access. The message in English: “${sentence}”`),
   ClosedError: msg('This tab is no longer in the ring.'),
-  KeyError: msg('That cannot be a key.'),
+  KeyError: msg('That is not a valid key.'),
   ValueTooLargeError: msg('That is too large.'),
-  DecodeError: msg('What is stored there cannot be read.'),
+  DecodeError: msg('The stored value cannot be read.'),
   SiblingsTooLargeError: msg('There are too many versions to read them at once.'),
   UnsupportedError: msg('This browser lacks a feature.'),
-  MemberError: msg('This tab is no member of the ring.'),
+  MemberError: msg('This tab is not a member of the ring.'),
 });
 
 /** The store's own message in English; in another language, the summary for the error's name. */
 function whatHappened(name: string, message: string): string {
-  if (message === '') return msg('That did not work, and the page does not know why.');
+  if (message === '') return msg('Something went wrong for an unknown reason.');
   const sentence = sentenceOf(message);
   if (shownLanguage() === 'en') return sentence;
   const known = summaries(sentence);

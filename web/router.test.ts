@@ -55,22 +55,22 @@ describe('routes', () => {
   });
 
   test.each([
-    ['#/x', 'The address names no page.'],
-    ['#kitchen', 'The address names no page.'],
-    ['#/r', 'The address names no room.'],
-    ['#/r/', 'The address names no room.'],
+    ['#/x', 'The URL does not point to a page.'],
+    ['#kitchen', 'The URL does not point to a page.'],
+    ['#/r', 'The URL does not include a room.'],
+    ['#/r/', 'The URL does not include a room.'],
     ['#/r/calm/nowhere', 'A room has no page “nowhere”.'],
-    ['#/learn/walk/x', 'A lesson has no pages below it.'],
-    ['#/r/calm/ring/x', 'The ring has no pages below it.'],
-    ['#/r/calm/cart/main/x', 'The address has too much at its end.'],
-    [`#/r/calm/cart/main?s=${secret}`, 'The address has a secret, but names a room that needs none.'],
+    ['#/learn/walk/x', 'Lessons have no subpages.'],
+    ['#/r/calm/ring/x', 'The ring has no subpages.'],
+    ['#/r/calm/cart/main/x', 'The URL has extra parts at the end.'],
+    [`#/r/calm/cart/main?s=${secret}`, 'The URL includes a secret, but this room does not use one.'],
     [`#/r/~calm/cart/main?s=${secret.slice(1)}`, cutShort()],
     ['#/r/~calm/ring?s=', cutShort()],
     ['#/r/~calm/ca', cutShort()],
-    [`#/r/${'x'.repeat(129)}/cart/main`, 'The room’s name has 129 characters; at most 128 are possible.'],
+    [`#/r/${'x'.repeat(129)}/cart/main`, 'The room’s name has 129 characters; the maximum is 128.'],
     [
       `#/r/calm/cart/${'é'.repeat(600)}`,
-      'The cart’s name is too long. A key has at most 1024 bytes, and this one has 1205: shorten it.',
+      'The cart’s name is too long. Keys are limited to 1024 bytes, and this one is 1205. Shorten it.',
     ],
   ])('%j is wrong, opens no room, and says why', (hash, why) => {
     expect(parseRoute(hash)).toEqual({ page: 'wrong', hash, why });
@@ -78,8 +78,8 @@ describe('routes', () => {
 
   test('[KEY-1] a key that the store refuses has a reason', () => {
     expect(keyProblem('k'.repeat(1024))).toBeUndefined();
-    expect(keyProblem('k'.repeat(1025))).toContain('1025: shorten it');
-    expect(keyProblem('')).toContain('type one');
+    expect(keyProblem('k'.repeat(1025))).toContain('1025. Shorten it');
+    expect(keyProblem('')).toContain('Enter a key');
   });
 
   test('a broken escape is taken as it stands', () => {

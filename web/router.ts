@@ -82,16 +82,16 @@ export function parseRoute(link: string): Route {
   }
   if (kind === 'replay') return { page: 'replay', packed: decodeAll(segment) };
   if (kind === 'learn')
-    return below === undefined ? learnRoute(decode(segment), asked) : wrong(msg('A lesson has no pages below it.'));
-  if (kind !== 'r') return wrong(msg('The address names no page.'));
+    return below === undefined ? learnRoute(decode(segment), asked) : wrong(msg('Lessons have no subpages.'));
+  if (kind !== 'r') return wrong(msg('The URL does not point to a page.'));
   const { room, secret, wrong: problem } = roomIn(segment, query);
   if (problem !== undefined) return wrong(wordsFor(problem, room));
   const spelled = decode(segment);
   const isOther = !isClosed(room) && spelled !== room && nameIn(segment, decode) === spelled;
   const invited = { ...(secret !== undefined && { secret }), ...(isOther && { spelled }) };
-  if (more.some((part) => /[\p{L}\p{N}]/u.test(part))) return wrong(msg('The address has too much at its end.'));
+  if (more.some((part) => /[\p{L}\p{N}]/u.test(part))) return wrong(msg('The URL has extra parts at the end.'));
   if (page === 'ring') {
-    return rest === '' ? { ...ringRoute(room, asked), ...invited } : wrong(msg('The ring has no pages below it.'));
+    return rest === '' ? { ...ringRoute(room, asked), ...invited } : wrong(msg('The ring has no subpages.'));
   }
   if (page !== '' && page !== 'cart')
     return wrong(
@@ -111,16 +111,14 @@ export function parseRoute(link: string): Route {
 /** The reason if the secret, which is the end of the link, is incomplete. */
 export const cutShort = (): string =>
   msg(
-    'This link was cut short: part of the secret at its end is missing, and without the secret you cannot join the room. Ask a person in the room to press “Copy link” and to send you the link again.',
+    'This link was cut short: part of the secret at its end is missing, and without the secret you cannot join the room. Ask someone in the room to press “Copy link” and send you the link again.',
   );
 
 function wordsFor(wrong: WrongRoom, room: string): string {
-  if (wrong === 'nameless') return msg('The address names no room.');
-  if (wrong === 'long')
-    return msg(str`The room’s name has ${room.length} characters; at most ${longestRoom} are possible.`);
-  if (wrong === 'changed')
-    return msg('This link was changed on its way, perhaps to small letters. Ask for the link again.');
-  return wrong === 'cut' ? cutShort() : msg('The address has a secret, but names a room that needs none.');
+  if (wrong === 'nameless') return msg('The URL does not include a room.');
+  if (wrong === 'long') return msg(str`The room’s name has ${room.length} characters; the maximum is ${longestRoom}.`);
+  if (wrong === 'changed') return msg('This link was altered, perhaps converted to lowercase. Ask for the link again.');
+  return wrong === 'cut' ? cutShort() : msg('The URL includes a secret, but this room does not use one.');
 }
 
 /** Most links end with the main cart, and others may have added text after its name. */
@@ -156,10 +154,10 @@ function ringRoute(room: string, asked: URLSearchParams): RingRoute {
 
 /** Why the store refuses the key, and what to do; undefined if it takes the key. */
 export function keyProblem(key: string): string | undefined {
-  if (key === '') return msg('A key needs at least one character: type one.');
+  if (key === '') return msg('Enter a key of at least one character.');
   const bytes = new TextEncoder().encode(key).length;
   if (bytes <= longestKeyBytes) return undefined;
-  return msg(str`A key has at most ${longestKeyBytes} bytes, and this one has ${bytes}: shorten it.`);
+  return msg(str`Keys are limited to ${longestKeyBytes} bytes, and this one is ${bytes}. Shorten it.`);
 }
 
 export function formatRoute(route: Route): string {

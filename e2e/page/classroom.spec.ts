@@ -88,7 +88,7 @@ test('the teacher’s link works in another browser and after a reload, and one 
   await expect(bar(page)).toContainText('You are the teacher');
   await openDetails(page);
   await page.getByText('The two links').click();
-  const link = await page.getByLabel('For you alone').inputValue();
+  const link = await page.getByLabel('For you only').inputValue();
   const { page: other } = await cluster.openIn(await cluster.newContext(), { url: link.slice(0, -20) });
   await expect(other.getByText('The teacher’s link is damaged')).toBeVisible();
   await openDetails(other);

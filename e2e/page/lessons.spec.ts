@@ -46,7 +46,7 @@ test('the first lesson by keyboard, forwards and back; its question can be faile
   const turn = (node: string) => page.getByRole('checkbox', { name: node }).press('Space');
   for (const node of ['Ant', 'Dog', 'Elk']) await turn(node);
   await page.keyboard.press('Enter');
-  await expect(verdict).toContainText('Not Ant. Begin at the pin');
+  await expect(verdict).toContainText('Not Ant. Start at the pin');
   await turn('Ant');
   await page.getByRole('button', { name: /^Bee/ }).press('Enter');
   await expect(page.getByRole('checkbox', { name: 'Bee' })).toBeChecked();

@@ -177,7 +177,7 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { 
       [mine, 'Lemons'],
       [theirs, 'Honey'],
     ] as const) {
-      const heading = page.getByRole('heading', { name: `Version of ${await nameOf(editor)}` });
+      const heading = page.getByRole('heading', { name: `Version from ${await nameOf(editor)}` });
       const half = page.locator('.side').filter({ has: heading });
       await expect(half.getByRole('listitem')).toHaveText([`1 × ${own}`, '2 × Sourdough']);
     }

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
-import { heal } from '../support/tab.ts';
+import { heal, nameOf } from '../support/tab.ts';
 
 test('a link made after a reload plays a split and its merge in another browser; a cut or damaged link says which it is', async ({
   cluster,
@@ -28,6 +28,7 @@ test('a link made after a reload plays a split and its merge in another browser;
   await heal(page);
   await expect(page.getByTestId('line-eggs')).toBeVisible();
   await expect(page.getByTestId('replay-offer')).toBeInViewport();
+  const recorder = await nameOf(page);
   await page.getByRole('link', { name: 'Replay the split' }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('max', '4');
   const link = page.url();
@@ -42,7 +43,7 @@ test('a link made after a reload plays a split and its merge in another browser;
     ['The network is cut', ['Honey'], ['Honey']],
     ['adds Lemons', ['Honey', 'Lemons'], []],
     ['The network is back', ['Honey', 'Lemons'], ['Eggs', 'Honey']],
-    ['the changes of both', ['Eggs the other side', 'Honey', 'Lemons the side of'], []],
+    ['the changes from both', ['Eggs the other side', 'Honey', `Lemons ${recorder}’s side`], []],
   ] as const;
   for (const [sentence, ...sides] of steps) {
     await expect(reader.getByTestId('told')).toContainText(sentence);
@@ -58,5 +59,5 @@ test('a link made after a reload plays a split and its merge in another browser;
   await reader.goto(link.slice(0, -30));
   await expect(reader.getByRole('alert')).toContainText('The link was cut short');
   await reader.goto(link.slice(0, -30) + 'A'.repeat(30));
-  await expect(reader.getByRole('alert')).toContainText('The link was changed on its way');
+  await expect(reader.getByRole('alert')).toContainText('The link was altered');
 });

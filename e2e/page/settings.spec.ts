@@ -23,7 +23,7 @@ test('[CFG-1] settings of the ring are previewed, refused beside their field, an
   const field = (page: Page, name: string) => page.getByRole('spinbutton', { name, exact: true });
   const n = field(page, 'Copies of a key (N)');
   const w = field(page, 'A save waits for (W)');
-  const memory = field(page, 'Memory of deletions');
+  const memory = field(page, 'Deletion history');
   await expect(page.getByTestId('settings-version')).toHaveText('Unchanged since this ring was created.');
   await expect(n).toHaveValue('3');
 
@@ -41,13 +41,13 @@ test('[CFG-1] settings of the ring are previewed, refused beside their field, an
   await w.fill('3');
   await expect(page.getByTestId('effects')).toContainText('A save waits for 3 tabs: with 4 tabs, one may be away.');
   await memory.fill('20');
-  await page.getByRole('combobox', { name: 'Unit of Memory of deletions' }).selectOption('h');
+  await page.getByRole('combobox', { name: 'Unit of Deletion history' }).selectOption('h');
   await page.getByRole('button', { name: 'Apply' }).press('Enter');
 
   for (const { page } of tabs) {
     await expect(field(page, 'Copies of a key (N)')).toHaveValue('4');
     await expect(field(page, 'A save waits for (W)')).toHaveValue('3');
-    await expect(field(page, 'Memory of deletions')).toHaveValue('20');
+    await expect(field(page, 'Deletion history')).toHaveValue('20');
     await expect(page.getByTestId('settings-version')).toHaveText(/^Version \d+\.$/);
     await expect(page.getByTestId('settings-latest')).toContainText('Copies of a key (N) 3 → 4');
     await expect(page.getByTestId('settings-bar')).toHaveCount(0);

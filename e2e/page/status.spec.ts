@@ -151,11 +151,11 @@ test('a paused tab says so in one place, and does not invite the user to go on',
   const { page } = await cluster.openShopWith(1);
   await cluster.agreed();
   await page.evaluate(() => tabring.faults.cut(tabring.view().members.map(({ id }) => id)));
-  await expect(page.getByTestId('moment')).toContainText('You can go on shopping');
+  await expect(page.getByTestId('moment')).toContainText('You can keep shopping');
   await page.evaluate(() => tabring.faults.pause(60_000));
   await expect(health(page)).toHaveText('This tab is paused');
   await expect(page.getByText('Another tab has paused this one')).toHaveCount(1);
-  await expect(page.getByText('You can go on shopping')).toHaveCount(0);
+  await expect(page.getByText('You can keep shopping')).toHaveCount(0);
 });
 
 test('[MEM-3] a one-way link, a silent tab and a closed tab each have their own word, and none is green', async ({
@@ -193,7 +193,7 @@ test('[MEM-3] of three tabs, only the killed one is out of reach, and a one-way 
   await here.page.evaluate((id) => tabring.faults.cut([id], { direction: 'send' }), other.id);
   await expect(facts(here.page)).toContainText(`${theirs} does not receive what this tab sends`);
   // The third tab reaches both, and tells them so when they ask.
-  await expect(health(other.page)).toContainText(`no answer from ${mine} just now`);
+  await expect(health(other.page)).toContainText(`no answer from ${mine} right now`);
   await here.page.evaluate(() => tabring.faults.heal());
   for (const { page } of [here, other]) await expect(health(page)).toHaveAttribute('data-level', 'good');
 
@@ -280,7 +280,7 @@ test('[KEY-1] wrong addresses and keys that are too long are reported, and open 
     `#/r/kitchen/cart/${'x'.repeat(2000)}`,
   ]) {
     await page.goto(`${server.url}/${hash}`);
-    await expect(page.getByTestId('wrong-address')).toContainText('This address leads nowhere');
+    await expect(page.getByTestId('wrong-address')).toContainText('There is no page at this URL');
     expect(await page.evaluate(() => [location.hash, 'tabring' in globalThis])).toEqual([hash, false]);
   }
   expect(await problemsOf(page)).toEqual([]);
@@ -295,7 +295,7 @@ test('[KEY-1] wrong addresses and keys that are too long are reported, and open 
   const field = tab.page.getByRole('textbox', { name: 'Any key, stored or not' });
   await field.fill('k'.repeat(1030));
   await field.press('Enter');
-  const problem = 'A key has at most 1024 bytes, and this one has 1030: shorten it.';
+  const problem = 'Keys are limited to 1024 bytes, and this one is 1030. Shorten it.';
   await expect(field).toHaveAccessibleDescription(problem);
   await expect(field).toBeFocused();
   await expect(tab.page.getByRole('status').filter({ hasText: problem })).toHaveCount(1);

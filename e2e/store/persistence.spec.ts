@@ -42,7 +42,7 @@ test('[STO-5] the page asks the browser to keep what it stores when somebody pre
   await expect(panel.getByRole('button')).toHaveCount(0);
   await tab.put('cart/main', 'something');
   await panel.getByRole('button', { name: 'Ask the browser to keep it' }).click();
-  await expect(panel).toContainText('has not agreed');
+  await expect(panel).toContainText('declined');
   expect(await codesOf(tab)).toEqual(['storage-evictable']);
 
   const session = await page.context().newCDPSession(page);
@@ -119,7 +119,7 @@ test('[STO-6] [ID-1] site data deleted under two open tabs of a profile: both sa
   await clear(nth(pair, 0).page, server.url);
   for (const tab of pair) {
     await cluster.until(async () => expect(await codesOf(tab)).toEqual(['storage-cleared']));
-    await expect(tab.page.getByTestId('alarm')).toContainText('The data of this tab was deleted');
+    await expect(tab.page.getByTestId('alarm')).toContainText('This tab’s data was deleted');
     await expectAllRead(tab);
   }
   await cluster.expectHeld(keys);

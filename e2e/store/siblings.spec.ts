@@ -99,11 +99,11 @@ test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press e
   await openDetails(first.page);
   await alarm.getByRole('link', { name: '"notes"' }).click();
   const versions = first.page.getByTestId('versions');
-  await expect(versions.getByText('25 versions, written apart')).toBeVisible();
+  await expect(versions.getByText('25 concurrent versions')).toBeVisible();
   const kept = (await first.get('notes')).values[6];
   await expect(versions.getByRole('listitem').nth(6)).toContainText(JSON.stringify(kept).replace(':', ': '));
   await versions.getByRole('button', { name: 'Keep version 7', exact: true }).click();
-  await expect(versions.getByText('written apart')).toBeHidden();
+  await expect(versions.getByText('concurrent')).toBeHidden();
   await expect(alarm).toHaveCount(0);
   for (const tab of [first, second]) expect((await tab.get('notes', { r: 2 })).values).toEqual([kept]);
 });
@@ -131,7 +131,7 @@ test('[VER-2] the ring shows two versions written apart as siblings, and one pre
   await cluster.heal();
   await cluster.agreed();
 
-  await expect(versions).toContainText('2 versions, written apart');
+  await expect(versions).toContainText('2 concurrent versions');
   const shown = versions.locator('li[data-dot]:not([data-replaced])');
   await expect(shown).toHaveCount(2);
   await expect(shown.filter({ hasText: '1 × pear' })).toHaveCount(1);

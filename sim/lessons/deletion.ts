@@ -14,10 +14,9 @@ export const deletion: Lesson = {
   setup: { times: { reapMemory: 20_000, day: 10_000, alive: 1000 } },
   question: {
     text: 'Suppose a pear is in the cart, Bee and Elk are closed, and we delete the pear. Whose disk still has it?',
-    wrong: 'A tab that hears of the delete drops the pear, and some tabs never had it.',
+    wrong: 'A tab that learns of the delete drops the pear, and some tabs never had it.',
     missing: 'A tab that is away still has the pear on disk.',
-    right:
-      'Bee was away, and has not heard of it. When it is back, the other tabs tell it, and the pear is gone there, too.',
+    right: 'Bee was away and missed the delete. When it returns, the other tabs tell it, and it drops the pear too.',
     happens({ cluster, cast: { a, b, e } }) {
       const pear = cluster.put(a, 'cart', 'pear', { ...cluster.get(a, 'cart'), w: 3 });
       cluster.wait(20);
@@ -31,24 +30,24 @@ export const deletion: Lesson = {
   tell({ cluster, cast: { a, b, c, d }, step }) {
     const apple = cluster.put(a, 'cart', 'apple', { w: 3 });
     cluster.wait(20);
-    step('An apple is in the cart, on three disks. Its name is Ant:1.');
+    step('An apple is in the cart, on three disks. Its ID is Ant:1.');
     cluster.world.stop(c, 'close');
     cluster.wait(1000);
     step('Cat is closed. The apple is still on its disk.');
     cluster.put(a, 'cart', undefined, apple);
     cluster.wait(20);
-    step('We delete the apple. Ant and Bee drop it, and remember its name: they have seen Ant:1.');
+    step('We delete the apple. Ant and Bee drop it but remember its ID: they have seen Ant:1.');
     cluster.wait(3000);
     cluster.world.start(c);
     cluster.wait(50);
-    step('Cat comes back, and has the apple. If the others had forgotten its name, it would be new to them.');
+    step('Cat comes back with the apple. If the others had forgotten its ID, it would look new to them.');
     cluster.wait(1000);
-    step('But they have seen Ant:1, and no longer have it. So it was deleted, and Cat drops it, too.');
+    step('But they have seen Ant:1 and no longer have it. So it was deleted, and Cat drops it, too.');
     cluster.get(d, 'cart');
     step('A tab that reads the cart is told: deleted.');
     cluster.until(() => [a, b, c].every((host) => !host.disk.entry('cart')), 'the end of the memory');
     step(
-      'Names take room, so they are forgotten in the end: here after seconds, normally after seven days of open tabs.',
+      'IDs take up space, so they are eventually forgotten: here after seconds, normally after seven days with tabs open.',
     );
   },
 };

@@ -4,7 +4,7 @@ import type { Lesson } from './recording.ts';
 export const hint: Lesson = {
   name: 'hint',
   title: 'What if an owner is away?',
-  about: 'Another tab holds its copy, and hands it over later.',
+  about: 'Another tab holds its copy and hands it over later.',
   rules: [
     { id: 'HINT-1', test: 'sim/scenarios/hints.test.ts' },
     { id: 'PUT-3', test: 'sim/scenarios/puts.test.ts' },
@@ -12,7 +12,7 @@ export const hint: Lesson = {
   question: {
     text: 'Suppose Ant and Bee are closed. We put a pear at Cat. Which tabs keep a copy for another one?',
     wrong: 'An open owner keeps its own copy, and a closed one gets nothing.',
-    missing: 'Two owners are away, and each has a stand-in of its own.',
+    missing: 'Two owners are away, and each has its own stand-in.',
     right: 'The next two tabs on the walk stand in, one for each owner that is away.',
     happens({ cluster, cast: { a, b, c } }) {
       const read = cluster.get(c, 'cart');
@@ -26,17 +26,17 @@ export const hint: Lesson = {
   tell({ cluster, cast: { a, b, c, d }, step }) {
     step('Ant, Bee and Cat own the cart. But people close tabs all the time.');
     cluster.world.stop(c, 'crash');
-    step('Cat is gone, without a word. The other tabs do not know yet.');
+    step('Cat is gone without warning. The other tabs do not know yet.');
     const put = cluster.begin(a, 'cart', 'apple', { w: 3 });
     cluster.wait(100);
-    step('We put an apple at Ant, and want three copies. The one for Cat is lost on the way.');
+    step('We put an apple at Ant and want three copies. The one for Cat is lost on the way.');
     cluster.outcome(put);
     step('Ant stops waiting. The next tab on the walk is Dog: it keeps the copy for Cat. That is called a hint.');
     cluster.until(() => [a, b, d].every((host) => cluster.status(host, c) === 'unreachable'), 'the verdicts');
     step('By now, all tabs have noticed that Cat is away. It stays an owner, because most tabs come back.');
     cluster.world.start(c);
     cluster.wait(50);
-    step('Cat is opened again, on its old disk. It knows nothing of the apple.');
+    step('Cat is opened again with its old data. It does not know about the apple.');
     cluster.wait(3000);
     step('Dog hands over the apple, and drops its own copy only when Cat has it on disk. Three owners, three copies.');
   },

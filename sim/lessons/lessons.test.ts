@@ -99,7 +99,7 @@ test('[RING-3] the walk: the nodes that are named as owners get the apple, the o
 });
 
 test('[RING-3] [MEM-7] order: the tabs that are skipped share a browser with an owner, or are new', () => {
-  const { walk = [] } = stepOf('order', 'on to Cat').key ?? {};
+  const { walk = [] } = stepOf('order', 'continues to Cat').key ?? {};
   expect(walk.slice(0, 4).map(({ node, role, reason = '' }) => [node, role, reason])).toEqual([
     ['Dog', 'primary', ''],
     ['Ant', 'skipped', 'same zone as stop 1'],
@@ -113,7 +113,7 @@ test('[RING-3] [MEM-7] order: the tabs that are skipped share a browser with an 
 });
 
 test('[PUT-3] [PUT-4] quorum: the receipts say on how many disks it is, and whether they are enough', () => {
-  const early = stepOf('quorum', 'sends copies');
+  const early = stepOf('quorum', 'sending copies');
   expect(held(early)).toEqual({ Ant: 'apple' });
   expect(early.messages.filter(({ arrivedAt = 0 }) => arrivedAt > early.at).map(({ to }) => to)).toEqual([
     'Bee',
@@ -152,8 +152,8 @@ test('[HINT-1] hint: the stand-in has the copy while the owner is away, and the 
 });
 
 test('[VER-2] siblings: both stay after the cut, and the merge replaces both', () => {
-  expect(held(stepOf('siblings', 'takes a pear'))).toMatchObject({ Ant: 'pear', Bee: 'apple' });
-  expect(held(stepOf('siblings', 'takes a plum'))).toMatchObject({ Ant: 'pear', Bee: 'plum' });
+  expect(held(stepOf('siblings', 'picks a pear'))).toMatchObject({ Ant: 'pear', Bee: 'apple' });
+  expect(held(stepOf('siblings', 'picks a plum'))).toMatchObject({ Ant: 'pear', Bee: 'plum' });
   const both = stepOf('siblings', 'as siblings');
   expect(held(both)).toEqual(onThree('pear | plum'));
   expect(endOf(both)[0]).toMatchObject({
@@ -168,11 +168,11 @@ test('[VER-2] siblings: both stay after the cut, and the merge replaces both', (
 });
 
 test('[DEL-1] [DEL-2] delete: the apple comes back with its node, and goes again; in the end it is forgotten', () => {
-  expect(held(stepOf('delete', 'remember its name'))).toEqual({ Ant: 'gone', Bee: 'gone', Cat: 'apple', Dog: 'gone' });
+  expect(held(stepOf('delete', 'remember its ID'))).toEqual({ Ant: 'gone', Bee: 'gone', Cat: 'apple', Dog: 'gone' });
   expect(held(stepOf('delete', 'Cat comes back')).Cat).toBe('apple');
   expect(held(stepOf('delete', 'So it was deleted'))).toEqual(onThree('gone'));
   expect(said(stepOf('delete', 'is told: deleted'))).toContain('Dog → client: deleted');
-  expect(held(stepOf('delete', 'forgotten in the end'))).toEqual({});
+  expect(held(stepOf('delete', 'eventually forgotten'))).toEqual({});
 });
 
 test('[AE-1] repair: the roots differ while something is missing, and only that is sent', () => {
@@ -182,7 +182,7 @@ test('[AE-1] repair: the roots differ while something is missing, and only that 
   expect(new Set(roots.map(([, root]) => root)).size).toBe(1);
   expect(held(stepOf('repair', 'clears its storage'))).toEqual({ Ant: 'apple', Bee: 'apple' });
   expect(new Set(rootsOf('They differ').map(([, root]) => root)).size).toBe(2);
-  expect(said(stepOf('repair', 'go down the tree'))).toContain('keys of 1 leaf?');
+  expect(said(stepOf('repair', 'down the tree'))).toContain('keys of 1 leaf?');
   expect(rootsOf('nothing else')).toEqual(roots);
   const { messages } = stepOf('repair', 'nothing else');
   expect(messages.filter(({ type }) => type === 'store')).toHaveLength(2);

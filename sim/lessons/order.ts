@@ -16,8 +16,8 @@ export const order: Lesson = {
     text: 'Your turn: Ant and Dog share a browser, and Elk is new. Which tabs keep the plum?',
     key: 'plum',
     wrong: 'Skip a tab if its browser already has a copy, and skip the new tab.',
-    missing: 'Each key has three copies: go on clockwise.',
-    right: 'Three copies in three browsers, and none of them is with the new tab.',
+    missing: 'Each key has three copies: continue clockwise.',
+    right: 'Three copies in three browsers, and none of them is on the new tab.',
     happens({ cluster, cast: { a } }) {
       cluster.put(a, 'plum', 'plum', { w: 3 });
       cluster.wait(20);
@@ -25,18 +25,18 @@ export const order: Lesson = {
     answer: (nodes) => holders(nodes, 'plum'),
   },
   tell({ cluster, cast: { a }, step }) {
-    step('Ant and Dog are tabs of one browser, Bee and Elk of another one. Elk has just joined.', { stops: -1 });
+    step('Ant and Dog share one browser, and Bee and Elk share another. Elk has just joined.', { stops: -1 });
     step('We look for the owners of the cart. The first tab on the walk is Dog: it keeps the first copy.', {
       stops: 1,
     });
     step('Next comes Ant. If a browser closes, all its tabs close, so the walk skips Ant for now.', {
       stops: 2,
     });
-    step('Next comes Elk. Many new tabs are soon closed again, so a tab comes last in its first ten minutes.', {
+    step('Next comes Elk. New tabs often close soon, so a tab comes last for its first ten minutes.', {
       stops: 3,
     });
     step('Bee keeps the second copy: it is in another browser, and it is not new.', { stops: 4 });
-    step('The walk goes on to Cat, in the third browser. It keeps the third copy.');
+    step('The walk continues to Cat, in the third browser. It keeps the third copy.');
     cluster.put(a, 'cart', 'apple', { w: 3 });
     cluster.wait(20);
     step('We put an apple into the cart. Whichever browser closes now, two copies are left.');

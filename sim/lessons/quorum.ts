@@ -15,7 +15,7 @@ export const quorum: Lesson = {
     text: 'Suppose the connection to Bee is slow. We put an apple at Ant. Which disks have it when the receipt comes?',
     wrong: 'Only owners of the cart get a copy, and Ant does not wait for the slowest of them.',
     missing: 'Two disks must have it: W = 2.',
-    right: 'The receipt came with the second disk. The copy for Bee was still on its way.',
+    right: 'The receipt arrived once two disks had it. The copy for Bee was still on its way.',
     happens({ cluster, cast: { a, b, d } }) {
       const read = cluster.get(d, 'cart');
       cluster.world.network.slow(a.id, b.id, 300);
@@ -27,10 +27,10 @@ export const quorum: Lesson = {
     step('Ant, Bee and Cat own the cart. A put counts as saved when two of the three have it on disk: W = 2.');
     const apple = cluster.begin(a, 'cart', 'apple');
     cluster.wait(4);
-    step('We put an apple into the cart at Ant. It writes to its own disk, and sends copies to Bee and Cat meanwhile.');
+    step('We put an apple into the cart at Ant. It writes to its own disk while sending copies to Bee and Cat.');
     const saved = cluster.outcome(apple);
     cluster.wait(8);
-    step('Ant and one more tab have it on disk: that is enough. We get a receipt, which names them.');
+    step('Ant and one more tab have it on disk: that is enough. We get a receipt that names them.');
     cluster.world.network.slow(a.id, c.id, 300);
     cluster.outcome(cluster.begin(a, 'cart', 'pear', saved.ok ? saved : {}));
     step(
@@ -39,10 +39,12 @@ export const quorum: Lesson = {
     cluster.wait(330);
     step('A moment later Cat has the pear, too. W says how long we wait, not how many copies there will be.');
     const pear = cluster.get(d, 'cart');
-    step('A get waits for two answers: R = 2. Two of three have the last put, so one of any two knows it.');
+    step(
+      'A get waits for two answers: R = 2. Two of the three have the latest put, so at least one answer includes it.',
+    );
     cluster.isolate(a);
     cluster.wait(5000);
-    step('Ant loses its connection. It can reach no other tab, so it cannot store anything on two disks.');
+    step('Ant loses its connection. It cannot reach any other tab, so it cannot store anything on two disks.');
     cluster.put(a, 'cart', 'plum', pear);
     step('We put a plum there. Ant still accepts it, and the receipt is honest: one disk, under quorum.');
     cluster.heal();

@@ -21,15 +21,15 @@ function write(cluster: Cluster, host: Host, list: string): void {
 export const visits: Lesson = {
   name: 'visits',
   title: 'What if the devices are never all online?',
-  about: 'Each device keeps the whole list, and passes it on to the next one that it meets.',
+  about: 'Each device keeps the whole list and passes it on to the next one it meets.',
   rules: [
     { id: 'HOLD-1', test: 'sim/scenarios/holds.test.ts' },
     { id: 'HOLD-3', test: 'sim/scenarios/holds.test.ts' },
   ],
   question: {
     text: 'Suppose Cat meets Bee. Later, Cat adds a plum while it is alone. Then Cat meets Elk. Which devices have the plum?',
-    wrong: 'That device has met no device that had the plum at that time.',
-    missing: 'A device keeps what it has written, and what it was given.',
+    wrong: 'That device has not met any device that already had the plum.',
+    missing: 'A device keeps both its own changes and those it receives.',
     right: 'Cat wrote it, and Elk got it from Cat. Bee met Cat too early, and gets the plum at a later meeting.',
     happens({ cluster, cast: { b, c, e } }) {
       visit(cluster, b, c);
@@ -45,20 +45,20 @@ export const visits: Lesson = {
     cluster.wait(3000);
     step('Five phones share a shopping list, and no server stores it. Each phone keeps the whole list, owner or not.');
     visit(cluster, a);
-    step('But a phone is open only for seconds, and seldom together with another one. Now only Ant is open.');
+    step('But a phone is open only for seconds, and rarely at the same time as another. Now only Ant is open.');
     write(cluster, a, 'apple');
-    step('Ant adds an apple. It is saved on this one device, and is not synced yet.');
+    step('Ant adds an apple. It is saved on this one device and is not synced yet.');
     visit(cluster, a, d);
     step('Dog opens while Ant is still there. They compare their lists, and Dog gets the apple.');
     visit(cluster, d);
     write(cluster, d, 'apple, pear');
     step('Ant closes. Dog is alone, but has the whole list on its own disk, and adds a pear.');
     visit(cluster, d, e);
-    step('Elk meets Dog, and gets the list. Neither is an owner: any device passes the list on.');
+    step('Elk meets Dog and gets the list. Neither is an owner: any device passes the list on.');
     visit(cluster, b, e);
     visit(cluster, b, c);
     step('Bee meets Elk, and then Cat meets Bee. Both have the apple now, although they have not met Ant.');
     visit(cluster, a, c);
-    step('Ant meets Cat, and gets the pear. All five have the same list, although they only met in pairs.');
+    step('Ant meets Cat and gets the pear. All five have the same list, although they only met in pairs.');
   },
 };

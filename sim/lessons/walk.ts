@@ -13,9 +13,9 @@ export const walk: Lesson = {
   question: {
     text: 'Your turn: which tabs keep honey?',
     key: 'honey',
-    wrong: 'Begin at the pin, and go clockwise. The first three tabs that you meet keep it.',
-    missing: 'Each key has three copies: go on clockwise.',
-    right: 'We put honey into the store, and these three have it. You can do what every tab does.',
+    wrong: 'Start at the pin and go clockwise. The first three tabs you reach store it.',
+    missing: 'Each key has three copies: continue clockwise.',
+    right: 'We put honey into the store, and these three have it. Every tab finds the owners this way.',
     happens({ cluster, cast: { a } }) {
       cluster.put(a, 'honey', 'honey', { w: 3 });
       cluster.wait(20);
@@ -23,11 +23,11 @@ export const walk: Lesson = {
     answer: (nodes) => holders(nodes, 'honey'),
   },
   tell({ cluster, cast: { e }, step }) {
-    step('Five open tabs are one store. Each keeps a part of the data, and none of them is in charge.', { stops: -1 });
+    step('Five open tabs form one store. Each keeps part of the data, and none of them is in charge.', { stops: -1 });
     step('They share a ring of 16 partitions. All five know which tab owns which, so none of them has to ask.', {
       stops: -1,
     });
-    step('Where is the cart? A hash turns its name into a place on the ring: the same place on every tab.', {
+    step('Where is the cart? A hash turns its name into a position on the ring: the same one on every tab.', {
       stops: 0,
     });
     step('From there we walk clockwise. The first partition is Ant’s, so Ant keeps the first copy.', { stops: 1 });
@@ -36,7 +36,7 @@ export const walk: Lesson = {
     cluster.begin(e, 'cart', 'apple', { w: 3 });
     cluster.wait(4);
     step(
-      'We put an apple into the cart at Elk, which is no owner. Elk does the same walk, and sends the apple to all three.',
+      'We put an apple into the cart at Elk, which is not an owner. Elk does the same walk and sends the apple to all three.',
     );
     cluster.wait(20);
     step('Ant, Bee and Cat have the apple on their disks. If one of them is lost, two are left.');

@@ -100,7 +100,7 @@ test('accounts keep their lists apart in one browser, lose no unsynced edit, and
       run(folder, node, '../node_modules/tabring/lib/cli/main.js', ...words, '--data', '.data/rooms');
     const [id = ''] = /\b[\da-f]{16}\b/.exec(await tabring('status', '--owner', 'ada')) ?? [];
     await tabring('forget', id);
-    await Promise.all([laptop.waitForEvent('load'), button(laptop, 'start anew').click()]);
+    await Promise.all([laptop.waitForEvent('load'), button(laptop, 'start over').click()]);
     await add(laptop, 'rice');
     await expectSaved(laptop, ['rice']);
   });

@@ -260,6 +260,6 @@ test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and
   await expect(page.getByRole('status')).toHaveText('Saved on this device');
 
   await choose(page, 'Remove from this device', 'Log out', 'Lose the changes');
-  await expect(page.locator('body')).toContainText('The room is removed from this device');
+  await expect(page.locator('body')).toContainText('The room was removed from this device');
   expect(complaints).toEqual([]);
 });

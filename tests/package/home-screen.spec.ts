@@ -174,7 +174,7 @@ test('[APP-4] [APP-5] [APP-9] the menu invites, saves a backup, and takes a past
       await press(page, 'Open the room');
     };
     for (const [text, answer] of [
-      ['', 'has no invitation'],
+      ['', 'No invitation found'],
       [link.slice(0, -5), 'cut short'],
       [link.replace(server.url, 'https://other.example'), 'is for other.example'],
     ] as const) {

@@ -108,7 +108,7 @@ test('[INSP-1] under a strict policy, the floating panel shows any value as text
     await expect.poll(() => cutLinksOf(one)).toBe(2);
     expect((await putText(one, markup, 'written offline')).acks).toEqual([one.id]);
     await button(page, 'Go online').click();
-    await expect(page.getByTestId('versions')).toContainText('2 versions, written apart');
+    await expect(page.getByTestId('versions')).toContainText('2 concurrent versions');
     await page.getByRole('listitem').filter({ hasText: 'written offline' }).getByRole('button').click();
     await expect(page.getByTestId('versions').getByRole('listitem')).toHaveText([/written offline/]);
   });
@@ -169,7 +169,7 @@ test('[INSP-4] among 10,000 keys, the list begins with the unsynced ones, and sa
   const summary = page.getByTestId('unsynced-keys');
   const rows = page.getByTestId('keys').getByRole('listitem');
   const devices = page.getByTestId('devices').getByRole('listitem');
-  await expect(summary).toHaveText('All changes of this device are also on another one.');
+  await expect(summary).toHaveText('All changes from this device are also on another one.');
   await expect(rows).toHaveCount(20);
   await expect(rows.first().locator('.node')).toHaveCount(2);
   await expect(devices).toHaveText([/this device/, /connected directly/]);

@@ -101,7 +101,7 @@ test('[BACK-6] [BACK-8] [BACK-9] [BLOB-16] one phone wipes a board and frees its
 
   await test.step('into this room', async () => {
     await openBackup(ada.page, Buffer.from('Dear all'));
-    await expect(ada.dialog).toContainText('is no backup', slow);
+    await expect(ada.dialog).toContainText('is not a backup', slow);
     await openBackup(ada.page, Buffer.concat([backup, Buffer.from('{"key":"<b>","error":"away"}')]));
     await expect(ada.dialog.getByRole('row')).toHaveText(['Missing', 'Items1', 'Files1', 'Texts1'], slow);
     expect(await misfitsOf(ada.page)).toEqual([]);
@@ -109,13 +109,13 @@ test('[BACK-6] [BACK-8] [BACK-9] [BLOB-16] one phone wipes a board and frees its
     await ada.dialog.getByLabel('Select all').uncheck();
     await ada.dialog.getByLabel(/tea missing · receipt\.jpg/).check();
     await press(ada.page, 'Bring back what is missing');
-    await expect(ada.dialog.getByRole('row')).toHaveText(['Brought back', 'Items1', 'Files1'], slow);
+    await expect(ada.dialog.getByRole('row')).toHaveText(['Restored', 'Items1', 'Files1'], slow);
     await expect(ada.page.locator('blockquote')).toBeEmpty();
     await openBackup(ada.page, backup.subarray(0, backup.indexOf('\n')));
     await expect(ada.dialog).toContainText('This backup is incomplete', slow);
     await openBackup(ada.page, Buffer.concat([backup, Buffer.from('{"key":"<b>","error":"away"}')]));
     await press(ada.page, 'Bring back what is missing');
-    await expect(ada.dialog).toContainText(/Only a part.*<b>: /s, slow);
+    await expect(ada.dialog).toContainText(/Only part.*<b>: /s, slow);
     await press(ada.page, 'Close');
     await ben.page.goto(link);
     await showNote(ben.page);
@@ -124,7 +124,7 @@ test('[BACK-6] [BACK-8] [BACK-9] [BLOB-16] one phone wipes a board and frees its
 
   await test.step('as a new room', async () => {
     await openBackup(ada.page, backup);
-    await expect(ada.dialog).toContainText('The room has everything', slow);
+    await expect(ada.dialog).toContainText('already in the room', slow);
     await Promise.all([ada.page.waitForEvent('load', slow), press(ada.page, 'Open as a new room')]);
     await showNote(ada.page);
     expect(ada.page.url()).not.toBe(link);
@@ -205,7 +205,7 @@ test('[DAY-6] one phone wipes a sealed board, another one gets yesterday back, a
       .click();
     await expect(dialog.getByRole('row')).toHaveText(['Missing', 'Items50', 'Files2', 'Texts1'], slow);
     await press(cleo, 'Bring back what is missing');
-    await expect(dialog).toContainText('The backup is restored.', slow);
+    await expect(dialog).toContainText('The backup was restored.', slow);
     await press(cleo, 'Close');
     await expectBoard(cleo, 50, 2);
   });

@@ -98,7 +98,7 @@ test('without a keeper, an invited tab waits for the owner, and to be alone is n
   for (const tab of [second, ann]) await ring.closeTab(tab);
 
   const ben = await visit(link);
-  await expect(noticeOf(ben)).toHaveText('Waiting for somebody who has this room.');
+  await expect(noticeOf(ben)).toHaveText('Waiting for another member to come online.');
   await add(ben, 'taxi');
   await expectBoard(ben, 'Saved on this device', ['taxi*']);
   await expect(cardsOf(ben.page)).not.toHaveClass('live');
@@ -153,7 +153,7 @@ test('after "Shut out a lost device", the old link says so, and its edits come a
   await expectBoard(ben, 'Saved on the server', ['hotel']);
   await ring.closeTab(ben);
   await choose(ann.page, 'Shut out a lost device', 'Shut them out');
-  await expect(ann.page.getByRole('dialog')).toContainText('The old invitation is void');
+  await expect(ann.page.getByRole('dialog')).toContainText('The old invitation no longer works');
   await expect(ann.page.getByRole('textbox', { name: 'Invitation' })).toHaveValue(
     await ann.page.evaluate(() => location.href),
   );
@@ -221,7 +221,7 @@ test('"Remove from this device" warns of unsynced edits, and leaves nothing in t
 
   await choose(ann.page, 'Remove from this device', 'Log out', 'Lose the changes');
   for (const { page } of [ann, second]) {
-    await expect(page.locator('body')).toContainText('The room is removed from this device');
+    await expect(page.locator('body')).toContainText('The room was removed from this device');
     await expect.poll(() => page.evaluate(storedTexts)).not.toMatch(traces);
   }
   await using _back = await startKeeper();

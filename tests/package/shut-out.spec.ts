@@ -43,7 +43,7 @@ test('[SEC-21] [SEC-22] [SEC-29] the menu shows an unknown outcome, and offers d
       };
     });
     await choose(ada.page, 'Shut out a lost device', 'Shut them out');
-    await expect(ada.dialog).toContainText('not known yet', slow);
+    await expect(ada.dialog).toContainText('may still have access', slow);
     const link = await ada.dialog.getByRole('textbox').inputValue();
     expect(await misfitsOf(ada.page)).toEqual([]);
     for (const name of ['Back', 'Remove from this device', 'Log out']) await press(ada.page, name);
@@ -59,7 +59,7 @@ test('[SEC-21] [SEC-22] [SEC-29] the menu shows an unknown outcome, and offers d
     const ada = await visit(served.url);
     const old = ada.page.url();
     await choose(ada.page, 'Shut out a lost device', 'Shut them out');
-    await expect(ada.dialog).toContainText('is void', slow);
+    await expect(ada.dialog).toContainText('no longer works', slow);
     await press(ada.page, 'Close');
     const [untold, cleo] = [await visit(old), await visit(old)];
     await add(cleo, 'rum');

@@ -13,10 +13,12 @@ import { type Deed, deedText } from './commands.ts';
 const problems = {
   key: () =>
     msg(
-      'The teacher’s key in this link is cut short or damaged, so this tab is a pupil’s. Open the whole teacher’s link.',
+      'The teacher’s key in this link is cut short or damaged, so this tab joined as a pupil. Open the full teacher’s link.',
     ),
   http: () =>
-    msg('This page came by plain http, so it cannot check the teacher’s commands and ignores them. Open it by https.'),
+    msg(
+      'This page was loaded over plain http, so it cannot verify the teacher’s commands and ignores them. Open it over https.',
+    ),
 };
 
 export class ClassBar extends LitElement {
@@ -119,8 +121,8 @@ export class ClassBar extends LitElement {
     return html`<a class="button" href=${invitationTo({ page: 'ring', room, key: this.keyName, large: true })}>${msg('Projector view')}</a>
       <details>
         <summary>${msg('The two links')}</summary>
-        ${field(msg('For pupils. “Copy link” and the address bar have this one.'), this.link)}
-        ${field(msg('For you alone. Save it: you need it if this tab is closed.'), `${this.link}&t=${key}`)}
+        ${field(msg('For pupils. “Copy link” and the address bar use this one.'), this.link)}
+        ${field(msg('For you only. Save it: you will need it if this tab closes.'), `${this.link}&t=${key}`)}
       </details>`;
   }
 }

@@ -124,7 +124,7 @@ class Frame extends LitElement {
   #content() {
     const { store, choice } = this;
     if (store === undefined || store === null) return notice(msg('Waiting for a store…'));
-    if (!isStore(store)) return notice(msg('This is no store. Set the property “store” to an open store.'));
+    if (!isStore(store)) return notice(msg('This is not a store. Set the “store” property to an open store.'));
     if (store.closed.aborted) return notice(msg('The store is closed.'));
     const follower = this.#follower;
     if (!follower?.session) return nothing;

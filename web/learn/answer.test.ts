@@ -12,7 +12,7 @@ test.each([
   [[], 'Choose first, then check.'],
   [['Dog', 'Cat'], 'Not Cat. It is closed.'],
   [['Dog', 'Elk', 'Ant'], 'Not Ant. It is closed.'],
-  [['Dog'], 'Right so far, but not all. One more is away.'],
+  [['Dog'], 'Right so far, but there is more. One more is away.'],
 ])('%j is wrong, and the hint does not name what is missing', (picked, text) => {
   expect(verdictOn(...picked)).toEqual({ isRight: false, text });
 });

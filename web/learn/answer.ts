@@ -19,6 +19,6 @@ export function judge(
   const mistake = [...picked].find((choice) => !answer.includes(choice));
   if (picked.size === 0) return no(msg('Choose first, then check.'));
   if (mistake !== undefined) return no(`${msg(str`Not ${translateNames(mistake)}.`)} ${translate(wrong)}`);
-  if (picked.size < answer.length) return no(`${msg('Right so far, but not all.')} ${translate(missing)}`);
+  if (picked.size < answer.length) return no(`${msg('Right so far, but there is more.')} ${translate(missing)}`);
   return { isRight: true, text: `${msg(str`Yes: ${listed(answer.map(translateNames))}.`)} ${translate(right)}` };
 }

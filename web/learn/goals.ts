@@ -80,10 +80,10 @@ const heal = () => msg('Once the cart says “Saved”, press “Heal the networ
 /** By the name of the lesson. */
 export const goals: Readonly<Record<string, Goal>> = {
   walk: {
-    title: () => msg('Find out which tab keeps a key of your own'),
+    title: () => msg('Find out which tab stores your own key'),
     steps: () => [
       msg('On the ring, open “Key”, type your name, and press “Find”.'),
-      msg('Choose the tab with the number 1: it keeps the first copy.'),
+      msg('Choose the tab numbered 1: it stores the first copy.'),
     ],
     tabs: 2,
     isReached: findsOwner,
@@ -99,7 +99,7 @@ export const goals: Readonly<Record<string, Goal>> = {
   },
   quorum: {
     title: () => msg('Get a receipt for a change that is saved on too few tabs'),
-    steps: () => [isolate(), msg('Add something in the shop, and read what the cart says above its lines.')],
+    steps: () => [isolate(), msg('Add something in the shop, then read the status at the top of the cart.')],
     tabs: 2,
     isReached: writesUnderQuorum,
   },
@@ -131,7 +131,7 @@ export const goals: Readonly<Record<string, Goal>> = {
     isReached: keepsRemoved,
   },
   repair: {
-    title: () => msg('Let the tabs find what one of them lacks'),
+    title: () => msg('Let the tabs find a missing copy'),
     steps: () => [isolate(), msg('Add something in the shop.'), heal()],
     tabs: 2,
     isReached: catchesUp,

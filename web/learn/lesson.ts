@@ -131,7 +131,8 @@ export class LessonPage extends LitElement {
   protected override render() {
     const { lesson, recording } = this;
     if (!lesson) return nothing;
-    if (!recording) return html`<p class="card soft" role="status">${msg('Five tabs start, and find each other…')}</p>`;
+    if (!recording)
+      return html`<p class="card soft" role="status">${msg('Five tabs are starting and connecting…')}</p>`;
     const step = this.#shown(recording);
     const isAsked = this.step === lastOf(recording);
     const isOpen = isAsked && !this.isSolved;
@@ -195,7 +196,7 @@ export class LessonPage extends LitElement {
 
   /** In the words of the transcripts, which exist only in English. */
   #said({ rows }: LessonStep) {
-    return html`<section class="said"><h2>${msg('What the tabs said to each other')}</h2>
+    return html`<section class="said"><h2>${msg('Messages between the tabs')}</h2>
       ${rows.length === 0 ? html`<p class="soft small">${msg('Nothing.')}</p>` : html`<ol lang="en">${rows.map((row) => this.#row(row))}</ol>`}
     </section>`;
   }
@@ -213,7 +214,7 @@ const textAt = (path: string, id: string, name: string) =>
   html`<a class="mono" target="_blank" href="written/${path}.txt#:~:text=${encodeURIComponent(`[${id}]`)}">${name}</a>`;
 
 const rulesOf = ({ rules }: Lesson) =>
-  html`<section class="rules" data-testid="rules"><h2>${msg('Where the rules are written')}</h2><ul class="small">${rules.map(
+  html`<section class="rules" data-testid="rules"><h2>${msg('Related rules in the spec')}</h2><ul class="small">${rules.map(
     ({ id, test }) =>
       html`<li>${msg(html`Rule ${textAt('docs/SPEC.md', id, id)}, tested in ${textAt(test, id, test)}`)}</li>`,
   )}</ul></section>`;

@@ -88,7 +88,7 @@ function wayTo({ owners, outcome }: Recording): string {
   const following = owners.map((_, at) => owners[(partition + at) % owners.length]);
   const way = translateNames(following.slice(0, cast.length + 1).join(', '));
   return msg(
-    str`Its place is in partition ${partition}. Clockwise from there the partitions belong to ${way}, and so on.`,
+    str`It hashes to partition ${partition}. Clockwise from there the partitions belong to ${way}, and so on.`,
   );
 }
 

@@ -60,9 +60,9 @@ export function spokenRing(nodes: readonly SceneNode[], owners: readonly string[
   if (sides.length > 1) {
     const idsOn = (side: number) => nodes.filter((node) => sideOf(node) === side).map(({ id }) => id);
     const groups = sides.map((side) => said(idsOn(side), 4)).join('; ');
-    sentences.push(msg(str`A cut parts these groups: ${groups}.`));
+    sentences.push(msg(str`The network is split into these groups: ${groups}.`));
   }
   const primaries = key?.walk.filter(({ role }) => role === 'primary').map(({ node }) => node) ?? [];
-  if (key && primaries.length > 0) sentences.push(msg(str`${key.key} is kept by ${said(primaries, 6)}.`));
+  if (key && primaries.length > 0) sentences.push(msg(str`${key.key} is stored by ${said(primaries, 6)}.`));
   return sentences.join(' ');
 }

@@ -18,8 +18,8 @@ import { recorderOf, type ShownCart, type ShownLine, viewOfStep } from './step-v
 
 const problems = {
   cut: () => msg('The link was cut short: its end is missing. Ask for it again, and copy all of it.'),
-  damaged: () => msg('The link was changed on its way: its recording cannot be read. Ask for it again.'),
-  newer: () => msg('A newer version of this page has made the link. Reload the page, and try again.'),
+  damaged: () => msg('The link was altered, so its recording cannot be read. Ask for it again.'),
+  newer: () => msg('This link was created by a newer version of the page. Reload and try again.'),
 };
 
 export class ReplayPage extends LitElement {
@@ -67,7 +67,7 @@ export class ReplayPage extends LitElement {
     return html`<section class="replay" aria-labelledby="heading" data-testid="replay">
       <header>
         <h1 id="heading">${msg('A split and its merge')}</h1>
-        <p class="soft" data-testid="about">${msg(str`Tabring keeps data in open browser tabs, and no server stores it. ${own} recorded what a cut of the network did to a shared shopping cart.`)}</p>
+        <p class="soft" data-testid="about">${msg(str`Tabring keeps data in open browser tabs, and no server stores it. ${own} recorded what a network split did to a shared shopping cart.`)}</p>
       </header>
       <div class="card stage">
         <tb-picture .nodes=${nodes} .owners=${owners} .flights=${flights} .now=${now} .isChoosable=${false}></tb-picture>
@@ -79,7 +79,7 @@ export class ReplayPage extends LitElement {
       </div>
       <div class="rest">
         <a class="button" href=${formatRoute({ page: 'home' })}>${msg('Try it yourself')}</a>
-        <p class="soft small">${msg('To send this replay, copy the address of this page. It has the names and carts that you see here, and does not open the room.')}</p>
+        <p class="soft small">${msg('To share this replay, copy this page’s URL. It contains the names and carts shown here, but gives no access to the room.')}</p>
       </div>
     </section>`;
   }

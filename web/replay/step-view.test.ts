@@ -15,7 +15,7 @@ test('the merge says where each line has changed, also one that has gone', () =>
   const [cart] = viewOfStep({ ...recorded, steps: recorded.steps.with(4, merged) }, 4).carts;
   expect(cart?.lines?.map(({ item, quantity, origin }) => [item, quantity, origin])).toEqual([
     ['eggs', 1, 'the other side'],
-    ['lemon', 2, 'the side of Ada'],
+    ['lemon', 2, 'Ada’s side'],
     ['honey', 0, 'the other side'],
   ]);
 });

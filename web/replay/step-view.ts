@@ -100,7 +100,7 @@ function sentenceOf(recording: SplitRecording, { kind, lines, isUnseen }: Record
     case 'together':
       return msg('All tabs are connected, and share one cart.');
     case 'cut':
-      return msg('The network is cut. Neither side reaches the other, and both can go on shopping.');
+      return msg('The network is cut. Neither side can reach the other, but both can keep shopping.');
     case 'joined':
       return msg(str`The network is already cut. ${own} has no record of the time before.`);
     case 'changed':
@@ -111,17 +111,17 @@ function sentenceOf(recording: SplitRecording, { kind, lines, isUnseen }: Record
         ? msg('The network is back. The tabs tell each other what they have missed…')
         : msg('The network is back, so the changes can reach the other side.');
     case 'merged':
-      return msg('The two carts merge into one, which has the changes of both sides.');
+      return msg('The two carts merge into one, with the changes from both sides.');
   }
 }
 
 function changeOf(before: Lines, after: Lines, own: string): string {
   const [item, another] = changedItems(before, after);
-  if (item === undefined || another !== undefined) return msg(str`The cart changes on the side of ${own}.`);
+  if (item === undefined || another !== undefined) return msg(str`The cart changes on ${own}’s side.`);
   const { name } = productOf(item);
   return quantityOf(after, item) > quantityOf(before, item)
-    ? msg(str`The side of ${own} adds ${name}.`)
-    : msg(str`The side of ${own} takes out ${name}.`);
+    ? msg(str`${own}’s side adds ${name}.`)
+    : msg(str`${own}’s side removes ${name}.`);
 }
 
 function cartsOf(recording: SplitRecording, { kind, lines }: RecordedStep, at: number): ShownCart[] {
@@ -151,7 +151,7 @@ function mergedLines(merged: Lines, ours: Lines, first: Lines, own: string): Sho
   const here = changedItems(first, ours);
   const there = changedItems(ours, merged);
   const originOf = (item: string): string | undefined => {
-    if (here.includes(item)) return there.includes(item) ? msg('both sides') : msg(str`the side of ${own}`);
+    if (here.includes(item)) return there.includes(item) ? msg('both sides') : msg(str`${own}’s side`);
     return there.includes(item) ? msg('the other side') : undefined;
   };
   const items = new Set([...merged.map(({ item }) => item), ...here, ...there]);

@@ -36,8 +36,8 @@ export class DiskPanel extends LitElement {
       const kept = await this.session?.store.persist();
       this.answer = () =>
         kept
-          ? msg('The browser has agreed.')
-          : msg('The browser has not agreed. It may agree later, when you have used this page more.');
+          ? msg('The browser granted the request.')
+          : msg('The browser declined. It may agree later, once you have used this page more.');
     } catch (error) {
       this.answer = () => `${msg('The browser was not asked.')} ${explained(error)}`;
     }
@@ -49,7 +49,7 @@ export class DiskPanel extends LitElement {
     const { session } = this;
     if (!session) return nothing;
     const { storage } = session.view;
-    if (!storage) return html`<p class="soft">${msg('This browser does not say what it stores for this page.')}</p>`;
+    if (!storage) return html`<p class="soft">${msg('This browser does not report this page’s storage usage.')}</p>`;
     const { usageBytes, quotaBytes, persisted } = storage;
     return html`<div class="panel" data-testid="disk">
       <p>${msg(str`This page uses ${bytes(usageBytes)} of the ${bytes(quotaBytes)} that this browser allows.`)}</p>
@@ -61,7 +61,7 @@ export class DiskPanel extends LitElement {
   /** While nothing is stored, there is nothing to ask for. */
   #evictable({ view }: Inspected) {
     if (view.keys === 0) return nothing;
-    return html`<p class="notice warn small">${msg('While no tab of this page is open, the browser may delete all of this data: if space runs short, or if you have not used the page for long.')}</p>
+    return html`<p class="notice warn small">${msg('While no tab of this page is open, the browser may delete all of this data: if space runs low, or if you have not used the page for a long time.')}</p>
       <button ?disabled=${this.asking} @click=${this.#ask}>${msg('Ask the browser to keep it')}</button>`;
   }
 }

@@ -137,7 +137,7 @@ export class FilePanel extends LitElement {
     const isBusy = job !== undefined && job.end === undefined;
     if (job) job.changed = () => this.requestUpdate();
     return html`<div class="panel" data-testid="room-file">
-      <p class="soft small">${msg('The file has a line for each key. What you read from it is merged into the room: newer changes stay.')}</p>
+      <p class="soft small">${msg('The file has one line per key. Reading a file merges it into the room and keeps newer changes.')}</p>
       <div class="row">
         <button class="compact" ?disabled=${isBusy} @click=${this.#save}>${msg('Save to a file')}</button>
         <button class="compact" ?disabled=${isBusy} @click=${() => this.#choose('reading')}>${msg('Read a file')}</button>

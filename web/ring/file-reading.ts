@@ -96,7 +96,7 @@ function named(keys: readonly string[]): string {
 function restInWords({ keys: { same }, failedLines, refusal }: Reading): string[] {
   const lines = failedLines.toSorted((a, b) => a - b).map(String);
   const sentences: string[] = [];
-  if (same.length > 0) sentences.push(msg(str`Already as in the file: ${count(same.length, 'key')}.`));
+  if (same.length > 0) sentences.push(msg(str`Already matching the file: ${count(same.length, 'key')}.`));
   if (lines.length > 0) sentences.push(msg(str`Lines that could not be used: ${listed(lines, namedMax)}.`));
   if (refusal !== undefined) sentences.push(explained(refusal));
   return sentences;

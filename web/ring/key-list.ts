@@ -132,7 +132,7 @@ class KeyList extends LitElement {
   protected override render() {
     const { keys, rows, beginning } = this;
     if (!keys) return html`<p class="small soft">${msg('Looking for keys…')}</p>`;
-    const none = beginning ? msg('No stored key begins like this.') : msg('Nothing is stored yet.');
+    const none = beginning ? msg('No stored key has this prefix.') : msg('Nothing is stored yet.');
     const state = openSync(this.session.store).snapshot();
     return html`${keys.length > 0 && !this.session.embedded ? html`<p class="summary small soft" data-testid="unsynced-keys">${summaryOf(state)}</p>` : nothing}
       <ul data-testid="keys" aria-label=${msg('Keys')} ?hidden=${keys.length === 0}>${repeat(
@@ -141,7 +141,7 @@ class KeyList extends LitElement {
         (key) => this.#row(key, state),
       )}</ul>
       ${keys.length === 0 ? html`<p class="small soft">${none}</p>` : nothing}
-      ${this.#listed.isComplete ? nothing : html`<p class="small soft">${msg('Tabs that are out of reach may have more keys.')}</p>`}
+      ${this.#listed.isComplete ? nothing : html`<p class="small soft">${msg('Unreachable tabs may have more keys.')}</p>`}
       ${keys.length > rows ? html`<button class="plain compact" @click=${() => (this.rows += furtherRows)}>${msg('Show more keys')}</button>` : nothing}`;
   }
 
@@ -174,8 +174,8 @@ class KeyList extends LitElement {
 /** What is true of all keys. */
 export function summaryOf({ saved, unsynced, keeper }: SyncState): string {
   if (saved === 'checking') return msg('Looking for unsynced keys…');
-  if (saved === 'server') return msg('All changes of this device are on the server.');
-  if (saved === 'devices') return msg('All changes of this device are also on another one.');
+  if (saved === 'server') return msg('All changes from this device are on the server.');
+  if (saved === 'devices') return msg('All changes from this device are also on another one.');
   if (unsynced === 0) return msg('This device has no unsynced changes.');
   const keys = count(unsynced, 'key');
   return keeper === 'none' ? msg(str`Only on this device: ${keys}`) : msg(str`Not on the server yet: ${keys}`);

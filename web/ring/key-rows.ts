@@ -85,7 +85,7 @@ async function siblingsText(store: Store<unknown>, key: string, siblings: readon
   const isShort = siblings.length <= previewSiblings && siblings.every(({ bytes }) => bytes <= previewBytes);
   const values = isShort ? await valuesOf(store, key) : undefined;
   const item = mergedItem(siblings.map(({ dot }) => values?.get(dot)));
-  return item ? previewText(item) : msg(str`${count(siblings.length, 'version')}, written apart`);
+  return item ? previewText(item) : msg(str`${count(siblings.length, 'version')}, written concurrently`);
 }
 
 function previewText(value: unknown): string {

@@ -74,7 +74,7 @@ export class LinksPanel extends LitElement {
     const others = keeper ? members.filter((tab) => !isAway(tab)) : members;
     const all = [self.id, ...others.map(({ id }) => id)];
     if (all.length === 1)
-      return html`<p class="soft">${msg('Open another tab: the connection of the two then appears here.')}</p>`;
+      return html`<p class="soft">${msg('Open another tab to see the connection between the two here.')}</p>`;
     const now = performance.now();
     const rows = all.map((from) =>
       all
@@ -121,7 +121,7 @@ export class LinksPanel extends LitElement {
     const deaf = oneWay.map(({ from, to }) => msg(str`${names(to).name} does not hear ${names(from).name}.`));
     return html`<div class="summary" data-testid="links-summary">
       ${isWhole && !model.cut && model.missing.count === 0 ? html`<p>${all}</p>` : nothing}${deaf.map((sentence) => html`<p>${sentence}</p>`)}
-      ${keeperAmong(model.tabs) ? html`<p class="soft small">${msg('Edits of collections and documents go through the server. Direct links between devices carry plain keys, and take over if the server fails.')}</p>` : nothing}
+      ${keeperAmong(model.tabs) ? html`<p class="soft small">${msg('Edits to collections and documents go through the server. Direct links between devices carry plain keys, and take over if the server fails.')}</p>` : nothing}
     </div>`;
   }
 
@@ -130,7 +130,7 @@ export class LinksPanel extends LitElement {
     const { name } = names(id);
     const unknown = relayOf(id, view)
       ? msg(str`${name} is not asked, since this tab has no direct link to it.`)
-      : msg(str`${name} has not answered this tab: what it sees is unknown.`);
+      : msg(str`${name} has not responded, so its view is unknown.`);
     return html`<section aria-labelledby="viewpoint" data-testid="viewpoint">
       <h2 id="viewpoint">${id === view.self.id ? msg(str`As ${name} sees it (you)`) : msg(str`As ${name} sees it`)}</h2>
       ${digest ? this.#figures(digest, (node) => names(node).name) : html`<p class="soft small">${unknown}</p>`}

@@ -133,7 +133,7 @@ export class Log extends LitElement {
               this.dispatchEvent(new CustomEvent('find', { detail: target.value }));
           }} />
       </div>
-      <ol data-testid="log" aria-label=${msg('Events, the newest first')} @keydown=${this.#move}>${repeat(
+      <ol data-testid="log" aria-label=${msg('Events, newest first')} @keydown=${this.#move}>${repeat(
         lines,
         ({ event }) => event.seq,
         (line) => this.#line(line, line.event.seq === entry),

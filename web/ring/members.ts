@@ -129,7 +129,7 @@ export class Members extends LitElement {
       : tabs.filter(({ role }) => role !== 'visitor').toSorted((a, b) => (a.id < b.id ? -1 : 1));
     return html`${this.failed ? html`<p class="notice bad">${this.failed}</p>` : nothing}
       ${node && !chosen ? html`<p class="notice warn small" data-testid="no-such-node">${msg(str`This room has no tab “${shortened(node, 40)}”: choose one below.`)}</p>` : nothing}
-      <table data-testid="members" aria-label=${msg('The tabs of this room, as this tab sees them')}>
+      <table data-testid="members" aria-label=${msg('The tabs in this room, as this tab sees them')}>
         <thead>
           <tr>
             <th scope="col">${msg('Tab')}</th><th scope="col">${msg('State')}</th><th scope="col" class="number">${msg('Share')}</th>

@@ -84,7 +84,7 @@ export class OwnNode extends LitElement {
           <select @change=${this.#weigh}>${[...new Set([...weights, weight])].map((each) => html`<option value=${each} .selected=${each === chosen}>${each}</option>`)}</select></label>
         <button class="compact" ?disabled=${isLeaving} @click=${() => (this.planned = { kind: 'leave', node: id })}>${icon('left')} ${msg('Leave the ring')}</button>
       </div>
-      ${isLeaving ? html`<p class="small" role="status">${msg('Leaving: the other tabs take over the data of this tab.')}</p>` : nothing}
+      ${isLeaving ? html`<p class="small" role="status">${msg('Leaving: the other tabs are taking over this tab’s data.')}</p>` : nothing}
       ${this.failed ? html`<p class="notice bad small">${this.failed}</p>` : nothing}
       ${planned ? this.#question(session, planned) : nothing}`;
   }

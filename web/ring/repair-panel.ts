@@ -87,7 +87,7 @@ export class RepairPanel extends LitElement {
         ${tree(shown, leaves, height, 'other')}
       </div>
       <dl>
-        <dt>${msg('Partitions compared')}</dt><dd>${msg(str`${compared}, by one checksum each`)}</dd>
+        <dt>${msg('Partitions compared')}</dt><dd>${msg(str`${compared}, with one checksum each`)}</dd>
         <dt>${msg('Partitions that differ')}</dt><dd>${differing.length}</dd>
         <dt>${msg(str`In partition ${shown.partition}`)}</dt><dd>${msg(str`${shown.branches.length} of 16 branches, ${shown.leaves.length} of 256 leaves`)}</dd>
         <dt>${msg('Copies sent')}</dt><dd>${msg(str`${copies}; this tab keeps ${view.keys}`)}</dd>

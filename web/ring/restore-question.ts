@@ -89,7 +89,7 @@ export class RestoreQuestion extends LitElement {
     const yes = () => this.dispatchEvent(new CustomEvent('yes', { detail: this.#prefix }));
     return html`<div class="question" role="group" aria-labelledby="question" aria-describedby="effects">
       <p id="question"><strong>${msg(str`Restore ${shortened(this.file.name)}?`)}</strong>
-        ${msg('Its values replace those in the room, also newer ones. Keys that are not in the file stay.')}</p>
+        ${msg('Its values replace those in the room, even newer ones. Keys that are not in the file are kept.')}</p>
       <label>${msg('Only keys that begin with')}
         <input type="text" autocapitalize="off" autocomplete="off" spellcheck="false" @input=${this.#typed} /></label>
       <div id="effects" aria-live="polite" data-testid="restore-effects">${this.#effects().map((text) => html`<p>${text}</p>`)}</div>

@@ -25,7 +25,7 @@ test('before an absent node is removed, the preview names the keys of which it m
   const remove = { kind: 'remove', node: second } as const;
   expect(told(remove, 'up', 'unreachable', 'up', 'up')).toHaveLength(1);
   expect(told(remove, 'up', 'unreachable', 'unreachable', 'unreachable', 'up').at(-1)).toBe(
-    '! For 18% of all keys, no other tab with a copy can be reached: what only b has is lost.',
+    '! For 18% of all keys, no other tab with a copy can be reached: data stored only on b will be lost.',
   );
 });
 

@@ -80,7 +80,7 @@ function lost(view: NodeView, node: NodeId, names: Names): Effect[] {
   return [
     warns(
       msg(
-        str`For ${share(part)} of all keys, no other tab with a copy can be reached: what only ${names(node).name} has is lost.`,
+        str`For ${share(part)} of all keys, no other tab with a copy can be reached: data stored only on ${names(node).name} will be lost.`,
       ),
     ),
   ];

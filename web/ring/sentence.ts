@@ -56,6 +56,6 @@ export function ringSentence({ view, you, tabs }: RoomModel): Sentence {
     return msg(html`${nameOf(keeper)} stores every key. The tabs share the other copies.`);
   const [owners = []] = view.ring.primaries;
   if (owners.length === 1 && view.ring.owners.every((owner) => owner === you.id))
-    return msg('All keys belong to this tab, until another one joins.');
+    return msg('All keys belong to this tab until another one joins.');
   return owners.length === 1 ? msg('Each key has one owner.') : msg(str`Each key has ${owners.length} owners.`);
 }

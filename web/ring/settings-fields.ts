@@ -52,7 +52,7 @@ export const groups = (): readonly Group[] => [
       {
         name: 'suspectAfterMs',
         label: msg('Suspicion'),
-        words: msg('A tab that is silent for this long is suspected to be gone. Hidden tabs get longer.'),
+        words: msg('A tab that is silent for this long is suspected of being down. Hidden tabs get longer.'),
       },
       {
         name: 'hedgeAfterMs',
@@ -62,7 +62,7 @@ export const groups = (): readonly Group[] => [
       {
         name: 'requestTimeoutMs',
         label: msg('Request timeout'),
-        words: msg('After this time, a request ends with the answers that it has.'),
+        words: msg('After this time, a request returns the answers received so far.'),
       },
     ],
   },
@@ -72,8 +72,8 @@ export const groups = (): readonly Group[] => [
     fields: [
       {
         name: 'reapMemoryMs',
-        label: msg('Memory of deletions'),
-        words: msg('What was replaced or deleted is remembered at least this long.'),
+        label: msg('Deletion history'),
+        words: msg('Overwrites and deletions are remembered for at least this long.'),
       },
       {
         name: 'outAfterMs',
@@ -93,7 +93,7 @@ export const groups = (): readonly Group[] => [
         name: 'probationMs',
         label: msg('Visitors become members'),
         words: msg(
-          'A visitor that stays this long becomes a member and stores data. If members are few, it becomes one at once.',
+          'A visitor that stays this long becomes a member and stores data. If there are few members, it becomes one at once.',
         ),
       },
       {

@@ -90,7 +90,7 @@ export class SettingsPanel extends LitElement {
     if (!changed.has('session') || !config || this.#seen?.version === config.version) return;
     if (this.#seen) {
       this.latest = differences(this.#seen, config);
-      announce(this, msg(str`The settings of the ring have changed: ${this.latest}.`));
+      announce(this, msg(str`The ring settings have changed: ${this.latest}.`));
     }
     this.#seen = config;
     this.applying = undefined;

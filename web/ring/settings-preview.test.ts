@@ -50,7 +50,7 @@ describe('the preview of a change of settings', () => {
     expect(effects(up(4), { w: 1 })).toEqual([
       'A save waits for 1 tab: with 4 tabs, three may be away.',
       '! R + W is not more than N: a read may miss the latest save.',
-      '! A save is done with one copy. If that tab is lost before others have it, the change is lost.',
+      '! A save completes with one copy. If that tab is lost before others have it, the change is lost.',
     ]);
     expect(effects(['up', 'unreachable', 'hidden'], { r: 3 })).toEqual([
       'A read waits for 3 answers: with 3 tabs, none may be away.',
@@ -65,7 +65,7 @@ describe('the preview of a change of settings', () => {
     expect(effects(up(3), { hedgeAfterMs: 300 })[0]).toContain('fewer than 1%');
     expect(effects(up(3), { requestTimeoutMs: 400 })).toEqual([
       '! This is not shorter than the request timeout: no other tab is asked in time.',
-      'A request that lacks answers ends after 400 ms, not 4 s.',
+      'A request without enough answers times out after 400 ms, not 4 s.',
     ]);
   });
 
@@ -82,7 +82,7 @@ describe('the preview of a change of settings', () => {
     expect(effects(away, { reapMemoryMs: 47_000 }).at(-1)).toBe(`! Already away for longer: ${second}.`);
     expect(effects(away, { reapMemoryMs: 49_000 })).toHaveLength(2);
     expect(effects(away, { removeAfterMs: 47_000 }).at(-1)).toBe(
-      `! Removed at once, because away for longer: ${second}.`,
+      `! Away for longer, so removed immediately: ${second}.`,
     );
     expect(effects(away, { removeAfterMs: 49_000 })).toHaveLength(1);
   });

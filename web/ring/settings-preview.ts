@@ -54,7 +54,7 @@ function copies({ view, now, next, changes }: Asked): Effect[] {
     found.push(says(msg('R + W is more than N again: a read always finds the latest save.')));
   if (changes('w') && w === 1) {
     found.push(
-      warns(msg('A save is done with one copy. If that tab is lost before others have it, the change is lost.')),
+      warns(msg('A save completes with one copy. If that tab is lost before others have it, the change is lost.')),
     );
   }
   return found;
@@ -156,13 +156,17 @@ function timeout({ view, now, next, changes }: Asked): Effect[] {
   if (!changes('requestTimeoutMs')) return [];
   const after = next.requestTimeoutMs;
   const found = [
-    says(msg(str`A request that lacks answers ends after ${duration(after)}, not ${duration(now.requestTimeoutMs)}.`)),
+    says(
+      msg(
+        str`A request without enough answers times out after ${duration(after)}, not ${duration(now.requestTimeoutMs)}.`,
+      ),
+    ),
   ];
   const { count: puts, p99 } = view.metrics.put;
   if (puts > 0 && after < p99) {
     found.push(
       warns(
-        msg(str`1 in 100 saves of this tab took longer than ${milliseconds(p99)}: these would reach too few tabs.`),
+        msg(str`1 in 100 saves from this tab took longer than ${milliseconds(p99)}: these would reach too few tabs.`),
       ),
     );
   }
@@ -189,7 +193,7 @@ function outs({ view, names, now, next, changes }: Asked): Effect[] {
     return [
       says(
         msg(
-          str`Absent tabs are no longer replaced: their copies wait for them, also for longer than ${duration(now.outAfterMs)}.`,
+          str`Absent tabs are no longer replaced: their copies wait for them, even for longer than ${duration(now.outAfterMs)}.`,
         ),
       ),
     ];
@@ -199,7 +203,7 @@ function outs({ view, names, now, next, changes }: Asked): Effect[] {
   const [closed, few] = [after / 20, after / 10].map(duration);
   found.push(says(msg(str`For a closed tab, that is ${closed}. If fewer than ${next.n} tabs are left, it is ${few}.`)));
   const gone = awayLonger(view, names, after);
-  if (gone.length > 0) found.push(says(msg(str`Soon replaced, because away for longer: ${listed(gone)}.`)));
+  if (gone.length > 0) found.push(says(msg(str`Away for longer, so replaced soon: ${listed(gone)}.`)));
   return found;
 }
 
@@ -211,12 +215,12 @@ function removal({ view, names, now, next, changes }: Asked): Effect[] {
   const found = [
     says(
       msg(
-        str`A tab that cannot be reached for ${duration(after)} is removed, also a closed one: others take over its data.`,
+        str`A tab that cannot be reached for ${duration(after)} is removed, even if it is closed. Other tabs take over its data.`,
       ),
     ),
   ];
   const gone = awayLonger(view, names, after);
-  if (gone.length > 0) found.push(warns(msg(str`Removed at once, because away for longer: ${listed(gone)}.`)));
+  if (gone.length > 0) found.push(warns(msg(str`Away for longer, so removed immediately: ${listed(gone)}.`)));
   return found;
 }
 

@@ -53,7 +53,7 @@ test('[HINT-1] the last step is the delivery to the absent owner', () => {
   const timeline = lastTimeline(events, 'k', names, [{ node: away, key: 'k', dots: ['x:1'], at: begun + 9000 }]);
   expect(timeline?.steps.at(-1)).toEqual({
     ms: expect.closeTo(9000),
-    text: `${name(away)} is back, and has it on disk`,
+    text: `${name(away)} is back and has it on disk`,
     isOutcome: false,
   });
   for (const other of [

@@ -176,7 +176,7 @@ function textOf(step: Step, before: readonly TraceEvent[], names: Names): string
   if (kind === 'asked') return msg(str`This tab saves ${shortened(key ?? '')}`);
   if (kind === 'committed') return msg('It is on the disk of this tab');
   if (name === elsewhere) return msg(str`It is on the disk of ${who(from)}`);
-  if (name === delivered) return msg(str`${who(from)} is back, and has it on disk`);
+  if (name === delivered) return msg(str`${who(from)} is back and has it on disk`);
   if (kind === 'answered') return outcomeOf(before);
   if (kind === 'received' && event.reason === 'hint' && name === 'store')
     return msg(str`${who(from)} hands over what it held for this tab`);

@@ -136,9 +136,9 @@ class VersionsPanel extends LitElement {
     // Keeping one version of an item would drop the edits of the others.
     const isItem = values.some(({ shown }) => shown.kind === 'item');
     const advice = isItem
-      ? msg(str`${siblings.length} versions, written apart. The collection merges them field by field.`)
+      ? msg(str`${siblings.length} concurrent versions. The collection merges them field by field.`)
       : msg(
-          str`${siblings.length} versions, written apart: each was saved without reading the others. Choose what to keep.`,
+          str`${siblings.length} concurrent versions: each was saved without reading the others. Choose what to keep.`,
         );
     return html`<section data-testid="versions" tabindex="-1" aria-label=${msg('Versions')}>
       ${failed ? html`<p class="notice bad small">${failed}</p>` : nothing}
@@ -151,10 +151,10 @@ class VersionsPanel extends LitElement {
 
   #nothingHeld(): string {
     // An inspection does not ask a visitor, which may have the key all the same.
-    if (this.session.embedded && this.session.view.self.visits) return msg('No member within reach has this key.');
+    if (this.session.embedded && this.session.view.self.visits) return msg('No reachable member has this key.');
     return this.held.every(({ role, reachable }) => reachable || role !== 'primary')
       ? msg('Nothing is stored under this key yet.')
-      : msg('No tab within reach has this key.');
+      : msg('No reachable tab has this key.');
   }
 
   #version(version: HeldVersion, place: number, names: ActorNames, isChoice: boolean) {

@@ -178,7 +178,7 @@ export class Cart extends LitElement {
       <svg viewBox="0 0 88 72" fill="none" stroke="currentColor" stroke-width="3" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">
         <path d="M10 32h68l-8 32H18zM24 32L38 8M64 32L50 8M32 42v12M44 42v12M56 42v12"/>
       </svg>
-      <p>${read ? msg('Your cart is empty. If you add something, every tab of this room shows it.') : msg('Asking the other tabs what is in your cart…')}</p>
+      <p>${read ? msg('Your cart is empty. Anything you add appears in every tab in this room.') : msg('Asking the other tabs what is in your cart…')}</p>
     </div>`;
   }
 

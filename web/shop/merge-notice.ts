@@ -56,7 +56,7 @@ export class MergeNotice extends LitElement {
       <div class="sides">
         ${sides.map(
           ({ editors, lines }, at) => html`<section class="side">
-            <h3>${editors.length > 0 ? msg(str`Version of ${editorNames(sides, at, names)}`) : msg(str`Version ${at + 1}`)}</h3>
+            <h3>${editors.length > 0 ? msg(str`Version from ${editorNames(sides, at, names)}`) : msg(str`Version ${at + 1}`)}</h3>
             <ul>${lines.length > 0 ? lines.map(({ item, quantity }) => this.#line(item, quantity)) : html`<li class="soft">${msg('empty')}</li>`}</ul>
           </section>`,
         )}
@@ -103,7 +103,7 @@ const editorNames = (sides: readonly MergeSide[], at: number, names: Names): str
 
 function inVersion(sides: readonly MergeSide[], at: number, names: Names): string {
   const editors = editorNames(sides, at, names);
-  return editors ? msg(str`in the version of ${editors}`) : msg(str`in version ${at + 1}`);
+  return editors ? msg(str`in ${editors}’s version`) : msg(str`in version ${at + 1}`);
 }
 
 customElements.define('tb-merge-notice', MergeNotice);

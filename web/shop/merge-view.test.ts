@@ -49,7 +49,7 @@ test('an addition is credited to its tab, and a removal only to its version', ()
   const both = add(add(five, 'honey', 1, 'b.1#1'), 'milk', 1, 'c.1#1');
   expect(said(both, 'honey')).toEqual([`1 added by ${b}`]);
   expect(said(add(both, 'honey', 2, 'c.1#2'), 'honey')).toEqual([`1 added by ${b}`, `2 added by ${c}`]);
-  expect(said(add(both, 'lemon', -1, 'c.1#2'), 'lemon')).toEqual([`1 removed in the version of ${b} and ${c}`]);
+  expect(said(add(both, 'lemon', -1, 'c.1#2'), 'lemon')).toEqual([`1 removed in ${b} and ${c}’s version`]);
   const replaced = add(remove(five, 'lemon'), 'lemon', 7, 'b.1#1');
-  expect(said(replaced, 'lemon')).toEqual([`2 more in the version of ${b}`]);
+  expect(said(replaced, 'lemon')).toEqual([`2 more in ${b}’s version`]);
 });

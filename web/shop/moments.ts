@@ -36,14 +36,14 @@ export function momentOf({ company, isChangedHere, isChangedThere, isHealed, isM
 }
 
 export const sentences: Readonly<Record<Moment, () => string>> = {
-  stopped: () => msg('This tab takes no part in the ring just now.'),
+  stopped: () => msg('This tab is not part of the ring right now.'),
   alone: () => msg('This tab stores the cart alone. Open another tab, or add four simulated ones.'),
-  unanswered: () => msg('You can go on shopping: the other tabs get your changes when they are back.'),
+  unanswered: () => msg('You can keep shopping: the other tabs get your changes when they are back.'),
   together: () => msg('These tabs store one cart, without a server. Add something, then cut the network.'),
-  cut: () => msg('No message crosses the cut. You can go on shopping: both sides still save changes.'),
-  'changed here': () => msg('This side has changed the cart. The other side learns of it when the network heals.'),
-  'changed there': () => msg('The other side goes on shopping, and your cart cannot see it. Add something, too.'),
+  cut: () => msg('No message crosses the cut. You can keep shopping: both sides still save changes.'),
+  'changed here': () => msg('This side has changed the cart. The other side will see it when the network heals.'),
+  'changed there': () => msg('The other side keeps shopping, but your cart cannot see it. Add something, too.'),
   'two versions': () => msg('Both sides have changed the cart, so it has two versions. Now heal the network.'),
-  healed: () => msg('The network is back, and the tabs exchange what they have missed.'),
-  merged: () => msg('The two carts are one again, with the changes of both sides. Nothing was lost.'),
+  healed: () => msg('The network is back, and the tabs are syncing what they missed.'),
+  merged: () => msg('The two carts are one again, with the changes from both sides. Nothing was lost.'),
 };

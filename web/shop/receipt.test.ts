@@ -19,6 +19,6 @@ test('[PUT-4] too few copies, no answer in time, and no copy have different text
   );
   const refused = receiptText({ state: 'failed', error: new StorageError('the disk is full'), maybe: false });
   expect(refused).toBe(
-    'Your change is not saved yet. The disk is full. Free some space on this device, check that this page may store data, or reload the page. Then try again.',
+    'Your change is not saved yet. The disk is full. Free up space on this device, check that this page may store data, or reload the page. Then try again.',
   );
 });

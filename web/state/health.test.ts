@@ -59,7 +59,7 @@ test('[PUT-4] a visitor stores only where no member is within reach, and an isla
 test('a suspected member is not green', () => {
   expect(healthOf(['up', 'up', 'suspect'])).toEqual({
     level: 'degraded',
-    sentence: `2 of 3 tabs connected · no answer from ${nameOf('c')} just now`,
+    sentence: `2 of 3 tabs connected · no answer from ${nameOf('c')} right now`,
     more: [saved],
   });
 });
@@ -68,7 +68,7 @@ test('the sentence has the most urgent trouble alone; the others and the waiting
   expect(healthOf(['up', 'up', 'unreachable', 'suspect'], { hints: 3 })).toEqual({
     level: 'degraded',
     sentence: `2 of 4 tabs connected · ${nameOf('c')} out of reach`,
-    more: [`no answer from ${nameOf('d')} just now`, saved, '3 copies held for absent tabs'],
+    more: [`no answer from ${nameOf('d')} right now`, saved, '3 copies held for absent tabs'],
   });
 });
 
@@ -80,7 +80,7 @@ test('a cut is said at once and only once, with its time if it has one', () => {
     more: ['this side has 2 tabs', saved],
   });
   expect(healthOf(['up', 'up', 'up'], {}, { ...cuts, endsAt: 12_000 }).sentence).toBe(
-    `This tab is cut off from ${nameOf('b')} for 12 s more`,
+    `This tab is cut off from ${nameOf('b')} for another 12 s`,
   );
 });
 
@@ -132,7 +132,7 @@ test('after leaving, the state is red, and says how to join again', () => {
 test('any alarm is at least amber; a node that has stopped is red', () => {
   expect(healthOf(['up', 'up'], { alarms: [{ code: 'hints-old', message: '' }] })).toMatchObject({
     level: 'degraded',
-    sentence: '2 tabs connected · Changes wait for absent tabs',
+    sentence: '2 tabs connected · Changes are waiting for absent tabs',
   });
   for (const code of ['crashed', 'taken'] as const)
     expect(healthOf(['up', 'up', 'up'], { alarms: [{ code, message: 'It stopped.' }] }).level).toBe('bad');

@@ -99,7 +99,7 @@ function troublesOf({ tabs, view }: RoomModel): string[] {
   return [
     ...said(['one-way'], (who) => msg(str`${who} does not receive what this tab sends`)),
     ...said(['away', 'closed'], (who) => msg(str`${who} out of reach`)),
-    ...said(['suspect'], (who) => msg(str`no answer from ${who} just now`)),
+    ...said(['suspect'], (who) => msg(str`no answer from ${who} right now`)),
     ...(view.signaling === 'open' ? [] : [msg('the server cannot be reached')]),
   ];
 }
@@ -109,7 +109,7 @@ function background({ view, reached, you, outage }: RoomModel): string[] {
   const members = reached.tabs.filter(({ role }) => role === 'member' || role === 'simulated').length;
   const visitors = reached.count - members;
   const facts = [
-    outage && msg(str`a command has stopped ${named(outage.stopped)} for ${outage.seconds} s more`),
+    outage && msg(str`a command has stopped ${named(outage.stopped)} for another ${outage.seconds} s`),
     view.signaling !== 'open' && msg('only tabs of this browser can join for now'),
     view.hints.held > 0 && msg(str`${count(view.hints.held, 'copy')} held for absent tabs`),
     visitors > 0 && msg(str`${count(visitors, 'visitor')}: only the members of the ring store data`),

@@ -312,7 +312,7 @@ test('teacher and pupil read the same end of a split: the teacher’s word, and 
   await pass(1.3);
   expect(ends()).toEqual(['until you reconnect', 'until the teacher reconnects']);
   await pass(570);
-  expect(ends()).toEqual(['for 30 s more', 'for 30 s more']);
+  expect(ends()).toEqual(['for another 30 s', 'for another 30 s']);
   await pass(30);
   expect(ends()).toEqual([undefined, undefined]);
 });

@@ -32,6 +32,6 @@ export function countedVisitors({ visitors }: RoomModel): string {
 
 /** The end of a sentence about a cut: "for 12 s more", "until the teacher reconnects". */
 export function untilText(end: CutEnd): string {
-  if (end.by === 'time') return msg(str`for ${end.seconds} s more`);
+  if (end.by === 'time') return msg(str`for another ${end.seconds} s`);
   return end.by === 'teacher' ? msg('until the teacher reconnects') : msg('until you reconnect');
 }

@@ -17,7 +17,7 @@ async function leave() {
 async function openList(user, { owner, room, secret }) {
   const options = { room, secret, signaling: `/sync/?user=${encodeURIComponent(user)}`, keep: true };
   store = await openStore(options);
-  const texts = { roomDeleted: 'This list was deleted on the server. Copy what you need. Its owner can start anew.' };
+  const texts = { roomDeleted: 'This list was deleted on the server. Copy what you need. Its owner can start over.' };
   Object.assign(find('tabring-badge'), { store, options, texts });
   openSync(store).subscribe(({ refusal }) => {
     find('#renew').hidden = refusal !== 'deleted' || owner !== user;

@@ -74,7 +74,7 @@ export function Board({ options, onOpen }: Props) {
       </div>
       {cards.error !== undefined && <p role="alert">{String(cards.error)}</p>}
       <form action={add}>
-        <input name="title" aria-label="New card" placeholder="What is to be done?" autoComplete="off" required />
+        <input name="title" aria-label="New card" placeholder="What needs to be done?" autoComplete="off" required />
         <button type="submit">Add</button>
       </form>
       <ol aria-label="Cards" className={cards.status} aria-busy={cards.status === 'loading' || cards.pending > 0}>
@@ -120,7 +120,7 @@ export function Board({ options, onOpen }: Props) {
         ))}
       </ol>
       {undo.bar}
-      {rows.length === 0 && cards.status === 'live' && <p>No cards yet. Add one, and invite the others.</p>}
+      {rows.length === 0 && cards.status === 'live' && <p>No cards yet. Add one and invite others.</p>}
     </>
   );
 }

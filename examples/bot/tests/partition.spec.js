@@ -6,7 +6,7 @@ import { test } from 'tabring/testing/playwright';
 test('the bot answers a roll from the other side of a network partition when that has healed', async ({ ring }) => {
   const [tab] = await ring.open(1);
   const { page, store } = tab;
-  const hint = page.getByText('The bot is away');
+  const hint = page.getByText('The bot is offline');
   const answers = page.getByRole('list', { name: 'Rolls' }).locator('strong');
   await expect(hint).toBeVisible();
   const bot = spawn(process.execPath, ['bot.js', page.url()], { stdio: ['ignore', 'ignore', 'inherit'] });

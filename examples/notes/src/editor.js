@@ -21,7 +21,7 @@ export function showEditor(parent, text, awareness) {
     extensions: [
       yCollab(text, awareness, { undoManager }),
       keymap.of([...yUndoManagerKeymap, ...defaultKeymap]),
-      placeholder('Write here, and invite the others.'),
+      placeholder('Write here and invite others.'),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': 'Notes', spellcheck: 'true', autocapitalize: 'sentences' }),
     ],
