@@ -7,12 +7,15 @@
  *   --items N,…   and for each length of the lists (200)
  *   --seconds N   how long the rest is measured (30)
  *   --only NAME   tabring or hocuspocus
+ *   --beside DIR  another checkout with its packages installed, in place of Hocuspocus
+ *   --times N     the number of runs, in turns (1)
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { row } from '../figures.ts';
 import { withFolder } from '../served.ts';
-import { inEachRoom, memoryOf, type Phone, processorMsOf, type Server, until } from './contender.ts';
+import { type Contender, inEachRoom, memoryOf, type Phone, processorMsOf, type Server, until, upTo } from './contender.ts';
 import { hocuspocus } from './hocuspocus.ts';
 import { tabring } from './tabring.ts';
 
@@ -22,14 +25,21 @@ const { values } = parseArgs({
     items: { type: 'string', default: '200' },
     seconds: { type: 'string', default: '30' },
     only: { type: 'string' },
+    beside: { type: 'string' },
+    times: { type: 'string', default: '1' },
   },
 });
 const numbersIn = (text: string): number[] => text.split(',').map(Number);
-const [sizes, lengths, seconds] = [numbersIn(values.rooms), numbersIn(values.items), Number(values.seconds)];
-if (![...sizes, ...lengths, seconds].every((number) => Number.isInteger(number) && number > 0))
-  throw new RangeError('--rooms, --items and --seconds must be whole numbers above 0');
-const contenders = Object.entries({ tabring, hocuspocus }).filter(([name]) => name === (values.only ?? name));
-if (contenders.length === 0) throw new RangeError('--only must be tabring or hocuspocus');
+const [sizes, lengths] = [numbersIn(values.rooms), numbersIn(values.items)];
+const [seconds, times] = [Number(values.seconds), Number(values.times)];
+if (![...sizes, ...lengths, seconds, times].every((number) => Number.isInteger(number) && number > 0))
+  throw new RangeError('--rooms, --items, --seconds and --times must be whole numbers above 0');
+const all: Record<string, Contender> = {
+  tabring: tabring.bind(null, fileURLToPath(new URL('../..', import.meta.url))),
+  ...(values.beside === undefined ? { hocuspocus } : { beside: tabring.bind(null, values.beside) }),
+};
+const contenders = Object.entries(all).filter(([name]) => name === (values.only ?? name));
+if (contenders.length === 0) throw new RangeError(`--only must be ${Object.keys(all).join(' or ')}`);
 
 /** In ms, from the last phone's arrival until the rest is measured. */
 const settlingMs = 10_000;
@@ -72,7 +82,7 @@ async function measure(server: Server, rooms: number): Promise<number[]> {
 console.log(row(['rooms × items', 'rest ms/s', 'rest MB', 'edit ms', 'visit ms', 'catch-up ms']));
 for (const rooms of sizes)
   for (const items of lengths)
-    for (const [name, start] of contenders)
+    for (const [name, start] of upTo(times).flatMap(() => contenders))
       await withFolder(1_800_000, async (folder) => {
         await using server = await start(folder, rooms, items);
         const sums = await measure(server, rooms);

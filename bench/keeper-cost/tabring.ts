@@ -1,25 +1,26 @@
 /** `tabring serve --keep` with sealed rooms. One phone fills a room; the others are copies of its two files, under other secrets. */
 import { copyFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { buildCli } from '../../scripts/build-cli.mjs';
-import { createInvitation, keeperSecretOf, openCollection, openSync } from '../../src/index.ts';
+import { join, resolve } from 'node:path';
+import { createInvitation, keeperSecretOf } from '../../src/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { newRoomId } from '../../src/keeper/record.ts';
-import { openNode } from '../../src/node/open-node.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
-import { SqliteStorage } from '../../src/node/sqlite-storage.ts';
 import { withNextEpoch } from '../../src/room/secret/sealed-secret.ts';
 import { type Served, Tabring } from '../../tests/servers/keeper.fixture.ts';
-import { type Contender, itemAt, until, upTo } from './contender.ts';
-
-/** A folder in which the command finds its dependencies. */
-const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-cost', import.meta.url));
+import { itemAt, type Server, until, upTo } from './contender.ts';
 
 /** All phones have one address here. */
 const environment = { TABRING_CONNECTIONS_PER_ADDRESS: '100000', TABRING_JOINS_PER_SECOND: '100000' };
 
-export const tabring: Contender = async (folder, rooms, items) => {
+/** The server and the phones run the code of `checkout`. */
+export async function tabring(checkout: string, folder: string, rooms: number, items: number): Promise<Server> {
+  const load = (path: string) => import(resolve(checkout, path));
+  const { buildCli }: typeof import('../../scripts/build-cli.mjs') = await load('scripts/build-cli.mjs');
+  const { openCollection, openSync }: typeof import('../../src/index.ts') = await load('src/index.ts');
+  const { openNode }: typeof import('../../src/node/open-node.ts') = await load('src/node/open-node.ts');
+  const { SqliteStorage }: typeof import('../../src/node/sqlite-storage.ts') = await load('src/node/sqlite-storage.ts');
+  // In this folder, the command finds its dependencies.
+  const built = resolve(checkout, 'node_modules/.cache/tabring-cli-cost');
   buildCli(built);
   const kept = new KeeperFolder(join(folder, 'kept'));
   const serve = () => new Tabring(process.execPath, join(built, 'main.js')).serve(['--keep', kept.path], environment);
@@ -70,4 +71,4 @@ export const tabring: Contender = async (folder, rooms, items) => {
       };
     },
   };
-};
+}
