@@ -15,7 +15,16 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { row } from '../figures.ts';
 import { withFolder } from '../served.ts';
-import { type Contender, inEachRoom, memoryOf, type Phone, processorMsOf, type Server, until, upTo } from './contender.ts';
+import {
+  type Contender,
+  inEachRoom,
+  memoryOf,
+  type Phone,
+  processorMsOf,
+  type Server,
+  until,
+  upTo,
+} from './contender.ts';
 import { hocuspocus } from './hocuspocus.ts';
 import { tabring } from './tabring.ts';
 

@@ -83,6 +83,19 @@ export const wakeStories: Readonly<Record<string, Story>> = {
     assert.equal(await loadsOf(world, () => world.visit(bo, read)), 1);
   }),
 
+  '[WAKE-4] a device that has missed an edit of its list gets no Merkle roots': kept(async (world) => {
+    const [ada, bo] = [await world.found(), world.addDevice()];
+    for (const device of [ada, bo, ada, bo]) await world.visit(device, () => sleep(5000));
+    await world.visit(bo, (page) => page.add().then(() => world.synced(page)));
+    await rested(world);
+    const roots: number[] = [];
+    world.wiretap.listeners.push((_node, _input, { sends }) => {
+      for (const { message } of sends) if (message.type === 'compare') roots.push(message.roots.length);
+    });
+    await world.visit(ada, (page) => current(page).then(() => assert.equal(page.items.size, 2)));
+    assert.deepEqual(new Set(roots), new Set([0]));
+  }),
+
   '[WAKE-2] a keeper that is killed right after a wake does not trust its summary': kept(async (world) => {
     const bo = await world.found();
     const ada = await world.open(world.addDevice());

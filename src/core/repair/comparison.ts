@@ -53,6 +53,8 @@ export interface Comparison {
   readonly revisions: Map<Partition, number>;
   /** Whether this node has sent only a digest of the roots. */
   readonly isBrief: boolean;
+  /** Whether this node's entries were still on disk at the beginning. */
+  readonly isFromSummary: boolean;
   /** The partitions that this node did not own at the beginning. */
   readonly toHandOver: ReadonlySet<Partition>;
   readonly differ: { readonly partition: Partition; readonly branches: readonly string[] }[];
@@ -74,7 +76,7 @@ export interface Comparison {
   heardAt: number;
 }
 
-type Beginning = Pick<Comparison, 'id' | 'peer' | 'revisions' | 'toHandOver' | 'isBrief' | 'heardAt'>;
+type Beginning = Pick<Comparison, 'id' | 'peer' | 'revisions' | 'toHandOver' | 'isBrief' | 'isFromSummary' | 'heardAt'>;
 
 export const newComparison = (beginning: Beginning): Comparison => ({
   ...beginning,

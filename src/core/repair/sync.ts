@@ -193,13 +193,15 @@ export class Sync {
     const toHandOver = new Set(partitions.filter((partition) => this.#handsOver(partition)));
     const strict = toHandOver.size > 0;
     const isBrief = isLikelyEqual && (!strict || this.#env.group.expects(peer)) && partitions.length > FEW_ROOTS;
-    const session = newComparison({ id: calls.nextId(), peer, revisions, toHandOver, isBrief, heardAt: now });
+    const isFromSummary = !this.#replica.isOpen;
+    const id = calls.nextId();
+    const session = newComparison({ id, peer, revisions, toHandOver, isBrief, isFromSummary, heardAt: now });
     this.rounds += 1;
     this.#sessions.set(peer, session);
     const roots = partitions.map((partition) => [partition, this.#replica.root(partition)] as const);
     out.send(peer, {
       type: 'compare',
-      id: session.id,
+      id,
       uptime: this.#env.clocks.uptime,
       ...(isBrief ? { roots: [], brief: { partitions, digest: digestOfRoots(roots) } } : { roots }),
       strict,
@@ -248,7 +250,8 @@ export class Sync {
     if (uptime !== undefined) return this.#putOff(session, this.#env.times.syncAgain);
     if (session.isBrief && needsRoots !== false) {
       this.#putOff(session, 0);
-      return this.#begin(session.peer, false);
+      // Entries that have loaded since the digest have most likely brought the peer's lists up to date ([WAKE-4]).
+      return this.#begin(session.peer, session.isFromSummary && this.#replica.isOpen);
     }
     session.partial = new Set(partial);
     this.#handOff.doubts(partial);
