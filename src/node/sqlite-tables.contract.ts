@@ -6,7 +6,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { numberOf } from '../sqlite/sqlite.ts';
 import { sqliteOfNode } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 import { batchOf } from './writes.fixture.ts';
@@ -83,6 +84,31 @@ export function tableTests(): void {
     await write('tabring.files/chunk/photo/0000', 1_000_000);
     await expect(write('tabring.files/chunk/photo/0001', 850_000)).rejects.toThrow('at its limit');
     await write('card/tea', 850_000);
+    await storage.close();
+  });
+
+  test('[RETRY-7] a full room writes no row for a new key, and takes no snapshot for a refused edit', async () => {
+    const rules = { days: 5, roomBytes: 200_000, restoredAt: 0 };
+    const storage = new SqliteStorage(path, sqliteOfNode(), 200_000, { damaged: vi.fn(), dayRules: () => rules });
+    const count = (sql: string) => storage.query((sqlite) => numberOf(sqlite, `select ${sql}`));
+    const write = (key: string, version: number, size: number) => {
+      const dot = ['abcdefghij', version] as const;
+      const entry = { seen: [[dot[0], 0, [1, version]]], live: [{ dot, size, time: 0 }], hintFor: [] } as const;
+      const [values, drop] = [[[dot, new Uint8Array(size)] as const], version > 1 ? [[dot[0], 1] as const] : []];
+      return storage.write({ id: version, strict: false, writes: [{ kind: 'key', key, entry, values, drop }] });
+    };
+    vi.setSystemTime(1e12);
+    onTestFinished(() => void vi.useRealTimers());
+    await storage.open(vi.fn());
+    for (let at = 0; at < 400 && !storage.isAtLimit; at++) await write(`key ${at}`, 1, 500).catch(() => undefined);
+    vi.setSystemTime(1e12 + 300_000);
+    const rows = count('total_changes()');
+    await expect(write('new', 1, 500)).rejects.toThrow('at its limit');
+    expect(count('total_changes()')).toBe(rows);
+    await expect(write('key 0', 2, 30_000)).rejects.toThrow('at its limit');
+    expect(count('count(*) from days')).toBe(1);
+    await write('key 0', 2, 400);
+    expect([count('count(*) from days'), count('total(length(bytes)) from day_values')]).toEqual([2, 500]);
     await storage.close();
   });
 

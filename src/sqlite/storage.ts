@@ -21,7 +21,11 @@ import { keyIn, type Sqlite, type Statement, usedBytesSql } from './sqlite.ts';
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
 const keysAtOnce = 5000;
 
-const pageBytes = 4096;
+/** Beside its own bytes, a new value may need a further page for its entry, and one for the index. */
+const headroomBytes = 2 * 4096;
+
+/** Above this share of its limit, a database may refuse even a short value. */
+const nearlyFull = 0.8;
 
 interface Group {
   readonly batches: WriteBatch[];
@@ -256,37 +260,60 @@ export class SqlStorage implements StoragePort {
 
   #write(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[], isStrict: boolean): void {
     const { keeper } = this.#disk;
-    this.#refuseIfHopeless(connection, writes);
+    this.#refuseEarly(connection, writes);
     const keepsDays = keeper && writes.some(isChange) && this.#prepareDays(connection, writes);
-    const isNote = shards.length === 0 && writes.every(({ kind }) => kind === 'alive' || kind === 'epoch');
     connection.transact(isStrict, () => {
       for (const write of this.#unsavedEpoch) apply(connection, write);
       if (keepsDays) keepForDays(connection.sqlite, writes);
-      const before = isNote || this.#maxBytes === Number.POSITIVE_INFINITY ? undefined : usedBytes(connection);
-      for (const write of writes) apply(connection, keeper ? dated(connection, write, keeper) : write);
-      for (const shard of shards) put(connection, `reaped ${shard.shard}`, JSON.stringify(shard));
-      if (before !== undefined) this.#checkLimit(writes, before, usedBytes(connection));
+      this.#applyWithinLimit(connection, writes, shards);
     });
     this.#unsavedEpoch = [];
+  }
+
+  #applyWithinLimit(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[]): void {
+    const { keeper } = this.#disk;
+    const isNote = shards.length === 0 && writes.every(({ kind }) => kind === 'alive' || kind === 'epoch');
+    const before = isNote || this.#maxBytes === Number.POSITIVE_INFINITY ? undefined : usedBytes(connection);
+    for (const write of writes) apply(connection, keeper ? dated(connection, write, keeper) : write);
+    for (const shard of shards) put(connection, `reaped ${shard.shard}`, JSON.stringify(shard));
+    if (before !== undefined) this.#checkLimit(writes, before, usedBytes(connection));
   }
 
   /** Returns whether the file keeps days. A new day has its own transaction, so a full room does not make it at each refused write. */
   #prepareDays(connection: Connection, writes: readonly Write[]): boolean {
     const [{ sqlite }, rules, now] = [connection, this.#disk.keeper?.dayRules(), Date.now()];
     if (rules === undefined) return hasDays(sqlite);
-    if (isDayDue(sqlite, rules, now, writes)) connection.transact(false, () => takeDay(sqlite, rules, now));
+    if (!isDayDue(sqlite, rules, now, writes)) return true;
+    if (usedBytes(connection) > nearlyFull * this.#maxBytes) this.#dryRun(connection, writes);
+    connection.transact(false, () => takeDay(sqlite, rules, now));
     return true;
   }
 
-  /** Cloudflare also bills the rows that are rolled back. A few values may still fit into pages that are in use, so those are tried. */
-  #refuseIfHopeless(connection: Connection, writes: readonly Write[]): void {
+  /** Throws if the writes would be refused. They then need no snapshot, which writes rows for each new value ([RETRY-7]). */
+  #dryRun(connection: Connection, writes: readonly Write[]): void {
+    const rollback = new Error('the writes fit');
+    try {
+      connection.transact(false, () => {
+        this.#applyWithinLimit(connection, writes, []);
+        throw rollback;
+      });
+    } catch (error) {
+      if (error !== rollback) throw error;
+    }
+  }
+
+  /**
+   * Refuses a commit that only adds values before it writes a row, since Cloudflare also bills rolled-back rows ([RETRY-7]). Gaps in used
+   * pages do not count as space: each late retry would find one, and cause a snapshot.
+   */
+  #refuseEarly(connection: Connection, writes: readonly Write[]): void {
     const ofKeys = writes.filter((write) => write.kind === 'key');
     if (this.#maxBytes === Number.POSITIVE_INFINITY || ofKeys.some(({ entry, drop }) => !entry || drop.length > 0))
       return;
-    const growth = ofKeys.flatMap(({ values }) => values).reduce((sum, [, value]) => sum + value.length, -pageBytes);
-    if (growth <= 0) return;
+    const growth = ofKeys.flatMap(({ values }) => values).reduce((sum, [, value]) => sum + value.length, 0);
+    if (growth === 0) return;
     const before = usedBytes(connection);
-    this.#checkLimit(writes, before, before + growth);
+    this.#checkLimit(writes, before, before + growth + headroomBytes);
   }
 
   /**
