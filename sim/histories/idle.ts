@@ -68,6 +68,13 @@ const lastingFaults: Table<{ readonly page: Page }> = {
       for (let left = oneOf(random, 1, 20); left > 0; left--) await page.add();
     },
   },
+  "finds that the keeper's disk refuses every write": {
+    weight: 2,
+    async play({ world, page, random }) {
+      world.server.diskFault = oneOf(random, 'full', 'broken');
+      await page.add();
+    },
+  },
   'shows a key that it cannot decode': {
     weight: 1,
     async play({ page: { tab, store } }) {

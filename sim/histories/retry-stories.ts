@@ -6,6 +6,7 @@ import { copiesOf } from './audits.ts';
 import { abandonUpload, expectSleep, limitRoom, showPhotos } from './idle.ts';
 import type { Page, PageOptions } from './page.ts';
 import { sleep, until } from './platform/clock.ts';
+import type { Server } from './server.ts';
 import { kept, type Story } from './story.ts';
 import type { World } from './world.ts';
 
@@ -24,7 +25,50 @@ async function fullRoom(world: World, options?: PageOptions) {
   return { ada, bo };
 }
 
+const diskOutage = (fault: Server['diskFault']): Story =>
+  kept(async (world) => {
+    const { server } = world;
+    const [ada] = [await world.open(await world.found()), await world.open(world.addDevice())];
+    const refuse = async (key: string): Promise<void> => {
+      server.diskFault = fault;
+      assert.notEqual((await putLong(ada, key, 10))?.kept, true);
+      await expectSleep(world);
+    };
+    await refuse('first');
+    const { wakes } = server;
+    assert.ok(!(await until(() => ada.state.keeper !== 'refused' || ada.state.saved === 'server', 600_000)));
+    assert.ok(server.wakes - wakes <= 4, `${server.wakes - wakes} wakes`);
+    assert.equal(server.problems().length, 1);
+    server.diskFault = undefined;
+    await world.synced(ada, 35_000);
+    await expectSleep(world);
+    assert.deepEqual([ada.state.keeper, server.problems()], ['connected', []]);
+
+    await refuse('second');
+    server.diskFault = undefined;
+    await putLong(ada, 'third', 10);
+    await world.synced(ada, 3000);
+  });
+
 export const retryStories: Readonly<Record<string, Story>> = {
+  '[RETRY-5] [RETRY-6] a room sleeps while its disk is full, and takes the refused keys afterwards': diskOutage('full'),
+  '[RETRY-5] [RETRY-6] a room sleeps while its disk fails, and takes the refused keys afterwards': diskOutage('broken'),
+
+  '[RETRY-7] an idle tab in a full room with snapshots writes few rows in its first hour': kept(async (world) => {
+    const { server } = world;
+    server.environment.TABRING_KEEPER_DAYS = '7';
+    await limitRoom(world, 150_000);
+    const ada = await world.open(await world.found());
+    for (let at = 0; at < 400; at += 20)
+      await Promise.all(Array.from({ length: 20 }, (_, more) => putLong(ada, `item/${at + more}`, 200)));
+    await expectSleep(world);
+    const before = server.writtenRows;
+    await sleep(3_600_000);
+    assert.equal(ada.state.keeper, 'full');
+    // Cloudflare also bills the row of an index, so it counts up to twice as many.
+    assert.ok(server.writtenRows - before <= 50, `${server.writtenRows - before} rows`);
+  }),
+
   '[RETRY-2] [RETRY-5] a full room sleeps, and takes the refused keys when another device frees space': kept(
     async (world) => {
       const { ada, bo } = await fullRoom(world);

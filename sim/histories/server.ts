@@ -9,14 +9,34 @@ import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { Keeper } from '../../src/keeper/node/keeper.ts';
 import { keeperSettings } from '../../src/keeper/node/settings.ts';
 import { OpenRooms } from '../../src/keeper/open-rooms.ts';
+import { numberOf, type Sqlite } from '../../src/sqlite/sqlite.ts';
 import { Line } from './platform/line.ts';
 import { callingProgram, type Machine, Program, runningProgram } from './platform/program.ts';
 import { listening } from './platform/web-socket.ts';
 
 export const pageOrigin = 'https://page.invalid';
 
-// The system closes the databases of a killed process.
 const sqlite = Object(process.getBuiltinModule('node:sqlite'));
+const sqliteCodes = { full: 13, broken: 10 };
+const servers = new WeakMap<object, Server>();
+
+// Each transaction of the keeper ends here.
+const { exec } = sqlite.DatabaseSync.prototype;
+const countedRows = new WeakMap<Sqlite, number>();
+sqlite.DatabaseSync.prototype.exec = function (this: Sqlite, sql: string): void {
+  const server = servers.get(runningProgram() ?? {});
+  if (server && (sql === 'commit' || sql === 'rollback')) {
+    const rows = numberOf(this, 'select total_changes()');
+    const written = rows - (countedRows.get(this) ?? 0);
+    countedRows.set(this, rows);
+    server.writtenRows += written;
+    if (sql === 'commit' && written > 0 && server.diskFault)
+      throw Object.assign(new Error(`the disk is ${server.diskFault}`), { errcode: sqliteCodes[server.diskFault] });
+  }
+  exec.call(this, sql);
+};
+
+// The system closes the databases of a killed process.
 sqlite.DatabaseSync = new Proxy(sqlite.DatabaseSync, {
   construct(real, given) {
     const database: Disposable = Reflect.construct(real, given);
@@ -55,6 +75,10 @@ export class Server implements Machine {
   readonly environment: Record<string, string> = { TABRING_KEEPER_IDLE_MS: '1000' };
   host = 'server.invalid';
   skewMs = 0;
+  /** While this is set, the databases refuse every write. */
+  diskFault: keyof typeof sqliteCodes | undefined;
+  /** Includes the rows that were rolled back, but not those of indexes. */
+  writtenRows = 0;
   program: Program | undefined;
   #close: (() => Promise<void>) | undefined;
 
@@ -91,6 +115,11 @@ export class Server implements Machine {
     for (const room of rooms) this.program?.step(() => open?.sleep(room));
   }
 
+  /** The problems of rooms, as `tabring status` shows them. */
+  problems(): string[] {
+    return Object.values(new KeeperFolder(this.folder).report?.rooms ?? {}).flatMap(({ problem }) => problem ?? []);
+  }
+
   /** The secrets of the kept rooms, as one text. A story waits for its change to cut a call short. */
   secrets(): string {
     return [...new KeeperFolder(this.folder).records().values()].map((record) => record?.secret).join();
@@ -101,6 +130,7 @@ export class Server implements Machine {
     const { host } = this;
     const program = new Program('the server', this);
     this.program = program;
+    servers.set(program, this);
     await program.do(async () => {
       const keeper = this.hasKeeper ? await Keeper.open(this.folder, keeperSettings(this.environment), {}) : undefined;
       const rule = { origins: [pageOrigin], hosts: [], allowNoOrigin: false };

@@ -7,6 +7,7 @@ import type { SqlStorage } from '../sqlite/storage.ts';
 import type { Condition } from '../store/extensions/attachments.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import type { KeepAnswer } from '../wire/signaling/protocol.ts';
+import { DiskOutage } from './disk-outage.ts';
 import { messageOf } from './message-of.ts';
 import type { RoomRecord } from './record.ts';
 import { type DayHost, RoomDays } from './room-days.ts';
@@ -83,6 +84,8 @@ export class KeeperRoom {
   #failure: string | undefined;
   /** Why the disk has refused the record; undefined if it has the record. */
   #unsaved: string | undefined;
+  /** From a sleep on a failing disk until the disk takes a write, or the next node opens. */
+  #outage: DiskOutage | undefined;
 
   constructor(id: string, record: RoomRecord, host: RoomHost) {
     this.id = id;
@@ -154,8 +157,19 @@ export class KeeperRoom {
 
   /** The reason why the room cannot be stored, apart from its limit. */
   problem(view = this.view()): string | undefined {
+    return this.#failure ?? this.#unsaved ?? this.#outage?.problem ?? this.#storageProblem(view);
+  }
+
+  #storageProblem(view: Condition | undefined): string | undefined {
     const alarms = view?.alarms.filter(({ code }) => !(this.isFull && code === 'storage-full'));
-    return this.#failure ?? this.#unsaved ?? alarms?.map(storageProblem).find(Boolean);
+    return alarms?.map(storageProblem).find(Boolean);
+  }
+
+  /** For a host whose timers cost nothing. Wakes the room when its disk works again, so that its tabs retry ([RETRY-6]). */
+  probeDisk(): void {
+    if (!this.#life.isClosed || (this.hasSleepingTabs && !this.#outage?.probe())) return;
+    this.#outage = undefined;
+    if (this.hasSleepingTabs) this.#host.needed(this);
   }
 
   /** Opens the node. Returns what a tab must wait for, if anything. */
@@ -168,6 +182,11 @@ export class KeeperRoom {
 
   /** Closes the node. The links that can outlast it stay ([SLEEP-1]). */
   sleep(): void {
+    const problem = this.#storageProblem(this.view());
+    if (problem !== undefined) {
+      this.#outage = new DiskOutage(this.#disk, problem);
+      this.#host.troubled?.(this);
+    }
     this.#node?.links.suspend();
     this.#noteUse();
     void this.#life.stop();
@@ -304,6 +323,8 @@ export class KeeperRoom {
     }
     const outcome = signal.aborted && !run.isDamaged ? 'done' : 'failed';
     await run.storage.close();
+    // A nearly full disk passes the probe and still refuses keys, so a wake would only repeat the refusal.
+    if (!run.isDamaged && this.#outage?.probe()) this.#outage = undefined;
     this.#disk.closed?.(run.store !== undefined && !run.isDamaged);
     this.bytes = this.#disk.bytes();
     return outcome;
@@ -345,6 +366,7 @@ export class KeeperRoom {
     // The token is read first: a file that cannot be used fails here, before the server hears of the node.
     const { token } = storage;
     this.#failure = undefined;
+    this.#outage = undefined;
     const onSecret = (successor: string): void => {
       // A node that closes after a revocation may still hear the peers of the old secret.
       if (!run.isRevoked) this.#follow(successor);
@@ -356,9 +378,7 @@ export class KeeperRoom {
     this.#node ??= new RoomNode(this.#host, {
       needed: () => this.#host.needed(this),
       quiet: () => {
-        if (this.silentMs === 0) return;
-        // Only the open node notices that a failing disk works again.
-        if (this.problem() === undefined || this.links.live.length === 0) this.#host.quiet(this);
+        if (this.silentMs !== 0) this.#host.quiet(this);
       },
     });
     return this.#node;

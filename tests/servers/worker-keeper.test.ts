@@ -67,6 +67,22 @@ test('[EDGE-9] a quiet room hibernates under an open tab, whose next edit needs 
   expect(after.rowsWritten).toBeGreaterThan(before.rowsWritten);
 });
 
+test('[RETRY-5] a room hibernates while the written rows are used up, and the next edit afterwards saves all', async () => {
+  const workerd = await run();
+  await using tab = await openTab(workerd, newRoom(), { keep: true });
+  const sync = openSync(tab);
+  await tab.keep();
+  await workerd.useUp('rows written');
+  expect((await tab.put('tea', 'tea')).kept).not.toBe(true);
+  await hibernate(workerd);
+  expect(sync.snapshot()).toMatchObject({ keeper: 'refused', unsynced: 1 });
+  await expect(tab.keep()).rejects.toMatchObject({ reason: 'failed' });
+  await hibernate(workerd);
+  await workerd.useUp('');
+  await tab.put('rum', 'rum');
+  await expect.poll(() => sync.snapshot(), patience).toMatchObject({ keeper: 'connected', saved: 'server' });
+});
+
 test('[KEEP-11] a room counts as used until its last tab has left, also if that wakes no node', async () => {
   const workerd = await run({ variables: { TABRING_KEEPER_UNUSED_DAYS: 1 } });
   await using tab = await openTab(workerd, newRoom());

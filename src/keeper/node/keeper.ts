@@ -308,7 +308,10 @@ export class Keeper implements KeeperPort {
   #tick(): void {
     this.#tryDisk(() => {
       this.#open.tick();
-      for (const room of this.#watched()) room.saveIfDue();
+      for (const room of this.#watched()) {
+        room.saveIfDue();
+        room.probeDisk();
+      }
       this.#patrol.step((room) => this.#lookAfter(room));
       for (const id of this.#folder.toForget()) this.#forget(id);
       for (const { id } of replacementsIn(this.#folder, 'incoming')) this.#rooms.get(id)?.restore();
