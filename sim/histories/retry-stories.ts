@@ -32,6 +32,8 @@ const diskOutage = (fault: Server['diskFault']): Story =>
     const refuse = async (key: string): Promise<void> => {
       server.diskFault = fault;
       assert.notEqual((await putLong(ada, key, 10))?.kept, true);
+      // After a short sleep, a room needs a longer silence for its next one.
+      server.putToSleep();
       await expectSleep(world);
     };
     await refuse('first');

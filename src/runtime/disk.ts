@@ -25,6 +25,7 @@ export interface DiskHandlers {
   read(id: number, found: Found): void;
   /** The database that was opened again is a new one. The host's notes on the old one may be gone, too ([STO-6]). */
   cleared(): void;
+  isKeeper?(): boolean;
   readonly readPacked?: ReadPacked | undefined;
 }
 
@@ -157,7 +158,8 @@ export class DriverDisk {
         if (!this.#endWrite(batch.id)) return;
         this.#handlers.ended(batch.id, false, StorageFailure.of(error).kind === 'lost');
         this.#reportFailure(generation, error);
-        this.#reopenUnlessWritesResume(generation, error);
+        // Each opening of a keeper's disk makes its tabs retry, which would keep the room awake. The next wake opens it anyway ([RETRY-5]).
+        if (!this.#handlers.isKeeper?.()) this.#reopenUnlessWritesResume(generation, error);
       },
     );
   }

@@ -17,6 +17,7 @@ import { validSummary } from '../core/keeper-note.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Input, Notice, OwnPresence, Ready, Send } from '../core/ready.ts';
+import { keeperZone } from '../core/ring/kept.ts';
 import type { WriteBatch } from '../core/storage.ts';
 import { WaitingSends } from '../core/waiting-sends.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
@@ -83,7 +84,7 @@ export class Driver {
   /** The last message: it is encoded once for all its receivers. */
   #encoded: { readonly message: Message; readonly bytes: Uint8Array } | undefined;
   #node: Pick<RingNode, 'step'> | undefined;
-  #env: Pick<RingNode['env'], 'holds' | 'ring'> | undefined;
+  #env: Pick<RingNode['env'], 'holds' | 'ring' | 'zone'> | undefined;
   #self: NodeId = '';
   #unlinked: readonly NodeId[] = [];
   /** Whether the core takes the signaling server to have answered since the start ([PUT-15]). */
@@ -139,6 +140,7 @@ export class Driver {
       },
       read: (id, found) => this.#inputs.feed({ type: 'read', id, found }),
       cleared: () => events.cleared(),
+      isKeeper: () => this.#env?.zone === keeperZone,
       readPacked,
     });
     this.#greetings = new Greetings(protocols, this.deadlines, this.#alarms, {
