@@ -142,6 +142,7 @@ test.describe('each scene', () => {
       }
       // A real phone is lower than the page, so parts that stick to its edge may cover others.
       await page.setViewportSize(looks.phone);
+      await page.evaluate(settledHeight);
       expect.soft(await problemsOf(page)).toEqual([]);
       for (const [width, letters] of narrow) {
         await page.setViewportSize({ width, height: 640 });
