@@ -11,9 +11,16 @@ const bug = (check: string, seed: number, name: string, file: string, find: stri
 });
 
 export const restores: readonly Mutant[] = [
-  bug('invented', 2, 'later text stays beside the old', '../yjs/revert.ts', '!wanted.has(item)', 'false'),
-  bug('invented', 6, 'two restores both keep their text', '../yjs/concurrent-restores.ts', 'latest.length < 2', 'true'),
-  bug('invented', 2, 'a correction joins the old word', '../yjs/passages.ts', 'edits.length > 0', 'false'),
+  bug('invented', 2, 'later text stays beside the old', '../yjs/revert.ts', '!wanted.has(each)', 'false'),
+  bug('invented', 6, 'two restores both keep their text', '../yjs/rival-restores.ts', 'latest.length < 2', 'true'),
+  bug(
+    'invented',
+    2,
+    'a correction joins the old word',
+    '../yjs/passages.ts',
+    '!givesWay && unaware.length === 0',
+    'true',
+  ),
   bug('invented', 3, 'later fields stay', '../backup/restore/items.ts', "kind: 'set'", "kind: 'patch'"),
   {
     name: 'restores: each restore keeps its own chunks',

@@ -2,8 +2,9 @@
 import type { Doc } from 'yjs';
 import { retryDelay } from '../core/retry-policy.ts';
 import { ValueTooLargeError } from '../index.ts';
+import { impliedDeletions } from './concurrent-restores.ts';
 import { excerptOf } from './excerpt.ts';
-import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
+import { contains, type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
 import type { Entry, UpdateLog } from './update-log.ts';
@@ -58,7 +59,10 @@ export class Batches {
   }
 
   unkept(extents: readonly Extent[]): void {
-    this.#unkept = this.#unkept.concat(extents);
+    // Readers report the copy of a block after each update, until it is stored.
+    const last = this.#unkept.at(-1) ?? {};
+    const isNew = (extent: Extent): boolean => !contains(last, extent) || !contains(extent, last);
+    this.#unkept = this.#unkept.concat(extents.filter(isNew));
   }
 
   /** An edit cannot be read without the changes on which it builds. So it shares its batch with those that the log lacks ([YJS-6]). */
@@ -143,6 +147,7 @@ export class Batches {
     if (offers.length === 0) return [];
     const stored = unionOf([
       this.#log.extent(),
+      impliedDeletions(this.#doc),
       ...unwanted,
       ...[...this.#edits, ...this.#underWay.values()].map(extentOf),
     ]);

@@ -1,127 +1,86 @@
-/**
- * If devices restore a document concurrently and make different copies, all readers keep the copy of the same restore ([BACK-7]). Each
- * restore is one Yjs client, and notes itself in a map of the document. The invariant: a copy that a user has edited stays.
- * Readers also let a restore give way to a concurrent edit of the same words (passages.ts).
- */
-import { type Doc, getItem, type ID, Item, type Transaction } from 'yjs';
-import { contains, type Extent, extentOf, unionOf } from './extent.ts';
-import {
-  type Conflict,
-  conflictOf,
-  drop,
-  firstRevivedClient,
-  giveWay,
-  keepTexts,
-  type Passage,
-  reviveReplaced,
-} from './passages.ts';
+/** Readers settle each restore against concurrent restores (rival-restores.ts), and edits of its words (passages.ts) or blocks (removed-blocks.ts). */
+import { compareIDs, type Doc, Item, iterateDeletedStructs, type Transaction } from 'yjs';
+import { isRestore } from './clients.ts';
+import { type ChangesBesides, changesIn } from './deletions.ts';
+import { deletionsOf, type Extent, extentOf, rangesOf, unionOf } from './extent.ts';
+import { type Conflict, conflictOf, giveWay, keepTexts } from './passages.ts';
+import { hasEdit, itemsIn, keep, parentOf, reviveBlock } from './removed-blocks.ts';
+import { type Restore, restoresIn } from './restore-notes.ts';
+import { itemAt } from './revived-text.ts';
+import { dropMarkerId, droppedCopiesBy, settleRivals } from './rival-restores.ts';
 import type { UpdateLog } from './update-log.ts';
+import type { OpenPassage } from './whole-words.ts';
 
-export const restoresName = '$tabring.restores';
-
-interface Restore {
-  readonly client: number;
-  /** The length of the content that it has left in place. */
-  readonly kept: number;
-  /** The restores that its document had. */
-  readonly after: readonly number[];
-  readonly passages: readonly Passage[];
-}
-
-function restoresIn(doc: Doc): Restore[] {
-  const notes = doc.share.has(restoresName) ? [...doc.getMap(restoresName)] : [];
-  return notes.flatMap(([client, note]) => {
-    if (!Array.isArray(note)) return [];
-    const [kept, ...rest] = note;
-    const passages = rest.find(Array.isArray) ?? [];
-    return { client: Number(client), kept, after: rest.filter(Number.isInteger), passages };
-  });
-}
-
-export function noteRestore(doc: Doc, kept: number, passages: readonly Passage[]): void {
-  const after = restoresIn(doc).map(({ client }) => client);
-  doc.getMap(restoresName).set(`${doc.clientID}`, [kept, ...after.sort(), passages]);
-}
-
-const itemsBy = (doc: Doc, client: number): Item[] =>
-  (doc.store.clients.get(client) ?? []).filter((struct) => struct instanceof Item);
-
-const parentClientOf = ({ parent }: Item): number | undefined => Object(parent)._item?.id.client;
-
-/** The outermost copies in lists. Yjs itself chooses among the concurrent values of a map. */
-const copiesBy = (doc: Doc, client: number): Item[] =>
-  itemsBy(doc, client).filter((item) => item.parentSub === null && parentClientOf(item) !== client);
-
-/** Whether a user has written inside the copies of these clients. */
-function isEdited(doc: Doc, clients: readonly (number | undefined)[]): boolean {
-  const isInside = (item: Item): boolean =>
-    clients.includes(parentClientOf(item)) ||
-    [item.origin, item.rightOrigin].every((id) => clients.includes(id?.client)) ||
-    // It replaces the first or last word.
-    [item.origin, item.rightOrigin].some((id) => id && clients.includes(id.client) && getItem(doc.store, id).deleted);
-  const restorers = restoresIn(doc).map(({ client }) => client);
-  const users = [...doc.store.clients.keys()].filter(
-    (client) => client < firstRevivedClient && !restorers.includes(client),
-  );
-  return users.some((client) => itemsBy(doc, client).some((item) => !item.deleted && isInside(item)));
-}
-
-/** The concurrent restores whose copies must go. */
-function losersOf(doc: Doc, all: readonly Restore[]): number[] {
-  const latest = all.filter(({ client }) => !all.some(({ after }) => after.includes(client)));
-  if (latest.length < 2) return [];
-  const isStanding = ({ client, passages }: Restore): boolean => {
-    const copies = copiesBy(doc, client).filter(
-      ({ id, length }) => length > 1 || !passages.some(({ marker }) => marker === id.clock),
-    );
-    return copies.length === 0 || copies.some(({ deleted }) => !deleted);
-  };
-  // The deletions of all restores hold. So the one that has kept least is the one whose result is still whole.
-  const [winner] = latest.filter(isStanding).sort((a, b) => a.kept - b.kept || b.client - a.client);
-  if (winner === undefined) return [];
-  const losers = all.map(({ client }) => client).filter((each) => ![winner.client, ...winner.after].includes(each));
-  return isEdited(doc, losers) ? [] : losers;
-}
-
-const extents = new WeakMap<Uint8Array, Extent>();
-
-/** A document does not record who has deleted a character. The stored updates show whether any but these restores have. */
-function deletedBesides(logs: readonly UpdateLog[], restores: readonly number[]): (id: ID) => boolean {
-  const updates = logs.flatMap((log) => log.entries()).flatMap((entry) => (entry.extent() ? entry.updates : []));
-  for (const update of updates) if (!extents.has(update)) extents.set(update, extentOf(update));
-  const others = updates
-    .map((update) => extents.get(update) ?? {})
-    .filter((extent) => !restores.some((client) => `+${client}` in extent));
-  return ({ client, clock }) => others.some((extent) => contains(extent, { [`-${client}`]: [[clock, clock + 1]] }));
-}
-
-function conflictsOf(doc: Doc, all: readonly Restore[]): Conflict[] {
+function conflictsOf(doc: Doc, all: readonly Restore[], besides: ChangesBesides): Conflict[] {
   const conflicts: Conflict[] = [];
-  for (const { client, after, passages } of [...all].sort((a, b) => a.after.length - b.after.length)) {
-    const later = all.filter((other) => other.after.includes(client)).map((other) => other.client);
-    // An edit that follows a concurrent restore is no edit of the replaced text.
-    const hasRival = after.length + 1 + later.length < all.length;
-    if (!hasRival)
-      conflicts.push(...passages.flatMap((passage) => conflictOf(doc, client, passage, later, conflicts) ?? []));
+  for (const { client, after, passages } of all) {
+    const others = all.filter((other) => other.client !== client && !after.includes(other.client));
+    const hasRival = others.some((other) => !other.after.includes(client));
+    const later = [...others.map((other) => other.client), dropMarkerId(client).client];
+    const due = passages.filter(({ version }) => version || !hasRival);
+    conflicts.push(...due.flatMap((passage) => conflictOf(doc, client, passage, later, conflicts, besides) ?? []));
   }
   return conflicts;
 }
 
-/** Resolves the conflicts of restores in a document that has the updates of `logs`. Returns these changes, if there are any. */
+/** The passages that have not given way so far. */
+export function openPassages(doc: Doc, logs: readonly UpdateLog[]): OpenPassage[] {
+  const all = restoresIn(doc);
+  const settled = conflictsOf(doc, all, changesIn(logs, all)).flatMap(({ givesWay, passage }) =>
+    givesWay ? passage : [],
+  );
+  return all.flatMap(({ client, passages }) =>
+    passages
+      .filter((passage) => !settled.includes(passage))
+      .map(({ marker, replaced }) => ({
+        marker: { client, clock: marker },
+        replaced: replaced.map(([, , text]) => text).join(''),
+      })),
+  );
+}
+
+const blocksOf = (doc: Doc, { blocks }: Restore): Item[] =>
+  blocks.map((id) => itemAt(doc, id)).filter((block) => block instanceof Item);
+
+/** Yjs deletes each edit that arrives in a removed block. If a tab stored these deletions, they would look like a user's. */
+export function impliedDeletions(doc: Doc): Extent {
+  const blocks = restoresIn(doc).flatMap((restore) => [
+    ...blocksOf(doc, restore),
+    ...droppedCopiesBy(doc, restore.client),
+  ]);
+  return deletionsOf(blocks.flatMap(itemsIn));
+}
+
+const removes = (restore: Restore, item: Item | null): boolean =>
+  item !== null && (restore.blocks.some((id) => compareIDs(id, item.id)) || removes(restore, parentOf(item)));
+
+/** Yjs applies the deletions of a restore at once, even if its note waits for an earlier update. */
+function keepForWaitingRestore(transaction: Transaction): void {
+  const waiting = transaction.doc.store.pendingStructs;
+  if (!waiting || !rangesOf(extentOf(waiting.update), '+').some(([client]) => isRestore(client))) return;
+  iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
+    if (struct instanceof Item) struct.keep = true;
+  });
+}
+
+/** Resolves the conflicts of restores, in the transaction that applies the updates of `logs`. Returns these changes, if there are any. */
 export function settleRestores(transaction: Transaction, logs: readonly UpdateLog[]): Extent | undefined {
   const { doc } = transaction;
+  keepForWaitingRestore(transaction);
   const all = restoresIn(doc);
-  const losers = losersOf(doc, all);
-  const changes = all.flatMap(({ client, passages }) => {
-    for (const passage of passages) keepTexts(transaction, client, passage);
-    if (!losers.includes(client)) return [];
-    const isDeleted = deletedBesides(logs, losers);
-    const isGone = (id: ID): boolean => losers.includes(id.client) || isDeleted(id);
-    const undone = passages.flatMap((passage) => reviveReplaced(transaction, passage, isGone));
-    return [...undone, ...drop(transaction, copiesBy(doc, client))];
-  });
-  const conflicts = conflictsOf(doc, all);
-  for (const conflict of conflicts)
-    changes.push(...giveWay(transaction, conflict, conflicts, (client) => deletedBesides(logs, [client])));
-  return changes.length > 0 ? unionOf(changes) : undefined;
+  const besides = changesIn(logs, all);
+  for (const { client, passages } of all) for (const passage of passages) keepTexts(transaction, client, passage);
+  const conflicts = conflictsOf(doc, all, besides);
+  const changes = conflicts.map((conflict) => giveWay(transaction, conflict, conflicts, besides));
+  changes.push(settleRivals(transaction, all, besides));
+  for (const restore of all)
+    for (const block of blocksOf(doc, restore)) {
+      if (!hasEdit(keep(block), restore.seen)) continue;
+      // A later restore may have removed the copy.
+      const removers = all
+        .filter((each) => each.after.includes(restore.client) || removes(each, block))
+        .map(({ client }) => client);
+      changes.push(reviveBlock(transaction, block, unionOf([besides(removers), ...changes.flat()])));
+    }
+  return changes.some(({ length }) => length > 0) ? unionOf(changes.flat()) : undefined;
 }

@@ -2,7 +2,7 @@
  * Which changes a Yjs update has. Each insertion and each deletion has a client and a clock, so an update is a set of ranges of clocks.
  * An update adds nothing to others whose extents contain its own.
  */
-import { decodeUpdateV2, Skip } from 'yjs';
+import { decodeUpdateV2, type ID, Skip } from 'yjs';
 
 export type Range = readonly [from: number, to: number];
 
@@ -22,6 +22,20 @@ export function extentOf(update: Uint8Array): Extent {
     for (const { clock, len } of deletions) ranges.add(`-${client}`, [clock, clock + len]);
   return ranges.joined();
 }
+
+export const extentOfItem = (sign: '+' | '-', { id, length }: { id: ID; length: number }): Extent => ({
+  [sign + id.client]: [[id.clock, id.clock + length]],
+});
+
+export const deletionsOf = (items: readonly { id: ID; length: number }[]): Extent =>
+  unionOf(items.map((item) => extentOfItem('-', item)));
+
+export const overlaps = (one: Extent, other: Extent): boolean => !contains(without(one, other), one);
+
+export const includes = (extent: Extent, sign: '+' | '-', { client, clock }: ID): boolean =>
+  extent[sign + client]?.some(([from, to]) => from <= clock && clock < to) === true;
+
+export const deletes = (extent: Extent, id: ID): boolean => includes(extent, '-', id);
 
 export function unionOf(extents: readonly Extent[]): Extent {
   const ranges = new Ranges();

@@ -6,23 +6,12 @@
  * Yjs inserts text after all deleted items at a position. So each later edit builds on the marker, and any other edit is concurrent.
  * A reader that drops the backup's text adds an *end marker* after it, so that later edits do not look like edits of that text.
  */
-import { sha256 } from '@noble/hashes/sha2.js';
-import {
-  ContentDeleted,
-  ContentString,
-  createID,
-  type Doc,
-  getItem,
-  getItemCleanEnd,
-  getItemCleanStart,
-  getState,
-  type ID,
-  Item,
-  type Transaction,
-} from 'yjs';
-import { contains, type Extent, unionOf } from './extent.ts';
+import { ContentDeleted, createID, type Doc, getItemCleanStart, type ID, Item, type Transaction } from 'yjs';
+import { firstBlockClient, firstRestoreClient, isRevived } from './clients.ts';
+import type { ChangesBesides } from './deletions.ts';
+import { deletes, deletionsOf, type Extent, extentOfItem, includes, overlaps, unionOf } from './extent.ts';
 
-type Run = [client: number, clock: number, text: string];
+import { bound, charactersIn, drop, itemAt, itemsOf, type Run, revive, revivedId, textOf } from './revived-text.ts';
 
 /** It is stored in the restore's note. */
 export interface Passage {
@@ -34,91 +23,10 @@ export interface Passage {
   readonly restored: string;
   /** By client, the last clock that the restore saw here. Such text is no concurrent edit, even if its deletion arrives late. */
   readonly seen?: Record<number, number>;
-}
-
-/** In characters. It bounds the text that a note keeps, and the part of a restore that one edit undoes. */
-const longestPassage = 200;
-/** Chinese and Japanese have no spaces between words. */
-const bound = /[\s\u3000-\u9fff]/;
-/** Yjs gives no client so high a number. */
-export const firstRevivedClient = 2 ** 33;
-
-const textOf = ({ content }: Item): string => (content instanceof ContentString ? content.str : '');
-
-/** Widens the short changes of a restore's transaction to whole words. */
-export function replaceWholeWords(transaction: Transaction): Passage[] {
-  const isCopy = ({ id }: Item): boolean => id.client === transaction.doc.clientID;
-  const isRemoved = ({ id }: Item): boolean =>
-    transaction.deleteSet.clients.get(id.client)?.some(({ clock }) => clock === id.clock) === true;
-  const spans = [...transaction.changed.keys()].flatMap((type) => spansOf(transaction, type._start));
-  return spans.flatMap((span) => {
-    const items = span.filter((item) => !item.deleted || isRemoved(item));
-    const [before, after] = [items.filter((item) => !isCopy(item)), items.filter(({ deleted }) => !deleted)];
-    const [replaced, restored] = [before.map(textOf).join(''), after.map(textOf).join('')];
-    // Words that only come back replace nothing.
-    const replaces = before.some(({ deleted }) => deleted) || (after.some(isCopy) && !bound.test(restored));
-    const isShortText = items.every(textOf) && Math.max(replaced.length, restored.length) <= longestPassage;
-    const [left, last] = [span[0]?.left?.lastId, span.at(-1)];
-    if (!last || replaced === '' || !replaces || !isShortText) return [];
-    for (const item of after) item.delete(transaction);
-    const marker = insertAfter(transaction, last, new ContentDeleted(1));
-    if (restored !== '') insertAfter(transaction, marker, new ContentString(restored));
-    const seen = lastClocksOf(span.filter((item) => !isCopy(item) && item.id.client < firstRevivedClient));
-    return { left: left ? { ...left } : null, marker: marker.id.clock, replaced: runsOf(before), restored, seen };
-  });
-}
-
-function lastClocksOf(items: readonly Item[]): Record<number, number> {
-  const clocks: Record<number, number> = {};
-  for (const { lastId } of items) clocks[lastId.client] = Math.max(clocks[lastId.client] ?? 0, lastId.clock);
-  return clocks;
-}
-
-/** Cuts a list at the spaces, formats and elements that the restore has left in place. */
-function spansOf(transaction: Transaction, start: Item | null): Item[][] {
-  const spans: Item[][] = [[]];
-  for (let item = start; item; item = item.right) {
-    const { client, clock } = item.id;
-    const isKept = !item.deleted && client !== transaction.doc.clientID;
-    const words = isKept ? textOf(item).split(bound) : [];
-    const cut = words[0]?.length || item.length - (words.at(-1)?.length ?? 0);
-    if (cut < item.length) getItemCleanStart(transaction, createID(client, clock + cut));
-    if (words[0] === '') spans.push([]);
-    else spans.at(-1)?.push(item);
-  }
-  return spans;
-}
-
-function insertAfter(transaction: Transaction, left: Item, content: Item['content']): Item {
-  const { clientID, store } = transaction.doc;
-  const id = createID(clientID, getState(store, clientID));
-  const item = new Item(id, left, left.lastId, left.right, left.right?.id ?? null, left.parent, null, content);
-  item.integrate(transaction, 0);
-  return item;
-}
-
-/** The result does not depend on how this device has split the items. */
-function runsOf(items: readonly Item[]): Run[] {
-  const runs: Run[] = [];
-  for (const item of items) {
-    const [{ client, clock }, last] = [item.id, runs.at(-1)];
-    if (last?.[0] === client && last[1] + last[2].length === clock) last[2] += textOf(item);
-    else runs.push([client, clock, textOf(item)]);
-  }
-  return runs;
-}
-
-/** Splits the items at both ends of the run. Empty if an element around the text was deleted. */
-function itemsOf(transaction: Transaction, [client, from, { length }]: Run): Item[] {
-  const [items, { store }] = [[] as Item[], transaction.doc];
-  if (length === 0 || from + length > getState(store, client)) return items;
-  getItemCleanEnd(transaction, store, createID(client, from + length - 1));
-  for (let clock = from; clock < from + length; ) {
-    const item = getItemCleanStart(transaction, createID(client, clock));
-    if (item instanceof Item) items.push(item);
-    clock = item.id.clock + item.length;
-  }
-  return items;
+  /** The markers of the earlier passages in this one that had not given way. If one does, so does this one. */
+  readonly covers?: readonly ID[];
+  /** Older notes lack it. Readers settle those as they always did, so their documents do not change. */
+  readonly version?: 2;
 }
 
 const restoredRun = (client: number, { marker, restored }: Passage): Run => [client, marker + 1, restored];
@@ -129,17 +37,23 @@ export function keepTexts(transaction: Transaction, client: number, passage: Pas
     for (const item of itemsOf(transaction, run)) item.keep = true;
 }
 
-const itemAt = ({ store }: Doc, id: ID | null): Item | undefined =>
-  id && id.clock < getState(store, id.client) ? getItem(store, id) : undefined;
+const deletionOf = (runs: readonly Run[]): Extent =>
+  deletionsOf(runs.map(([client, clock, { length }]) => ({ id: createID(client, clock), length })));
 
 const isIn = ([client, clock, text]: Run, id: ID | null): boolean =>
   id?.client === client && id.clock >= clock && id.clock < clock + text.length;
 
-/** A passage that gives way. */
+/** A passage with a concurrent edit. */
 export interface Conflict {
+  /** False if users have only edited a still older text. */
+  readonly givesWay: boolean;
+  /** Whether a user has deleted some of the replaced text, or a passage that this one covers gives way. */
+  readonly isCut: boolean;
   readonly client: number;
   readonly passage: Passage;
-  /** The text that users have typed into the passage without knowing of its restore. */
+  /** The restores that this one did not know of, and the marker of its drop. */
+  readonly later: readonly number[];
+  /** The items that users have added to the passage without knowing of its restore. */
   readonly edits: readonly Item[];
   /** The items that users have added to the restored text, including deleted ones. */
   readonly followUps: readonly Item[];
@@ -147,92 +61,118 @@ export interface Conflict {
   readonly branch: Extent;
 }
 
-const isTyped = (item: Item): boolean => !item.deleted && textOf(item) !== '' && item.id.client < firstRevivedClient;
+const covers = (outer: Passage, { client, passage }: Conflict): boolean =>
+  outer.covers?.some((id) => id.client === client && id.clock === passage.marker) === true;
+
+const isTyped = (item: Item): boolean => !item.deleted && textOf(item) !== '' && !isRevived(item.id.client);
 
 /** The roots, and the items that build on them through other `items`. */
 function descendants(doc: Doc, items: readonly Item[], isRoot: (item: Item) => boolean): Item[] {
   const found = new Set<Item | undefined>(items.filter(isRoot));
   for (let size = 0; size < found.size; ) {
     size = found.size;
-    for (const item of items)
-      if (found.has(itemAt(doc, item.origin)) || found.has(itemAt(doc, item.rightOrigin))) found.add(item);
+    const clients = new Set(Array.from(found, (item) => item?.id.client));
+    const isFound = (id: ID | null): boolean => clients.has(id?.client) && found.has(itemAt(doc, id));
+    for (const item of items) if (isFound(item.origin) || isFound(item.rightOrigin)) found.add(item);
   }
   return items.filter((item) => found.has(item));
 }
 
-/** `later`: the restores that follow the restore `client`. `earlier`: the conflicts of those before it. */
+/** `later`: the restores that the restore `client` did not know of. `earlier`: the conflicts of those before it. */
 export function conflictOf(
   doc: Doc,
   client: number,
   passage: Passage,
   later: readonly number[],
   earlier: readonly Conflict[],
+  besides: ChangesBesides,
 ): Conflict | undefined {
   const marker = itemAt(doc, createID(client, passage.marker));
   if (!(marker instanceof Item)) return undefined;
   const [items, end] = [[] as Item[], itemAt(doc, marker.rightOrigin)];
   const start: Item | null = passage.left ? itemAt(doc, passage.left)?.right : Object(marker.parent)._start;
   for (let item = start; item && item !== end; item = item.right) items.push(item);
-  const aware = new Set(descendants(doc, items, ({ id }) => [client, ...later].includes(id.client)));
+  const aware = new Set(descendants(doc, items, ({ id }) => id.client === client || later.includes(id.client)));
   const isNew = ({ lastId }: Item): boolean => lastId.clock > (passage.seen?.[lastId.client] ?? -1);
-  const unaware = items.filter((item) => !aware.has(item) && isNew(item) && isTyped(item));
+  // An edit counts even after its deletion, since an open editor may have given way already.
+  const isEdit = (item: Item): boolean => (passage.version ? !isRevived(item.id.client) : isTyped(item));
+  const unaware = items.filter((item) => !aware.has(item) && isEdit(item) && isNew(item));
   // An edit of a still older text says nothing about several replaced words, unless a restore has replaced that text.
   const touchesReplaced = (edit: Item): boolean =>
     passage.replaced.some((run) => isIn(run, edit.origin) || isIn(run, edit.rightOrigin)) ||
     earlier.some(({ edits }) => edits.includes(edit));
-  const edits = !bound.test(passage.restored) || unaware.some(touchesReplaced) ? unaware : [];
-  const givesWay = edits.length > 0 || itemAt(doc, endMarkerId(client, passage));
-  if (!givesWay) return undefined;
-  const own = items.filter(({ id }) => id.client < firstRevivedClient && !later.includes(id.client));
+  // Readers drop the text of restores too, so only the deletion of a user's text is an edit.
+  const typed = passage.replaced.filter(([author]) => author < firstRestoreClient || author >= firstBlockClient);
+  const isCut =
+    earlier.some((conflict) => conflict.givesWay && covers(passage, conflict)) ||
+    (passage.version !== undefined &&
+      passage.restored !== '' &&
+      overlaps(deletionOf(typed), besides([client, ...later], 'certain')));
+  const edits = isCut || !bound.test(passage.restored) || unaware.some(touchesReplaced) ? unaware : [];
+  const givesWay = isCut || edits.length > 0 || itemAt(doc, endMarkerId(client, passage)) !== undefined;
+  if (!givesWay && unaware.length === 0) return undefined;
+  const own = items.filter(({ id }) => !isRevived(id.client) && !later.includes(id.client));
   const branch = descendants(doc, own, ({ lastId }) => isIn(restoredRun(client, passage), lastId));
   const followUps = branch.filter(({ id }) => id.client !== client);
-  return { client, passage, edits, followUps, branch: unionOf(branch.map((item) => extentOfItem('+', item))) };
+  return {
+    givesWay,
+    isCut,
+    client,
+    passage,
+    later,
+    edits,
+    followUps,
+    branch: unionOf(branch.map((item) => extentOfItem('+', item))),
+  };
 }
-
-/** Whether a stored update deletes a character, leaving out the updates with insertions of this client. */
-type DeletedBesides = (client: number) => (id: ID) => boolean;
 
 /** Takes back the restore of one passage, and returns these changes. The replaced text returns as the authors of the edits have left it. */
 export function giveWay(
   transaction: Transaction,
   conflict: Conflict,
   all: readonly Conflict[],
-  deletedBesides: DeletedBesides,
+  besides: ChangesBesides,
 ): Extent[] {
-  const { client, passage, edits } = conflict;
+  const { client, passage, later, edits, isCut } = conflict;
+  if (!conflict.givesWay) return separate(transaction, client, passage, true, 'stray');
   const characters = charactersIn(transaction, passage.replaced);
-  const unseen = new Map(edits.map((edit) => [edit, itemsBetweenOrigins(transaction.doc, edit)]));
-  const isDeleted = deletedBesides(client);
+  const unseen = new Map(edits.map((edit) => [edit, new Set(itemsBetweenOrigins(transaction.doc, edit))]));
+  const stored = besides([client, ...later]);
   const revived = characters.flatMap((character) => {
     const { old } = character;
     // The text of an earlier restore that also gives way returns only for edits of that text.
-    const source = all.find(({ branch }) => contains(branch, extentOfItem('+', old)));
-    const wanting = edits.filter((edit) => !source || source.followUps.includes(edit));
-    const isGone = isDeleted(old.id) || wanting.some((edit) => unseen.get(edit)?.includes(old));
-    return wanting.length === 0 ? [] : revive(transaction, revivedId(old.id), character, isGone);
+    const source = all.find(({ givesWay, branch }) => givesWay && includes(branch, '+', old.id));
+    const wanting = source ? edits.filter((edit) => source.followUps.includes(edit)) : edits;
+    const isGone = deletes(stored, old.id) || wanting.some((edit) => unseen.get(edit)?.has(old));
+    return wanting.length === 0 && (source || !isCut) ? [] : revive(transaction, revivedId(old.id), character, isGone);
   });
-  return [...revived, ...settleRestored(transaction, conflict, deletedBesides)];
+  const isReplaced = all.some((other) => covers(other.passage, conflict));
+  const stray = separate(transaction, client, passage, false, 'stray');
+  return [...revived, ...stray, ...settleRestored(transaction, conflict, isReplaced, besides)];
 }
 
 /** Puts back the replaced text of a restore that has lost to another. */
 export const reviveReplaced = (
   transaction: Transaction,
-  { replaced }: Passage,
+  { replaced, version }: Passage,
   isDeleted: (id: ID) => boolean,
 ): Extent[] =>
-  charactersIn(transaction, replaced).flatMap((character) =>
-    revive(transaction, revivedId(character.old.id), character, isDeleted(character.old.id)),
-  );
+  charactersIn(transaction, replaced).flatMap((character) => {
+    // A passage may give way as well, and then its copy of the character counts.
+    const id = revivedId(character.old.id, version ? 'lost' : '');
+    const isBack = version !== undefined && itemAt(transaction.doc, revivedId(character.old.id)) !== undefined;
+    return revive(transaction, id, character, isBack || isDeleted(character.old.id));
+  });
 
-/** Drops the restored text, unless a user has edited it. If that edit arrives after a reader has dropped the text, the text returns. */
+/** Drops the restored text, unless a user has edited it. If that edit arrives after a reader has dropped the text, the text returns. `isReplaced`: by a later restore. */
 function settleRestored(
   transaction: Transaction,
-  { client, passage, followUps }: Conflict,
-  deletedBesides: DeletedBesides,
+  { client, passage, later, followUps, isCut }: Conflict,
+  isReplaced: boolean,
+  besides: ChangesBesides,
 ): Extent[] {
   const { doc } = transaction;
-  const characters = charactersIn(transaction, [restoredRun(client, passage)]);
-  const items = characters.map(({ old }) => old);
+  const items = itemsOf(transaction, restoredRun(client, passage));
   const [last, endId] = [items.at(-1), endMarkerId(client, passage)];
   if (!last) return [];
   // Words that are only added after the text leave it unedited.
@@ -240,33 +180,47 @@ function settleRestored(
   const isTypedInto =
     followUps.some(({ rightOrigin }) => isIn(restoredRun(client, passage), rightOrigin)) ||
     (first !== undefined && first.search(bound) !== 0);
+  const isCutIn = (stored: Extent): boolean => overlaps(deletionsOf(items), stored);
+  const stays = (isTypedInto || isCutIn(besides([endId.client, ...later]))) && (!isReplaced || first !== undefined);
+  const space = separate(transaction, client, passage, stays, 'space');
+  if (stays && isCut) space.push(...replaceRightBound(transaction, client, passage, besides(later)));
   if (!itemAt(doc, endId)) {
-    if (isTypedInto || items.some(({ deleted }) => deleted)) return [];
+    if (isTypedInto || items.some(({ deleted }) => deleted)) return space;
     const right = last.rightOrigin && getItemCleanStart(transaction, last.rightOrigin);
     const end = new Item(endId, last, last.lastId, right, last.rightOrigin, last.parent, null, new ContentDeleted(1));
     end.integrate(transaction, 0);
-    return [extentOfItem('+', end), extentOfItem('-', end), ...drop(transaction, items)];
+    return [...space, extentOfItem('+', end), extentOfItem('-', end), ...drop(transaction, items)];
   }
-  const isDeleted = deletedBesides(endId.client);
-  const isEdited = isTypedInto || items.some(({ id }) => isDeleted(id));
-  return characters.flatMap((character) => {
-    const id = revivedId(character.old.id, 'edited');
-    return isEdited || itemAt(doc, id)
-      ? revive(transaction, id, character, !isEdited || isDeleted(character.old.id))
-      : [];
+  const stored = besides([endId.client]);
+  const isEdited = isTypedInto || isCutIn(stored);
+  if (!isEdited && !itemAt(doc, revivedId(createID(client, passage.marker + 1), 'edited'))) return space;
+  const revived = charactersIn(transaction, [restoredRun(client, passage)]).flatMap((character) => {
+    const { id } = character.old;
+    return revive(transaction, revivedId(id, 'edited'), character, !isEdited || deletes(stored, id));
   });
+  return [...space, ...revived];
 }
 
-interface Character {
-  readonly old: Item;
-  readonly text: string;
+/** Puts a space before the marker, so that two versions do not form one word. */
+function separate(
+  transaction: Transaction,
+  client: number,
+  { marker, version }: Passage,
+  isDue: boolean,
+  reason: string,
+): Extent[] {
+  const id = revivedId(createID(client, marker), reason);
+  if (!version || !(isDue || itemAt(transaction.doc, id))) return [];
+  return charactersIn(transaction, [[client, marker, ' ']]).flatMap((space) => revive(transaction, id, space, !isDue));
 }
 
-const charactersIn = (transaction: Transaction, runs: readonly Run[]): Character[] =>
-  runs.flatMap(charactersOf).flatMap((run) => itemsOf(transaction, run).map((old) => ({ old, text: run[2] })));
-
-const charactersOf = ([client, clock, text]: Run): Run[] =>
-  Array.from(text.matchAll(/./gsu), ({ 0: character, index }) => [client, clock + index, character]);
+/** The user who has cut the replaced text may have deleted the space after it too. */
+function replaceRightBound(transaction: Transaction, client: number, { marker }: Passage, stored: Extent): Extent[] {
+  const id = itemAt(transaction.doc, createID(client, marker))?.rightOrigin;
+  if (!id || !deletes(stored, id)) return [];
+  const spaces = charactersIn(transaction, [[id.client, id.clock, ' ']]);
+  return spaces.flatMap((space) => revive(transaction, revivedId(id, 'bound'), space, false));
+}
 
 /** The origins were neighbours when the user typed. */
 function itemsBetweenOrigins(doc: Doc, edit: Item): Item[] {
@@ -276,33 +230,4 @@ function itemsBetweenOrigins(doc: Doc, edit: Item): Item[] {
   return items;
 }
 
-/** All readers give a character the same id, so Yjs takes it once. */
-function revivedId({ client, clock }: ID, reason = ''): ID {
-  const hash = sha256(new TextEncoder().encode(`${client} ${clock}${reason}`)).subarray(0, 5);
-  return createID(firstRevivedClient + hash.reduce((sum, byte) => 256 * sum + byte), 0);
-}
-
-const endMarkerId = (client: number, { marker }: Passage): ID => revivedId(createID(client, marker));
-
-/** Yjs orders concurrent insertions by client, so the high client puts the copy directly before the deleted character. */
-function revive(transaction: Transaction, id: ID, { old, text }: Character, isGone: boolean): Extent[] {
-  const [changes, { doc }] = [[] as Extent[], transaction];
-  if (!itemAt(doc, id)) {
-    const left = old.origin && getItemCleanEnd(transaction, doc.store, old.origin);
-    const item = new Item(id, left, old.origin, old, old.id, old.parent, null, new ContentString(text));
-    item.integrate(transaction, 0);
-    changes.push(extentOfItem('+', item));
-  }
-  return isGone ? [...changes, ...drop(transaction, [getItem(doc.store, id)])] : changes;
-}
-
-const extentOfItem = (sign: '+' | '-', { id, length }: Item): Extent => ({
-  [sign + id.client]: [[id.clock, id.clock + length]],
-});
-
-/** Deletes the items, and returns the deletions that are new. */
-export function drop(transaction: Transaction, items: readonly Item[]): Extent[] {
-  const shown = items.filter(({ deleted }) => !deleted);
-  for (const item of shown) item.delete(transaction);
-  return shown.map((item) => extentOfItem('-', item));
-}
+export const endMarkerId = (client: number, { marker }: Passage): ID => revivedId(createID(client, marker));

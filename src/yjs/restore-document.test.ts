@@ -235,10 +235,10 @@ test.each([
   ['11', '1', '71', [0, '1', 0], '71'],
   ['15', '13', '23', [0, '16', 1], '23'],
   ['five big', '3 small', '1 small', [0, 1], '1 small'],
-  ['15', '13', '23', [0, '16'], '2316'],
-  ['15', '13', '14', [0, '16'], '1416'],
-  ['15', '13', '23', [0, '150'], '23150'],
-  ['15', '13', '23', [0, '5'], '235'],
+  ['15', '13', '23', [0, '16'], '23 16'],
+  ['15', '13', '14', [0, '16'], '14 16'],
+  ['15', '13', '23', [0, '150'], '23 150'],
+  ['15', '13', '23', [0, '5'], '23 5'],
   ['15', '13', '23', [0, '15 more'], '23 more'],
 ])(
   '[BACK-10] with "%s" saved, "%s" corrected offline to "%s", and the steps %j, all read "%s"',
@@ -252,7 +252,7 @@ test('[BACK-10] an edited word stays whole if a reader has stored that its resto
   const phone = new Reader().take([...shared, ...offline, ...online.slice(0, 1)]);
   const stored = phone.write('Give 23 mg!');
   const other = new Reader().take([...shared, ...online, ...offline, ...stored]);
-  for (const reader of [phone.take(online.slice(1)), other, other.room]) expect(reader.text()).toBe('Give 2316 mg!');
+  for (const reader of [phone.take(online.slice(1)), other, other.room]) expect(reader.text()).toBe('Give 23 16 mg!');
 });
 
 test('[BACK-10] a backup from before the edit of a restored word comes back exactly', async () => {
@@ -267,7 +267,7 @@ test('[BACK-10] two phones that have missed different restores both keep their w
   const { shared, online, offline } = await whileOffline('15', '13', '23', [0, 1]);
   const second = new Reader().take([...shared, ...online.slice(0, 1)]).write(give('16'));
   for (const order of ordersOf([...online, ...offline, ...second]))
-    expect(new Reader().take([...shared, ...order]).text()).toBe(give('2316'));
+    expect(new Reader().take([...shared, ...order]).text()).toBe(give('23 16'));
 });
 
 test('[BACK-10] after successive restores and edits, all readers show the same whole words', async () => {
@@ -293,7 +293,7 @@ test('[BACK-10] after successive restores and edits, all readers show the same w
       // A user who types the restored word again may have left no edit.
       const words = typed === saved ? [typed, ''] : [typed];
       const text = await agreedText([saved, now, corrected, [0, ...steps]], pick);
-      expect(words.map((word) => give(corrected + word))).toContain(text);
+      expect(words.map((word) => give(`${corrected} ${word}`.trim()))).toContain(text);
     },
   );
   await fc.assert(property, { seed: 1, numRuns: 40 });
@@ -344,7 +344,7 @@ test('[BACK-7] no copy goes that a user has edited', async () => {
   room.edit(correct('mg', 'ml'));
   other.edit(correct('mg', 'drops'));
   await room.meet(other);
-  expect(['(5 ml)(2 drops)', '(2 drops)(5 ml)']).toContain(room.text());
+  expect(['(5 ml) (2 drops)', '(2 drops) (5 ml)']).toContain(room.text());
 });
 
 test('[BACK-4] a long document that was deleted comes back', async () => {

@@ -2,16 +2,16 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { applyUpdateV2, type Doc, encodeStateAsUpdateV2, getState } from 'yjs';
 import type { DocumentComparison, DocumentValues } from '../store/extensions/document-tools.ts';
-import { noteRestore, settleRestores } from './concurrent-restores.ts';
+import { firstRestoreClient as trialClient } from './clients.ts';
+import { impliedDeletions, openPassages, settleRestores } from './concurrent-restores.ts';
 import { excerptOf } from './excerpt.ts';
-import { extentOf, without } from './extent.ts';
-import { replaceWholeWords } from './passages.ts';
+import { extentOf, unionOf, without } from './extent.ts';
+import { keepBlocks } from './removed-blocks.ts';
+import { noteRestore } from './restore-notes.ts';
 import { revert } from './revert.ts';
 import { isBlank, jsonOf, rootsOf, wordsOf } from './shown-content.ts';
 import { docOf, isWhole, logOf } from './stored-document.ts';
-
-/** Yjs gives no client so high a number. Restores are numbered from here, so Yjs puts their text after a concurrent word, and not inside it. */
-const trialClient = 2 ** 32;
+import { replaceWholeWords } from './whole-words.ts';
 
 export function compareDocument(prefix: string, saved: DocumentValues, present: DocumentValues): DocumentComparison {
   const savedLog = logOf(prefix, saved);
@@ -28,20 +28,27 @@ export function compareDocument(prefix: string, saved: DocumentValues, present: 
       .join(' '),
     async write(store, node) {
       const log = logOf(prefix, present, store, node);
-      const revertedBy = (clientID: number): Doc => {
+      const revertedBy = (clientID: number) => {
         const doc = Object.assign(docOf(log, savedLog), { clientID });
         // The backup may show characters that its reader has revived, and that no log has.
         applyUpdateV2(doc, encodeStateAsUpdateV2(backup));
         doc.transact((transaction) => settleRestores(transaction, [log, savedLog]));
+        const needless = unionOf([log.extent(), impliedDeletions(doc)]);
         // If the room only lacks updates, as after `deleteDocument`, the backup's own updates are enough.
         if (jsonOf(doc) !== content)
-          doc.transact((transaction) => noteRestore(doc, revert(transaction, backup), replaceWholeWords(transaction)));
-        return doc;
+          doc.transact((transaction) => {
+            const open = openPassages(doc, [log, savedLog]);
+            const { keptLength, removed } = revert(transaction, backup);
+            noteRestore(doc, keptLength, replaceWholeWords(transaction, new Set(removed), open), keepBlocks(removed));
+          });
+        return { doc, needless };
       };
       const trial = revertedBy(trialClient);
-      const doc = trial.store.clients.has(trialClient) ? revertedBy(clientFor(trial)) : trial;
+      const isReverted = trial.doc.store.clients.has(trialClient);
+      const { doc, needless } = isReverted ? revertedBy(clientFor(trial.doc)) : trial;
       const all = encodeStateAsUpdateV2(doc);
-      await log.append(excerptOf(doc, without(extentOf(all), log.extent())) ?? all);
+      const update = excerptOf(doc, without(extentOf(all), needless)) ?? all;
+      await log.append(update, isReverted ? log.slotOf(doc.clientID) : undefined);
     },
   };
 }

@@ -5,12 +5,14 @@
 import { createID, type Doc, getItemCleanEnd, getItemCleanStart, getState, Item, type Transaction } from 'yjs';
 import { entriesOf, listOf, rootsOf, type Type, typeIn } from './shown-content.ts';
 
-/** The transaction's document has all updates of the backup. Returns the length of the content that stays. */
-export function revert(transaction: Transaction, backup: Doc): number {
+/** The transaction's document has all updates of the backup. Returns the length of the content that stays, and the outermost items that go. */
+export function revert(transaction: Transaction, backup: Doc): { keptLength: number; removed: Item[] } {
   const { doc } = transaction;
+  const removed: Item[] = [];
   let keptLength = 0;
 
   function revertType(saved: Type, present: Type): void {
+    const entries = entriesOf(present).map(([, item]) => item);
     const wanted = new Set<Item>();
     const place = (piece: Item, content: Item['content'], of: Item, left: Item | null): Item => {
       const placed = piece.deleted ? insert(content, present, left, of.parentSub) : piece;
@@ -26,7 +28,10 @@ export function revert(transaction: Transaction, backup: Doc): number {
       for (const [piece, content] of piecesOf(item)) left = place(piece, content, item, left);
     for (const [key, item] of entriesOf(saved))
       for (const [piece, content] of piecesOf(item)) place(piece, content, item, present._map.get(key) ?? null);
-    for (const item of [...listOf(present), ...present._map.values()]) if (!wanted.has(item)) item.delete(transaction);
+    for (const item of [...listOf(present), ...entries].filter((each) => !wanted.has(each))) {
+      item.delete(transaction);
+      removed.push(item);
+    }
   }
 
   /** The document's items with the ids of a backup's item, each with a copy of the content that it had. */
@@ -60,5 +65,5 @@ export function revert(transaction: Transaction, backup: Doc): number {
   }
 
   for (const name of new Map([...rootsOf(backup), ...rootsOf(doc)]).keys()) revertType(backup.get(name), doc.get(name));
-  return keptLength;
+  return { keptLength, removed };
 }

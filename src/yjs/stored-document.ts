@@ -29,8 +29,11 @@ export function docOf(...logs: UpdateLog[]): Doc {
       if (updates.length > 1) for (const update of updates) apply([update]);
     }
   };
-  for (const log of logs) apply(log.entries().flatMap(({ updates }) => updates));
-  doc.transact((transaction) => settleRestores(transaction, logs));
+  // Yjs frees deleted content at the end of a transaction, and a restore may have to put it back.
+  doc.transact((transaction) => {
+    for (const log of logs) apply(log.entries().flatMap(({ updates }) => updates));
+    settleRestores(transaction, logs);
+  });
   return doc;
 }
 

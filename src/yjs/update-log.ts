@@ -119,12 +119,17 @@ export class UpdateLog {
   }
 
   /** Stores an update beside all others. Resolves with its slot, if it has one and the watch has shown it. */
-  async append(update: Uint8Array): Promise<Entry | undefined> {
+  async append(update: Uint8Array, slot = this.#openSlot()): Promise<Entry | undefined> {
     if (update.length > limits.partBytes) return void (await this.#writeParts(update));
-    const write = { slot: this.#openSlot(), update };
+    const write = { slot, update };
     this.#underWay.add(write);
     await this.#store.put(this.#prefix + write.slot, update).finally(() => this.#underWay.delete(write));
     return this.#entries.get(write.slot);
+  }
+
+  /** A slot that no series reaches, so compaction merges no other client's update into it. */
+  slotOf(client: number): string {
+    return `${(this.#generation + 1) * slotsOfGeneration - 1 - (client % (slotsOfGeneration / 2))}`;
   }
 
   /** Replaces the versions that a slot had, or each part of a long update. `update` must contain them. Concurrent versions stay. */

@@ -170,7 +170,7 @@ export const english = {
   restorePresent: 'Still there',
   restoreNote: 'Your selection will be restored for everyone. Nothing else changes.',
   restoreReplaces:
-    'Undoing the changes replaces each selected item or text with its version in the backup. To keep the current version, save a backup first.',
+    'Undoing the changes replaces each selected item or text with its version in the backup. To keep the current version, save a backup first. If some changes are only on this device, a backup is downloaded automatically.',
   restoreEverything: 'Select all',
   restoreChosen: '{count} of {total} selected',
   restoreSearch: 'Search',

@@ -179,7 +179,7 @@ export const german: Record<TextName, string> = {
   restorePresent: 'Noch da',
   restoreNote: 'Was du zurückholst, kommt für alle zurück. Alles andere bleibt, wie es ist.',
   restoreReplaces:
-    'Nimmst du die Änderungen zurück, wird jeder ausgewählte Eintrag oder Text durch den Stand der Sicherung ersetzt. Um den jetzigen Stand zu behalten, speichere vorher eine Sicherung.',
+    'Nimmst du die Änderungen zurück, wird jeder ausgewählte Eintrag oder Text durch den Stand der Sicherung ersetzt. Um den jetzigen Stand zu behalten, speichere vorher eine Sicherung. Gibt es Änderungen nur auf diesem Gerät, wird sie automatisch heruntergeladen.',
   restoreEverything: 'Alles auswählen',
   restoreChosen: '{count} von {total} ausgewählt',
   restoreSearch: 'Suchen',

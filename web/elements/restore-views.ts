@@ -7,6 +7,7 @@ import {
   type FileSource,
   formatInvitation,
   openStore,
+  openSync,
   type RestoreCounts,
   type RestoreOptions,
   type RestoreProblem,
@@ -92,7 +93,10 @@ const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport, p
       return restoreRoom(target, backup.open(), { ...choice, onProgress });
     };
     const only = picker.chosen;
-    const here = (keepChanges: boolean) => async () => {
+    const here = (keepChanges: boolean) => async (signal: AbortSignal) => {
+      // This device may have the only copy of the edits that the restore replaces ([BACK-12]).
+      const { saved, saving } = openSync(store).snapshot();
+      if (!keepChanges && (saving || saved === 'device' || saved === 'checking')) await saveBackup(menu, store, signal);
       const done = await restore(store, { keepChanges, only });
       // A user who has chosen everything also expects the things that the preview could not offer.
       const all = [...(picker.hasAll ? report.problems : []), ...done.problems];

@@ -1,6 +1,6 @@
 /** Restores into rooms of real stores. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Doc } from 'yjs';
+import { Doc, Text } from 'yjs';
 import {
   chunksOn,
   close,
@@ -42,7 +42,14 @@ async function pageOf(opened: Device) {
     text.insert(0, words);
     return within(provider.flush());
   };
-  return { ...opened, cards, text, write, shown: () => [Object.fromEntries(cards.snapshot().items), `${text}`] };
+  return {
+    ...opened,
+    cards,
+    provider,
+    text,
+    write,
+    shown: () => [Object.fromEntries(cards.snapshot().items), `${text}`],
+  };
 }
 
 function all<T>(items: AsyncIterable<T>): Promise<T[]> {
@@ -322,8 +329,8 @@ test('[BACK-10] open editors keep both an online and an offline correction of a 
   await replace(ada, 6, 1, '6');
   const ben = await pageOf(await device(hub, b.disk));
   await pass(20_000);
-  expect([`${ada.text}`, `${ben.text}`]).toEqual(['Give 2316 mg.', 'Give 2316 mg.']);
-  await replace(ben, 5, 2, '');
+  expect([`${ada.text}`, `${ben.text}`]).toEqual(['Give 23 16 mg.', 'Give 23 16 mg.']);
+  await replace(ben, 5, 3, '');
   expect([`${ada.text}`, `${(await pageOf(a)).text}`]).toEqual(['Give 16 mg.', 'Give 16 mg.']);
 });
 
@@ -439,4 +446,29 @@ test('[BLOB-8] an export names a file whose restore has not brought the chunks y
   const whole = exportRoom(page.store);
   await all(whole);
   expect(whole.failed).toBe(0);
+});
+
+test('[BACK-11] an offline edit in a removed block survives a new provider on the same document', async () => {
+  const { hub, a, b } = await room(2);
+  const [ada] = [await pageOf(a), await pageOf(b)];
+  const blocksOf = ({ provider }: typeof ada) => provider.doc.getArray<Text>('blocks');
+  await ada.write('Notes');
+  const backup = await backupOf(ada);
+  blocksOf(ada).push([new Text('Give mg')]);
+  await pass(2000);
+  await close(b);
+  const offline = await pageOf(await device(new MemoryHub(), b.disk));
+  blocksOf(offline).get(0).insert(5, '2 ');
+  await pass(2000);
+  await close(offline);
+  await restore(ada, backup);
+  await pass(2000);
+  expect(blocksOf(ada).length).toBe(0);
+  const ben = await pageOf(await device(hub, b.disk));
+  await pass(20_000);
+  await within(ada.provider.destroy());
+  await within(new TabringProvider(a.store, 'my/note', ada.provider.doc).whenSynced);
+  blocksOf(ada).get(0).insert(9, '!');
+  await pass(20_000);
+  for (const page of [ada, ben, await pageOf(a)]) expect(blocksOf(page).toJSON()).toEqual(['Give 2 mg!']);
 });

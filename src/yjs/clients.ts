@@ -1,0 +1,19 @@
+/** The Yjs client ids that restores use. Yjs gives users ids below all of them, and orders concurrent insertions by id. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import type { ID } from 'yjs';
+
+export const firstRestoreClient = 2 ** 32;
+/** One for each character that readers put back (passages.ts). */
+export const firstRevivedClient = 2 ** 33;
+/** One for each author of a block that readers put back (removed-blocks.ts). */
+export const firstBlockClient = 2 ** 41;
+
+export const isRestore = (client: number): boolean => client >= firstRestoreClient && client < firstRevivedClient;
+
+export const isRevived = (client: number): boolean => client >= firstRevivedClient && client < firstBlockClient;
+
+/** 40 bits. */
+export const hashOf = ({ client, clock }: ID, reason = ''): number =>
+  sha256(new TextEncoder().encode(`${client} ${clock}${reason}`))
+    .subarray(0, 5)
+    .reduce((sum, byte) => 256 * sum + byte);

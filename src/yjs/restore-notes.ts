@@ -1,0 +1,44 @@
+/** Each restore is one Yjs client, and notes itself in a map of the document. */
+import type { Doc } from 'yjs';
+import type { Passage } from './passages.ts';
+import type { RemovedBlocks } from './removed-blocks.ts';
+
+export const restoresName = '$tabring.restores';
+
+export interface Restore extends RemovedBlocks {
+  readonly client: number;
+  /** The length of the content that it has left in place. */
+  readonly kept: number;
+  /** The restores that its document had. */
+  readonly after: readonly number[];
+  /** Older notes have no blocks. */
+  readonly isOlder: boolean;
+  readonly passages: readonly Passage[];
+}
+
+/** Earlier ones come first. */
+export function restoresIn(doc: Doc): Restore[] {
+  const notes = doc.share.has(restoresName) ? [...doc.getMap(restoresName)] : [];
+  return notes
+    .flatMap(([client, note]) => {
+      if (!Array.isArray(note)) return [];
+      const [kept, ...rest] = note;
+      const passages = rest.find(Array.isArray) ?? [];
+      const { blocks, seen = {} } = rest.find((part) => part?.blocks) ?? {};
+      return {
+        client: Number(client),
+        kept,
+        after: rest.filter(Number.isInteger),
+        passages,
+        blocks: blocks ?? [],
+        seen,
+        isOlder: !blocks,
+      };
+    })
+    .sort((a, b) => a.after.length - b.after.length || a.client - b.client);
+}
+
+export function noteRestore(doc: Doc, kept: number, passages: readonly Passage[], removed: RemovedBlocks): void {
+  const after = restoresIn(doc).map(({ client }) => client);
+  doc.getMap(restoresName).set(`${doc.clientID}`, [kept, ...after.sort(), passages, removed]);
+}

@@ -1,0 +1,165 @@
+/**
+ * If devices restore a document concurrently and make different copies, all readers keep the copy of the same restore ([BACK-7]).
+ * The invariant: a copy that a user has edited stays, or returns if the edit arrives late.
+ */
+import {
+  ContentDeleted,
+  ContentString,
+  ContentType,
+  compareIDs,
+  createID,
+  type Doc,
+  GC,
+  getItem,
+  getItemCleanEnd,
+  type ID,
+  Item,
+  type Transaction,
+} from 'yjs';
+import { firstRevivedClient, hashOf } from './clients.ts';
+import type { ChangesBesides } from './deletions.ts';
+import { deletes, type Extent, extentOfItem } from './extent.ts';
+import { endMarkerId, reviveReplaced } from './passages.ts';
+import { keep, parentOf, reviveBlock } from './removed-blocks.ts';
+import { type Restore, restoresIn } from './restore-notes.ts';
+import { bound, charactersIn, drop, itemAt, revive, revivedId, textOf } from './revived-text.ts';
+
+const itemsBy = (doc: Doc, client: number): Item[] =>
+  (doc.store.clients.get(client) ?? []).filter((struct) => struct instanceof Item);
+
+const parentClientOf = (item: Item): number | undefined => parentOf(item)?.id.client;
+
+/** The outermost copies in lists. Yjs itself chooses among the concurrent values of a map. */
+const copiesBy = (doc: Doc, client: number): Item[] =>
+  itemsBy(doc, client).filter((item) => item.parentSub === null && parentClientOf(item) !== client);
+
+/** Whether a user has written inside the copies of these clients. */
+function isEdited(
+  doc: Doc,
+  clients: readonly (number | undefined)[],
+  isOlder: boolean,
+  isDeleted: (id: ID) => boolean,
+): boolean {
+  const isInside = (item: Item): boolean =>
+    clients.includes(parentClientOf(item)) ||
+    [item.origin, item.rightOrigin].every((id) => clients.includes(id?.client)) ||
+    // It replaces the first or last word.
+    [item.origin, item.rightOrigin].some((id) => id && clients.includes(id.client) && isDeleted(id));
+  const restorers = restoresIn(doc).map(({ client }) => client);
+  const users = [...doc.store.clients.keys()].filter(
+    (client) => client < firstRevivedClient && !restorers.includes(client),
+  );
+  // A deleted edit counts too, since an open editor may have seen it, and Yjs deletes an edit that arrives in a dropped block.
+  const counts = (item: Item): boolean => !item.deleted || !isOlder;
+  return users.some((client) => itemsBy(doc, client).some((item) => counts(item) && isInside(item)));
+}
+
+/** The concurrent restores whose copies must go, unless a user has edited them. */
+function beatenOf(doc: Doc, all: readonly Restore[]): number[] {
+  const latest = all.filter(({ client }) => !all.some(({ after }) => after.includes(client)));
+  if (latest.length < 2) return [];
+  const isStanding = ({ client, passages }: Restore): boolean => {
+    const copies = copiesBy(doc, client).filter(
+      ({ id, length }) => length > 1 || !passages.some(({ marker }) => marker === id.clock),
+    );
+    const hasGivenWay = passages.some((passage) => passage.version && itemAt(doc, endMarkerId(client, passage)));
+    return hasGivenWay || copies.length === 0 || copies.some(({ deleted }) => !deleted);
+  };
+  // The deletions of all restores hold. So the one that has kept least is the one whose result is still whole.
+  const [winner] = latest.filter(isStanding).sort((a, b) => a.kept - b.kept || b.client - a.client);
+  if (winner === undefined) return [];
+  return all.map(({ client }) => client).filter((each) => ![winner.client, ...winner.after].includes(each));
+}
+
+/** It is stored in the same update as the drop of a restore's copies, so that the drop does not look like a user's deletion. */
+export const dropMarkerId = (client: number): ID => revivedId(createID(client, 0), 'dropped');
+
+export const droppedCopiesBy = (doc: Doc, client: number): Item[] =>
+  itemAt(doc, dropMarkerId(client)) ? copiesBy(doc, client) : [];
+
+/** Returns the changes. */
+export function settleRivals(transaction: Transaction, all: readonly Restore[], besides: ChangesBesides): Extent[] {
+  const { doc } = transaction;
+  const beaten = beatenOf(doc, all);
+  if (beaten.length === 0) return [];
+  const restores = all.filter(({ client }) => beaten.includes(client));
+  const markers = beaten.map((client) => dropMarkerId(client).client);
+  const ends = restores.flatMap(({ client, passages }) => passages.map((each) => endMarkerId(client, each).client));
+  const hasOlder = restores.some(({ isOlder }) => isOlder);
+  const isDeleted = (id: ID): boolean =>
+    hasOlder ? getItem(doc.store, id).deleted : deletes(besides([...beaten, ...markers, ...ends]), id);
+  const stays = isEdited(doc, beaten, hasOlder, isDeleted);
+  const changes = restores.flatMap(({ client, passages, isOlder }) => {
+    const isDropped = itemAt(doc, dropMarkerId(client)) !== undefined;
+    if (stays && !isDropped) return [];
+    const isGone = (id: ID): boolean => stays || beaten.includes(id.client) || deletes(besides(beaten), id);
+    const undone = passages.flatMap((passage) => reviveReplaced(transaction, passage, isGone));
+    const copies = copiesBy(doc, client);
+    for (const copy of copies) keep(copy);
+    if (stays) return [...undone, ...copies.flatMap((copy) => putBack(transaction, copy, besides(markers)))];
+    return [...undone, ...(isDropped || isOlder ? [] : markDrop(transaction, client)), ...drop(transaction, copies)];
+  });
+  const shown = all.filter(({ client }) => stays || !beaten.includes(client));
+  const spaces = shown.flatMap((restore) => separate(transaction, restore, all));
+  return [...changes, ...spaces];
+}
+
+function markDrop(transaction: Transaction, client: number): Extent[] {
+  const marker = new GC(dropMarkerId(client), 1);
+  marker.integrate(transaction, 0);
+  return [extentOfItem('+', marker)];
+}
+
+function putBack(transaction: Transaction, copy: Item, stored: Extent): Extent[] {
+  const { id, content } = copy;
+  if (content instanceof ContentType) return reviveBlock(transaction, copy, stored);
+  const elementAt = (offset: number) =>
+    getItemCleanEnd(transaction, transaction.doc.store, createID(id.client, id.clock + offset));
+  const parts = textOf(copy)
+    ? charactersIn(transaction, [[id.client, id.clock, textOf(copy)]])
+    : Array.from({ length: content instanceof ContentDeleted ? 0 : copy.length }, (_, at) => elementAt(at)).map(
+        (old) => ({ old, content: old.content }),
+      );
+  return parts.flatMap((part) =>
+    revive(transaction, revivedId(part.old.id, 'edited'), part, deletes(stored, part.old.id)),
+  );
+}
+
+/** Puts a space before each text of a restore that would form one word with a rival's text, or with a user's addition to it. */
+function separate(
+  transaction: Transaction,
+  { client, after, isOlder, passages }: Restore,
+  all: readonly Restore[],
+): Extent[] {
+  const rivals = all.filter(
+    (other) => other.client !== client && !after.includes(other.client) && !other.after.includes(client),
+  );
+  const followsRival = (start: Item): boolean => {
+    let [text, isPastOrigin] = ['', false];
+    for (let item = start.left; item && item.id.client !== client; item = item.left) {
+      const { id, deleted, origin, rightOrigin } = item;
+      if (!deleted && rightOrigin?.client !== client) text ||= textOf(item);
+      const isFrom = (rival: number): boolean =>
+        id.client === rival ? !deleted : origin?.client === rival || rightOrigin?.client === rival;
+      if (bound.test(text.slice(-1))) return false;
+      if (text && rivals.some((rival) => isFrom(rival.client))) return true;
+      isPastOrigin ||= compareIDs(item.lastId, start.origin);
+      if (isPastOrigin && !deleted) return false;
+    }
+    return false;
+  };
+  const isStart = (item: Item): boolean =>
+    passages.some(({ marker, restored }) => marker === item.id.clock && restored !== '') ||
+    (item.origin?.client !== client && textOf(item) !== '' && textOf(item).search(bound) !== 0);
+  const starts = isOlder ? [] : copiesBy(transaction.doc, client).filter(isStart);
+  return starts.flatMap((old) => {
+    // A low client puts the space before a revived first character.
+    const id = createID(firstRevivedClient + (hashOf(old.id, 'rival') % 2 ** 28), 0);
+    // A passage that gives way has a space of its own, if it needs one.
+    const isGone = passages.some(
+      (each) => each.marker === old.id.clock && itemAt(transaction.doc, endMarkerId(client, each)),
+    );
+    const isDue = itemAt(transaction.doc, id) || followsRival(old);
+    return isDue ? revive(transaction, id, { old, content: new ContentString(' ') }, isGone) : [];
+  });
+}
