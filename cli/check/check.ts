@@ -58,7 +58,7 @@ export async function* check(address: URL, signaling?: URL): AsyncGenerator<Find
   yield* await checkHealth(server);
   for (const subject of ['origin', 'STUN', 'TURN'] as const) {
     if (!findings.some((each) => each.subject === subject))
-      yield { verdict: 'note', subject, text: 'not checked: mend the failure above first' };
+      yield { verdict: 'note', subject, text: 'not checked: fix the failure above first' };
   }
 }
 
@@ -72,7 +72,7 @@ export function readAddress(typed: string): URL {
   const whole = hasScheme ? text.replace(/^ws/i, 'http') : `https://${text}`;
   const url = URL.canParse(whole) ? new URL(whole) : undefined;
   if (url === undefined || !/^https?:$/.test(url.protocol))
-    throw new Error(`${JSON.stringify(text)} is no address of a page: give one such as https://shop.example`);
+    throw new Error(`${JSON.stringify(text)} is not the URL of a page: give one such as https://shop.example`);
   // A server that is reached by its IP address or as localhost rarely has a certificate.
   const isBare = url.hostname === 'localhost' || isIP(url.hostname.replace(/^\[|\]$/g, '')) !== 0;
   return isBare && !hasScheme ? new URL(`http://${text}`) : url;

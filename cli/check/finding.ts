@@ -25,7 +25,8 @@ export function explainConnectionError(error: unknown): string {
   const said = `${code} ${message}`;
   if (name === 'TimeoutError' || /ETIMEDOUT|timed out|UNREACH/.test(said))
     return 'does not answer: open its port in the firewall';
-  if (/ENOTFOUND|EAI_AGAIN/.test(said)) return 'has a name that is not known: correct the address, or its DNS record';
+  if (/ENOTFOUND|EAI_AGAIN/.test(said))
+    return 'has a hostname that does not resolve: correct the address, or its DNS record';
   if (/ECONNREFUSED/.test(said))
     return 'refuses the connection: start the server. For other machines it needs --host 0.0.0.0, or a proxy';
   if (/CERT|UNABLE_TO_VERIFY/.test(said))

@@ -35,7 +35,7 @@ export async function checkIce(
   const urls = named.flatMap(({ url }) => url ?? []);
   const unlessRelayed = (missing: Finding): Finding =>
     hasSocketLinks && missing.verdict !== 'ok'
-      ? { ...missing, verdict: 'note', text: `kept rooms do not need it. For other rooms, ${missing.text}` }
+      ? { ...missing, verdict: 'note', text: `rooms on the keeper do not need it. For other rooms, ${missing.text}` }
       : missing;
   return [
     ...findings.filter(({ subject }) => subject === 'STUN'),
@@ -50,10 +50,16 @@ function missingStun(urls: readonly IceUrl[], page: URL): Finding[] {
   if (urls.some(({ transport }) => transport === 'udp'))
     return [{ verdict: 'ok', subject: 'STUN', text: 'tabs learn their addresses from the TURN server' }];
   if (isLoopback(page.hostname))
-    return [{ verdict: 'note', subject: 'STUN', text: 'none is named, and tabs of one machine need none' }];
+    return [
+      {
+        verdict: 'note',
+        subject: 'STUN',
+        text: 'no STUN server is configured, which is fine for tabs on the same machine',
+      },
+    ];
   const text =
-    'none is named, so tabs in different homes do not link: set TABRING_STUN_PORT=3478, and open that UDP port; ' +
-    'or name a STUN server in TABRING_STUN, as a Worker has to';
+    'no STUN server is configured, so tabs on different networks cannot connect: set TABRING_STUN_PORT=3478 and open that UDP port, ' +
+    'or set TABRING_STUN to an external server (the only option on Cloudflare)';
   return [{ verdict: 'FAIL', subject: 'STUN', text }];
 }
 
@@ -62,15 +68,15 @@ function missingTurn(urls: readonly IceUrl[]): Finding[] {
   if (relays.some(({ transport }) => transport !== 'udp')) return [];
   const text =
     relays.length === 0
-      ? 'none is named. Tabs behind symmetric NATs then need "tabring keep" on a public address, and tabs without UDP do not link: set TABRING_TURN'
-      : 'all addresses are UDP, so tabs without UDP do not link: add one with ?transport=tcp, and one with turns:, to TABRING_TURN';
+      ? 'no TURN server is configured. Tabs behind symmetric NATs need "tabring keep" on a public address, and tabs cannot connect where UDP is blocked: set TABRING_TURN'
+      : 'all TURN URLs use UDP, so tabs cannot connect where UDP is blocked: add a ?transport=tcp URL and a turns: URL to TABRING_TURN';
   return [{ verdict: 'note', subject: 'TURN', text }];
 }
 
 async function checkServer(server: RTCIceServer, text: string, url: IceUrl | undefined): Promise<Finding> {
   const subject = text.startsWith('turn') ? 'TURN' : 'STUN';
   const found = (result: Result): Finding => ({ verdict: result.verdict, subject, text: `${text} ${result.text}` });
-  if (url === undefined) return found({ verdict: 'FAIL', text: 'is no address that browsers take: correct it' });
+  if (url === undefined) return found({ verdict: 'FAIL', text: 'is not a valid STUN or TURN URL: correct it' });
   let client: StunClient | undefined;
   try {
     client = await StunClient.open(url);
@@ -98,9 +104,10 @@ const isHidden = (named: string, server: string): boolean => isPrivate(named) &&
 async function bind(client: StunClient): Promise<Result> {
   const response = await client.ask(request(messageTypes.bindingRequest));
   const mapped = endpointOf(response, attributeTypes.xorMappedAddress);
-  if (mapped === undefined) return { verdict: 'FAIL', text: 'answers without an address: name another STUN server' };
+  if (mapped === undefined)
+    return { verdict: 'FAIL', text: 'does not report the address it sees: use another STUN server' };
   if (isHidden(mapped.address, client.address)) {
-    const text = `sees this machine as ${mapped.address}, a private address: let UDP reach it with the sender's address, in Docker by --network host`;
+    const text = `sees this machine as ${mapped.address}, a private address: forward UDP to it without changing the source address (in Docker, use --network host)`;
     return { verdict: 'FAIL', text };
   }
   return { verdict: 'ok', text: `sees this machine as ${mapped.address}` };
@@ -116,7 +123,10 @@ async function allocate(client: StunClient, { username = '', credential = '' }: 
   const realm = attributeOf(challenge, attributeTypes.realm);
   const nonce = attributeOf(challenge, attributeTypes.nonce);
   if (realm === undefined || nonce === undefined)
-    return { verdict: 'FAIL', text: 'asks for no credentials: give coturn the lines realm and use-auth-secret' };
+    return {
+      verdict: 'FAIL',
+      text: 'does not ask for credentials: set realm and use-auth-secret in the coturn configuration',
+    };
   const key = createHash('md5').update(`${username}:${realm}:${credential}`).digest();
   const credentials = [
     { type: attributeTypes.username, value: Buffer.from(username) },
@@ -132,10 +142,10 @@ async function allocate(client: StunClient, { username = '', credential = '' }: 
   if (code === 401)
     return {
       verdict: 'FAIL',
-      text: "refuses the credentials: set TABRING_TURN_SECRET to coturn's static-auth-secret, and compare both clocks. Or correct TABRING_TURN_USER and TABRING_TURN_PASSWORD",
+      text: "refuses the credentials: set TABRING_TURN_SECRET to coturn's static-auth-secret, and check that both servers' clocks agree. Or correct TABRING_TURN_USER and TABRING_TURN_PASSWORD",
     };
   if (relay === undefined)
-    return { verdict: 'FAIL', text: `gives no relay (error ${code}): see the TURN server's log` };
+    return { verdict: 'FAIL', text: `did not allocate a relay (error ${code}): see the TURN server's log` };
 
   // If this fails, the relay expires by itself.
   await ask(messageTypes.refreshRequest, { type: attributeTypes.lifetime, value: Buffer.alloc(4) }).catch(
@@ -144,7 +154,7 @@ async function allocate(client: StunClient, { username = '', credential = '' }: 
   if (isHidden(relay.address, client.address))
     return {
       verdict: 'FAIL',
-      text: `relays at ${relay.address}, a private address: give coturn the line external-ip=${client.address}`,
+      text: `relays at ${relay.address}, a private address: set external-ip=${client.address} in the coturn configuration`,
     };
   return { verdict: 'ok', text: `relays at ${relay.address}` };
 }

@@ -20,7 +20,7 @@ export async function checkPage(address: URL): Promise<{ finding: Finding; page:
   }
   const page = new URL(response.url);
   if (!response.ok) return found('FAIL', `answers ${response.status}: ${fixFor(response.status)}`, page);
-  if (!isHtml(response)) return found('FAIL', 'is no web page: give the address that your users open', page);
+  if (!isHtml(response)) return found('FAIL', 'is not a web page: give the address that your users open', page);
   if (page.protocol === 'http:' && !isLoopback(page.hostname))
     return found(
       'note',

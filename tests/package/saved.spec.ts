@@ -98,7 +98,7 @@ test('without a keeper, an invited tab waits for the owner, and to be alone is n
   for (const tab of [second, ann]) await ring.closeTab(tab);
 
   const ben = await visit(link);
-  await expect(noticeOf(ben)).toHaveText('Waiting for another member to come online.');
+  await expect(noticeOf(ben)).toHaveText('Waiting for a device that has this room’s data.');
   await add(ben, 'taxi');
   await expectBoard(ben, 'Saved on this device', ['taxi*']);
   await expect(cardsOf(ben.page)).not.toHaveClass('live');
