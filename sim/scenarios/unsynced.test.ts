@@ -126,7 +126,9 @@ test('[SYNC-3] a put that other devices have waits for the keeper, also at a wri
 function keptCrowd() {
   const observed = observe(new SmallCrowd(16, short({ syncedBy: 'keeper' })));
   const { cluster, world, start } = observed;
-  const { visitor } = cluster;
+  // The last member would call any other visitor to join.
+  const visitor = world.addHost(undefined, { onlyVisits: true });
+  world.start(visitor);
   const keeper = world.addKeptNode(keeperZone);
   cluster.cut([visitor], [keeper], 'wall');
   start(keeper);
@@ -144,7 +146,6 @@ test.each(['before', 'after'])(
     const others = cluster.except(author).filter((host) => host !== visitor);
     world.closeStore(keeper);
     for (const host of others) if (host !== keeper) world.stop(host, 'close');
-    // Soon after this, the last member would call the visitor to join.
     cluster.until(() => others.every((host) => cluster.status(author, host) !== 'up'), 'the others to be gone');
     if (when === 'after')
       cluster.until(() => visitor.core?.env.reach.isUsable(keeper.id) === false, 'the visitor to miss the keeper');
@@ -156,6 +157,7 @@ test.each(['before', 'after'])(
     expect([visitor.disk.entry(key)?.heldOnly, keeper.disk.entry(key)]).toEqual([true, undefined]);
     start(visitor);
     cluster.until(() => keeper.disk.entry(key) !== undefined, 'the keeper to have the item', 5000);
+    expect(visitor.core?.env.crowd.isVisitor).toBe(true);
   },
 );
 

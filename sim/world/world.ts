@@ -211,11 +211,11 @@ export class World {
   }
 
   /** Adds a node, not yet started, in its own zone. With `beside`, it is another tab of that node's profile. */
-  addHost(beside?: Pick<Host, 'zone'>): Host {
+  addHost(beside?: Pick<Host, 'zone'>, { onlyVisits = false } = {}): Host {
     const index = this.hosts.length;
     const { plan, mesh } = this;
     if (index === 0 && mesh.isPartial) mesh.kept.add(nodeName(index));
-    const join = plan.someOnlyVisit && index % 5 === 4 ? 'visit' : plan.node.join;
+    const join = onlyVisits || (plan.someOnlyVisit && index % 5 === 4) ? 'visit' : plan.node.join;
     const options = {
       ...plan.node,
       self: nodeName(index),
