@@ -36,8 +36,11 @@ const reportSchema = v.object({
   jumpedAt: v.optional(v.number()),
   /** The keeper has the rooms of these labels, and no other room's file is open. */
   labels: v.optional(v.string()),
-  /** By id, the rooms that are open or have a problem. */
-  rooms: v.record(v.string(), v.object({ keys: v.optional(v.number()), problem: v.optional(v.string()) })),
+  /** By id, the rooms that are open or have a problem. Only an open room has `keys`. `lastKeys` is the record's count, which the disk may lack. */
+  rooms: v.record(
+    v.string(),
+    v.object({ keys: v.optional(v.number()), lastKeys: v.optional(v.number()), problem: v.optional(v.string()) }),
+  ),
 });
 
 export type KeeperReport = v.InferOutput<typeof reportSchema>;

@@ -401,7 +401,8 @@ export class Keeper implements KeeperPort {
       if (room.problem(view) !== undefined) this.#failedRooms += 1;
       const problem = room.problem(view) ?? (room.isFull ? atLimit : undefined);
       if (problem !== undefined) this.#troubled.add(room);
-      if (view !== undefined || problem !== undefined) rooms[room.id] = { keys: view?.keys, problem };
+      if (view !== undefined) rooms[room.id] = { keys: view.keys, problem };
+      else if (problem !== undefined) rooms[room.id] = { lastKeys: room.record.keys, problem };
     }
     this.#healedRooms = damagedFiles(this.#folder).size;
     this.#folder.writeReport({

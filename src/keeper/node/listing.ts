@@ -49,7 +49,7 @@ export function listingOf(folder: KeeperFolder): Listing {
       label,
       owner: record?.owner,
       state: isOpen ? 'open' : closedState,
-      keys: reported?.keys ?? record?.keys ?? 0,
+      keys: reported?.keys ?? reported?.lastKeys ?? record?.keys ?? 0,
       bytes: folder.bytesOf(id),
       usedAt: isOpen ? running?.at : record?.usedAt,
       problem: problem ?? healedNote(damaged.get(id)),
