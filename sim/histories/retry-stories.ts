@@ -2,6 +2,9 @@
 import assert from 'node:assert/strict';
 import { listenToKey } from '../../src/bindings/shared-watch.ts';
 import { openFiles } from '../../src/files/index.ts';
+import { revokeInvitation } from '../../src/index.ts';
+import { KeeperFolder } from '../../src/keeper/node/folder.ts';
+import { listingOf } from '../../src/keeper/node/listing.ts';
 import { copiesOf } from './audits.ts';
 import { abandonUpload, expectSleep, limitRoom, showPhotos } from './idle.ts';
 import type { Page, PageOptions } from './page.ts';
@@ -52,9 +55,44 @@ const diskOutage = (fault: Server['diskFault']): Story =>
     await world.synced(ada, 3000);
   });
 
+const refusedRevocation = (hasPeer: boolean): Story =>
+  kept(async (world) => {
+    const { server } = world;
+    const ada = await world.open(await world.found(), undefined, { join: 'now' });
+    const bo = hasPeer ? await world.open(world.addDevice(), undefined, { join: 'now' }) : undefined;
+    await expectSleep(world);
+    server.diskFault = 'full';
+    server.refusesRecords = true;
+    await putLong(ada, 'key', 10);
+    await ada.tab.do(() => assert.rejects(revokeInvitation(ada.store), { reason: 'failed' }));
+    await expectSleep(world);
+    const { wakes } = server;
+    assert.ok(!(await until(() => !ada.state.revoking, 600_000)));
+    assert.ok(server.wakes - wakes <= 4, `${server.wakes - wakes} wakes`);
+    await expectSleep(world);
+    server.diskFault = undefined;
+    server.refusesRecords = false;
+    assert.ok(await until(() => !ada.state.revoking && (!bo || Boolean(bo.state.replaced)), 35_000));
+    await world.synced(ada, 10_000);
+  });
+
 export const retryStories: Readonly<Record<string, Story>> = {
   '[RETRY-5] [RETRY-6] a room sleeps while its disk is full, and takes the refused keys afterwards': diskOutage('full'),
   '[RETRY-5] [RETRY-6] a room sleeps while its disk fails, and takes the refused keys afterwards': diskOutage('broken'),
+  '[RETRY-5] [RETRY-8] a room with one device sleeps while its keeper refuses a revocation': refusedRevocation(false),
+  '[RETRY-5] [RETRY-8] a room with two devices sleeps while its keeper refuses a revocation': refusedRevocation(true),
+
+  '[KEEP-34] the status counts the keys of a sleeping room while its keeper refuses the record': kept(async (world) => {
+    const { server } = world;
+    const listed = () => listingOf(new KeeperFolder(server.folder)).rooms[0];
+    const ada = await world.open(await world.found());
+    await expectSleep(world);
+    const before = listed()?.keys ?? 0;
+    server.refusesRecords = true;
+    await putLong(ada, 'key', 10);
+    await expectSleep(world);
+    assert.deepEqual([listed()?.state, listed()?.keys], ['failed', before + 1]);
+  }),
 
   '[RETRY-7] an idle tab in a full room with snapshots writes few rows in its first hour': kept(async (world) => {
     const { server } = world;

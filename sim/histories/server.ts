@@ -36,6 +36,12 @@ sqlite.DatabaseSync.prototype.exec = function (this: Sqlite, sql: string): void 
   exec.call(this, sql);
 };
 
+const { save } = KeeperFolder.prototype;
+KeeperFolder.prototype.save = function (id, record) {
+  if (servers.get(runningProgram() ?? {})?.refusesRecords) throw new Error('the disk is full');
+  save.call(this, id, record);
+};
+
 // The system closes the databases of a killed process.
 sqlite.DatabaseSync = new Proxy(sqlite.DatabaseSync, {
   construct(real, given) {
@@ -77,6 +83,8 @@ export class Server implements Machine {
   skewMs = 0;
   /** While this is set, the databases refuse every write. */
   diskFault: keyof typeof sqliteCodes | undefined;
+  /** While this is set, no room's record can be written, and so no new secret. */
+  refusesRecords = false;
   /** Includes the rows that were rolled back, but not those of indexes. */
   writtenRows = 0;
   program: Program | undefined;

@@ -108,7 +108,7 @@ export class Rendezvous {
   /** Notes a contact with the peer, unless that is a tab of this browser. Returns false if the node must not listen to it ([SEC-22]). */
   meets(peer: NodeId, isNewLink: boolean): boolean {
     if (this.#roster.browser.has(peer)) return true;
-    if (!isNewLink && this.#options.isRevoking?.()) return false;
+    if (!isNewLink && this.#options.isRevoking?.() && !this.#signalingClient?.keeper.hasRefusedSecret) return false;
     if (!isNewLink && Math.abs(Date.now() - this.#metAt) < meetingMs) return !this.#isRetired;
     if (this.checkRetired()) return false;
     this.#metAt = Date.now();

@@ -17,6 +17,8 @@ export class KeeperRequests {
   hasRoom: boolean | undefined;
   /** Whether the keeper has said that the room's secret was replaced ([KEEP-20]). */
   isReplaced = false;
+  /** Whether the keeper could not store the latest succession on this socket. The old secret is then still valid ([RETRY-8]). */
+  hasRefusedSecret = false;
   keepsDays = false;
   /** The room's lineage at the keeper. It is another object after each welcome, and when the keeper has taken the room. */
   lineage: Lineage = {};
@@ -67,6 +69,7 @@ export class KeeperRequests {
    * Resolves with undefined if the server has not answered.
    */
   async tell(keys: readonly string[], compose: () => Promise<Succession>): Promise<Outcome | 'unkept' | undefined> {
+    this.hasRefusedSecret = false;
     const handles = keys.map(handleOf);
     const hello = await this.#step({ handles });
     if (hello === undefined) return undefined;
@@ -75,7 +78,10 @@ export class KeeperRequests {
     const session = new DevicesEnd(key, createKeyPair());
     if (!session.accepts(hello.sealed ?? '')) return 'failed';
     const { sealed } = (await this.#step({ sealed: session.seal(await compose()) })) ?? {};
-    return sealed === undefined ? undefined : session.outcomeIn(sealed);
+    if (sealed === undefined) return undefined;
+    const outcome = session.outcomeIn(sealed);
+    this.hasRefusedSecret = outcome === 'failed' && this.#mayAsk;
+    return outcome ?? 'failed';
   }
 
   #step(question: KeeperQuestion): Promise<KeepAnswer | undefined> {
@@ -102,6 +108,7 @@ export class KeeperRequests {
   /** The socket has ended, or was replaced. A room that was kept most likely still is. */
   lost(): void {
     this.#mayAsk = false;
+    this.hasRefusedSecret = false;
     if (this.state !== 'kept') this.state = 'unknown';
     for (const resolve of this.#waiting.values()) resolve(undefined);
     this.#waiting.clear();

@@ -2,7 +2,8 @@ import { expect, test, vi } from 'vitest';
 import { createKeyPair } from '../secret/key-pair.ts';
 import { createSecret, keysOf } from '../secret/keys.ts';
 import { createSealedSecret } from '../secret/sealed-secret.ts';
-import { fromTold, joinLineages, lacksOf, toTold, withReplaced } from './lineage.ts';
+import { KeeperRequests } from './keeper-requests.ts';
+import { fromTold, handleOf, joinLineages, lacksOf, toTold, withReplaced } from './lineage.ts';
 import { DevicesEnd, KeepersEnd } from './succession.ts';
 import { labelOf, successorOf } from './successor.ts';
 
@@ -24,9 +25,32 @@ test('[SEC-24] only two ends with the same lineage key complete a succession, an
   expect(Buffer.from(sealed, 'base64url').includes(told.secret)).toBe(false);
   const decide = vi.fn(() => 'taken' as const);
   expect(new KeepersEnd('key', createKeyPair()).answer(sealed, decide)).toBeUndefined();
-  expect(device.outcomeIn('"taken"')).toBe('failed');
+  expect(device.outcomeIn('"taken"')).toBeUndefined();
   expect(device.outcomeIn(keeper.answer(sealed, decide) ?? '')).toBe('taken');
   expect(decide.mock.calls).toEqual([[told]]);
+});
+
+test('[RETRY-8] only a refusal by the keeper itself counts, until the next request or the end of the socket', async () => {
+  const told = { app: '', room: 'a', secret: createSecret(), isRepeated: false };
+  const key = createSecret();
+  let keeper: KeepersEnd;
+  let isGarbled = false;
+  const requests: KeeperRequests = new KeeperRequests((message) => {
+    expect(requests.hasRefusedSecret).toBe(false);
+    if (message.type !== 'ask-keeper') return;
+    const { id, sealed } = message;
+    if (sealed)
+      return requests.answered(id, { sealed: isGarbled ? '"failed"' : keeper.answer(sealed, () => 'failed') });
+    keeper = new KeepersEnd(key, createKeyPair());
+    requests.answered(id, { handle: handleOf(key), sealed: keeper.hello });
+  });
+  requests.welcomed({ isKept: true, hasRoom: true });
+  for (isGarbled of [false, true, false]) {
+    expect(await requests.tell([key], async () => told)).toBe('failed');
+    expect(requests.hasRefusedSecret).toBe(!isGarbled);
+  }
+  requests.lost();
+  expect(requests.hasRefusedSecret).toBe(false);
 });
 
 test('[SEC-25] a revocation covers the earlier secrets, keeps its first time, and outlasts a join', () => {

@@ -70,7 +70,8 @@ export class DevicesEnd {
     return toBase64Url(this.#noise.write(jsonBytes(told)));
   }
 
-  outcomeIn(sealed: string): Outcome {
-    return parseJson(outcome, textOf(this.#noise.split().receiving.decrypt(bytesOf(sealed)))) ?? 'failed';
+  /** Undefined unless the answer is the keeper's. */
+  outcomeIn(sealed: string): Outcome | undefined {
+    return parseJson(outcome, textOf(this.#noise.split().receiving.decrypt(bytesOf(sealed))));
   }
 }
