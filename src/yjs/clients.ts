@@ -3,7 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import type { ID } from 'yjs';
 
 export const firstRestoreClient = 2 ** 32;
-/** One for each character that readers put back (passages.ts). */
+/** One for each run of text that readers put back (passages.ts). */
 export const firstRevivedClient = 2 ** 33;
 /** One for each author of a block that readers put back (removed-blocks.ts). */
 export const firstBlockClient = 2 ** 41;
@@ -11,6 +11,8 @@ export const firstBlockClient = 2 ** 41;
 export const isRestore = (client: number): boolean => client >= firstRestoreClient && client < firstRevivedClient;
 
 export const isRevived = (client: number): boolean => client >= firstRevivedClient && client < firstBlockClient;
+
+export const isUser = (client: number): boolean => !isRestore(client) && !isRevived(client);
 
 /** 40 bits. */
 export const hashOf = ({ client, clock }: ID, reason = ''): number =>

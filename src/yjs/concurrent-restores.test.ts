@@ -100,3 +100,47 @@ test.each(older)('[BACK-10] a recorded document with an older note still reads $
     .map(([key = '', value = '']) => [key, Uint8Array.from(Buffer.from(value, 'base64'))] as const);
   expect(new Device().take(stored).text()).toBe(text);
 });
+
+test('[BACK-10] a long passage that comes back adds few clients, since each one slows down all later edits', async () => {
+  const room = new Device().edit(correct('', 'Tea'));
+  const backup = room.backup();
+  const phone = room.edit(correct('Tea', '🍵 and rum '.repeat(100))).reopened();
+  const edited = phone.edit(correct('and', 'or')).text();
+  await room.restore(backup);
+  expect(agreed(room, phone)).toBe(edited);
+  expect(room.doc.store.clients.size).toBeLessThan(10);
+});
+
+test('[BACK-10] overlapping passages of two restores come back once', async () => {
+  const room = new Device().edit(correct('', 'Tea'));
+  const one = room.backup();
+  const start = 'Give '.repeat(50);
+  const two = room.edit(correct('Tea', `${start}13`)).backup();
+  room.edit((doc) => doc.getText().insert(start.length + 2, '0 mg'));
+  const [rival, phone] = [room.reopened(), room.reopened().edit(correct('mg', 'ml'))];
+  await Promise.all([room.restore(one), rival.restore(two)]);
+  for (const device of [room, rival]) device.take(phone.updates()).edit(() => undefined);
+  expect(agreed(room, rival, phone)).toBe(`${start}130 ml`);
+});
+
+test('[BACK-11] an edited text comes back with the line break before it', async () => {
+  const room = new Device().edit((doc) => doc.getXmlFragment().push([new Y.XmlText('Tea')]));
+  const backup = room.backup();
+  room.edit((doc) => doc.getXmlFragment().push([new Y.XmlElement('br'), new Y.XmlText('Rum')]));
+  const phone = room.reopened().edit(correct('Rum', 'Gin', (doc) => doc.getXmlFragment().get(2) as Y.XmlText));
+  await room.restore(backup);
+  agreed(room, phone);
+  expect(`${room.doc.getXmlFragment()}`).toBe('Tea<br></br>Gin');
+});
+
+test('[BACK-10] a later restore that has arrived only in part is no edit of a passage', async () => {
+  const room = new Device().edit(correct('', 'Tea or milk'));
+  const one = room.backup();
+  const two = room.edit(correct('ea', 'oast')).backup();
+  await room.restore(one);
+  const reader = room.reopened();
+  const phone = room.reopened().edit((doc) => doc.getText().insert(11, 's'));
+  await room.meet(phone).restore(two);
+  reader.take(room.updates().slice(-1));
+  expect(agreed(room, reader)).toBe('Toast or milk');
+});

@@ -4,10 +4,10 @@ import { isRestore } from './clients.ts';
 import { type ChangesBesides, changesIn } from './deletions.ts';
 import { deletionsOf, type Extent, extentOf, rangesOf, unionOf } from './extent.ts';
 import { type Conflict, conflictOf, giveWay, keepTexts } from './passages.ts';
-import { hasEdit, itemsIn, keep, parentOf, reviveBlock } from './removed-blocks.ts';
+import { itemsIn, keep, parentOf, returningOf, reviveBlock } from './removed-blocks.ts';
 import { type Restore, restoresIn } from './restore-notes.ts';
 import { itemAt } from './revived-text.ts';
-import { dropMarkerId, droppedCopiesBy, settleRivals } from './rival-restores.ts';
+import { dropDuplicates, dropMarkerId, droppedCopiesBy, settleRivals } from './rival-restores.ts';
 import type { UpdateLog } from './update-log.ts';
 import type { OpenPassage } from './whole-words.ts';
 
@@ -63,19 +63,28 @@ function keepForWaitingRestore(transaction: Transaction): void {
   });
 }
 
+/** Stops Yjs from freeing what restores have removed, in a transaction of another provider. */
+export function keepRemoved(transaction: Transaction): void {
+  const { doc } = transaction;
+  for (const restore of restoresIn(doc)) {
+    for (const passage of restore.passages) keepTexts(transaction, restore.client, passage);
+    for (const block of [...blocksOf(doc, restore), ...droppedCopiesBy(doc, restore.client)]) keep(block);
+  }
+}
+
 /** Resolves the conflicts of restores, in the transaction that applies the updates of `logs`. Returns these changes, if there are any. */
 export function settleRestores(transaction: Transaction, logs: readonly UpdateLog[]): Extent | undefined {
   const { doc } = transaction;
   keepForWaitingRestore(transaction);
   const all = restoresIn(doc);
+  if (all.length === 0) return undefined;
   const besides = changesIn(logs, all);
   for (const { client, passages } of all) for (const passage of passages) keepTexts(transaction, client, passage);
   const conflicts = conflictsOf(doc, all, besides);
   const changes = conflicts.map((conflict) => giveWay(transaction, conflict, conflicts, besides));
-  changes.push(settleRivals(transaction, all, besides));
+  changes.push(settleRivals(transaction, all, besides), dropDuplicates(transaction, all));
   for (const restore of all)
-    for (const block of blocksOf(doc, restore)) {
-      if (!hasEdit(keep(block), restore.seen)) continue;
+    for (const block of returningOf(blocksOf(doc, restore), restore.seen)) {
       // A later restore may have removed the copy.
       const removers = all
         .filter((each) => each.after.includes(restore.client) || removes(each, block))

@@ -1,6 +1,6 @@
 /** A document does not record who has deleted an item. The stored updates do, since a restore has a slot of its own. */
 import { ContentDeleted, decodeUpdateV2, GC, Item } from 'yjs';
-import { isRestore, isRevived } from './clients.ts';
+import { isRestore } from './clients.ts';
 import { deletionsOf, type Extent, extentOf, unionOf, without } from './extent.ts';
 import type { UpdateLog } from './update-log.ts';
 
@@ -23,9 +23,7 @@ function changesOf(update: Uint8Array): Changes {
   let changes = known.get(update);
   if (!changes) {
     const { structs } = decodeUpdateV2(update);
-    // A long passage has thousands of revived characters, and no caller asks for their insertions.
-    const wanted = Object.entries(extentOf(update)).filter(([name]) => !isRevived(Number(name)));
-    const all = without(Object.fromEntries(wanted), deletionsOf(structs.filter((struct) => struct instanceof GC)));
+    const all = without(extentOf(update), deletionsOf(structs.filter((struct) => struct instanceof GC)));
     const freed = structs.filter((struct) => struct instanceof Item && struct.content instanceof ContentDeleted);
     const authors = new Set(structs.map(({ id }) => id.client));
     changes = { authors, restores: [...authors].filter(isRestore), all, certain: without(all, deletionsOf(freed)) };

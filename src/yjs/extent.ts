@@ -30,8 +30,6 @@ export const extentOfItem = (sign: '+' | '-', { id, length }: { id: ID; length: 
 export const deletionsOf = (items: readonly { id: ID; length: number }[]): Extent =>
   unionOf(items.map((item) => extentOfItem('-', item)));
 
-export const overlaps = (one: Extent, other: Extent): boolean => !contains(without(one, other), one);
-
 export const includes = (extent: Extent, sign: '+' | '-', { client, clock }: ID): boolean =>
   extent[sign + client]?.some(([from, to]) => from <= clock && clock < to) === true;
 

@@ -1,7 +1,7 @@
 /** Brings the changes of the log into the document. */
 import { type Doc, type Transaction, transact } from 'yjs';
 import type { Batches } from './batches.ts';
-import { settleRestores } from './concurrent-restores.ts';
+import { keepRemoved, settleRestores } from './concurrent-restores.ts';
 import { extentOf } from './extent.ts';
 import { applyAll } from './merge.ts';
 import { seedUpdate } from './seed.ts';
@@ -38,6 +38,11 @@ export class Incoming {
       this.#report(error);
     }
   }
+
+  /** Another provider, such as y-indexeddb, may bring a restore before the log does. */
+  readonly afterTransaction = (transaction: Transaction): void => {
+    if (!transaction.local && transaction.origin !== this.#origin) keepRemoved(transaction);
+  };
 
   /** Shows the initial content. It is stored with the first edit ([YJS-13]). */
   seed(fill: (doc: Doc) => void): void {

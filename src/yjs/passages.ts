@@ -7,11 +7,25 @@
  * A reader that drops the backup's text adds an *end marker* after it, so that later edits do not look like edits of that text.
  */
 import { ContentDeleted, createID, type Doc, getItemCleanStart, type ID, Item, type Transaction } from 'yjs';
-import { firstBlockClient, firstRestoreClient, isRevived } from './clients.ts';
+import { isRevived, isUser } from './clients.ts';
 import type { ChangesBesides } from './deletions.ts';
-import { deletes, deletionsOf, type Extent, extentOfItem, includes, overlaps, unionOf } from './extent.ts';
-
-import { bound, charactersIn, drop, itemAt, itemsOf, type Run, revive, revivedId, textOf } from './revived-text.ts';
+import { deletes, deletionsOf, type Extent, extentOfItem, includes, unionOf } from './extent.ts';
+import {
+  bound,
+  byCharacter,
+  charactersIn,
+  copyIdOf,
+  deletedParts,
+  deletionOf,
+  drop,
+  itemAt,
+  itemsOf,
+  type Run,
+  revive,
+  revivedId,
+  reviveRun,
+  textOf,
+} from './revived-text.ts';
 
 /** It is stored in the restore's note. */
 export interface Passage {
@@ -29,7 +43,7 @@ export interface Passage {
   readonly version?: 2;
 }
 
-const restoredRun = (client: number, { marker, restored }: Passage): Run => [client, marker + 1, restored];
+export const restoredRun = (client: number, { marker, restored }: Passage): Run => [client, marker + 1, restored];
 
 /** A compaction that freed the passage's texts would store their deletion again, which would look like a user's. */
 export function keepTexts(transaction: Transaction, client: number, passage: Passage): void {
@@ -37,10 +51,14 @@ export function keepTexts(transaction: Transaction, client: number, passage: Pas
     for (const item of itemsOf(transaction, run)) item.keep = true;
 }
 
-const deletionOf = (runs: readonly Run[]): Extent =>
-  deletionsOf(runs.map(([client, clock, { length }]) => ({ id: createID(client, clock), length })));
+export const isLong = ({ version, replaced, restored }: Passage): boolean =>
+  version !== undefined && (restored.length > 200 || replaced.reduce((sum, [, , text]) => sum + text.length, 0) > 200);
 
-const isIn = ([client, clock, text]: Run, id: ID | null): boolean =>
+/** Older tabs copy a short passage by character, and all copies must have the same ids. */
+export const runsToCopy = (passage: Passage, runs: Run[]): Run[] =>
+  isLong(passage) ? runs : runs.flatMap(byCharacter);
+
+export const isIn = ([client, clock, text]: Run, id: ID | null): boolean =>
   id?.client === client && id.clock >= clock && id.clock < clock + text.length;
 
 /** A passage with a concurrent edit. */
@@ -69,7 +87,7 @@ const isTyped = (item: Item): boolean => !item.deleted && textOf(item) !== '' &&
 /** The roots, and the items that build on them through other `items`. */
 function descendants(doc: Doc, items: readonly Item[], isRoot: (item: Item) => boolean): Item[] {
   const found = new Set<Item | undefined>(items.filter(isRoot));
-  for (let size = 0; size < found.size; ) {
+  for (let size = 0; size < found.size && found.size < items.length; ) {
     size = found.size;
     const clients = new Set(Array.from(found, (item) => item?.id.client));
     const isFound = (id: ID | null): boolean => clients.has(id?.client) && found.has(itemAt(doc, id));
@@ -91,25 +109,29 @@ export function conflictOf(
   if (!(marker instanceof Item)) return undefined;
   const [items, end] = [[] as Item[], itemAt(doc, marker.rightOrigin)];
   const start: Item | null = passage.left ? itemAt(doc, passage.left)?.right : Object(marker.parent)._start;
-  for (let item = start; item && item !== end; item = item.right) items.push(item);
+  const isSeen = (id: ID | null): boolean => id !== null && id.clock <= (passage.seen?.[id.client] ?? -1);
+  const isOldText = ({ lastId, origin, rightOrigin }: Item): boolean =>
+    isRevived(lastId.client) ? isSeen(origin) && isSeen(rightOrigin) : isSeen(lastId);
+  for (let item = start; item && item !== end; item = item.right) if (!isOldText(item)) items.push(item);
   const aware = new Set(descendants(doc, items, ({ id }) => id.client === client || later.includes(id.client)));
-  const isNew = ({ lastId }: Item): boolean => lastId.clock > (passage.seen?.[lastId.client] ?? -1);
   // An edit counts even after its deletion, since an open editor may have given way already.
-  const isEdit = (item: Item): boolean => (passage.version ? !isRevived(item.id.client) : isTyped(item));
-  const unaware = items.filter((item) => !aware.has(item) && isEdit(item) && isNew(item));
+  const isEdit = (item: Item): boolean => (passage.version ? isUser(item.id.client) : isTyped(item));
+  const unaware = items.filter((item) => !aware.has(item) && isEdit(item));
   // An edit of a still older text says nothing about several replaced words, unless a restore has replaced that text.
   const touchesReplaced = (edit: Item): boolean =>
     passage.replaced.some((run) => isIn(run, edit.origin) || isIn(run, edit.rightOrigin)) ||
     earlier.some(({ edits }) => edits.includes(edit));
   // Readers drop the text of restores too, so only the deletion of a user's text is an edit.
-  const typed = passage.replaced.filter(([author]) => author < firstRestoreClient || author >= firstBlockClient);
+  const typed = passage.replaced.filter(([author]) => isUser(author));
   const isCut =
     earlier.some((conflict) => conflict.givesWay && covers(passage, conflict)) ||
     (passage.version !== undefined &&
       passage.restored !== '' &&
-      overlaps(deletionOf(typed), besides([client, ...later], 'certain')));
+      typed.some((run) => deletedParts(run, besides([client, ...later], 'certain')).length > 0));
   const edits = isCut || !bound.test(passage.restored) || unaware.some(touchesReplaced) ? unaware : [];
-  const givesWay = isCut || edits.length > 0 || itemAt(doc, endMarkerId(client, passage)) !== undefined;
+  const hasGivenWay =
+    items.some(({ id }) => isRevived(id.client)) && itemAt(doc, endMarkerId(client, passage)) !== undefined;
+  const givesWay = isCut || edits.length > 0 || hasGivenWay;
   if (!givesWay && unaware.length === 0) return undefined;
   const own = items.filter(({ id }) => !isRevived(id.client) && !later.includes(id.client));
   const branch = descendants(doc, own, ({ lastId }) => isIn(restoredRun(client, passage), lastId));
@@ -135,34 +157,20 @@ export function giveWay(
 ): Extent[] {
   const { client, passage, later, edits, isCut } = conflict;
   if (!conflict.givesWay) return separate(transaction, client, passage, true, 'stray');
-  const characters = charactersIn(transaction, passage.replaced);
-  const unseen = new Map(edits.map((edit) => [edit, new Set(itemsBetweenOrigins(transaction.doc, edit))]));
-  const stored = besides([client, ...later]);
-  const revived = characters.flatMap((character) => {
-    const { old } = character;
+  const unseenBy = (some: readonly Item[]): Extent =>
+    deletionsOf(some.flatMap((edit) => itemsBetweenOrigins(transaction.doc, edit)));
+  const [stored, unseen] = [besides([client, ...later]), unseenBy(edits)];
+  const revived = runsToCopy(passage, passage.replaced).flatMap((run) => {
     // The text of an earlier restore that also gives way returns only for edits of that text.
-    const source = all.find(({ givesWay, branch }) => givesWay && includes(branch, '+', old.id));
+    const source = all.find(({ givesWay, branch }) => givesWay && includes(branch, '+', createID(run[0], run[1])));
     const wanting = source ? edits.filter((edit) => source.followUps.includes(edit)) : edits;
-    const isGone = deletes(stored, old.id) || wanting.some((edit) => unseen.get(edit)?.has(old));
-    return wanting.length === 0 && (source || !isCut) ? [] : revive(transaction, revivedId(old.id), character, isGone);
+    if (wanting.length === 0 && (source || !isCut)) return [];
+    return reviveRun(transaction, run, '', stored, source ? unseenBy(wanting) : unseen);
   });
   const isReplaced = all.some((other) => covers(other.passage, conflict));
   const stray = separate(transaction, client, passage, false, 'stray');
   return [...revived, ...stray, ...settleRestored(transaction, conflict, isReplaced, besides)];
 }
-
-/** Puts back the replaced text of a restore that has lost to another. */
-export const reviveReplaced = (
-  transaction: Transaction,
-  { replaced, version }: Passage,
-  isDeleted: (id: ID) => boolean,
-): Extent[] =>
-  charactersIn(transaction, replaced).flatMap((character) => {
-    // A passage may give way as well, and then its copy of the character counts.
-    const id = revivedId(character.old.id, version ? 'lost' : '');
-    const isBack = version !== undefined && itemAt(transaction.doc, revivedId(character.old.id)) !== undefined;
-    return revive(transaction, id, character, isBack || isDeleted(character.old.id));
-  });
 
 /** Drops the restored text, unless a user has edited it. If that edit arrives after a reader has dropped the text, the text returns. `isReplaced`: by a later restore. */
 function settleRestored(
@@ -180,7 +188,7 @@ function settleRestored(
   const isTypedInto =
     followUps.some(({ rightOrigin }) => isIn(restoredRun(client, passage), rightOrigin)) ||
     (first !== undefined && first.search(bound) !== 0);
-  const isCutIn = (stored: Extent): boolean => overlaps(deletionsOf(items), stored);
+  const isCutIn = (stored: Extent): boolean => deletedParts(restoredRun(client, passage), stored).length > 0;
   const stays = (isTypedInto || isCutIn(besides([endId.client, ...later]))) && (!isReplaced || first !== undefined);
   const space = separate(transaction, client, passage, stays, 'space');
   if (stays && isCut) space.push(...replaceRightBound(transaction, client, passage, besides(later)));
@@ -193,11 +201,9 @@ function settleRestored(
   }
   const stored = besides([endId.client]);
   const isEdited = isTypedInto || isCutIn(stored);
-  if (!isEdited && !itemAt(doc, revivedId(createID(client, passage.marker + 1), 'edited'))) return space;
-  const revived = charactersIn(transaction, [restoredRun(client, passage)]).flatMap((character) => {
-    const { id } = character.old;
-    return revive(transaction, revivedId(id, 'edited'), character, !isEdited || deletes(stored, id));
-  });
+  const revived = runsToCopy(passage, [restoredRun(client, passage)])
+    .filter((run) => isEdited || itemAt(doc, copyIdOf(run, 'edited')))
+    .flatMap((run) => reviveRun(transaction, run, 'edited', isEdited ? stored : deletionOf([run])));
   return [...space, ...revived];
 }
 
@@ -211,15 +217,13 @@ function separate(
 ): Extent[] {
   const id = revivedId(createID(client, marker), reason);
   if (!version || !(isDue || itemAt(transaction.doc, id))) return [];
-  return charactersIn(transaction, [[client, marker, ' ']]).flatMap((space) => revive(transaction, id, space, !isDue));
+  return charactersIn(transaction, [client, marker, ' ']).flatMap((space) => revive(transaction, id, space, !isDue));
 }
 
 /** The user who has cut the replaced text may have deleted the space after it too. */
 function replaceRightBound(transaction: Transaction, client: number, { marker }: Passage, stored: Extent): Extent[] {
   const id = itemAt(transaction.doc, createID(client, marker))?.rightOrigin;
-  if (!id || !deletes(stored, id)) return [];
-  const spaces = charactersIn(transaction, [[id.client, id.clock, ' ']]);
-  return spaces.flatMap((space) => revive(transaction, revivedId(id, 'bound'), space, false));
+  return id && deletes(stored, id) ? reviveRun(transaction, [id.client, id.clock, ' '], 'bound') : [];
 }
 
 /** The origins were neighbours when the user typed. */

@@ -130,6 +130,7 @@ export class TabringProvider {
     this.whenSynced.catch(() => undefined);
     this.#batches.offer(encodeStateAsUpdateV2(doc));
     doc.on('updateV2', this.#updated);
+    doc.on('afterTransaction', this.#incoming.afterTransaction);
     doc.on('destroy', this.destroy);
     store.addEventListener('membership', () => this.#showStatus(), { signal });
     // A hidden page may be ended without a further event.
@@ -218,6 +219,7 @@ export class TabringProvider {
   #end(reason: unknown): Promise<void> {
     if (this.#destroyed) return this.#destroyed;
     this.#batches.end();
+    this.doc.off('afterTransaction', this.#incoming.afterTransaction);
     this.#destroyed = Promise.all([this.#flushQuietly(), this.#compaction.end()]).then(() => undefined);
     this.#ending.abort(reason);
     this.disconnect();

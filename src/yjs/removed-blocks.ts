@@ -4,8 +4,20 @@
  * Yjs cannot undo a deletion, so they make a copy. Each item keeps its clock, and its client is shifted by a hash of the block's id. So all
  * readers make the same copy, and edits that arrive later find their place in it.
  */
-import { applyUpdateV2, ContentType, createID, Doc, GC, getState, type ID, Item, type Transaction } from 'yjs';
-import { firstBlockClient, hashOf, isRestore, isRevived } from './clients.ts';
+import {
+  applyUpdateV2,
+  ContentType,
+  compareIDs,
+  createID,
+  Doc,
+  GC,
+  getState,
+  type ID,
+  Item,
+  type Transaction,
+  XmlText,
+} from 'yjs';
+import { firstBlockClient, hashOf, isRestore, isUser } from './clients.ts';
 import { excerptOf } from './excerpt.ts';
 import { contains, deletionsOf, type Extent, isEmpty, rangesOf, unionOf, without } from './extent.ts';
 import { lastClocksOf } from './whole-words.ts';
@@ -27,7 +39,12 @@ function childrenOf({ content }: Item): Item[] {
   return items;
 }
 
-export const itemsIn = (block: Item): Item[] => childrenOf(block).flatMap((item) => [item, ...itemsIn(item)]);
+export function itemsIn(block: Item): Item[] {
+  const items = childrenOf(block);
+  // The loop also visits the items that it adds.
+  for (const item of items) for (const child of childrenOf(item)) items.push(child);
+  return items;
+}
 
 export const parentOf = ({ parent }: Item): Item | null => Object(parent)._item;
 
@@ -45,10 +62,15 @@ export function keepBlocks(removed: readonly Item[]): RemovedBlocks {
 }
 
 /** Whether a user has added an item that the restore has not seen. */
-export const hasEdit = (items: readonly Item[], seen: RemovedBlocks['seen']): boolean =>
-  items.some(
-    ({ lastId: { client, clock } }) => clock > (seen[client] ?? -1) && !isRestore(client) && !isRevived(client),
-  );
+const hasEdit = (items: readonly Item[], seen: RemovedBlocks['seen']): boolean =>
+  items.some(({ lastId: { client, clock } }) => clock > (seen[client] ?? -1) && isUser(client));
+
+/** Keeps all blocks, and returns the edited ones. A text brings the element before it, such as a line break, so that it joins no other text. */
+export function returningOf(blocks: readonly Item[], seen: RemovedBlocks['seen']): Item[] {
+  const edited = blocks.filter((block) => hasEdit(keep(block), seen));
+  const texts = edited.filter(({ content }) => content instanceof ContentType && content.type instanceof XmlText);
+  return blocks.filter((block) => edited.includes(block) || texts.some(({ origin }) => compareIDs(origin, block.id)));
+}
 
 /** Creates or updates the block's copy, and returns the changes that are not `stored`. That extent must omit the block's removal. */
 export function reviveBlock({ doc }: Transaction, block: Item, stored: Extent): Extent[] {

@@ -1,6 +1,6 @@
 /** Each restore is one Yjs client, and notes itself in a map of the document. */
 import type { Doc } from 'yjs';
-import type { Passage } from './passages.ts';
+import { isLong, type Passage } from './passages.ts';
 import type { RemovedBlocks } from './removed-blocks.ts';
 
 export const restoresName = '$tabring.restores';
@@ -23,13 +23,12 @@ export function restoresIn(doc: Doc): Restore[] {
     .flatMap(([client, note]) => {
       if (!Array.isArray(note)) return [];
       const [kept, ...rest] = note;
-      const passages = rest.find(Array.isArray) ?? [];
-      const { blocks, seen = {} } = rest.find((part) => part?.blocks) ?? {};
+      const { blocks, seen = {}, long = [] } = rest.find((part) => part?.blocks) ?? {};
       return {
         client: Number(client),
         kept,
         after: rest.filter(Number.isInteger),
-        passages,
+        passages: [...(rest.find(Array.isArray) ?? []), ...long],
         blocks: blocks ?? [],
         seen,
         isOlder: !blocks,
@@ -40,5 +39,7 @@ export function restoresIn(doc: Doc): Restore[] {
 
 export function noteRestore(doc: Doc, kept: number, passages: readonly Passage[], removed: RemovedBlocks): void {
   const after = restoresIn(doc).map(({ client }) => client);
-  doc.getMap(restoresName).set(`${doc.clientID}`, [kept, ...after.sort(), passages, removed]);
+  // Older tabs must not find the long passages, or they would make a second copy by character.
+  const [short, long] = [passages.filter((each) => !isLong(each)), passages.filter(isLong)];
+  doc.getMap(restoresName).set(`${doc.clientID}`, [kept, ...after.sort(), short, { ...removed, long }]);
 }

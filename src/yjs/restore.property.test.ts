@@ -61,6 +61,8 @@ const stories = [
   'one restore',
   'an edit after the restore',
   'a restore and its undoing',
+  // With other seeds, a few cases in a hundred join two words (docs/LIMITS.md#restores).
+  'a restore on each side',
   'two restores beside a third device',
 ] as const;
 const cases = Object.entries(editors).flatMap(([name, write]) => stories.map((kind) => [name, kind, write] as const));
@@ -87,6 +89,7 @@ test.each(cases)(
       const [second = backup] = since.map((step) => play(room, step).backup());
       const [phone, rival, known, latest] = [room.reopened(), room.reopened(), written.length, room.backup()];
       const texts = [saved, room.text()];
+      if (kind === 'a restore on each side') await phone.restore(second);
       for (const step of offline) play(phone, step);
       await room.restore(backup);
       expect(room.text()).toBe(saved);

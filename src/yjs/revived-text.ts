@@ -3,6 +3,7 @@ import {
   ContentString,
   createID,
   type Doc,
+  findIndexSS,
   getItem,
   getItemCleanEnd,
   getItemCleanStart,
@@ -12,7 +13,7 @@ import {
   type Transaction,
 } from 'yjs';
 import { firstRevivedClient, hashOf } from './clients.ts';
-import { type Extent, extentOfItem } from './extent.ts';
+import { deletionsOf, type Extent, extentOfItem } from './extent.ts';
 
 export type Run = [client: number, clock: number, text: string];
 
@@ -23,16 +24,23 @@ export const textOf = ({ content }: Item): string => (content instanceof Content
 
 /** Splits the items at both ends of the run. Empty if an element around the text was deleted. */
 export function itemsOf(transaction: Transaction, [client, from, { length }]: Run): Item[] {
-  const [items, { store }] = [[] as Item[], transaction.doc];
-  if (length === 0 || from + length > getState(store, client)) return items;
-  getItemCleanEnd(transaction, store, createID(client, from + length - 1));
-  for (let clock = from; clock < from + length; ) {
-    const item = getItemCleanStart(transaction, createID(client, clock));
-    if (item instanceof Item) items.push(item);
-    clock = item.id.clock + item.length;
-  }
-  return items;
+  const [{ store }, last] = [transaction.doc, from + length - 1];
+  if (length === 0 || last >= getState(store, client)) return [];
+  getItemCleanEnd(transaction, store, createID(client, last));
+  getItemCleanStart(transaction, createID(client, from));
+  const structs = store.clients.get(client) ?? [];
+  return structs
+    .slice(findIndexSS(structs, from), findIndexSS(structs, last) + 1)
+    .filter((struct) => struct instanceof Item);
 }
+
+export const deletionOf = (runs: readonly Run[]): Extent =>
+  deletionsOf(runs.map(([client, clock, { length }]) => ({ id: createID(client, clock), length })));
+
+export const deletedParts = ([client, clock, text]: Run, extent: Extent): Run[] =>
+  (extent[`-${client}`] ?? [])
+    .filter((range) => range[1] > clock && range[0] < clock + text.length)
+    .map(([from, to]) => [client, Math.max(from, clock), text.slice(Math.max(from - clock, 0), to - clock)]);
 
 export const itemAt = ({ store }: Doc, id: ID | null): Item | undefined =>
   id && id.clock < getState(store, id.client) ? getItem(store, id) : undefined;
@@ -42,28 +50,34 @@ interface Character {
   readonly content: Item['content'];
 }
 
-export const charactersIn = (transaction: Transaction, runs: readonly Run[]): Character[] =>
-  runs.flatMap(([client, from, text]) => {
-    const [characters, { store }] = [[] as Character[], transaction.doc];
-    if (itemsOf(transaction, [client, from, text]).length === 0) return characters;
-    let clock = from;
-    for (const character of text) {
-      clock += character.length;
-      const old = getItemCleanEnd(transaction, store, createID(client, clock - 1));
-      if (old instanceof Item) characters.push({ old, content: new ContentString(character) });
-    }
-    return characters;
+export const byCharacter = ([client, clock, text]: Run): Run[] =>
+  Array.from(text.matchAll(/./gsu), (match) => [client, clock + match.index, match[0]]);
+
+export function charactersIn(transaction: Transaction, run: Run): Character[] {
+  if (itemsOf(transaction, run).length === 0) return [];
+  return byCharacter(run).flatMap(([client, clock, text]) => {
+    const old = getItemCleanEnd(transaction, transaction.doc.store, createID(client, clock + text.length - 1));
+    return old instanceof Item ? { old, content: new ContentString(text) } : [];
   });
+}
 
-/** Readers look at each revived character again after each update. */
-const revivedIds = new WeakMap<ID, Record<string, ID>>();
+/** All readers give a copy the same id, so Yjs takes it once. */
+export const revivedId = (id: ID, reason = ''): ID => createID(firstRevivedClient + hashOf(id, reason), 0);
 
-/** All readers give a character the same id, so Yjs takes it once. */
-export function revivedId(id: ID, reason = ''): ID {
-  const byReason = revivedIds.get(id) ?? {};
-  revivedIds.set(id, byReason);
-  byReason[reason] ??= createID(firstRevivedClient + hashOf(id, reason), 0);
-  return byReason[reason];
+/** The characters of a run share a client, because each Yjs transaction visits all clients. */
+export const copyIdOf = ([client, clock, text]: Run, reason: string): ID =>
+  revivedId(createID(client, clock), /^.$/su.test(text) ? reason : `${reason} ${text.length}`);
+
+/** Copies the run if it has no copy yet. Deletes those characters of the copy whose originals are deleted in `gone`. */
+export function reviveRun(transaction: Transaction, run: Run, reason: string, ...gone: Extent[]): Extent[] {
+  const { client } = copyIdOf(run, reason);
+  const nextId = (): ID => createID(client, getState(transaction.doc.store, client));
+  const characters = nextId().clock === 0 ? charactersIn(transaction, run) : [];
+  const added = characters.flatMap((character) => revive(transaction, nextId(), character, false));
+  const surplus = gone
+    .flatMap((extent) => deletedParts(run, extent))
+    .flatMap(([, clock, text]) => itemsOf(transaction, [client, clock - run[1], text]));
+  return [...added, ...drop(transaction, surplus)];
 }
 
 /** Yjs orders concurrent insertions by client, so the high client puts the copy directly before the deleted character. */

@@ -19,10 +19,23 @@ import {
 import { firstRevivedClient, hashOf } from './clients.ts';
 import type { ChangesBesides } from './deletions.ts';
 import { deletes, type Extent, extentOfItem } from './extent.ts';
-import { endMarkerId, reviveReplaced } from './passages.ts';
+import { endMarkerId, isIn, restoredRun, runsToCopy } from './passages.ts';
 import { keep, parentOf, reviveBlock } from './removed-blocks.ts';
 import { type Restore, restoresIn } from './restore-notes.ts';
-import { bound, charactersIn, drop, itemAt, revive, revivedId, textOf } from './revived-text.ts';
+import {
+  bound,
+  byCharacter,
+  charactersIn,
+  copyIdOf,
+  deletionOf,
+  drop,
+  itemAt,
+  type Run,
+  revive,
+  revivedId,
+  reviveRun,
+  textOf,
+} from './revived-text.ts';
 
 const itemsBy = (doc: Doc, client: number): Item[] =>
   (doc.store.clients.get(client) ?? []).filter((struct) => struct instanceof Item);
@@ -92,16 +105,47 @@ export function settleRivals(transaction: Transaction, all: readonly Restore[], 
   const changes = restores.flatMap(({ client, passages, isOlder }) => {
     const isDropped = itemAt(doc, dropMarkerId(client)) !== undefined;
     if (stays && !isDropped) return [];
-    const isGone = (id: ID): boolean => stays || beaten.includes(id.client) || deletes(besides(beaten), id);
-    const undone = passages.flatMap((passage) => reviveReplaced(transaction, passage, isGone));
+    const goneOf = (run: Run): Extent => (stays || beaten.includes(run[0]) ? deletionOf([run]) : besides(beaten));
+    const undone = passages
+      .flatMap((passage) => runsToCopy(passage, passage.replaced))
+      .flatMap((run) => reviveRun(transaction, run, isOlder ? '' : 'lost', goneOf(run)));
     const copies = copiesBy(doc, client);
     for (const copy of copies) keep(copy);
-    if (stays) return [...undone, ...copies.flatMap((copy) => putBack(transaction, copy, besides(markers)))];
-    return [...undone, ...(isDropped || isOlder ? [] : markDrop(transaction, client)), ...drop(transaction, copies)];
+    if (!stays)
+      return [...undone, ...(isDropped || isOlder ? [] : markDrop(transaction, client)), ...drop(transaction, copies)];
+    const runs = passages.flatMap((passage) => runsToCopy(passage, [restoredRun(client, passage)]));
+    const others = copies.filter(({ id }) => !runs.some((run) => isIn(run, id)));
+    return [
+      ...undone,
+      ...runs.flatMap((run) => reviveRun(transaction, run, 'edited', besides(markers))),
+      ...others.flatMap((copy) => putBack(transaction, copy, besides(markers))),
+    ];
   });
   const shown = all.filter(({ client }) => stays || !beaten.includes(client));
   const spaces = shown.flatMap((restore) => separate(transaction, restore, all));
   return [...changes, ...spaces];
+}
+
+const rivalsOf = ({ client, after }: Restore, all: readonly Restore[]): Restore[] =>
+  all.filter((other) => other.client !== client && !after.includes(other.client) && !other.after.includes(client));
+
+/** Rivals may put back overlapping runs. Each character stays in one copy, preferably that of a passage that gives way. */
+export function dropDuplicates(transaction: Transaction, all: readonly Restore[]): Extent[] {
+  const passages = all.flatMap((restore) => (rivalsOf(restore, all).length > 0 ? restore.passages : []));
+  const runs = passages.flatMap((passage) => runsToCopy(passage, passage.replaced));
+  runs.sort((a, b) => b[2].length - a[2].length || a[1] - b[1]);
+  const holders: Record<string, number> = {};
+  return ['', 'lost'].flatMap((reason) =>
+    runs.flatMap((run) => {
+      const id = copyIdOf(run, reason);
+      if (!itemAt(transaction.doc, id)) return [];
+      const duplicates = byCharacter(run).filter(([client, clock]) => {
+        holders[`${client} ${clock}`] ??= id.client;
+        return holders[`${client} ${clock}`] !== id.client;
+      });
+      return duplicates.length > 0 ? reviveRun(transaction, run, reason, deletionOf(duplicates)) : [];
+    }),
+  );
 }
 
 function markDrop(transaction: Transaction, client: number): Extent[] {
@@ -116,7 +160,7 @@ function putBack(transaction: Transaction, copy: Item, stored: Extent): Extent[]
   const elementAt = (offset: number) =>
     getItemCleanEnd(transaction, transaction.doc.store, createID(id.client, id.clock + offset));
   const parts = textOf(copy)
-    ? charactersIn(transaction, [[id.client, id.clock, textOf(copy)]])
+    ? charactersIn(transaction, [id.client, id.clock, textOf(copy)])
     : Array.from({ length: content instanceof ContentDeleted ? 0 : copy.length }, (_, at) => elementAt(at)).map(
         (old) => ({ old, content: old.content }),
       );
@@ -126,14 +170,8 @@ function putBack(transaction: Transaction, copy: Item, stored: Extent): Extent[]
 }
 
 /** Puts a space before each text of a restore that would form one word with a rival's text, or with a user's addition to it. */
-function separate(
-  transaction: Transaction,
-  { client, after, isOlder, passages }: Restore,
-  all: readonly Restore[],
-): Extent[] {
-  const rivals = all.filter(
-    (other) => other.client !== client && !after.includes(other.client) && !other.after.includes(client),
-  );
+function separate(transaction: Transaction, restore: Restore, all: readonly Restore[]): Extent[] {
+  const [{ client, isOlder, passages }, rivals] = [restore, rivalsOf(restore, all)];
   const followsRival = (start: Item): boolean => {
     let [text, isPastOrigin] = ['', false];
     for (let item = start.left; item && item.id.client !== client; item = item.left) {
