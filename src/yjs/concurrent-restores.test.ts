@@ -144,3 +144,13 @@ test('[BACK-10] a later restore that has arrived only in part is no edit of a pa
   reader.take(room.updates().slice(-1));
   expect(agreed(room, reader)).toBe('Toast or milk');
 });
+
+test('[BACK-11] an edited block that one restore removes and another changes comes back as its author left it', async () => {
+  const room = new Device().edit(addBlock('Tea'));
+  const one = room.backup();
+  const two = room.edit(addBlock('Give 15 mg')).backup();
+  room.edit(correct('15', '130', lastBlock));
+  const [rival, phone] = [room.reopened(), room.reopened().edit(correct('1', '2', lastBlock))];
+  await Promise.all([room.restore(one), rival.restore(two)]);
+  expect(agreed(room, rival, phone)).toBe('Tea\nGive 230 mg');
+});

@@ -92,9 +92,9 @@ export function revive(transaction: Transaction, id: ID, { old, content }: Chara
   return isGone ? [...changes, ...drop(transaction, [getItem(doc.store, id)])] : changes;
 }
 
-/** Deletes the items, and returns the deletions that are new. */
+/** Deletes the items, and returns the deletions that are new. Those in a removed block count too, since its copy needs them. */
 export function drop(transaction: Transaction, items: readonly Item[]): Extent[] {
-  const shown = items.filter(({ deleted }) => !deleted);
+  const shown = items.filter(({ deleted, parent }) => !deleted || Object(parent)._item?.deleted);
   for (const item of shown) item.delete(transaction);
   return shown.map((item) => extentOfItem('-', item));
 }
