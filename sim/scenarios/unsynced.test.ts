@@ -157,7 +157,7 @@ test.each(['before', 'after'])(
     expect([visitor.disk.entry(key)?.heldOnly, keeper.disk.entry(key)]).toEqual([true, undefined]);
     start(visitor);
     cluster.until(() => keeper.disk.entry(key) !== undefined, 'the keeper to have the item', 5000);
-    expect(visitor.core?.env.crowd.isVisitor).toBe(true);
+    expect(visitor.isMember).toBe(false);
   },
 );
 
