@@ -82,7 +82,7 @@ test('messages about an answer, and about a refused key, follow the language', a
   await openRing(page, 'Key');
   await page.getByLabel('Any key, stored or not').fill('k'.repeat(1030));
   await page.getByRole('button', { name: 'Find' }).click();
-  await expect(page.getByTestId('key-problem')).toContainText('shorten it');
+  await expect(page.getByTestId('key-problem')).toContainText('Shorten it');
   await speakGerman(page);
   await expect.soft(page.getByTestId('key-problem')).toContainText('Kürze ihn');
   await page.getByRole('button', { name: 'EN, English' }).click();
