@@ -26,6 +26,10 @@ export interface ItemIssue {
   readonly path: readonly PropertyKey[];
 }
 
+/** Never advises a write: a store without the key of a sealed room cannot read healthy items, but can delete them. */
+const unreadableAdvice =
+  "it may be intact. A recovery link or a keeper's secret cannot decrypt a sealed room: if you used one, open the room with the invitation from `tabring invitation RECOVERY_LINK --old OLD_INVITATION`";
+
 /** An item is no JSON object, or the schema refuses it ([COLL-11]). An edit was not written; an item from elsewhere is left out. */
 export class InvalidItemError extends Error {
   override readonly name = 'InvalidItemError';
@@ -36,7 +40,8 @@ export class InvalidItemError extends Error {
   readonly fields: Readonly<Record<string, unknown>> | undefined;
   constructor(id: string, issues: readonly ItemIssue[], fields?: Readonly<Record<string, unknown>>) {
     const reasons = issues.slice(0, 3).map(({ message, path }) => [...path.map(String), message].join(': '));
-    super(`the item ${JSON.stringify(id)} is invalid (${reasons.join('; ')}): write valid fields, or delete it`);
+    const advice = fields === undefined ? unreadableAdvice : 'write valid fields, or delete it';
+    super(`the item ${JSON.stringify(id)} is invalid (${reasons.join('; ')}): ${advice}`);
     this.id = id;
     this.issues = issues;
     this.fields = fields;
