@@ -83,9 +83,7 @@ export class ImportReport {
       console.error('Newer changes and deletions in the room stay. To replace them, import the file with --restore.');
     if (this.#underQuorum > 0) {
       const keys = counted(this.#underQuorum, 'key');
-      console.error(
-        `Note: fewer than W nodes have stored ${keys}. The absent owners get their copies when they are back.`,
-      );
+      console.error(`Note: the room has stored ${keys} with fewer copies than usual, because few devices are online.`);
     }
     if (this.#failedLines > 0) {
       const verb = this.#wanted.dryRun ? 'would not be' : this.#failedLines === 1 ? 'was not' : 'were not';

@@ -37,7 +37,7 @@ export async function* checkKeeper(
   else if (byWebRtc)
     yield found(
       byWebRtc.verdict === 'ok' ? 'ok' : 'note',
-      `only tabs of earlier versions need WebRTC, by which it ${byWebRtc.text}`,
+      `over WebRTC (needed only by older tabs), it ${byWebRtc.text}`,
     );
 }
 

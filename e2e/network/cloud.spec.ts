@@ -52,7 +52,7 @@ const inCloud = ({ router }: Host) => settingsInManual('in a cloud', { '203.0.11
 async function expectLinks(internet: Internet, phone: Host, { router }: Host): Promise<void> {
   const lines = await check(internet, phone, router.address);
   expect(lines).toMatch(
-    new RegExp(`^ok +keeper .* WebRTC, by which it links, and offers ${router.address}:${udpPort}$`, 'm'),
+    new RegExp(`^ok +keeper .* WebRTC .*, it links, and offers ${router.address}:${udpPort}$`, 'm'),
   );
   expect(lines).not.toMatch(/FAIL|exit/);
   expect(await readdir(join(internet.folder, 'kept', 'rooms'))).toEqual([]);

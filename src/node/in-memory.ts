@@ -24,7 +24,7 @@ import { alarmText, isAlone, isRevoked, refusalIn } from './refusal.ts';
 const stalledMs = 5000;
 
 const nobody =
-  'nobody is in this room now: open a tab of it, or keep a node there, and try again. If the server kept it, it may have been deleted';
+  'nobody is in this room now: open it in a browser tab, and try again. If the server kept it, it may have been deleted';
 
 /** The stores that are open. */
 const open = new Set<Store<unknown>>();
