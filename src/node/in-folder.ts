@@ -1,5 +1,6 @@
 /** A script's node with a folder ([HOST-31]). Its file is the one that `tabring keep` would use for the room. */
 import { mkdirSync, realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
 import type { Store } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
@@ -26,7 +27,8 @@ export async function openInFolder<T>({ invitation, options }: Opening<T>, given
     throw new StorageError(`another store of this process has ${file} open: use that store, or close it first`);
 
   inUse.set(file, undefined);
-  const filesInUse = [...inUse.keys()];
+  // A room's file has the same name in every folder.
+  const filesInUse = [...inUse.keys()].filter((used) => dirname(used) === dirname(file));
   const opening = keepRoom(invitation, { ...options, folder, filesInUse });
   const node = await opening.catch((error: unknown) => {
     inUse.delete(file);

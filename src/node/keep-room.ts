@@ -19,7 +19,7 @@ import { SqliteStorage } from './sqlite-storage.ts';
 export interface KeepOptions<T = Uint8Array>
   extends Omit<OpenNodeOptions<T>, 'storage' | 'token' | 'secret' | 'secrets'> {
   readonly folder: string;
-  /** The files of the other rooms of this process. */
+  /** The files in this folder that this process has open. */
   readonly filesInUse: readonly string[];
 }
 

@@ -19,6 +19,7 @@ import {
   type Store,
 } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
+import { openStore } from '../../src/node/open-store.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 import { killAt } from './kill-at.fixture.ts';
 
@@ -330,7 +331,43 @@ describe('backups', { timeout: 180_000 }, () => {
   });
 });
 
+describe.runIf(node === process.execPath)('the folders of a script', { timeout: 180_000 }, () => {
+  test('[HOST-12] writes carry over to a new secret while another folder has the same room open', async () => {
+    await using server = await serve();
+    const open = (name: string, secret: string) =>
+      openStore({
+        room: '~kitchen',
+        secret,
+        signaling: server.url,
+        folder: join(root, name),
+        codec: json(),
+        keep: true,
+      });
+    const old = createSealedSecret();
+    await using revoking = await open('a', old);
+    await save(revoking, 'tea');
+    await (await open('b', old)).close();
+    const secret = await revokeInvitation(revoking);
+    await using behind = await open('b', old);
+    await behind.put('milk', 1);
+    await behind.close();
+    await using invited = await open('b', secret);
+    for (const store of [invited, revoking])
+      await expect.poll(async () => (await store.get('milk')).values, patience).toEqual([1]);
+  });
+});
+
 describe('a failing disk', { timeout: 180_000 }, () => {
+  test('[SEC-21] rotate() names an unconfirmed revocation as the reason why it rejects', async () => {
+    await using server = await serve();
+    await using tab = await openTab(server, 'kitchen', createSecret());
+    await save(tab, 'tea');
+    // The keeper writes a record under this name first.
+    for (const record of filesIn(data, '.room')) fs.mkdirSync(`${record}.new`);
+    await expect(revokeInvitation(tab)).rejects.toThrow('the keeper could not store');
+    await expect(tab.rotate()).rejects.toThrow('until the keeper confirms the pending revocation');
+  });
+
   test('[KEEP-33] a damaged file is reported and set aside, and a tab refills the room', async () => {
     await using first = await serve();
     await using tab = await openTab(first);

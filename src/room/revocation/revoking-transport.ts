@@ -59,7 +59,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
   constructor(secrets: RoomSecrets, make: MakeSecretTransport<RevocableTransport>, wantsKeeper: boolean) {
     super(secrets.named.secret, make, {
       announce: async (secret) => {
-        if (this.#pending !== undefined) throw errorOf(undefined, true);
+        if (this.#pending !== undefined) throw new KeepError('unreachable', whileRevoking);
         await secrets.disk.announce?.(secret);
         if (this.current.checkRetired()) throw errorOf('replaced', false);
       },
@@ -322,6 +322,9 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
 
 const withoutKeeper =
   "the old invitation is still valid, since the server runs without this room's keeper: ask its operator to start it. If the keeper is gone for good, remove its node from the ring";
+
+const whileRevoking =
+  'the invitation cannot be replaced until the keeper confirms the pending revocation. This device keeps retrying, so do not erase the room here';
 
 const causes = {
   outdated: "the room's server is of an earlier version: ask its operator to update it",
