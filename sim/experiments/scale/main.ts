@@ -1,16 +1,14 @@
 /**
  * Measures what a ring of 10 to 1,000 nodes costs each node, and how fast news spreads.
  *
- *   npm run sim -- scale               measures, prints, and writes the table and chart of docs/SCALE.md
- *   npm run sim -- scale 10 100        only these sizes, and only prints
+ *   npm run sim -- scale               all sizes
+ *   npm run sim -- scale 10 100        only these sizes
  *
  * Exits with 1 if anything did not converge, with 2 if the sizes make no sense.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { fill } from '../paper/page.ts';
 import { type Figures, measure } from './measure.ts';
-import { chartOf, tableOf } from './page.ts';
 import type { Size } from './ring.ts';
+import { tableOf } from './table.ts';
 
 /**
  * In the second ring, 10,000 other nodes were members for a while, and went out. Visits cannot leave more than that.
@@ -22,8 +20,6 @@ const rings: readonly Omit<Size, 'partitions'>[] = [
 ];
 /** The seconds for which a network partition separates the halves of a ring. */
 const split = 10;
-const page = new URL('../../../docs/SCALE.md', import.meta.url);
-const chart = new URL('../../../docs/scale.svg', import.meta.url);
 
 /** Enough partitions for each node to own a few. */
 const partitionsFor = (nodes: number): number => (nodes <= 30 ? 256 : nodes <= 100 ? 1024 : 4096);
@@ -33,12 +29,7 @@ if (asked.every((nodes) => Number.isSafeInteger(nodes) && nodes >= 4 && nodes <=
   const found = (asked.length > 0 ? asked.map((nodes) => ({ nodes })) : rings).map((ring) =>
     measure({ partitions: partitionsFor(ring.nodes), ...ring }, [split], (line) => process.stderr.write(`${line}\n`)),
   );
-  const table = tableOf(found);
-  process.stdout.write(`${table}\n`);
-  if (asked.length === 0) {
-    writeFileSync(page, fill(readFileSync(page, 'utf8'), 'table', `\n${table}\n`));
-    writeFileSync(chart, chartOf(found));
-  }
+  process.stdout.write(`${tableOf(found)}\n`);
   process.exitCode = found.every(converged) ? 0 : 1;
 } else {
   process.stderr.write('sizes must be whole numbers from 4 to 2000\n');

@@ -7,25 +7,21 @@
  *   npm run sim -- week --without heirs,out        any of heirs, out, visitors
  *   npm run sim -- week --days 30 --slower 3       with pings, background work, writes and reads three times as rare
  *
- * A long run goes in pieces, which are put on the page together:
+ * To compare several runs:
  *
  *   npm run --silent sim -- week --seed 1 --json >> weeks.json
  *   npm run --silent sim -- week --seed 1 --without heirs,out,visitors --json >> weeks.json
  *   npm run --silent sim -- week --seed 1 --days 7 --json >> weeks.json
- *   npm run sim -- week --sum weeks.json           writes the table and the chart of docs/WEEK.md
+ *   npm run sim -- week --sum weeks.json           prints them as one table
  *
  * Exits with 1 if a checker objects, with 2 if the options make no sense.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { fill } from '../../experiments/paper/page.ts';
 import { cleanUpOnInterrupt, Runner } from '../runner.ts';
 import type { Measured } from './measure.ts';
 import { mechanisms, type WeekSetup } from './setup.ts';
-import { daysTable, figuresTable, thinChart } from './tables.ts';
-
-const page = new URL('../../../docs/WEEK.md', import.meta.url);
-const chart = new URL('../../../docs/week.svg', import.meta.url);
+import { daysTable, figuresTable } from './tables.ts';
 
 const { values } = parseArgs({
   options: {
@@ -70,7 +66,7 @@ async function measure(shop: WeekSetup): Promise<Measured> {
   return { ...shop, ...figures, violations, steps, hash, seconds: Math.round(processorMs / 1000) };
 }
 
-/** The page has the first run, the same days without some mechanisms, and the longest run. */
+/** Prints the first run, the same days without some mechanisms, and the longest run. */
 function sumUp(pieces: string): void {
   const all = pieces.split('\n').flatMap((line): Measured[] => (line === '' ? [] : [JSON.parse(line)]));
   const [first, ...others] = all.filter(({ without }) => without.length === 0);
@@ -80,6 +76,5 @@ function sumUp(pieces: string): void {
   );
   const longest = others.reduce((most, run) => (run.days > most.days ? run : most), first);
   const shown = [...new Set([first, ...same, longest])];
-  writeFileSync(page, fill(readFileSync(page, 'utf8'), 'figures', `\n${figuresTable(shown)}\n`));
-  writeFileSync(chart, thinChart([first, ...same]));
+  process.stdout.write(`${figuresTable(shown)}\n`);
 }

@@ -73,10 +73,10 @@ export function figuresOf(looks: readonly Sample[]): DayFigures {
   };
 }
 
-/** The looks of each day, or of each span of this many ms. */
-export function partsOf({ looks, days }: Measured, ms = day): readonly (readonly Sample[])[] {
-  return Array.from({ length: Math.ceil((days * day) / ms) }, (_, index) =>
-    looks.filter(({ at }) => Math.ceil(at / ms) === index + 1),
+/** The looks of each day. */
+export function partsOf({ looks, days }: Measured): readonly (readonly Sample[])[] {
+  return Array.from({ length: Math.ceil(days) }, (_, index) =>
+    looks.filter(({ at }) => Math.ceil(at / day) === index + 1),
   );
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Measured, Sample } from './measure.ts';
 import { figuresOf } from './summary.ts';
-import { daysTable, figuresTable, thinChart } from './tables.ts';
+import { daysTable, figuresTable } from './tables.ts';
 import { day, hour, minute, second } from './visits.ts';
 
 const look = (at: number, about: Partial<Sample> = {}): Sample => ({
@@ -89,11 +89,5 @@ describe('the figures of some days', () => {
     expect(table).toMatch(/with an heir: p90 .* 40 s/);
     expect(table).toMatch(/without one: p90 .* more than 1 h/);
     expect(table).toContain('2 of 9');
-  });
-
-  test('and a chart with a line for each run', () => {
-    const chart = thinChart([measured(), measured({ without: ['heirs', 'visitors'] })]);
-    expect(chart).toMatch(/^<svg [^>]*>\n[\s\S]*<\/svg>\n$/);
-    expect(chart).toContain('without heirs, visitors');
   });
 });

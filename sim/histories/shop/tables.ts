@@ -1,9 +1,8 @@
-/** The figures as tables and charts. Invariant: the page has only measured figures. */
-import { colors, lineChart } from '../../experiments/paper/chart.ts';
+/** The figures as tables. */
 import { markdown, percent } from '../../experiments/paper/table.ts';
 import type { Measured } from './measure.ts';
 import { type DayFigures, figuresOf, healingOf, partsOf } from './summary.ts';
-import { day, hour, second } from './visits.ts';
+import { second } from './visits.ts';
 
 /** One row for each day. */
 export function daysTable(measured: Measured): string {
@@ -94,23 +93,3 @@ const nameOf = ({ seed, days, without, slower }: Measured): string =>
     ...(without.length > 0 ? [`without ${without.join(', ')}`] : []),
     ...(slower > 1 ? [`all ${slower} times as slow`] : []),
   ].join(', ');
-
-const palette = [colors.blue, colors.red, colors.green, colors.purple, colors.grey];
-
-/** How many keys lack a copy over the days, for runs of one seed. */
-export function thinChart(all: readonly Measured[]): string {
-  const each = 2 * hour;
-  const series = all.map((measured, index) => ({
-    name: measured.without.length === 0 ? 'all' : `without ${measured.without.join(', ')}`,
-    color: palette[index % palette.length] ?? colors.grey,
-    points: partsOf(measured, each).map(
-      (looks, at) => [Math.min(measured.days, ((at + 1) * each) / day), 100 * figuresOf(looks).thin] as const,
-    ),
-  }));
-  return lineChart({
-    title: 'Keys with fewer than 3 live copies',
-    x: { label: 'days', kind: 'linear', domain: [0, Math.max(...all.map(({ days }) => days))] },
-    y: { label: '% of keys', kind: 'linear', domain: [0, 100] },
-    series: series.map((one) => ({ ...one, points: one.points.filter(([, y]) => Number.isFinite(y)) })),
-  });
-}
