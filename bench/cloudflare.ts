@@ -141,7 +141,7 @@ async function household(): Promise<void> {
     await (await open('ben')).store.close();
     await until('the phone is out', isAlone);
   });
-  await count('a minute of a tab at rest', 24 * 60 * days, () => sleep(60_000));
+  await count('a minute of an idle tab', 24 * 60 * days, () => sleep(60_000));
   // A tab renews its socket after 45 to 60 minutes.
   await count('that tab renews its socket for signaling', 28 * days, async () => {
     const room = nameAtServer({ app: '', ...place });

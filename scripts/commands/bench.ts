@@ -3,14 +3,14 @@ import { runSubcommand } from './subcommands.ts';
 
 await runSubcommand('bench', {
   compare: ['bench/main.ts', 'requests, lists and text, beside the floors of the platform and other stores'],
-  phone: ['bench/phone/main.ts', 'a visit and a photo on a slow line, beside y-websocket and HTTP (Linux, root)'],
+  phone: ['bench/phone/main.ts', 'a visit and a photo on a slow connection, beside y-websocket and HTTP (Linux, root)'],
   load: ['bench/load.ts', 'latencies at a fixed rate of requests'],
   open: ['bench/opening.ts', 'how soon a new or returning tab is useful'],
   bulk: ['bench/bulk.ts', 'many keys at once'],
   files: ['bench/files/main.ts', 'a file from one device to another'],
   sealing: ['bench/sealing.ts', 'the cost of a sealed room'],
   heal: ['bench/heal.ts', 'how soon tabs are equal after a network partition (Linux, root)'],
-  rest: ['bench/rest.ts', 'the processor time of an idle ring'],
+  rest: ['bench/rest.ts', 'the CPU time of an idle ring'],
   hall: ['bench/hall.ts', 'a room of 60 real tabs'],
   keeper: ['bench/keeper.ts', 'a keeper with many rooms'],
   'keeper-cost': ['bench/keeper-cost/main.ts', 'what a server pays for each room, beside Hocuspocus'],

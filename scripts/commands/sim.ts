@@ -9,7 +9,7 @@ await runSubcommand('sim', {
   control: ['sim/mutants/control.ts', 'last-write-wins in place of the merge, which must lose writes'],
   steps: ['sim/experiments/steps/main.ts', 'the longest step of each kind of background work'],
   week: ['sim/histories/shop/main.ts', 'days in the room of a shop'],
-  hall: ['sim/experiments/hall/main.ts', 'rooms of up to 1,000 tabs, for docs/BENCHMARK.md'],
+  hall: ['sim/experiments/hall/main.ts', 'rooms of up to 1,000 tabs'],
   scale: ['sim/experiments/scale/main.ts', 'rings of up to 1,000 members'],
   paper: ['sim/experiments/paper/main.ts', 'the figures of the Dynamo paper, for docs/PAPER.md'],
 });

@@ -1,5 +1,5 @@
 /**
- * Simulates lecture halls, and prints the table of docs/BENCHMARK.md.
+ * Simulates lecture halls, and prints a table of their figures.
  *
  *   npm run sim -- hall                    halls of 100, 300 and 1,000 tabs
  *   npm run sim -- hall 300 --seed 2       only this size, with other faults
