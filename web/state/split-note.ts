@@ -57,6 +57,11 @@ export class SplitNote implements CutRule {
     }
   }
 
+  forget(): void {
+    // Reading also shows that storage is allowed.
+    if (this.read()) localStorage.removeItem(this.#entry);
+  }
+
   /** Calls the listener when another tab has written the note. */
   listen(listener: () => void, signal: AbortSignal): void {
     window.addEventListener('storage', ({ key }) => key === this.#entry && listener(), { signal });
