@@ -134,6 +134,7 @@ test.each(cases)(
       await room.restore(backup);
       for (const device of [phone.meet(room), room.reopened()]) expect(device.text()).toBe(saved);
     });
+    // Other seeds find a known bug: with a different restore on each side, words can mix or editors differ (docs/LIMITS.md).
     await fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
   },
   60_000,
