@@ -426,3 +426,12 @@ test('[BACK-7] two devices that restore any two backups apart end with one of th
   });
   await fc.assert(property, { seed: 1, numRuns: 100 });
 });
+
+test('[BACK-4] the backup of an empty document undoes a restore', async () => {
+  const room = new Room();
+  const [full, empty] = [room.edit(rewrite('Tea')), room.edit(wipe)];
+  await room.restore(full);
+  expect([await room.restore(empty), room.text()]).toEqual(['changed', '']);
+  room.edit(rewrite('\n'));
+  expect(await room.restore(empty)).toBe('present');
+});

@@ -17,8 +17,8 @@ export function compareDocument(prefix: string, saved: DocumentValues, present: 
   const savedLog = logOf(prefix, saved);
   const [backup, now] = [docOf(savedLog), docOf(logOf(prefix, present))];
   const content = jsonOf(backup);
-  // An empty backup deletes nothing. A new room still gets its structure, such as an empty table.
-  const isPresent = content === jsonOf(now) || (isBlank(backup) && rootsOf(now).length > 0);
+  // Empty documents count as equal. A new room still gets the backup's structure, such as an empty table.
+  const isPresent = content === jsonOf(now) || (isBlank(backup) && isBlank(now) && rootsOf(now).length > 0);
   return {
     state: isPresent ? 'present' : isBlank(now) ? 'missing' : 'changed',
     isWhole: isWhole(backup, savedLog),
