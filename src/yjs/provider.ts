@@ -9,6 +9,7 @@ import { Compaction } from './compaction.ts';
 import { Incoming } from './incoming.ts';
 import { Listeners } from './listeners.ts';
 import { prefixOf, watchDocument } from './names.ts';
+import { stopUndoAtRestores } from './undo-barrier.ts';
 import { UnsyncedEdits } from './unsynced-edits.ts';
 import { UpdateLog } from './update-log.ts';
 
@@ -129,6 +130,7 @@ export class TabringProvider {
     });
     this.whenSynced.catch(() => undefined);
     this.#batches.offer(encodeStateAsUpdateV2(doc));
+    stopUndoAtRestores(doc);
     doc.on('updateV2', this.#updated);
     doc.on('afterTransaction', this.#incoming.afterTransaction);
     doc.on('destroy', this.destroy);
