@@ -168,7 +168,7 @@ export function compose(options: NodeOptions) {
     isRefusing: (peer) => refusing.isPaused(peer),
     note: () => loader.whenAllKnown(noteAlive),
   });
-  Object.assign(sources, { ...peers, replica, devices, unsynced, holds } satisfies Sources);
+  Object.assign(sources, { ...peers, replica, devices, unsynced, holds, subscriptions } satisfies Sources);
   const noteAlive = (): number | undefined => {
     const authors = [handOff, holds, peers.attendance, peers.runs, unsynced, freshness, secondHand, waking];
     return writeNote({ env, uptime, loader, authors });

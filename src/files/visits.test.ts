@@ -1,7 +1,8 @@
 /** Files on devices that are seldom open together. */
 import { expect, test, vi } from 'vitest';
+import { chunkKey } from '../core/file-keys.ts';
 import { openSync } from '../index.ts';
-import { newDisk, until, within } from '../store/store.fixture.ts';
+import { newDisk, open, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/index.ts';
 import {
   chunksOn,
@@ -11,6 +12,7 @@ import {
   digestAt,
   digestOf,
   keeperOn,
+  onLine,
   pass,
   photo,
   reasonOf,
@@ -231,4 +233,34 @@ test('[BLOB-5] an heir frees the upload of a closed tab, once it has that tab’
   vi.spyOn(attached(b.store), 'files').mockReturnValue({ ...port, hasInherited: (other) => other === node });
   b.store.dispatchEvent(new Event('membership'));
   await until(() => chunksOn(b.disk).length === 0, visitMs);
+});
+
+test('[BLOB-10] a member that owns no record of a file, and has not opened files, stores the file', async () => {
+  const { hub, a } = await room(2);
+  const disks = Array.from({ length: 5 }, () => newDisk());
+  const absent = [];
+  for (const disk of disks) absent.push({ store: await open(hub, disk, { join: 'now' }) });
+  await pass(visitMs);
+  await close(...absent);
+  await within(a.files.put(photo(1)));
+  await within(openSync(a.store).whenSynced());
+  for (const disk of disks) openSync(await open(hub, disk));
+  await pass(visitMs);
+  expect(disks.map((disk) => chunksOn(disk).length)).toEqual([1, 1, 1, 1, 1]);
+});
+
+test('[NET-18] a tab that waits for a small file gets its bytes once', async () => {
+  const [hub, kept, line] = [new MemoryHub(), newDisk(), { bytes: 0 }];
+  await keeperOn(hub, kept, onLine(hub, kept, 50, line));
+  const { a, b } = await room(2, hub);
+  const file = await within(a.files.put(photo(0.1)));
+  await within(openSync(a.store).whenSynced());
+  await close(a);
+  line.bytes = 0;
+  const changed = vi.fn();
+  attached(b.store).files().onChange(chunkKey(file.id, 0), changed);
+  await pass(1000);
+  expect(changed).toHaveBeenCalled();
+  await within(b.files.get(file));
+  expect(line.bytes / file.size).toBeLessThan(1.5);
 });

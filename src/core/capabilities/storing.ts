@@ -15,6 +15,7 @@ import type { Placement } from './placement.ts';
 export interface StoringSources {
   readonly replica: { readonly heldOnly: ReadonlySet<string>; readonly index: { readonly hasFiles: boolean } };
   readonly holds: { covers(key: string): boolean };
+  readonly subscriptions: { isWatched(prefix: string): boolean };
   readonly devices: { readonly by: string };
   readonly unsynced: { readonly isOn: boolean; readonly keys: { has(key: string): boolean } };
   readonly crowd: { readonly isVisitor: boolean };
@@ -68,8 +69,10 @@ export class Storing {
 
   /** The prefix that this node holds unasked. The keeper needs none: the sync state of each device brings it the files. */
   get collectedPrefix(): string | undefined {
-    const { replica, unsynced } = this.#sources;
-    return replica.index.hasFiles && unsynced.isOn && this.storesAllFiles(this.#facts.self) ? allFiles : undefined;
+    const { replica, subscriptions, unsynced } = this.#sources;
+    // A member may own no record of a file. It then learns of files from the members that collect them.
+    const hasFiles = replica.index.hasFiles || subscriptions.isWatched(allFiles);
+    return hasFiles && unsynced.isOn && this.storesAllFiles(this.#facts.self) ? allFiles : undefined;
   }
 
   /** The nodes for which an arriving state is a hint. With none, it is an own copy, or one to hand over. */

@@ -256,6 +256,11 @@ export class Subscriptions {
       if (holds && inner.key.startsWith(topic.prefix)) known?.addRefusable(inner.key, inner);
   }
 
+  /** Whether a node watches exactly this prefix here, or has just done so. */
+  isWatched(prefix: string): boolean {
+    return [...this.#topics].some((topic) => topic.prefix === prefix);
+  }
+
   /** Whether the peer holds a prefix that it watches here. */
   isHolder(node: NodeId): boolean {
     return [...(this.#subscribers.get(node)?.values() ?? [])].some(({ holds }) => holds);

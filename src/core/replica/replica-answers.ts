@@ -256,7 +256,9 @@ export class ReplicaAnswers {
   /** Watchers are told only of what is on disk ([WATCH-2]). Of `seen` they get the news, or all if they know nothing yet ([VER-9]). */
   #tellWatchers(key: string, watchers: readonly NodeId[], tellsAll = false): void {
     if (watchers.length === 0) return;
-    this.#tell(key, false, (told) => {
+    // A watcher stores only the values that it loads, and a chunk's reader needs it on disk ([NET-18]).
+    const isBrief = !this.#env.storing.hasOwners(key);
+    this.#tell(key, isBrief, (told) => {
       const news = tellsAll ? told : { ...told, ...newsOf(told.seen, this.#env.limits.writersTold) };
       const held = this.#replica.heldOnly.has(key) && { lost: true as const };
       const message = { type: 'changed', key, ...news, ...held, settled: this.#lacksNothing(key) } as const;
