@@ -51,7 +51,8 @@ test('nothing is painted while nothing happens', async ({ browser, server }) => 
   // After this purchase, the helpers rest, too.
   await expect(page.getByTestId('line-loaf')).toBeVisible();
   await page.getByRole('button', { name: 'Add Honey' }).click();
-  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
+  // The live region repeats the receipt up to two seconds later, which paints too.
+  await expect(page.locator('tb-announcer').first()).toContainText('Saved on 3 tabs');
   for (const place of ['Shop', 'Ring']) {
     await page.getByRole('link', { name: place, exact: true }).click();
     await expect.poll(() => framesOf(500)).toBe(0);

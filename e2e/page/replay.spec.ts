@@ -24,6 +24,8 @@ test('a link made after a reload plays a split and its merge in another browser;
   // The recording goes on over a reload.
   await page.reload();
   await expect(page.getByTestId('cut-banner')).toContainText('cut off from');
+  // The recorder loads after the shop. A heal before that counts as one during the reload.
+  await expect(page.locator('tb-replay-offer:defined')).toBeAttached();
   await expect(page.getByTestId('replay-offer')).toHaveCount(0);
   await heal(page);
   await expect(page.getByTestId('line-eggs')).toBeVisible();
