@@ -3,7 +3,7 @@
  * link if the repository has an address. Invariant: a link that leads nowhere ends the build.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { join, posix, relative, sep } from 'node:path';
 import type { MarkdownRenderer } from 'vitepress';
 import { addressOf, reference, root } from './pages.ts';
 
@@ -20,22 +20,24 @@ export const slugify = (heading: string): string =>
     .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
     .replaceAll(' ', '-');
 
+const withSlashes = (path: string): string => path.replaceAll(sep, '/');
+
 /** The page that shows a file or folder of the repository. */
 function pageFor(path: string): string | undefined {
   // On GitHub its comments are the reference.
   if (path === 'src/api/api.ts') return `${reference}/README.md`;
-  return [path, join(path, 'README.md')].find((file) => file.endsWith('.md') && existsSync(join(root, file)));
+  return [path, posix.join(path, 'README.md')].find((file) => file.endsWith('.md') && existsSync(join(root, file)));
 }
 
 export function followLinks(md: MarkdownRenderer): void {
   md.core.ruler.push('links-of-the-repository', ({ tokens, env, Token }) => {
-    const file = relative(root, env.realPath ?? env.path);
+    const file = withSlashes(relative(root, env.realPath ?? env.path));
     for (const { children } of tokens) {
       for (const [at, token] of (children ?? []).entries()) {
         const href = token.attrGet('href');
         if (token.type !== 'link_open' || !href || /^(#|\/|\w+:)/.test(href)) continue;
         const [target = '', anchor] = href.split('#');
-        const path = join(dirname(file), decodeURI(target));
+        const path = posix.join(posix.dirname(file), decodeURI(target));
         const page = pageFor(path);
         if (page) token.attrSet('href', `/${addressOf(page)}${anchor === undefined ? '' : `#${anchor}`}`);
         else if (!existsSync(join(root, path))) throw new Error(`${file} links to ${href}, which is not there.`);
@@ -52,7 +54,7 @@ export function followLinks(md: MarkdownRenderer): void {
 /** Ends the build if a built page links to a page or heading that is not there. VitePress checks neither headings nor the sidebar. */
 export function checkLinks({ outDir, site }: { outDir: string; site: { base: string } }): void {
   const files = readdirSync(outDir, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.html'));
-  const pages = new Map(files.map((file) => [`${site.base}${file}`, readFileSync(join(outDir, file), 'utf8')]));
+  const pages = new Map(files.map((file) => [site.base + withSlashes(file), readFileSync(join(outDir, file), 'utf8')]));
   const isAlive = (page: string, path: string, anchor?: string): boolean => {
     const text = pages.get(path === '' ? page : path.replace(/\/$/, '/index.html'));
     return text?.includes(anchor === undefined ? '' : ` id="${decodeURIComponent(anchor)}"`) ?? false;

@@ -19,7 +19,7 @@ const { name: packageName, exports } = JSON.parse(readFileSync(join(root, 'packa
  * made from `src/index.ts`.
  */
 export const entries = Object.entries<{ types: string }>(exports).map(([path, { types }]) => ({
-  name: join(packageName, path),
+  name: posix.join(packageName, path),
   source: types.replace('./lib/', '').replace('.d.ts', '.ts'),
 }));
 
