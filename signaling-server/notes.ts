@@ -26,17 +26,17 @@ export const filesNote = (tabs: number, wanted: number): string | undefined =>
 /** `isForgotten`: the server is behind a proxy, and no setting says how its tabs learn their public addresses. */
 export function stunNote(stun: StunStatus, isForgotten: boolean): string | undefined {
   if (stun.state === 'on')
-    return `It answers STUN on UDP port ${stun.port}. Open that port in the firewall, so that tabs in different homes can link.`;
+    return `It answers STUN on UDP port ${stun.port}. Open that port in the firewall, so that tabs on different networks can connect.`;
   if (stun.state === 'off')
     return isForgotten
       ? 'Without STUN, tabs in different networks meet only through a keeper. Set TABRING_STUN_PORT=3478, and open that UDP port in the firewall.'
       : undefined;
   const { code }: { code?: unknown } = Object(stun.error);
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN')
-    return 'This server answers no STUN, since TABRING_UDP_HOST is no address of this machine: correct it.';
+    return 'STUN is off, because TABRING_UDP_HOST is not an address of this machine: correct it.';
   const reason = code === 'EADDRINUSE' ? 'is taken' : `cannot be opened (${String(code ?? stun.error)})`;
   return (
-    `UDP port ${stun.port} ${reason}, so this server answers no STUN, and tabs in different homes may not link. ` +
-    'Choose another port with TABRING_STUN_PORT, or name a STUN server with TABRING_STUN.'
+    `UDP port ${stun.port} ${reason}, so STUN is off, and tabs on different networks may not connect. ` +
+    'Choose another port with TABRING_STUN_PORT, or set a STUN server with TABRING_STUN.'
   );
 }

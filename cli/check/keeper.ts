@@ -33,7 +33,7 @@ export async function* checkKeeper(
   const byWebRtc = evidence && judge(evidence);
   if (bySocket === 'declined') yield byWebRtc ?? found('FAIL', withoutWebRtc);
   else if (evidence?.trial.reached === 'joined')
-    yield found('note', 'has no WebRTC, as on Cloudflare: tabs before version 1.2.0 cannot link to it');
+    yield found('note', 'has no WebRTC, as on Cloudflare: tabs before version 1.2.0 cannot connect to it');
   else if (byWebRtc)
     yield found(
       byWebRtc.verdict === 'ok' ? 'ok' : 'note',
@@ -42,16 +42,16 @@ export async function* checkKeeper(
 }
 
 const socketFindings: Readonly<Record<SocketTrial, [Finding['verdict'], string]>> = {
-  returned: ['ok', 'links by WebSocket, so tabs need no UDP'],
-  declined: ['note', 'takes no WebSocket link, so tabs need UDP: update the server. If it is up to date, it is busy'],
+  returned: ['ok', 'accepts WebSocket connections, so tabs need no UDP'],
+  declined: [
+    'note',
+    'declined the WebSocket connection, so tabs need UDP: update the server. If it is up to date, it is busy',
+  ],
   unopened: [
     'FAIL',
-    'gets no WebSocket link: let the proxy pass on the header Sec-WebSocket-Protocol, in both directions',
+    'is not reachable by WebSocket: make the proxy forward the Sec-WebSocket-Protocol header in both directions',
   ],
-  broken: [
-    'FAIL',
-    'opens a WebSocket link that carries nothing: let the proxy pass on binary messages of 17 kB unchanged',
-  ],
+  broken: ['FAIL', 'opens a WebSocket, but no data arrives: make the proxy forward binary messages of 17 kB unchanged'],
 };
 
 /** Undefined if this machine has no WebRTC. */
@@ -79,9 +79,8 @@ const withoutWebRtc =
   'or "npx -p tabring -p node-datachannel tabring check URL"';
 
 export function judge({ trial, wasHelped, serverAddress, hasTurn }: Evidence): Finding {
-  if (trial.reached === 'nothing') return found('FAIL', 'takes no check now: try again in a minute');
-  if (trial.reached === 'joined')
-    return found('note', 'not checked: the server is of an earlier version, so update it');
+  if (trial.reached === 'nothing') return found('FAIL', 'is not accepting checks right now: try again in a minute');
+  if (trial.reached === 'joined') return found('note', 'not checked: the server runs an earlier version, so update it');
   const offered = trial.candidates.flatMap(endpointOf);
   if (offered.length === 0)
     return found(
@@ -102,10 +101,13 @@ export function judge({ trial, wasHelped, serverAddress, hasTurn }: Evidence): F
       `does not answer at ${listed(reachable)}: ${fix}. If the address is wrong, set TABRING_PUBLIC_ADDRESS`,
     );
   if (trial.reached === 'open')
-    return found('FAIL', 'links, but loses large packets: check the MTU of its network, which must be at least 1280');
+    return found(
+      'FAIL',
+      'connects, but loses large packets: check the MTU of its network, which must be at least 1280',
+    );
   if (wasHelped && !hasTurn)
-    return found('note', `links only if it sends first, so tabs behind symmetric NATs do not reach it: ${fix}`);
-  return found('ok', `links, and offers ${listed(reachable)}`);
+    return found('note', `connects only if it sends first, so tabs behind symmetric NATs do not reach it: ${fix}`);
+  return found('ok', `connects, and offers ${listed(reachable)}`);
 }
 
 interface Endpoint {

@@ -52,7 +52,7 @@ const inCloud = ({ router }: Host) => settingsInManual('in a cloud', { '203.0.11
 async function expectLinks(internet: Internet, phone: Host, { router }: Host): Promise<void> {
   const lines = await check(internet, phone, router.address);
   expect(lines).toMatch(
-    new RegExp(`^ok +keeper .* WebRTC .*, it links, and offers ${router.address}:${udpPort}$`, 'm'),
+    new RegExp(`^ok +keeper .* WebRTC .*, it connects, and offers ${router.address}:${udpPort}$`, 'm'),
   );
   expect(lines).not.toMatch(/FAIL|exit/);
   expect(await readdir(join(internet.folder, 'kept', 'rooms'))).toEqual([]);
@@ -98,7 +98,7 @@ test('[HOST-21] [HOST-22] a keeper learns its address from a TURN server elsewhe
 test('[SIG-18] the check notes that the keeper lacks its public address', async ({ internet, cloud, phone }) => {
   await serveKeeper(internet, cloud, onePort);
   expect(await check(internet, phone, cloud.router.address)).toMatch(
-    /links by WebSocket.*\nnote +keeper .* offers only 10\.78\..*TABRING_PUBLIC_ADDRESS(?![\s\S]*^exit)/m,
+    /accepts WebSocket connections.*\nnote +keeper .* offers only 10\.78\..*TABRING_PUBLIC_ADDRESS(?![\s\S]*^exit)/m,
   );
 });
 
@@ -106,7 +106,7 @@ test('[SIG-18] the check notes that the firewall drops the keeper’s port', asy
   await internet.allowUdpPortsIn(cloud.namespace, port);
   await serveKeeper(internet, cloud, onePort, inCloud(cloud));
   expect(await check(internet, phone, cloud.router.address)).toMatch(
-    /links by WebSocket.*\nnote +keeper .* does not answer at .*:50000.*firewall(?![\s\S]*^exit)/m,
+    /accepts WebSocket connections.*\nnote +keeper .* does not answer at .*:50000.*firewall(?![\s\S]*^exit)/m,
   );
 });
 
@@ -115,7 +115,7 @@ test('[SIG-19] STUN and the keeper answer from a further address of their machin
   const keep = ['--keep', join(internet.folder, 'kept'), ...onePort];
   await serve(internet, internet.server, keep, { TABRING_UDP_HOST: address });
   const lines = await check(internet, phone, address);
-  expect(lines).toContain(`links, and offers ${address}:${udpPort}\n`);
+  expect(lines).toContain(`connects, and offers ${address}:${udpPort}\n`);
   expect(lines).not.toMatch(/FAIL|exit/);
 });
 

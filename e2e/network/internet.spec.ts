@@ -203,7 +203,7 @@ test('[NET-13] a tab whose address changes during writes is linked again, and lo
 for (const [network, options, environment, words] of [
   ['symmetric NATs', { nat: 'symmetric' }, {}, /^These networks need a relay.*symmetric NAT.*tabring keep.*TURN/],
   ['blocked UDP', { onlyTcpPorts: [port] }, {}, /^UDP seems to be blocked.*TCP or TLS/],
-  ['no STUN', {}, { TABRING_STUN: 'off' }, /^No STUN server is named.*TABRING_STUN_PORT/],
+  ['no STUN', {}, { TABRING_STUN: 'off' }, /^No STUN server is configured.*TABRING_STUN_PORT/],
 ] as const) {
   test(`[NET-11] with ${network} and no relay, the alarm names the cause and the fixes`, async ({
     internet,

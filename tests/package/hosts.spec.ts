@@ -131,5 +131,5 @@ test('[INIT-4] two phones share the board on workerd, across a deployment and hi
   await workerd.hibernate();
   await add(ada, 'gin');
   await expectSaved(ada, ['green tea', 'salt', 'gin']);
-  expect(await command.run('check', workerd.url)).toMatch(/^ok +keeper +links by WebSocket.*exit 0$/ms);
+  expect(await command.run('check', workerd.url)).toMatch(/^ok +keeper +accepts WebSocket connections.*exit 0$/ms);
 });

@@ -42,7 +42,7 @@ for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
     await using server = await tabring.serve(options, { TABRING_PROXIES: '127.0.0.1' });
     await using proxy = await startProxy(name, [new URL(server.url).host]);
     vi.stubEnv('NODE_EXTRA_CA_CERTS', proxy.certificate);
-    expect(await tabring.run('check', proxy.url)).toMatch(/^ok +keeper +links by WebSocket.*\nexit 0$/m);
+    expect(await tabring.run('check', proxy.url)).toMatch(/^ok +keeper +accepts WebSocket connections.*\nexit 0$/m);
 
     const invitation = { room: '~kitchen', secret: createSealedSecret() };
     const link = formatInvitation(invitation, proxy.url);

@@ -94,7 +94,7 @@ test("[KEEP-52] [KEEP-53] rooms have their owners' quotas, and an ended account 
   await expect.poll(() => server.metric('tabring_refused_total{reason="hook"}')).toBeGreaterThan(0);
   expect(await server.metric('tabring_socket_links')).toBe(1);
   expect(await tabring.run('check', server.url, '--signaling', addressOf('ben'))).toMatch(
-    /^ok +keeper +links by WebSocket/m,
+    /^ok +keeper +accepts WebSocket connections/m,
   );
 });
 

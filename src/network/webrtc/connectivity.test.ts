@@ -28,7 +28,7 @@ async function alarmAfter(
 
 describe('[NET-11] if others are there and no link opens, an alarm names the likely cause', () => {
   test.each([
-    ['no STUN', {}, /^No STUN server is named.*TABRING_STUN_PORT/],
+    ['no STUN', {}, /^No STUN server is configured.*TABRING_STUN_PORT/],
     [
       'no relay, though only relays may be used',
       { iceTransportPolicy: 'relay' as const },
@@ -52,8 +52,8 @@ describe('[NET-11] if others are there and no link opens, an alarm names the lik
     [stun, 'host srflx', 'host', /^UDP seems to be blocked in the other tabs' network/],
     [stun, 'host', 'host', /^UDP seems to be blocked: the STUN server answers none.*tabring check/],
     [stun, '', 'host', /^This browser offers no address/],
-    [turn, 'host srflx', 'host', /^The TURN server is out of reach, or refuses its credentials/],
-    [overTls, 'host', 'host', /^The TURN server is out of reach/],
+    [turn, 'host srflx', 'host', /^The TURN server is unreachable, or rejects the credentials/],
+    [overTls, 'host', 'host', /^The TURN server is unreachable/],
     [turn, 'host relay', 'host relay', /^The TURN server gives this tab a relay.*external-ip/],
   ])('with %j, own candidates "%s" and those of the peers "%s": %s', async (iceServers, own, peers, words) => {
     const dataOf = (types: string) => types.replaceAll(/\w+/g, 'candidate:1 1 udp 1 192.0.2.1 9 typ $& generation 0');

@@ -21,7 +21,7 @@ export interface Diagnosis {
 export const candidateTypesIn = (data: string): string[] =>
   [...data.matchAll(/ typ (host|srflx|relay)\b/g)].map(([, type = '']) => type);
 
-const turnOverTcp = 'a TURN server that is reached by TCP or TLS (TABRING_TURN)';
+const turnOverTcp = 'a TURN server over TCP or TLS (TABRING_TURN)';
 
 export function diagnose({ config, own, peers }: Evidence): Diagnosis {
   const urls = (config.iceServers ?? []).flatMap((server) =>
@@ -32,8 +32,8 @@ export function diagnose({ config, own, peers }: Evidence): Diagnosis {
 
   if (isRelayOnly && relays.length === 0) {
     return {
-      cause: "iceTransportPolicy is 'relay', and no TURN server is named",
-      fix: 'Name one in TABRING_TURN or iceServers',
+      cause: "iceTransportPolicy is 'relay', and no TURN server is configured",
+      fix: 'Set one in TABRING_TURN or iceServers',
     };
   }
   if (!isRelayOnly && own.size === 0) {
@@ -44,7 +44,7 @@ export function diagnose({ config, own, peers }: Evidence): Diagnosis {
   }
   if (own.has('relay')) {
     return {
-      cause: 'The TURN server gives this tab a relay, but passes nothing on',
+      cause: 'The TURN server gives this tab a relay, but forwards no traffic',
       fix: 'Open its UDP ports 49152 to 65535, and set external-ip if it is behind a NAT',
     };
   }
@@ -52,18 +52,18 @@ export function diagnose({ config, own, peers }: Evidence): Diagnosis {
     const mayLackUdp = !isRelayOnly && !own.has('srflx') && relays.every(({ transport }) => transport === 'udp');
     if (mayLackUdp)
       return {
-        cause: 'UDP seems to be blocked, and the TURN server is named only for UDP',
-        fix: `Name ${turnOverTcp}`,
+        cause: 'UDP seems to be blocked, and the TURN server is configured only for UDP',
+        fix: `Configure ${turnOverTcp}`,
       };
     return {
-      cause: 'The TURN server is out of reach, or refuses its credentials',
+      cause: 'The TURN server is unreachable, or rejects the credentials',
       fix: 'Run "tabring check URL", which tests both',
     };
   }
   if (urls.length === 0) {
     return {
-      cause: 'No STUN server is named, so only tabs in one network can link',
-      fix: 'Start the signaling server with TABRING_STUN_PORT=3478, or name a STUN server in TABRING_STUN or iceServers',
+      cause: 'No STUN server is configured, so only tabs on the same network can connect',
+      fix: 'Start the signaling server with TABRING_STUN_PORT=3478, or set a STUN server in TABRING_STUN or iceServers',
     };
   }
   if (!own.has('srflx') && !peers.has('srflx')) {
@@ -77,7 +77,7 @@ export function diagnose({ config, own, peers }: Evidence): Diagnosis {
     return { cause: `UDP seems to be blocked in ${whose}`, fix: `Use another network, or ${turnOverTcp}` };
   }
   return {
-    cause: 'These networks need a relay: they have symmetric NATs, or a Wi-Fi keeps its clients apart',
+    cause: 'These networks need a relay: they have symmetric NATs, or Wi-Fi client isolation',
     fix: 'Run "tabring keep" on a machine with a public address, or use a TURN server (TABRING_TURN)',
   };
 }
