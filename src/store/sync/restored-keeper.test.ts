@@ -135,3 +135,21 @@ test.each([
   expect(sent.filter((type) => /^(store|offer|page|unsynced)/.test(type))).toEqual(messages);
   expect(stateOf(returned)).toMatchObject({ saved: 'server', reach: 'keeper' });
 });
+
+test('[SYNC-12] a device that has only read counts just the keys of which it may have the last copy', async () => {
+  const { server, tab, backUp, writeMore } = await keptRoom();
+  const reader = await server.tab({ keep: true, zone: 'laptop', join: 'now' });
+  await pass(3000);
+  const backup = backUp();
+  await writeMore();
+  await pass(3000);
+  const contents = contentsOf(server.disk);
+  await within(tab.close());
+  const full = refuseKeys(backup);
+  await restart(server, backup);
+  await pass(3000);
+  expect([keysOf(reader), stateOf(reader).saved]).toEqual([later, 'device']);
+  full.mockRestore();
+  await synced(reader);
+  expect(contentsOf(backup)).toEqual(contents);
+});
