@@ -24,6 +24,9 @@ a node is not running, a room cannot be opened, or the keeper's disk is full.
   --owner OWNER   list only this account's rooms
   --json          print one line of JSON per room`;
 
+const noReport =
+  "its folder is locked but has no recent report, so this list may be outdated. Unless another tabring command is using the folder, the server cannot write or hangs: see the server's log";
+
 export async function run(args: readonly string[]): Promise<void> {
   const { values } = readArguments({
     args: [...args],
@@ -42,13 +45,15 @@ export async function run(args: readonly string[]): Promise<void> {
 function printKeeper(folder: KeeperFolder, asJson: boolean, owner: string | undefined): void {
   const { pid, rooms: all } = listingOf(folder);
   const rooms = all.filter((room) => owner === undefined || room.owner === owner);
-  const runs = pid !== undefined;
-  const state = runs ? `runs (process ${pid})` : 'does not run';
-  if (!asJson) print([`The keeper ${state}: ${totalOf(rooms)}`]);
+  const isSilent = pid === undefined && folder.isLocked();
+  const runs = pid !== undefined || isSilent;
+  const state = runs ? 'runs' : 'does not run';
+  if (!asJson) print([`The keeper ${state}${pid === undefined ? '' : ` (process ${pid})`}: ${totalOf(rooms)}`]);
   const labels = new Share(folder).labels();
   if (!asJson && !labels.isAll) print([`Its labels: ${labels.text}`]);
   const move = unfinishedMove(folder);
   const faults = [diskProblem(folder.path), move && adviceOn(move)].filter((fault) => fault !== undefined);
+  if (isSilent) faults.push(noReport);
   printRooms(rooms, faults, runs, asJson);
   const asideKb = Math.ceil(asideBytes(folder) / 1000);
   if (!asJson && asideKb > 0)

@@ -18,7 +18,7 @@
 
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sqliteOfNode } from '../../node/sqlite.ts';
+import { sqliteOfNode, withSqlite } from '../../node/sqlite.ts';
 import { parseJson } from '../../wire/validation/parse.ts';
 import * as v from '../../wire/validation/valibot.ts';
 import { isRoomId, type RoomRecord, recordSchema } from '../record.ts';
@@ -89,6 +89,16 @@ export class KeeperFolder {
       sqlite.close();
       if (Object(error).errcode === busy) return undefined;
       throw error;
+    }
+  }
+
+  /** Whether a process has the lock. It writes nothing. False also if this process cannot tell. */
+  isLocked(): boolean {
+    try {
+      withSqlite(join(this.path, 'keeper.lock'), { readOnly: true }, (sqlite) => sqlite.exec('pragma schema_version'));
+      return false;
+    } catch (error) {
+      return Object(error).errcode === busy;
     }
   }
 

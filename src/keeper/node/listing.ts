@@ -4,7 +4,7 @@ import { damagedRecord, type KeeperFolder } from './folder.ts';
 import { damagedFiles } from './healing.ts';
 import { labelOfRoom, Share } from './share.ts';
 
-/** In ms. A keeper reports each second. If it has not for this long, it was killed. */
+/** In ms. A keeper reports each second. If it has not for this long, it was killed, hangs or cannot write. */
 const lateMs = 10_000;
 
 export interface ListedRoom {
@@ -24,7 +24,7 @@ export interface ListedRoom {
 }
 
 export interface Listing {
-  /** The keeper's process; undefined if it does not run. */
+  /** The keeper's process; undefined if it has no recent report. */
   readonly pid: number | undefined;
   /** The last used first. */
   readonly rooms: readonly ListedRoom[];
