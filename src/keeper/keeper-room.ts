@@ -115,6 +115,10 @@ export class KeeperRoom {
     return this.#run !== undefined;
   }
 
+  get isBackingOff(): boolean {
+    return this.#life.isBackingOff;
+  }
+
   get links(): RoomLinks {
     return this.#requireNode().links;
   }
@@ -269,6 +273,11 @@ export class KeeperRoom {
     this.#days.sweep(isOpen);
     this.bytes = this.#disk.bytes();
     return true;
+  }
+
+  rewrite(): boolean {
+    this.#save();
+    return this.#unsaved === undefined;
   }
 
   #save(): void {

@@ -6,6 +6,7 @@ afterEach(() => void vi.useRealTimers());
 
 class Room {
   isAwake = false;
+  isBackingOff = false;
   openings = 0;
   silentMs: number | undefined = 0;
   hasTabs = () => true;

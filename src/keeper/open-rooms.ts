@@ -7,7 +7,7 @@
 import { largestGroup } from '../wire/signaling/largest-group.ts';
 import type { KeeperRoom } from './keeper-room.ts';
 
-type Openable = Pick<KeeperRoom, 'wake' | 'sleep' | 'close' | 'hasTabs' | 'isAwake' | 'silentMs'>;
+type Openable = Pick<KeeperRoom, 'wake' | 'sleep' | 'close' | 'hasTabs' | 'isAwake' | 'isBackingOff' | 'silentMs'>;
 
 interface Waiting {
   readonly opened: Promise<void>;
@@ -64,7 +64,11 @@ export class OpenRooms<Room extends Openable = Openable> {
 
   /** Runs once a second, for the rooms whose nodes have failed. */
   tick(): void {
-    for (const room of this.#open.keys()) if (!room.isAwake) void (room.hasTabs() ? room.wake() : this.close(room));
+    for (const room of this.#open.keys()) {
+      if (room.isAwake) continue;
+      if (!room.hasTabs()) void this.close(room);
+      else if (!room.isBackingOff) void room.wake();
+    }
   }
 
   /** The room's links stay. */

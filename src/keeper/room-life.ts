@@ -7,8 +7,9 @@
  *
  * The invariant: one node or one restore has the room's files at a time. A wake meanwhile waits as `next`.
  */
+import { retryDelay } from '../core/retry-policy.ts';
 
-/** In ms. A room that has failed is not opened again sooner. */
+/** In ms. A room that has failed is not opened again sooner, however many tabs ask. */
 const againMs = 5000;
 
 type RoomState<Run> =
@@ -34,6 +35,8 @@ interface Work<Run> {
 export class RoomLife<Run> {
   readonly #work: Work<Run>;
   #state: RoomState<Run> = { kind: 'asleep' };
+  /** Since a node last opened. */
+  #failures = 0;
   /** The callers of `stop` that wait for the files. */
   readonly #waiting: (() => void)[] = [];
 
@@ -57,6 +60,11 @@ export class RoomLife<Run> {
     return this.state === 'asleep' || this.state === 'failed';
   }
 
+  /** Whether the room has failed so recently that only a tab's request should open it ([RETRY-9]). */
+  get isBackingOff(): boolean {
+    return this.#state.kind === 'failed' && Date.now() - this.#state.at < retryDelay(this.#failures - 1);
+  }
+
   wake(): void {
     const state = this.#state;
     if (this.run !== undefined || (state.kind === 'failed' && Date.now() - state.at < againMs)) return;
@@ -65,6 +73,7 @@ export class RoomLife<Run> {
   }
 
   opened(): void {
+    this.#failures = 0;
     if (this.#state.kind === 'opening') this.#state = { kind: 'open', run: this.#state.run };
   }
 
@@ -104,6 +113,7 @@ export class RoomLife<Run> {
 
   #ended(outcome: Outcome): void {
     const state = this.#state;
+    if (outcome === 'failed') this.#failures += 1;
     if (state.kind === 'closing' && state.thenRestores) return this.#restore(state.next);
     // The node has ended by itself.
     if ('run' in state) this.#work.stop(state.run);
