@@ -49,6 +49,7 @@ interface Call<Result> {
 
 export class LiveCollection<T> implements FullCollection<T, Fields> {
   readonly #prefix: string;
+  readonly #checkDataKey: (() => void) | undefined;
   readonly #lens: ItemLens<T>;
   readonly #onError: CollectionOptions<T>['onError'];
   readonly #driver: CollectionDriver;
@@ -119,6 +120,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       () => this.#subscribers.announceSoon(),
     );
     this.#unsynced = new UnsyncedIds(attachmentsOf(store)?.unsynced(), prefix, () => this.#subscribers.announceSoon());
+    this.#checkDataKey = attachmentsOf(store)?.checkDataKey;
     followSurroundings(store, this.#ender.signal, {
       storeClosing: () => this.#flush(),
       pageMayEnd: () => this.#driver.flush(),
@@ -244,7 +246,11 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   }
 
   delete(id: string): Promise<Receipt> {
-    return this.#edit(id, () => ({ kind: 'delete' }));
+    return this.#edit(id, () => {
+      // Without the key, intact items look invalid ([SEAL-6]).
+      this.#checkDataKey?.();
+      return { kind: 'delete' };
+    });
   }
 
   conflicts(id: string): Conflicts {

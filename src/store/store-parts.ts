@@ -102,6 +102,7 @@ export class StoreParts {
         ),
       days,
       () => ({ keys: this.node.keys, alarms: this.#alarms() }),
+      this.cipher,
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({
