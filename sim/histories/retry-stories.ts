@@ -82,6 +82,18 @@ export const retryStories: Readonly<Record<string, Story>> = {
   '[RETRY-5] [RETRY-8] a room with one device sleeps while its keeper refuses a revocation': refusedRevocation(false),
   '[RETRY-5] [RETRY-8] a room with two devices sleeps while its keeper refuses a revocation': refusedRevocation(true),
 
+  '[KEEP-9] rotate() changes nothing while the keeper refuses the record': kept(async (world) => {
+    const { server } = world;
+    const ada = await world.open(await world.found());
+    const before = ada.tab.address;
+    server.refusesRecords = true;
+    await ada.tab.do(() => assert.rejects(ada.store.rotate(), { reason: 'failed', message: /is still valid/ }));
+    assert.equal(ada.tab.address, before);
+    server.refusesRecords = false;
+    await ada.tab.do(() => ada.store.rotate());
+    assert.notEqual(ada.tab.address, before);
+  }),
+
   '[KEEP-34] the status counts the keys of a sleeping room while its keeper refuses the record': kept(async (world) => {
     const { server } = world;
     const listed = () => listingOf(new KeeperFolder(server.folder)).rooms[0];

@@ -152,7 +152,7 @@ export class SignalingError extends TabringError {
   }
 }
 
-/** `keep()` or `revokeInvitation` has failed, or `rotate()` cannot reach the room's keeper ([KEEP-5]). The message says what to do. The store goes on. */
+/** `keep()` or `revokeInvitation` has failed, or the room's keeper has not confirmed `rotate()` ([KEEP-5]). The message says what to do. The store goes on. */
 export class KeepError extends TabringError {
   override readonly name = 'KeepError';
   readonly code = 'keep';

@@ -43,4 +43,6 @@ export interface ListedRoom {
   readonly offersDays: boolean;
   /** Stores the record, and renews the index. Returns false, with nothing changed, if the disk refuses. */
   succeed(record: RoomRecord): boolean;
+  /** Writes the present record again. Returns false if the disk refuses. */
+  rewrite(): boolean;
 }

@@ -81,6 +81,8 @@ export class Successions<Room extends ListedRoom> {
     // The room with the new secret goes last: once that has the lineage, no device repeats it.
     const rooms = [...earlier, key].flatMap((each) => this.#index.withKey(each)).filter(fits);
     if (rooms.length === 0 || earlier.includes(key)) return 'replaced';
+    // A secret that replaces none is a rotating tab's question whether the disk takes the record ([KEEP-9]).
+    if (earlier.length === 0 && !told.isRepeated) return rooms.every((room) => room.rewrite()) ? 'taken' : 'failed';
     // A tab of 1.2.0 draws a secret with any label.
     if (this.#host.isElsewhere?.(nameAtServer(told))) return 'failed';
     for (const room of rooms) {

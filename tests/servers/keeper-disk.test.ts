@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import {
@@ -366,6 +366,44 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     for (const record of filesIn(data, '.room')) fs.mkdirSync(`${record}.new`);
     await expect(revokeInvitation(tab)).rejects.toThrow('the keeper could not store');
     await expect(tab.rotate()).rejects.toThrow('until the keeper confirms the pending revocation');
+  });
+
+  test('[KEEP-9] rotate() rejects if the disk fails during the call, and can be repeated', async () => {
+    await using server = await serve();
+    const drafts = () => filesIn(data, '.room').map((record) => `${record}.new`);
+    const onSecret = vi.fn().mockImplementationOnce(() => {
+      for (const draft of drafts()) fs.mkdirSync(draft);
+    });
+    const invitation = { page: new URL(server.url), room: 'kitchen', secret: createSecret() };
+    await using tab = await openNode<unknown>(invitation, { codec: json(), keep: true, onSecret });
+    await save(tab, 'tea');
+    await expect(tab.rotate()).rejects.toThrow('the old invitation may still work');
+    for (const draft of drafts()) fs.rmdirSync(draft);
+    const secret = await tab.rotate();
+    expect(filesIn(data, '.room').map((path) => JSON.parse(fs.readFileSync(path, 'utf8')).secret)).toEqual([secret]);
+  });
+
+  test('[KEEP-34] the status tells a keeper that cannot write its report from a killed one', async () => {
+    fs.mkdirSync(join(data, 'keeper.report.new'), { recursive: true });
+    await using server = await serve();
+    expect(await run('status')).toMatch(/The keeper runs: .*no recent report.*exit 1$/s);
+    await server.stop('SIGKILL');
+    expect(await run('status')).toMatch(/^The keeper does not run: .*\nexit 1$/);
+  });
+
+  test('[RETRY-9] a room whose database did not open takes the keys of its idle tab after the repair', async () => {
+    await using first = await serve();
+    await using tab = await openTab(first);
+    await save(tab, 'tea');
+    await first.stop('SIGTERM');
+    const log = `${databaseIn(data)}-wal`;
+    fs.mkdirSync(log);
+    await using second = await serve(first);
+    await expect.poll(() => second.metric('tabring_kept_rooms_failed'), patience).toBe(1);
+    await tab.put('milk', 1);
+    fs.rmdirSync(log);
+    await openSync(tab).whenSynced();
+    expect(keysIn(data)).toEqual(['milk', 'tea']);
   });
 
   test('[KEEP-33] a damaged file is reported and set aside, and a tab refills the room', async () => {

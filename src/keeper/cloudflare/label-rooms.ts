@@ -186,6 +186,16 @@ export class LabelRooms {
     }
   }
 
+  #rewrite(id: string): boolean {
+    try {
+      this.#sqlite.exec('update kept set json = json where id = ?', id);
+      return true;
+    } catch (error) {
+      logFailure(error);
+      return false;
+    }
+  }
+
   #store(row: Row): void {
     this.#sqlite.exec('insert or replace into kept values (?, ?)', row.id, textOf(row));
     this.#host.changed(row.id, this.#list(row));
@@ -196,6 +206,7 @@ export class LabelRooms {
       ...row,
       name: nameAtServer(row.record),
       succeed: (record) => this.#succeed(row.id, record),
+      rewrite: () => this.#rewrite(row.id),
     };
     const before = this.get(row.id);
     if (before !== undefined) this.index.remove(before);

@@ -105,6 +105,39 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
     return this.#secrets.record.isOwn ? { secret: this.secret(), isConfirmed: true } : undefined;
   }
 
+  /** The keeper follows a rotation even if its disk refuses, and a restart would undo that. So it is asked before and after ([KEEP-9]). */
+  override async rotate(secret: string): Promise<void> {
+    // The keeper's link may open before the server's welcome.
+    const isKept = (): boolean => this.current.hasKeeperLink || this.current.keeperRequests?.hasRoom === true;
+    const wasKept = isKept();
+    if (wasKept && this.#pending === undefined) {
+      const before = await this.#confirmSecret();
+      if (before !== 'taken') throw errorOf(before, false);
+    }
+    await super.rotate(secret);
+    if (!wasKept && !isKept()) return;
+    const after = await this.#confirmSecret();
+    if (after !== 'taken') throw new KeepError(after === undefined ? 'unreachable' : 'failed', unconfirmedRotation);
+  }
+
+  /** Has the keeper write the present secret to its disk. It may hear of that secret only meanwhile. */
+  async #confirmSecret(): Promise<Result> {
+    for (const until = performance.now() + wait.server; performance.now() < until; ) {
+      if (this.isStopped) throw new ClosedError('the store was closed before the keeper confirmed a new secret');
+      const outcome = await this.#inTurn(async () => {
+        const keeper = this.current.keeperRequests;
+        // A server of 1.2.0 or earlier cannot be asked.
+        if (keeper?.hasRoom === undefined && (keeper?.state === 'kept' || keeper?.state === 'offered')) return 'taken';
+        const { named } = this.#secrets;
+        const told = { ...named, secret: admissionOf(named.secret), isRepeated: false };
+        return keeper?.tell([this.#secrets.keyOf()], async () => told);
+      });
+      if (outcome !== undefined && outcome !== 'unkept') return outcome;
+      await sleep(outcome === undefined ? wait.again : wait.look);
+    }
+    return undefined;
+  }
+
   async revoke(proposed: string, hasKeeper = false): Promise<string> {
     const of = this.secret();
     if (hasKeeper) this.#secrets.noteKept();
@@ -325,6 +358,9 @@ const withoutKeeper =
 
 const whileRevoking =
   'the invitation cannot be replaced until the keeper confirms the pending revocation. This device keeps retrying, so do not erase the room here';
+
+const unconfirmedRotation =
+  'the old invitation may still work, since the keeper has not confirmed that it has stored the new one. This device uses the new secret, which onSecret has received: call rotate() again when the server works';
 
 const causes = {
   outdated: "the room's server is of an earlier version: ask its operator to update it",
