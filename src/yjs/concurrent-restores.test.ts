@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { Device } from './restore.fixture.ts';
+import { jsonOf } from './shown-content.ts';
 
 const correct =
   (old: string, by: string, textIn = (doc: Y.Doc) => doc.getText()) =>
@@ -154,3 +155,158 @@ test('[BACK-11] an edited block that one restore removes and another changes com
   await Promise.all([room.restore(one), rival.restore(two)]);
   expect(agreed(room, rival, phone)).toBe('Tea\nGive 230 mg');
 });
+
+type Edit = (doc: Y.Doc) => unknown;
+
+/** The room restores the state before the `mistake`, while a phone edits offline. */
+async function restoredBeside(saved: Edit, mistake: Edit, ...offline: Edit[]): Promise<[room: Device, phone: Device]> {
+  const room = new Device().edit(saved);
+  const backup = room.backup();
+  const phone = room.edit(mistake).reopened();
+  for (const edit of offline) phone.edit(edit);
+  await room.restore(backup);
+  agreed(room.compact(), phone);
+  for (const other of [phone, room.reopened()]) expect(jsonOf(other.doc)).toBe(jsonOf(room.doc));
+  return [room, phone];
+}
+
+test.each([
+  ['at once', [correct('asdf', '')], 'Gran, thank you Tim'],
+  ['in steps', [correct('df', ''), correct('as', '')], 'Gran, thank you Tim'],
+  ['and types', [correct('asdf', ''), correct(', ', ', hello')], 'Gran, hello Tim'],
+  ['with the text around it', [correct(', asdf Tim', '')], 'Gran'],
+])('[BACK-14] a phone deletes the replaced text %s', async (_, offline, text) => {
+  const [room, phone] = await restoredBeside(
+    correct('', 'Gran, thank you Tim'),
+    correct('thank you', 'asdf'),
+    ...offline,
+  );
+  expect(room.text()).toBe(text);
+  const shortened = phone.edit((doc) => doc.getText().delete(text.length - 4, 4));
+  expect(agreed(room, shortened)).toBe(text.slice(0, -4));
+});
+
+test('[BACK-14] restored lines stay beside a passage that comes back', async () => {
+  const saved = 'Buy tea\nCall Gran';
+  const [room] = await restoredBeside(correct('', saved), correct(saved, 'Rum'), correct('um', 'ice'));
+  expect(room.text()).toBe(`Rice ${saved}`);
+});
+
+test('[BACK-14] lines that come back after a restore and its undoing show once', async () => {
+  const room = new Device().edit(correct('', 'Tea'));
+  const backups = [room.backup(), room.edit(correct('Tea', 'Rum\nGin')).backup()];
+  const phone = room.reopened().edit(correct('um', 'ice'));
+  for (const backup of backups) await room.restore(backup);
+  expect(agreed(room, phone)).toBe('Rice\nGin');
+});
+
+const apply =
+  (...delta: object[]): Edit =>
+  (doc) =>
+    doc.getText().applyDelta(delta);
+const bold = { bold: true };
+
+/** Formatted text is in capitals. */
+const styled = ({ doc }: Device): string =>
+  doc
+    .getText()
+    .toDelta()
+    .map(
+      ({ insert, attributes }: { insert: string; attributes?: object }) =>
+        Object(insert).image ?? (attributes ? insert.toUpperCase() : insert),
+    )
+    .join('');
+
+test.each([
+  [
+    'inside it',
+    apply({ retain: 4 }, { insert: 'hot', attributes: bold }, { insert: { image: '🍵' } }, { insert: 'rum ' }),
+    'buy HOT🍵ram tea now',
+  ],
+  [
+    'that begin before it',
+    apply({ retain: 4, attributes: bold }, { insert: 'rum ', attributes: bold }),
+    'buy RAM tea now',
+  ],
+  [
+    'that end after it',
+    apply({ retain: 4 }, { insert: 'rum ', attributes: bold }, { retain: 5, attributes: bold }),
+    'buy RAM TEA now',
+  ],
+])('[BACK-15] a passage comes back with the formats and images %s', async (_, mistake, text) => {
+  const [room] = await restoredBeside(correct('', 'buy tea now'), mistake, (doc) => {
+    const at = doc.getText().length - 'um tea now'.length;
+    doc.getText().delete(at, 1);
+    doc.getText().insert(at, 'a');
+  });
+  expect(styled(room)).toBe(text);
+});
+
+test.each([
+  ['changes', 4, 7, '/b', 'see THE MAP and go'],
+  ['extends', 0, 7, '/a', 'SEE THE MAP and go'],
+  ['shortens', 4, 4, null, 'see the MAP and go'],
+])('[BACK-15] a removed link that a phone %s does not spread', async (_, at, length, link, text) => {
+  const [room] = await restoredBeside(
+    correct('', 'see the map and go'),
+    (doc) => doc.getText().format(4, 7, { link: '/a' }),
+    (doc) => doc.getText().format(at, length, { link }),
+  );
+  expect(styled(room)).toBe(text);
+});
+
+test.each([0, 1])('[BACK-7] devices agree if restorer %i retypes all its restored text', async (typist) => {
+  const room = new Device().edit(correct('', 'Give 5 mg'));
+  const [one, two] = [room.backup(), room.edit(correct('5', '2')).backup()];
+  const phone = room.edit(correct('2', '7')).reopened();
+  await Promise.all([room.restore(one), phone.restore(two)]);
+  const reader = room.reopened().take(phone.updates());
+  [room, phone][typist]?.edit(apply({ retain: 5 }, { delete: 1 }, { insert: '9' }));
+  expect(agreed(reader, room, phone)).toContain('9');
+});
+
+test('[BACK-10] an edit of a restore that has arrived only in part is no edit of its rival', async () => {
+  const room = new Device().edit(correct('', 'Give 5 mg on Monday'));
+  const [one, two] = [room.backup(), room.edit(correct('5', '22')).backup()];
+  const reader = room.edit(correct('22', '7')).reopened();
+  const phone = room.reopened().edit((doc) => doc.getText().insert(19, 's'));
+  await Promise.all([room.restore(one), phone.restore(two)]);
+  const late = phone.reopened().edit(apply({ retain: 6 }, { insert: '0' }));
+  reader.take(room.updates()).take(late.updates().slice(-2));
+  expect(agreed(reader, late)).toContain('202');
+});
+
+test('[BACK-10] replaced text that arrives in parts after its restore is not taken for a deletion by a user', async () => {
+  const room = new Device().edit(correct('', 'Tea now'));
+  const backup = room.backup();
+  for (const word of ['Rum ', 'Gin ']) room.edit((doc) => doc.getText().insert(room.text().indexOf('Tea'), word));
+  await room.restore(backup);
+  const [reader, updates] = [new Device(), room.updates()];
+  for (const at of [0, 3, 1, 2]) reader.take(updates.slice(at, at + 1));
+  expect(agreed(room, reader.compact())).toBe('Tea now');
+});
+
+test.each([
+  ['deletes a restored word', [correct(' rum', '')]],
+  ['retypes a restored word and edits the next', [correct('rum', 'oil'), correct('ice', 'rice')]],
+])('[BACK-7] no words join if one of two restorers %s', async (_, edits) => {
+  const room = new Device().edit(correct('', 'Buy tea'));
+  const [one, two] = [room.backup(), room.edit(correct('tea', 'rum ice')).backup()];
+  const phone = room.edit(correct('rum', 'gin')).reopened();
+  await Promise.all([room.restore(one), phone.restore(two)]);
+  for (const edit of edits) phone.edit(edit);
+  expect(agreed(room, phone)).toMatch(/^Buy( (tea|rum|gin|oil|r?ice))+$/);
+});
+
+test.each([0, 1])(
+  '[BACK-7] typing after a dropped word that restorer %i had deleted brings no copy back',
+  async (cutter) => {
+    const room = new Device().edit(correct('', 'Give 5 of tea'));
+    const [one, two] = [room.backup(), room.edit(correct('5', '2')).backup()];
+    const phone = room.edit(correct('2', '7')).edit(correct('tea', 'gin')).reopened();
+    await Promise.all([room.restore(one), phone.restore(two)]);
+    [room, phone][cutter]?.edit(correct(' tea', ''));
+    const text = agreed(room, phone);
+    expect(agreed(room.edit(apply({ retain: text.length }, { insert: '!' })), phone)).toBe(`${text}!`);
+  },
+);

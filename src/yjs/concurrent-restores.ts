@@ -5,18 +5,23 @@ import { type ChangesBesides, changesIn } from './deletions.ts';
 import { deletionsOf, type Extent, extentOf, rangesOf, unionOf } from './extent.ts';
 import { type Conflict, conflictOf, giveWay, keepTexts } from './passages.ts';
 import { itemsIn, keep, parentOf, returningOf, reviveBlock } from './removed-blocks.ts';
+import { reviveFormatEnds } from './removed-formats.ts';
 import { type Restore, restoresIn } from './restore-notes.ts';
 import { itemAt } from './revived-text.ts';
-import { dropDuplicates, dropMarkerId, droppedCopiesBy, settleRivals } from './rival-restores.ts';
+import { dropDuplicates, dropMarkerId, droppedCopiesBy, isOutranked, settleRivals } from './rival-restores.ts';
 import type { UpdateLog } from './update-log.ts';
 import type { OpenPassage } from './whole-words.ts';
 
 function conflictsOf(doc: Doc, all: readonly Restore[], besides: ChangesBesides): Conflict[] {
   const conflicts: Conflict[] = [];
+  // The note is a restore's last item, so users' edits of its text can arrive before it.
+  const partial = [...doc.store.clients.keys()].filter(
+    (each) => isRestore(each) && !all.some(({ client }) => client === each),
+  );
   for (const { client, after, passages } of all) {
     const others = all.filter((other) => other.client !== client && !after.includes(other.client));
     const hasRival = others.some((other) => !other.after.includes(client));
-    const later = [...others.map((other) => other.client), dropMarkerId(client).client];
+    const later = [...others.map((other) => other.client), ...partial, dropMarkerId(client).client];
     const due = passages.filter(({ version }) => version || !hasRival);
     conflicts.push(...due.flatMap((passage) => conflictOf(doc, client, passage, later, conflicts, besides) ?? []));
   }
@@ -81,8 +86,12 @@ export function settleRestores(transaction: Transaction, logs: readonly UpdateLo
   const besides = changesIn(logs, all);
   for (const { client, passages } of all) for (const passage of passages) keepTexts(transaction, client, passage);
   const conflicts = conflictsOf(doc, all, besides);
-  const changes = conflicts.map((conflict) => giveWay(transaction, conflict, conflicts, besides));
-  changes.push(settleRivals(transaction, all, besides), dropDuplicates(transaction, all));
+  const outranked = all.filter((restore) => isOutranked(restore, all)).map(({ client }) => client);
+  const changes = conflicts.map((conflict) =>
+    giveWay(transaction, conflict, conflicts, besides, outranked.includes(conflict.client)),
+  );
+  changes.push(settleRivals(transaction, all, conflicts, besides), dropDuplicates(transaction, all));
+  for (const { ends } of all) if (ends) changes.push(reviveFormatEnds(transaction, ends));
   for (const restore of all)
     for (const block of returningOf(blocksOf(doc, restore), restore.seen)) {
       // A later restore may have removed the copy.

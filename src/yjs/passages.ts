@@ -6,10 +6,11 @@
  * Yjs inserts text after all deleted items at a position. So each later edit builds on the marker, and any other edit is concurrent.
  * A reader that drops the backup's text adds an *end marker* after it, so that later edits do not look like edits of that text.
  */
-import { ContentDeleted, createID, type Doc, getItemCleanStart, type ID, Item, type Transaction } from 'yjs';
+import { ContentDeleted, createID, type Doc, getItemCleanStart, getState, type ID, Item, type Transaction } from 'yjs';
 import { isRevived, isUser } from './clients.ts';
 import type { ChangesBesides } from './deletions.ts';
-import { deletes, deletionsOf, type Extent, extentOfItem, includes, unionOf } from './extent.ts';
+import { contains, deletes, deletionsOf, type Extent, extentOfItem, includes, unionOf } from './extent.ts';
+import { type Formatting, reviveFormatting } from './removed-formats.ts';
 import {
   bound,
   byCharacter,
@@ -39,16 +40,20 @@ export interface Passage {
   readonly seen?: Record<number, number>;
   /** The markers of the earlier passages in this one that had not given way. If one does, so does this one. */
   readonly covers?: readonly ID[];
-  /** Older notes lack it. Readers settle those as they always did, so their documents do not change. */
-  readonly version?: 2;
+  /** The oldest notes lack it. Readers settle each version as they always did, so its documents do not change. */
+  readonly version?: 2 | 3;
+  readonly formatting?: Formatting;
 }
 
 export const restoredRun = (client: number, { marker, restored }: Passage): Run => [client, marker + 1, restored];
 
 /** A compaction that freed the passage's texts would store their deletion again, which would look like a user's. */
 export function keepTexts(transaction: Transaction, client: number, passage: Passage): void {
-  for (const run of [...passage.replaced, restoredRun(client, passage)])
-    for (const item of itemsOf(transaction, run)) item.keep = true;
+  const marks = (passage.formatting?.removed ?? []).map(([id]): Run => [id.client, id.clock, ' ']);
+  for (const [author, clock, text] of [...passage.replaced, ...marks, restoredRun(client, passage)]) {
+    const arrived = text.slice(0, Math.max(0, getState(transaction.doc.store, author) - clock));
+    for (const item of itemsOf(transaction, [author, clock, arrived])) item.keep = true;
+  }
 }
 
 export const isLong = ({ version, replaced, restored }: Passage): boolean =>
@@ -154,6 +159,7 @@ export function giveWay(
   conflict: Conflict,
   all: readonly Conflict[],
   besides: ChangesBesides,
+  isOutranked: boolean,
 ): Extent[] {
   const { client, passage, later, edits, isCut } = conflict;
   if (!conflict.givesWay) return separate(transaction, client, passage, true, 'stray');
@@ -169,14 +175,49 @@ export function giveWay(
   });
   const isReplaced = all.some((other) => covers(other.passage, conflict));
   const stray = separate(transaction, client, passage, false, 'stray');
-  return [...revived, ...stray, ...settleRestored(transaction, conflict, isReplaced, besides)];
+  if (passage.formatting)
+    revived.push(
+      ...reviveFormatting(transaction, passage.formatting, createID(client, passage.marker), stored, isReplaced),
+    );
+  const isWanted = passage.version === 3 && !isReplaced && !isOutranked;
+  const hasLines = !isReplaced && restoresLines(passage, all);
+  const isCleared = isWanted && isOnlyCleared(transaction.doc, conflict, besides);
+  return [...revived, ...stray, ...settleRestored(transaction, conflict, { isReplaced, isCleared, hasLines }, besides)];
 }
 
-/** Drops the restored text, unless a user has edited it. If that edit arrives after a reader has dropped the text, the text returns. `isReplaced`: by a later restore. */
+/** Whether users have deleted exactly the replaced text, as the restore has ([BACK-14]). */
+function isOnlyCleared(doc: Doc, { client, passage, later, edits }: Conflict, besides: ChangesBesides): boolean {
+  const [first] = runsToCopy(passage, [restoredRun(client, passage)]);
+  // Once a user has built on this result, it is final. That user may well delete a bound.
+  if (first && includes(besides([]), '+', copyIdOf(first, 'cleared'))) return true;
+  const stored = besides([client, ...later]);
+  const bounds = [passage.left, itemAt(doc, createID(client, passage.marker))?.rightOrigin];
+  const isTypedText = passage.replaced.length > 0 && passage.replaced.every(([author]) => isUser(author));
+  return (
+    isTypedText &&
+    edits.length === 0 &&
+    contains(stored, deletionOf(passage.replaced)) &&
+    !bounds.some((id) => id && deletes(stored, id))
+  );
+}
+
+/** Such text is more than another version of the replaced words, so an edit of those does not drop it ([BACK-14]). */
+function restoresLines(passage: Passage, all: readonly Conflict[]): boolean {
+  const { version, restored } = passage;
+  if (version !== 3 || !restored.trim().includes('\n')) return false;
+  const covered = all.filter((each) => each.givesWay && covers(passage, each)).map((each) => each.passage);
+  const old = [passage, ...covered]
+    .flatMap(({ replaced }) => replaced)
+    .map(([, , text]) => text)
+    .join('');
+  return restored.split('\n').some((line) => !old.includes(line));
+}
+
+/** Drops the restored text, unless [BACK-14] keeps it or a user has edited it. If that edit arrives after a reader has dropped the text, the text returns. `isReplaced`: by a later restore. */
 function settleRestored(
   transaction: Transaction,
-  { client, passage, later, followUps, isCut }: Conflict,
-  isReplaced: boolean,
+  { client, passage, later, edits, followUps, isCut }: Conflict,
+  { isReplaced, isCleared, hasLines }: Record<'isReplaced' | 'isCleared' | 'hasLines', boolean>,
   besides: ChangesBesides,
 ): Extent[] {
   const { doc } = transaction;
@@ -189,22 +230,29 @@ function settleRestored(
     followUps.some(({ rightOrigin }) => isIn(restoredRun(client, passage), rightOrigin)) ||
     (first !== undefined && first.search(bound) !== 0);
   const isCutIn = (stored: Extent): boolean => deletedParts(restoredRun(client, passage), stored).length > 0;
-  const stays = (isTypedInto || isCutIn(besides([endId.client, ...later]))) && (!isReplaced || first !== undefined);
-  const space = separate(transaction, client, passage, stays, 'space');
-  if (stays && isCut) space.push(...replaceRightBound(transaction, client, passage, besides(later)));
+  const isKept = isTypedInto || hasLines;
+  const stays = (isKept || isCutIn(besides([endId.client, ...later]))) && (!isReplaced || first !== undefined);
+  const changes = separate(transaction, client, passage, stays || (isCleared && edits.length > 0), 'space');
+  if (stays && isCut) changes.push(...replaceRightBound(transaction, client, passage, besides(later)));
   if (!itemAt(doc, endId)) {
-    if (isTypedInto || items.some(({ deleted }) => deleted)) return space;
-    const right = last.rightOrigin && getItemCleanStart(transaction, last.rightOrigin);
-    const end = new Item(endId, last, last.lastId, right, last.rightOrigin, last.parent, null, new ContentDeleted(1));
-    end.integrate(transaction, 0);
-    return [...space, extentOfItem('+', end), extentOfItem('-', end), ...drop(transaction, items)];
+    if (isKept || items.some(({ deleted }) => deleted)) return changes;
+    changes.push(...markEnd(transaction, endId, last), ...drop(transaction, items));
   }
   const stored = besides([endId.client]);
-  const isEdited = isTypedInto || isCutIn(stored);
-  const revived = runsToCopy(passage, [restoredRun(client, passage)])
-    .filter((run) => isEdited || itemAt(doc, copyIdOf(run, 'edited')))
-    .flatMap((run) => reviveRun(transaction, run, 'edited', isEdited ? stored : deletionOf([run])));
-  return [...space, ...revived];
+  const isEdited = isKept || isCutIn(stored);
+  const copy = (reason: string, isDue: boolean): Extent[] =>
+    runsToCopy(passage, [restoredRun(client, passage)])
+      .filter((run) => isDue || itemAt(doc, copyIdOf(run, reason)))
+      .flatMap((run) => reviveRun(transaction, run, reason, isDue ? stored : deletionOf([run])));
+  return [...changes, ...copy('edited', isEdited), ...copy('cleared', isCleared && !isEdited)];
+}
+
+/** Later edits build on this deleted item, and not on the dropped text before it. */
+export function markEnd(transaction: Transaction, id: ID, last: Item): Extent[] {
+  const right = last.rightOrigin && getItemCleanStart(transaction, last.rightOrigin);
+  const end = new Item(id, last, last.lastId, right, last.rightOrigin, last.parent, null, new ContentDeleted(1));
+  end.integrate(transaction, 0);
+  return [extentOfItem('+', end), extentOfItem('-', end)];
 }
 
 /** Puts a space before the marker, so that two versions do not form one word. */

@@ -17,10 +17,9 @@ import {
   type Transaction,
   XmlText,
 } from 'yjs';
-import { firstBlockClient, hashOf, isRestore, isUser } from './clients.ts';
+import { firstBlockClient, hashOf, isRestore, isUser, lastClocksOf } from './clients.ts';
 import { excerptOf } from './excerpt.ts';
 import { contains, deletionsOf, type Extent, isEmpty, rangesOf, unionOf, without } from './extent.ts';
-import { lastClocksOf } from './whole-words.ts';
 
 /** It is stored in the restore's note. */
 export interface RemovedBlocks {

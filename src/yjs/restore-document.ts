@@ -7,6 +7,7 @@ import { impliedDeletions, openPassages, settleRestores } from './concurrent-res
 import { excerptOf } from './excerpt.ts';
 import { extentOf, unionOf, without } from './extent.ts';
 import { keepBlocks } from './removed-blocks.ts';
+import { formatEndsOf } from './removed-formats.ts';
 import { noteRestore } from './restore-notes.ts';
 import { revert } from './revert.ts';
 import { isBlank, jsonOf, rootsOf, wordsOf } from './shown-content.ts';
@@ -39,7 +40,8 @@ export function compareDocument(prefix: string, saved: DocumentValues, present: 
           doc.transact((transaction) => {
             const open = openPassages(doc, [log, savedLog]);
             const { keptLength, removed } = revert(transaction, backup);
-            noteRestore(doc, keptLength, replaceWholeWords(transaction, new Set(removed), open), keepBlocks(removed));
+            const passages = replaceWholeWords(transaction, new Set(removed), open);
+            noteRestore(doc, keptLength, passages, keepBlocks(removed), formatEndsOf(removed));
           });
         return { doc, needless };
       };

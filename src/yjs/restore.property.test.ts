@@ -61,7 +61,6 @@ const stories = [
   'one restore',
   'an edit after the restore',
   'a restore and its undoing',
-  // With other seeds, a few cases in a hundred join two words (docs/LIMITS.md#restores).
   'a restore on each side',
   'two restores beside a third device',
 ] as const;
@@ -134,7 +133,7 @@ test.each(cases)(
       await room.restore(backup);
       for (const device of [phone.meet(room), room.reopened()]) expect(device.text()).toBe(saved);
     });
-    // Other seeds find a known bug: with a different restore on each side, words can mix or editors differ (docs/LIMITS.md).
+    // Other seeds find known bugs that join or split words, mostly with a restore on each side (docs/LIMITS.md#restores).
     await fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
   },
   60_000,

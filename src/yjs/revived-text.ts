@@ -64,6 +64,10 @@ export function charactersIn(transaction: Transaction, run: Run): Character[] {
 /** All readers give a copy the same id, so Yjs takes it once. */
 export const revivedId = (id: ID, reason = ''): ID => createID(firstRevivedClient + hashOf(id, reason), 0);
 
+/** A low client puts an item before the other copies at its position. */
+export const leadingId = (id: ID, reason: string): ID =>
+  createID(firstRevivedClient + (hashOf(id, reason) % 2 ** 28), 0);
+
 /** The characters of a run share a client, because each Yjs transaction visits all clients. */
 export const copyIdOf = ([client, clock, text]: Run, reason: string): ID =>
   revivedId(createID(client, clock), /^.$/su.test(text) ? reason : `${reason} ${text.length}`);

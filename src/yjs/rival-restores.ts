@@ -16,12 +16,12 @@ import {
   Item,
   type Transaction,
 } from 'yjs';
-import { firstRevivedClient, hashOf } from './clients.ts';
+import { firstRevivedClient, isRestore } from './clients.ts';
 import type { ChangesBesides } from './deletions.ts';
 import { deletes, type Extent, extentOfItem } from './extent.ts';
-import { endMarkerId, isIn, restoredRun, runsToCopy } from './passages.ts';
+import { type Conflict, endMarkerId, isIn, markEnd, type Passage, restoredRun, runsToCopy } from './passages.ts';
 import { keep, parentOf, reviveBlock } from './removed-blocks.ts';
-import { type Restore, restoresIn } from './restore-notes.ts';
+import type { Restore } from './restore-notes.ts';
 import {
   bound,
   byCharacter,
@@ -30,6 +30,8 @@ import {
   deletionOf,
   drop,
   itemAt,
+  itemsOf,
+  leadingId,
   type Run,
   revive,
   revivedId,
@@ -58,28 +60,32 @@ function isEdited(
     [item.origin, item.rightOrigin].every((id) => clients.includes(id?.client)) ||
     // It replaces the first or last word.
     [item.origin, item.rightOrigin].some((id) => id && clients.includes(id.client) && isDeleted(id));
-  const restorers = restoresIn(doc).map(({ client }) => client);
-  const users = [...doc.store.clients.keys()].filter(
-    (client) => client < firstRevivedClient && !restorers.includes(client),
-  );
+  const users = [...doc.store.clients.keys()].filter((client) => client < firstRevivedClient && !isRestore(client));
   // A deleted edit counts too, since an open editor may have seen it, and Yjs deletes an edit that arrives in a dropped block.
   const counts = (item: Item): boolean => !item.deleted || !isOlder;
   return users.some((client) => itemsBy(doc, client).some((item) => counts(item) && isInside(item)));
 }
 
+/** The deletions of all restores hold. So the one that has kept least comes first, since its result is still whole. */
+const byRank = (a: Restore, b: Restore): number => a.kept - b.kept || b.client - a.client;
+
+export const isOutranked = (restore: Restore, all: readonly Restore[]): boolean =>
+  rivalsOf(restore, all).some((rival) => byRank(rival, restore) < 0);
+
 /** The concurrent restores whose copies must go, unless a user has edited them. */
 function beatenOf(doc: Doc, all: readonly Restore[]): number[] {
   const latest = all.filter(({ client }) => !all.some(({ after }) => after.includes(client)));
   if (latest.length < 2) return [];
-  const isStanding = ({ client, passages }: Restore): boolean => {
+  const isStanding = ({ client, passages, version }: Restore): boolean => {
+    // If a user's deletions changed the winner, readers that got them late would have dropped the other restore.
+    if (version && !itemAt(doc, dropMarkerId(client))) return true;
     const copies = copiesBy(doc, client).filter(
       ({ id, length }) => length > 1 || !passages.some(({ marker }) => marker === id.clock),
     );
     const hasGivenWay = passages.some((passage) => passage.version && itemAt(doc, endMarkerId(client, passage)));
     return hasGivenWay || copies.length === 0 || copies.some(({ deleted }) => !deleted);
   };
-  // The deletions of all restores hold. So the one that has kept least is the one whose result is still whole.
-  const [winner] = latest.filter(isStanding).sort((a, b) => a.kept - b.kept || b.client - a.client);
+  const [winner] = latest.filter(isStanding).sort(byRank);
   if (winner === undefined) return [];
   return all.map(({ client }) => client).filter((each) => ![winner.client, ...winner.after].includes(each));
 }
@@ -91,7 +97,12 @@ export const droppedCopiesBy = (doc: Doc, client: number): Item[] =>
   itemAt(doc, dropMarkerId(client)) ? copiesBy(doc, client) : [];
 
 /** Returns the changes. */
-export function settleRivals(transaction: Transaction, all: readonly Restore[], besides: ChangesBesides): Extent[] {
+export function settleRivals(
+  transaction: Transaction,
+  all: readonly Restore[],
+  conflicts: readonly Conflict[],
+  besides: ChangesBesides,
+): Extent[] {
   const { doc } = transaction;
   const beaten = beatenOf(doc, all);
   if (beaten.length === 0) return [];
@@ -102,6 +113,7 @@ export function settleRivals(transaction: Transaction, all: readonly Restore[], 
   const isDeleted = (id: ID): boolean =>
     hasOlder ? getItem(doc.store, id).deleted : deletes(besides([...beaten, ...markers, ...ends]), id);
   const stays = isEdited(doc, beaten, hasOlder, isDeleted);
+  const isCut = (id: ID): boolean => deletes(besides([...all.map(({ client }) => client), ...markers, ...ends]), id);
   const changes = restores.flatMap(({ client, passages, isOlder }) => {
     const isDropped = itemAt(doc, dropMarkerId(client)) !== undefined;
     if (stays && !isDropped) return [];
@@ -109,10 +121,15 @@ export function settleRivals(transaction: Transaction, all: readonly Restore[], 
     const undone = passages
       .flatMap((passage) => runsToCopy(passage, passage.replaced))
       .flatMap((run) => reviveRun(transaction, run, isOlder ? '' : 'lost', goneOf(run)));
+    undone.push(...passages.flatMap((passage) => mendBounds(transaction, client, passage, isCut, stays)));
     const copies = copiesBy(doc, client);
     for (const copy of copies) keep(copy);
     if (!stays)
-      return [...undone, ...(isDropped || isOlder ? [] : markDrop(transaction, client)), ...drop(transaction, copies)];
+      return [
+        ...undone,
+        ...(isDropped || isOlder ? [] : markDrop(transaction, client, passages)),
+        ...drop(transaction, copies),
+      ];
     const runs = passages.flatMap((passage) => runsToCopy(passage, [restoredRun(client, passage)]));
     const others = copies.filter(({ id }) => !runs.some((run) => isIn(run, id)));
     return [
@@ -122,8 +139,26 @@ export function settleRivals(transaction: Transaction, all: readonly Restore[], 
     ];
   });
   const shown = all.filter(({ client }) => stays || !beaten.includes(client));
-  const spaces = shown.flatMap((restore) => separate(transaction, restore, all));
+  const spaces = shown.flatMap((restore) => separate(transaction, restore, all, conflicts));
   return [...changes, ...spaces];
+}
+
+/** A user may have deleted a dropped text together with a space next to it. The words that take its place need that space. */
+function mendBounds(
+  transaction: Transaction,
+  client: number,
+  { version, left, marker, restored }: Passage,
+  isCut: (id: ID) => boolean,
+  stays: boolean,
+): Extent[] {
+  if (version !== 3 || restored === '') return [];
+  const mend = (id: ID | null | undefined, neighbour: number): Extent[] => {
+    if (!id || !isCut(id) || !isCut(createID(client, neighbour))) return [];
+    const space: Run = [id.client, id.clock, ' '];
+    return reviveRun(transaction, space, 'mended', deletionOf(stays ? [space] : []));
+  };
+  const right = itemAt(transaction.doc, createID(client, marker))?.rightOrigin;
+  return [...mend(left, marker + 1), ...mend(right, marker + restored.length)];
 }
 
 const rivalsOf = ({ client, after }: Restore, all: readonly Restore[]): Restore[] =>
@@ -148,10 +183,13 @@ export function dropDuplicates(transaction: Transaction, all: readonly Restore[]
   );
 }
 
-function markDrop(transaction: Transaction, client: number): Extent[] {
+function markDrop(transaction: Transaction, client: number, passages: readonly Passage[]): Extent[] {
   const marker = new GC(dropMarkerId(client), 1);
   marker.integrate(transaction, 0);
-  return [extentOfItem('+', marker)];
+  const ends = passages
+    .flatMap((passage) => (passage.version === 3 ? itemsOf(transaction, restoredRun(client, passage)).slice(-1) : []))
+    .flatMap((last) => markEnd(transaction, revivedId(last.lastId, 'end'), last));
+  return [extentOfItem('+', marker), ...ends];
 }
 
 function putBack(transaction: Transaction, copy: Item, stored: Extent): Extent[] {
@@ -169,8 +207,13 @@ function putBack(transaction: Transaction, copy: Item, stored: Extent): Extent[]
   );
 }
 
-/** Puts a space before each text of a restore that would form one word with a rival's text, or with a user's addition to it. */
-function separate(transaction: Transaction, restore: Restore, all: readonly Restore[]): Extent[] {
+/** Puts a space before each text of a restore that would form one word with a rival's text, a user's addition to it, or text that it gives back. */
+function separate(
+  transaction: Transaction,
+  restore: Restore,
+  all: readonly Restore[],
+  conflicts: readonly Conflict[],
+): Extent[] {
   const [{ client, isOlder, passages }, rivals] = [restore, rivalsOf(restore, all)];
   const followsRival = (start: Item): boolean => {
     let [text, isPastOrigin] = ['', false];
@@ -186,18 +229,24 @@ function separate(transaction: Transaction, restore: Restore, all: readonly Rest
     }
     return false;
   };
+  const givenBack = conflicts
+    .filter((each) => each.givesWay && rivals.some((rival) => rival.client === each.client))
+    .flatMap(({ passage }) => passage.replaced);
+  const followsGivenBack = ({ version, replaced }: Passage): boolean =>
+    version === 3 &&
+    replaced
+      .slice(-1)
+      .some(([author, clock, text]) => givenBack.some((run) => isIn(run, createID(author, clock + text.length - 1))));
   const isStart = (item: Item): boolean =>
     passages.some(({ marker, restored }) => marker === item.id.clock && restored !== '') ||
     (item.origin?.client !== client && textOf(item) !== '' && textOf(item).search(bound) !== 0);
   const starts = isOlder ? [] : copiesBy(transaction.doc, client).filter(isStart);
   return starts.flatMap((old) => {
-    // A low client puts the space before a revived first character.
-    const id = createID(firstRevivedClient + (hashOf(old.id, 'rival') % 2 ** 28), 0);
+    const id = leadingId(old.id, 'rival');
     // A passage that gives way has a space of its own, if it needs one.
-    const isGone = passages.some(
-      (each) => each.marker === old.id.clock && itemAt(transaction.doc, endMarkerId(client, each)),
-    );
-    const isDue = itemAt(transaction.doc, id) || followsRival(old);
+    const passage = passages.find(({ marker }) => marker === old.id.clock);
+    const isGone = passage !== undefined && itemAt(transaction.doc, endMarkerId(client, passage)) !== undefined;
+    const isDue = itemAt(transaction.doc, id) || followsRival(old) || (passage && followsGivenBack(passage));
     return isDue ? revive(transaction, id, { old, content: new ContentString(' ') }, isGone) : [];
   });
 }

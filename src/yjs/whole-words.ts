@@ -12,8 +12,9 @@ import {
   Item,
   type Transaction,
 } from 'yjs';
-import { isRevived } from './clients.ts';
+import { isRevived, lastClocksOf } from './clients.ts';
 import type { Passage } from './passages.ts';
+import { formattingIn } from './removed-formats.ts';
 import { bound, type Run, textOf } from './revived-text.ts';
 
 /** A passage of an earlier restore, which may still give way. */
@@ -30,6 +31,7 @@ export function replaceWholeWords(
 ): Passage[] {
   const isCopy = ({ id }: Item): boolean => id.client === transaction.doc.clientID;
   const spans = [...transaction.changed.keys()].flatMap((type) => spansOf(transaction, type._start));
+  const formattingOf = formattingIn(transaction, removed);
   return spans.flatMap((span) => {
     const items = span.filter((item) => textOf(item) !== '' && (!item.deleted || removed.has(item)));
     const [before, after] = [items.filter((item) => !isCopy(item)), items.filter(({ deleted }) => !deleted)];
@@ -49,6 +51,7 @@ export function replaceWholeWords(
       moveAfter(transaction, last, rest);
       return [];
     }
+    const formatting = formattingOf(span);
     const marker = insertAfter(transaction, last, new ContentDeleted(1));
     moveAfter(transaction, marker, span);
     const seen = lastClocksOf(span.filter((item) => !isCopy(item) && !isRevived(item.id.client)));
@@ -59,7 +62,8 @@ export function replaceWholeWords(
       restored,
       seen,
       covers: covered.map((earlier) => earlier.marker),
-      version: 2,
+      ...(formatting && { formatting }),
+      version: 3,
     };
   });
 }
@@ -78,12 +82,6 @@ function moveAfter(transaction: Transaction, start: Item, span: readonly Item[])
       : insertAfter(transaction, left, item.content.copy());
     item.delete(transaction);
   }
-}
-
-export function lastClocksOf(items: readonly Item[]): Record<number, number> {
-  const clocks: Record<number, number> = {};
-  for (const { lastId } of items) clocks[lastId.client] = Math.max(clocks[lastId.client] ?? 0, lastId.clock);
-  return clocks;
 }
 
 /** Cuts a list at its elements, and at the spaces and formats that the restore has left in place. */
