@@ -298,15 +298,12 @@ test.each([
   expect(agreed(room, phone)).toMatch(/^Buy( (tea|rum|gin|oil|r?ice))+$/);
 });
 
-test.each([0, 1])(
-  '[BACK-7] typing after a dropped word that restorer %i had deleted brings no copy back',
-  async (cutter) => {
-    const room = new Device().edit(correct('', 'Give 5 of tea'));
-    const [one, two] = [room.backup(), room.edit(correct('5', '2')).backup()];
-    const phone = room.edit(correct('2', '7')).edit(correct('tea', 'gin')).reopened();
-    await Promise.all([room.restore(one), phone.restore(two)]);
-    [room, phone][cutter]?.edit(correct(' tea', ''));
-    const text = agreed(room, phone);
-    expect(agreed(room.edit(apply({ retain: text.length }, { insert: '!' })), phone)).toBe(`${text}!`);
-  },
-);
+// The order of the two copies depends on their hashes.
+test.each(['tea', 'rum', 'oil', 'jam'])('[BACK-7] typing after the dropped %s brings no copy back', async (word) => {
+  const room = new Device().edit(correct('', `Give 5 of ${word}`));
+  const [one, two] = [room.backup(), room.edit(correct('Give', 'Take')).backup()];
+  const phone = room.edit(correct('5', '7')).edit(correct(word, 'gin')).reopened();
+  await Promise.all([room.restore(one), phone.restore(two)]);
+  const text = agreed(room, phone.edit(correct(` ${word}`, '')));
+  expect(agreed(room.edit(apply({ retain: text.length }, { insert: '!' })), phone)).toBe(`${text}!`);
+});
