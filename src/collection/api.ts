@@ -103,8 +103,7 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   /**
    * Deletes the item. If another tab edits it concurrently, the whole item stays ([COLL-8]).
    *
-   * Rejects with an UnreachableError if the tab is offline and has never seen the item ([DEL-9]), and with a TypeError if the store
-   * has only a keeper's secret ([SEAL-6]).
+   * Rejects with an UnreachableError if the tab is offline and has never seen the item ([DEL-9]).
    */
   delete(id: string): Promise<Receipt>;
   /**

@@ -49,7 +49,6 @@ interface Call<Result> {
 
 export class LiveCollection<T> implements FullCollection<T, Fields> {
   readonly #prefix: string;
-  readonly #checkDataKey: (() => void) | undefined;
   readonly #lens: ItemLens<T>;
   readonly #onError: CollectionOptions<T>['onError'];
   readonly #driver: CollectionDriver;
@@ -120,7 +119,6 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       () => this.#subscribers.announceSoon(),
     );
     this.#unsynced = new UnsyncedIds(attachmentsOf(store)?.unsynced(), prefix, () => this.#subscribers.announceSoon());
-    this.#checkDataKey = attachmentsOf(store)?.checkDataKey;
     followSurroundings(store, this.#ender.signal, {
       storeClosing: () => this.#flush(),
       pageMayEnd: () => this.#driver.flush(),
@@ -246,11 +244,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   }
 
   delete(id: string): Promise<Receipt> {
-    return this.#edit(id, () => {
-      // Without the key, intact items look invalid ([SEAL-6]).
-      this.#checkDataKey?.();
-      return { kind: 'delete' };
-    });
+    return this.#edit(id, () => ({ kind: 'delete' }));
   }
 
   conflicts(id: string): Conflicts {

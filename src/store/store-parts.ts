@@ -102,7 +102,6 @@ export class StoreParts {
         ),
       days,
       () => ({ keys: this.node.keys, alarms: this.#alarms() }),
-      this.cipher,
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({

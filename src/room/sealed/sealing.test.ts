@@ -137,18 +137,6 @@ test("[SEAL-1] a store with a keeper's secret lists keys, and says why it cannot
   expect(() => openPresence(keeper).set({})).toThrow(/keeper's secret/);
 });
 
-test("[SEAL-6] a store with a keeper's secret cannot clean up the items that it takes for invalid", async () => {
-  const { a, keeper } = await keptRoom();
-  await within(a.bytes.put('todo/tea', bytesOf('{"title":"tea"}')));
-  const todos = await within(openCollection(keeper, 'todo/', { onError: vi.fn() }));
-  await until(() => todos.invalid().has('tea'));
-  await expect(within(todos.delete('tea'))).rejects.toThrow(/keeper's secret/);
-  expect((await within(a.bytes.get('todo/tea'))).values).toHaveLength(1);
-
-  await within(keeper.delete('todo/tea'));
-  expect((await within(a.bytes.get('todo/tea'))).values).toEqual([]);
-});
-
 test('[SEAL-1] version 1.0.0 refuses both secrets of a sealed room', async () => {
   const code = gunzipSync(readFileSync(new URL('../../../e2e/builds/tabring-1.0.0.js.gz', import.meta.url)));
   const earlier = await import(/* @vite-ignore */ `data:text/javascript;base64,${code.toString('base64')}`);

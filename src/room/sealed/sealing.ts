@@ -51,11 +51,6 @@ const keyless: Cipher = {
   },
 };
 
-/** Throws a TypeError for the cipher of a keeper's secret. */
-export function checkDataKey(cipher: Cipher): void {
-  if (cipher === keyless) throw new TypeError(withoutKey);
-}
-
 const cipherOf = (key: Uint8Array): Cipher => ({
   overhead: limits.sealBytes,
   seal(name, plaintext) {

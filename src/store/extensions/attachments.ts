@@ -2,7 +2,6 @@
 
 import type { NodeView } from '../../api/api.ts';
 import { abortable } from '../../async/abortable.ts';
-import { type Cipher, checkDataKey } from '../../room/sealed/sealing.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { borrowing } from '../watches/lent-values.ts';
@@ -30,8 +29,6 @@ export interface Attachments {
   starting(): Promise<void> | undefined;
   /** Whether the database is closed or refuses work. One that is only slow is not failing. */
   isDiskFailing(): boolean;
-  /** Throws a TypeError if the store has only a keeper's secret. */
-  checkDataKey(): void;
   /** As in `view()`, without the work for all else. */
   condition(): Condition;
   unsynced(): UnsyncedKeys;
@@ -52,7 +49,6 @@ export function createAttachments(
   files: () => FilePort,
   days: DayPort,
   condition: () => Condition,
-  cipher: Cipher,
 ): Attachments {
   const { closed, alarms } = driver;
   const flushes = new Set<Flush>();
@@ -64,7 +60,6 @@ export function createAttachments(
     starting: () => driver.starting,
     isDiskFailing: () => alarms().some(({ code }) => code === 'storage-lost' || code === 'storage-failed'),
     unsynced: () => unsynced,
-    checkDataKey: () => checkDataKey(cipher),
     condition,
     files,
     days: () => days,
