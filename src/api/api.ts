@@ -318,8 +318,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    * A sealed room keeps its data key ([SEAL-4]).
    *
    * Rejects with a TypeError if the store has no secret or a keeper's, and with a StorageError, with nothing changed, if the disk refuses. If the
-   * room's keeper is out of reach or cannot write, it changes nothing and rejects with a KeepError. If the keeper fails during the call,
-   * it rejects with a KeepError after `onSecret`: the old secret may still work, so call it again ([KEEP-9]).
+   * room's keeper is out of reach or cannot write, it changes nothing and rejects with a KeepError.
    */
   rotate(): Promise<string>;
   /**

@@ -368,7 +368,7 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     await expect(tab.rotate()).rejects.toThrow('until the keeper confirms the pending revocation');
   });
 
-  test('[KEEP-9] rotate() rejects if the disk fails during the call, and can be repeated', async () => {
+  test('[KEEP-9] rotate() returns the new secret if the disk fails during the call, and rejects while it fails', async () => {
     await using server = await serve();
     const drafts = () => filesIn(data, '.room').map((record) => `${record}.new`);
     const onSecret = vi.fn().mockImplementationOnce(() => {
@@ -377,10 +377,13 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     const invitation = { page: new URL(server.url), room: 'kitchen', secret: createSecret() };
     await using tab = await openNode<unknown>(invitation, { codec: json(), keep: true, onSecret });
     await save(tab, 'tea');
-    await expect(tab.rotate()).rejects.toThrow('the old invitation may still work');
+    const first = await tab.rotate();
+    await expect(tab.rotate()).rejects.toThrow('is still valid');
+    expect(onSecret.mock.calls.map(([secret]) => secret)).toEqual([first]);
     for (const draft of drafts()) fs.rmdirSync(draft);
     const secret = await tab.rotate();
-    expect(filesIn(data, '.room').map((path) => JSON.parse(fs.readFileSync(path, 'utf8')).secret)).toEqual([secret]);
+    const stored = () => filesIn(data, '.room').map((path) => JSON.parse(fs.readFileSync(path, 'utf8')).secret);
+    await expect.poll(stored, patience).toEqual([secret]);
   });
 
   test('[KEEP-34] the status tells a keeper that cannot write its report from a killed one', async () => {

@@ -132,7 +132,7 @@ const replaced = () => ({
   no: '',
   now: msg('Sending the new link to the other tabs…'),
   done: msg('Done: this is the new link.'),
-  failed: msg('The link was not replaced because this tab’s store is closed. Reload the page and try again.'),
+  failed: msg('The link was not replaced. Check your connection, reload the page and try again.'),
 });
 
 customElements.define('tb-invite', Invite);

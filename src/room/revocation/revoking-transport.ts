@@ -105,19 +105,18 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
     return this.#secrets.record.isOwn ? { secret: this.secret(), isConfirmed: true } : undefined;
   }
 
-  /** The keeper follows a rotation even if its disk refuses, and a restart would undo that. So it is asked before and after ([KEEP-9]). */
+  /**
+   * The keeper follows a rotation even if its disk refuses, and a restart would undo that. So its disk is tried first ([KEEP-9]). A
+   * rejection afterwards would keep the new secret from the caller.
+   */
   override async rotate(secret: string): Promise<void> {
     // The keeper's link may open before the server's welcome.
-    const isKept = (): boolean => this.current.hasKeeperLink || this.current.keeperRequests?.hasRoom === true;
-    const wasKept = isKept();
-    if (wasKept && this.#pending === undefined) {
-      const before = await this.#confirmSecret();
-      if (before !== 'taken') throw errorOf(before, false);
+    const isKept = this.current.hasKeeperLink || this.current.keeperRequests?.hasRoom === true;
+    if (isKept && this.#pending === undefined) {
+      const result = await this.#confirmSecret();
+      if (result !== 'taken') throw errorOf(result, false);
     }
     await super.rotate(secret);
-    if (!wasKept && !isKept()) return;
-    const after = await this.#confirmSecret();
-    if (after !== 'taken') throw new KeepError(after === undefined ? 'unreachable' : 'failed', unconfirmedRotation);
   }
 
   /** Has the keeper write the present secret to its disk. It may hear of that secret only meanwhile. */
@@ -358,9 +357,6 @@ const withoutKeeper =
 
 const whileRevoking =
   'the invitation cannot be replaced until the keeper confirms the pending revocation. This device keeps retrying, so do not erase the room here';
-
-const unconfirmedRotation =
-  'the old invitation may still work, since the keeper has not confirmed that it has stored the new one. This device uses the new secret, which onSecret has received: call rotate() again when the server works';
 
 const causes = {
   outdated: "the room's server is of an earlier version: ask its operator to update it",
