@@ -386,6 +386,16 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     await expect.poll(stored, patience).toEqual([secret]);
   });
 
+  test('[KEEP-9] rotate() rejects if the server has ended just after the last rotation', async () => {
+    await using server = await serve();
+    const room = { room: '~kitchen', secret: createSealedSecret(), signaling: server.url };
+    await using tab = await openStore({ ...room, codec: json<unknown>(), keep: true });
+    await save(tab, 'tea');
+    await tab.rotate();
+    // The tab has no welcome under the new secret, and still takes the keeper to be up.
+    await Promise.all([server.stop('SIGKILL'), expect(tab.rotate()).rejects.toMatchObject({ reason: 'unreachable' })]);
+  });
+
   test('[KEEP-34] the status tells a keeper that cannot write its report from a killed one', async () => {
     fs.mkdirSync(join(data, 'keeper.report.new'), { recursive: true });
     await using server = await serve();

@@ -110,13 +110,18 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
    * rejection afterwards would keep the new secret from the caller.
    */
   override async rotate(secret: string): Promise<void> {
-    // The keeper's link may open before the server's welcome.
-    const isKept = this.current.hasKeeperLink || this.current.keeperRequests?.hasRoom === true;
-    if (isKept && this.#pending === undefined) {
+    if (this.#mayBeKept && this.#pending === undefined) {
       const result = await this.#confirmSecret();
       if (result !== 'taken') throw errorOf(result, false);
     }
     await super.rotate(secret);
+  }
+
+  get #mayBeKept(): boolean {
+    const { hasKeeperLink, keeperRequests: keeper } = this.current;
+    // The keeper's link may open before the server's welcome. Just after a rotation, both may be missing.
+    if (hasKeeperLink || keeper?.hasRoom) return true;
+    return keeper?.state === 'unknown' && this.#secrets.record.wasKept === true;
   }
 
   /** Has the keeper write the present secret to its disk. It may hear of that secret only meanwhile. */
@@ -132,6 +137,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
         return keeper?.tell([this.#secrets.keyOf()], async () => told);
       });
       if (outcome !== undefined && outcome !== 'unkept') return outcome;
+      if (!this.#mayBeKept) return 'taken';
       await sleep(outcome === undefined ? wait.again : wait.look);
     }
     return undefined;
