@@ -243,6 +243,30 @@ test('[RELAY-5] each visitor of a crowd with missing links reaches all members',
   for (const tab of star.tabs.slice(-4)) star.expectMet(tab, tab.id);
 });
 
+test('[RELAY-5] a visitor that cannot link with the relay of its gateways tries other members', () => {
+  const star = new Star(0, { join: 'auto', limits: { crowdAbove: 4 } });
+  const { world } = star;
+  const [first, second, far, bridge] = [world.addHost(), world.addHost(), world.addHost(), world.addHost()];
+  const visitor = world.addHost(undefined, { onlyVisits: true });
+  // Only `kept` can relay from the gateways to `far`, and only `bridge` from the visitor.
+  const blocked = new Map([
+    [first.id, [far.id, bridge.id]],
+    [second.id, [far.id, bridge.id]],
+    [visitor.id, [far.id, star.kept.id, bridge.id]],
+  ]);
+  world.mesh.allows = (a, b) => !blocked.get(a)?.includes(b) && !blocked.get(b)?.includes(a);
+  for (const host of [first, second, far, bridge]) star.open(host);
+  star.until(() => star.tabs.every(({ isMember }) => isMember), 'all to join', 600_000);
+  star.open(visitor);
+  star.until(() => star.view(visitor).crowd?.gateways.length === 2, 'two gateways');
+  expect(star.status(visitor, far)).toBe('unreachable');
+
+  blocked.set(visitor.id, [far.id, star.kept.id]);
+  star.until(() => star.status(visitor, far) === 'up', 'a way to the far member', 120_000);
+  expect(star.verdicts(5000)).toEqual(['up']);
+  star.expectMet(visitor, 'reached');
+});
+
 test('[MEM-27] a new tab says when relays reach the last member that is present', () => {
   const star = new Star(2);
   const members = star.tabs;

@@ -168,16 +168,29 @@ export class Gateways {
     const relayed = this.usable.flatMap((gateway) => this.#relayedBy(gateway));
     if (relayed.length === 0 || this.#move || this.usable.length < limits.gateways) return;
     const linked = new Set(this.usable.flatMap((gateway) => this.#linkedWith(gateway)));
-    const isWorthTrying = (node: NodeId): boolean =>
-      !this.#chosen.has(node) &&
-      now - (this.#failedAt.get(node) ?? Number.NEGATIVE_INFINITY) > PATIENCE.most * times.gossip;
-    const [, to] = relayed.find(([node, via]) => !linked.has(node) && isWorthTrying(via)) ?? [];
+    const relays = relayed.flatMap(([node, via]) => (linked.has(node) || this.#chosen.has(via) ? [] : [via]));
+    if (relays.length === 0 || now < this.#movesToRelayAt) return;
+    const isWorthTrying = (node: NodeId): boolean => now - this.#lastFailure(node) > PATIENCE.most * times.gossip;
+    // A relay may never link with this visitor, so other members are tried between its turns.
+    const to = relays.find(isWorthTrying) ?? this.#otherMembers().find(isWorthTrying);
     // The gateway that needs most relays is given up.
     const [from] = [...this.usable].sort((a, b) => this.#relayedBy(b).length - this.#relayedBy(a).length);
-    if (to === undefined || from === undefined || now < this.#movesToRelayAt) return;
+    if (to === undefined || from === undefined) return;
     this.#movesToRelayAt = now + PATIENCE.least * times.gossip;
     this.#move = { from, to };
     this.#chosen.set(to, this.#deadline);
+  }
+
+  /** The members that the home reaches and that are not chosen: in random order, but those that failed last at the end. */
+  #otherMembers(): NodeId[] {
+    const others = this.loads().flatMap(([node]) =>
+      this.#chosen.has(node) || this.usable.includes(node) ? [] : [node],
+    );
+    return this.#env.random.pick(others, others.length).sort((a, b) => this.#lastFailure(a) - this.#lastFailure(b));
+  }
+
+  #lastFailure(node: NodeId): number {
+    return this.#failedAt.get(node) ?? Number.MIN_SAFE_INTEGER;
   }
 
   #usable(): NodeId[] {
@@ -244,7 +257,7 @@ export class Gateways {
     const there = new Set(this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => node)));
     const zoneOf = (node: NodeId) => ring.members.get(node)?.zone;
     const cost = (node: NodeId): number => {
-      const failedAgo = now - (this.#failedAt.get(node) ?? Number.NEGATIVE_INFINITY);
+      const failedAgo = now - this.#lastFailure(node);
       let sum = 0;
       // A failure counts until all other members have had their turn: some may never link with this visitor.
       if (failedAgo < ring.members.size * PATIENCE.most * times.gossip) sum += COST.failedLately;
