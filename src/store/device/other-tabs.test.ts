@@ -69,3 +69,26 @@ test.each([
   await tabs.look();
   expect(orphans.peek).toHaveBeenCalledTimes(copies);
 });
+
+test('[ID-11] a tab that was copied while it was open is copied once more when it has closed', async () => {
+  const deadlines = new Deadlines({ now: () => 0, wakeAt: vi.fn(), stop: vi.fn() });
+  const free = vi.fn();
+  const peek = vi.fn();
+  const orphans: Partial<Orphans> = {
+    all: async () => ['self', 'other'],
+    free,
+    unsynced: async () => [],
+    isRunning: async () => false,
+    peek,
+  };
+  const reach = { isUsable: () => false, linked: () => [] };
+  const node = { env: { self: 'self', reach, times: { heirAfter: 30_000 } } } as unknown as RingNode;
+  const tabs = new OtherTabs({ deadlines } as Driver, orphans as Orphans, node);
+  const copies = [];
+  for (const closed of [[], [], ['other'], ['other']]) {
+    free.mockResolvedValue(closed);
+    await tabs.look();
+    copies.push(peek.mock.calls.length);
+  }
+  expect(copies).toEqual([1, 1, 2, 2]);
+});

@@ -38,8 +38,8 @@ export class OtherTabs {
   readonly #node: RingNode;
   /** The nodes whose tabs ran at the last look. */
   readonly #running = new Set<NodeId>();
-  /** The nodes whose databases were read since their tabs last ran. */
-  readonly #read = new Set<NodeId>();
+  /** The nodes whose databases were read since their tabs last ran. An open tab that cannot link may still write, so it is read again once closed. */
+  readonly #read = new Map<NodeId, 'open' | 'closed'>();
   /** The copies under way. Each resolves when it has ended, or has had its time. */
   readonly #copies = new Map<NodeId, Promise<unknown>>();
   /** The nodes among these whose databases have given no answer so far. */
@@ -153,7 +153,7 @@ export class OtherTabs {
     const others = all.filter((node) => node !== this.#node.env.self);
     // A tab that returns from behind a cut has passed on nothing meanwhile.
     for (const known of [this.#running, this.#read])
-      for (const node of known) if (!others.includes(node)) known.delete(node);
+      for (const node of known.keys()) if (!others.includes(node)) known.delete(node);
     const mayHaveClosed = others.some((node) => !this.#isLinked(node));
     const closed = mayHaveClosed ? await this.#orphans.free().catch(() => others) : [];
     return { open: others.filter((node) => !closed.includes(node)), closed };
@@ -184,8 +184,8 @@ export class OtherTabs {
 
   /** A tab that has run beside this one until it closed may be reloading, and has passed on its writes to their owners, but not its uploads. */
   async #lookAtClosed(node: NodeId): Promise<void> {
-    if (this.#read.has(node)) return;
-    this.#read.add(node);
+    if (this.#read.get(node) === 'closed' || this.#copies.has(node)) return;
+    this.#read.set(node, 'closed');
     const awaitsHeir = this.#node.env.times.heirAfter > 0;
     if (awaitsHeir && !this.#running.has(node)) return this.#copy(node);
     const unsynced = await this.#tellUnsynced(node);
@@ -209,7 +209,7 @@ export class OtherTabs {
   /** Resolves when only long values are left to copy. Never rejects. */
   async #copy(node: NodeId): Promise<void> {
     if (this.#copies.has(node)) return;
-    this.#read.add(node);
+    if (!this.#read.has(node)) this.#read.set(node, 'open');
     await new Promise<void>((resolve) => {
       const ended = this.#copyAll(node, resolve).finally(() => this.#copies.delete(node));
       this.#copies.set(
