@@ -3,6 +3,7 @@ import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
 import { checkpointOf } from '../../src/core/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
+import { SmallCrowd } from './crowd.fixture.ts';
 
 const keys = Array.from({ length: 12 }, (_, i) => `key${i}`);
 const outAfter = 20_000;
@@ -399,4 +400,15 @@ test('[MEM-1] [MEM-6] a member behind one broken link is not removed, even if it
   cluster.wait(4 * outAfter);
   expect(cluster.status(cluster.host(1), b)).toBe('up');
   expect(said(cluster, 'remove')).toBe(1);
+});
+
+test('[MEM-19] a node does not call a member absent that it reaches through a gateway', () => {
+  const crowd = new SmallCrowd();
+  crowd.wait(10_000);
+  const { visitor, members } = crowd;
+  const gateway = must(crowd.linksOf(visitor)[0], 'a gateway');
+  for (const { id } of members)
+    visitor.feed({ type: 'message', from: gateway.id, message: { type: 'absence', node: id, ms: 1000 } });
+  crowd.wait(100);
+  expect(crowd.sends('absence-vote').map(({ message }) => message.agrees)).toEqual(members.map(() => false));
 });

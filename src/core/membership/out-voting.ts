@@ -203,8 +203,9 @@ export class OutVoting {
 
   /** Whether this node has not heard of the other one for `ms`. A node that opened more recently agrees if it never has. */
   #isSilent(node: NodeId, ms: number): boolean {
-    const { now, self } = this.#env;
-    if (node === self || this.#detector.verdict(node) !== 'unreachable') return false;
+    const { now, reach } = this.#env;
+    // In a crowd, a node that leaves reaches members through its gateways, of which the detector knows nothing.
+    if (reach.isUsable(node) || this.#detector.verdict(node) !== 'unreachable') return false;
     return now - (this.#detector.heardOfAt(node) ?? Number.NEGATIVE_INFINITY) >= ms;
   }
 
