@@ -73,3 +73,15 @@ test('[S5] a sibling beside a version that replaced it is found while nodes reme
   expect(beside(0)).toEqual(['S5']);
   expect(beside(7)).toEqual([]);
 });
+
+test('[REAP-9] a last value that was only overwritten, and is dropped, is found', () => {
+  const emptied = (kind: 'put' | 'delete') =>
+    states((world) => {
+      const first = written(world, 'ok');
+      const version = versionOf(world, first, ['a', 1]);
+      versionOf(world, written(world, 'ok', { kind, seen: [first] }), ['a', 2]);
+      return [[[version]], [[], [['a', 1]]]];
+    });
+  expect(emptied('delete')).toEqual([]);
+  expect(emptied('put')).toEqual(['REAP-9']);
+});

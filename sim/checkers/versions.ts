@@ -1,6 +1,7 @@
 /**
  * [S3] A version is discarded only after it was replaced or deleted, and no write replaces what its writer had not
- * seen. [S5] No version lies beside one that replaced it. The checker looks at each new state of a key on each node.
+ * seen. [S5] No version lies beside one that replaced it. [REAP-9] Only a delete removes a key's last value.
+ * The checker looks at each new state of a key on each node.
  */
 import { dotName } from '../../src/core/ids.ts';
 import type { PagedState } from '../../src/core/message.ts';
@@ -9,6 +10,7 @@ import { type KeyState, nothing, type VersionMetadata } from '../../src/core/ver
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Loss, Observer } from '../world/observer.ts';
+import type { WriteOperation } from '../world/operation-log.ts';
 import { covers, has } from '../world/oracle.ts';
 import { ownMessages } from '../world/own-messages.ts';
 import type { World } from '../world/world.ts';
@@ -70,6 +72,7 @@ export class VersionsChecker implements Observer {
       if (!isKnown || write?.replacedAt === undefined)
         this.#world.report('S3', `${dotName(version.dot)} of ${where} is discarded, but nothing replaces it`);
     }
+    if (after.live.length === 0) this.#emptied(key, where, before);
     const writes = after.live.flatMap((version) => this.#world.log.identify(key, version) ?? []);
     for (const write of writes) {
       const above = writes.find(({ token }) => token.past.has(write.index));
@@ -80,6 +83,15 @@ export class VersionsChecker implements Observer {
         );
     }
     if (after.live.length > 1) this.#world.mark('siblings');
+  }
+
+  #emptied(key: string, where: string, before: KeyState): void {
+    const { log } = this.#world;
+    const dropped = before.live.flatMap((version) => log.identify(key, version) ?? []);
+    const isDeleted = ({ index }: WriteOperation): boolean =>
+      log.writesOf(key).some(({ kind, dot, token }) => kind === 'delete' && dot && token.past.has(index));
+    if (dropped.length > 0 && !dropped.some(isDeleted))
+      this.#world.report('REAP-9', `${where} loses its last value, which no delete has seen`);
   }
 
   /** A put covers only what its writer has seen, and what others have replaced. */

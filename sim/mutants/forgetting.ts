@@ -19,8 +19,8 @@ export const forgetting: readonly Mutant[] = [
   {
     name: 'a node takes back writes that it has forgotten',
     file: 'replica/retention.ts',
-    find: 'remembered(merged.seen, merged.live, this.oldest,',
-    replace: 'remembered(merged.seen, merged.live, Number.NEGATIVE_INFINITY,',
+    find: 'this.kept(key, merged)',
+    replace: 'remembered(merged.seen, merged.live, this.writersMax)',
     test: 'src/core/replica/replica.test.ts',
   },
   {
@@ -28,7 +28,7 @@ export const forgetting: readonly Mutant[] = [
     file: 'version/writer-limit.ts',
     find: 'alive.has(writer) || ',
     replace: '',
-    needs: { times: { reapMemory: 20000, day: 5000, alive: 1000 } },
+    test: 'src/core/version/writer-limit.test.ts',
   },
   {
     name: 'the age of a replaced write counts from its put, not from its replacement',

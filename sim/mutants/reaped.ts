@@ -1,13 +1,35 @@
-/** Bugs of the reaped set, by which a node that returns after weeks undoes a delete or loses a write ([REAP-1] to [REAP-8]). */
+/** Bugs of the reaped set, by which a node that returns after weeks undoes a delete or loses a write ([REAP-1] to [REAP-12]). */
 import type { Mutant, Needs } from './mutant.ts';
 
 const weeksAway: Needs = { faults: ['weeks-away'], plan: { workloads: ['registers', 'deleters'], faultEvery: 400 } };
+const overwrites = 'sim/scenarios/overwrites.test.ts';
 const scenarios = 'sim/scenarios/late-returns.test.ts';
 
 export const reaped: readonly Mutant[] = [
   {
-    name: 'an entry forgets a write without a record in the reaped set',
+    name: 'an overwritten write is recorded as deleted',
+    file: 'replica/retention.ts',
+    find: "outnumbered, oldest, 'overwritten')",
+    replace: 'outnumbered, oldest)',
+    test: overwrites,
+  },
+  {
+    name: 'an overwritten version goes beside any other version',
     file: 'replica/reaped-set.ts',
+    find: 'isOutnumbered(at, seen, this.#writersMax) && ',
+    replace: '',
+    test: overwrites,
+  },
+  {
+    name: 'a deletion leaves the writes that were overwritten before it',
+    file: 'replica/reaped-set.ts',
+    find: 'isDeletedSince || hasNewer',
+    replace: 'hasNewer',
+    test: overwrites,
+  },
+  {
+    name: 'an entry forgets a write without a record in the reaped set',
+    file: 'replica/reaped-shard.ts',
     find: 'return !includes(this.records, [record]) && !this.isTooOld(record);',
     replace: 'return false;',
     needs: weeksAway,
@@ -29,15 +51,15 @@ export const reaped: readonly Mutant[] = [
   {
     name: 'a record of the reaped set removes later writes of its writer',
     file: 'replica/reaped-set.ts',
-    find: 'const spans = spansOf(this.recordsOf(shardOf(fingerprint)), fingerprint);',
-    replace: 'const spans = [1, 1_000_000];',
+    find: '[[writer, record[1], record[2]]]',
+    replace: '[[writer, record[1], [1, 1_000_000]]]',
     needs: weeksAway,
   },
   {
     name: 'a record of the reaped set counts for all keys of its writer',
     file: 'replica/reaped-set.ts',
-    find: 'writer: Actor): string => digest(',
-    replace: 'writer: Actor): string => digest(writer) ?? (',
+    find: "fate: Fate = 'deleted'): string =>",
+    replace: "fate: Fate = 'deleted'): string => digest(writer + fate) ??",
     needs: weeksAway,
   },
   {
@@ -70,7 +92,7 @@ export const reaped: readonly Mutant[] = [
   },
   {
     name: 'the reaped set has no bound',
-    file: 'replica/reaped-set.ts',
+    file: 'replica/reaped-shard.ts',
     find: 'joined.length <= this.#most ? undefined',
     replace: 'joined.length >= 0 ? undefined',
     test: scenarios,

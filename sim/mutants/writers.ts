@@ -70,8 +70,8 @@ export const writers: readonly Mutant[] = [
   {
     name: 'a key with many writers forgets without a record in the reaped set',
     file: 'replica/retention.ts',
-    find: 'const left = remembered(seen, live, this.oldest, this.writersMax);',
-    replace: 'const left = remembered(seen, live, this.oldest, 1e6);',
+    find: 'reaped.lacking(key, outnumbered,',
+    replace: 'reaped.lacking(key, [],',
     test: 'sim/scenarios/page-loads.test.ts',
   },
   {

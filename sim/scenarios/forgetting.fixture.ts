@@ -1,6 +1,8 @@
 /** Rooms with short days, and keys that are deleted in them. */
+import { fingerprintOf } from '../../src/core/replica/reaped-set.ts';
 import { digest } from '../../src/core/utf8.ts';
 import type { Sighting } from '../../src/core/version/seen.ts';
+import { partOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { type Cluster, must, type Setup } from './cluster.ts';
 
@@ -31,4 +33,12 @@ export const recordsOn = ({ disk }: Host): number =>
 export function addRecords(host: Host, from: Host, name: string, count: number, date = 0): void {
   const records = Array.from({ length: count }, (_, at): Sighting => [digest(`${name} ${at}`), date, [1, 1]]);
   host.feed({ type: 'message', from: from.id, message: { type: 'reaped', id: 0, digests: [], records } });
+}
+
+/** Gives the host the records that an earlier build makes of the key's overwrites, and waits until its entry has forgotten them. */
+export function forgetOverwrites(cluster: Cluster, host: Host, key: string): void {
+  const { seen } = partOf(must(host.disk.entry(key), 'an entry'), []);
+  const reaped = seen.map(([writer, at, spans]): Sighting => [fingerprintOf(key, writer), at, spans]);
+  cluster.answer(host, { kind: 'inherit', states: [], reaped });
+  cluster.until(() => host.disk.entry(key)?.seen.length === 1, 'the forgetting', 120_000);
 }

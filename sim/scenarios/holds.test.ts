@@ -5,6 +5,7 @@ import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, valuesOf } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
+import { forgetOverwrites } from './forgetting.fixture.ts';
 import { fill, holder, PrefixWatcher, replace, trafficOf, valuesIn } from './prefix.fixture.ts';
 
 const key = 'todo/a';
@@ -30,12 +31,12 @@ function heldByOutsiders(options = {}) {
 
 const forgetful = { times: { day: 5000, reapMemory: 5000, alive: 1000, outAfter: 0 } };
 
-/** The writer replaces `todo/7`, reaps the old version, and closes. Then `away` returns, and records overtake values. */
+/** The writer replaces `todo/7`, reaps the old version as an earlier build does, and closes. Then `away` returns, and records overtake values. */
 function replaceWhileAway(cluster: Cluster, writer: Host, away: Host): void {
   const { world } = cluster;
   cluster.crash(away);
   replace(cluster, writer, 'todo/7', 'jam');
-  cluster.until(() => writer.disk.entry('todo/7')?.seen.length === 1, 'the forgetting', 120_000);
+  forgetOverwrites(cluster, writer, 'todo/7');
   world.stop(writer, 'close');
   cluster.restart(away);
   const send = world.network.send.bind(world.network);
@@ -202,7 +203,7 @@ describe('a node that holds a prefix', () => {
     for (const host of [spare, outsider]) cluster.crash(host);
     replace(cluster, second, key, 'jam');
     cluster.until(() => first.disk.entry(key)?.seen.length === 2, 'the new version');
-    cluster.until(() => first.disk.entry(key)?.seen.length === 1, 'the forgetting', 120_000);
+    forgetOverwrites(cluster, first, key);
     meet(cluster, spare, outsider);
     const watcher = holder(cluster, outsider).until('offline');
     returnToOne(cluster, first, outsider);

@@ -7,7 +7,7 @@ import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
-import { day, keysOf, remembers, short } from './forgetting.fixture.ts';
+import { day, forgetOverwrites, keysOf, remembers, short } from './forgetting.fixture.ts';
 import { holder } from './prefix.fixture.ts';
 
 function room(nodes: number, setup: Setup = {}) {
@@ -183,6 +183,8 @@ test.each([
   const first = cluster.put(visitor, 'todo/milk', 'tea');
   const { dot } = must(first.context.live[0], 'a version');
   cluster.put(cluster.host(0), 'todo/milk', value, first);
+  cluster.wait(day);
+  if (value) forgetOverwrites(cluster, visitor, 'todo/milk');
   cluster.wait(4 * day);
   expect([unsynced(visitor), visitor.disk.hasReaped('todo/milk', dot)]).toEqual([['todo/milk'], true]);
   start(keeper);

@@ -20,8 +20,8 @@ export function covers(seen: Seen, [actor, seq]: Dot): boolean {
 /** Whether these shards of a reaped set have the write. */
 export function isReaped(shards: readonly ReapedShard[] | undefined, key: string, [writer, seq]: Dot): boolean {
   if (shards === undefined) return false;
-  const fingerprint = fingerprintOf(key, writer);
-  return shards.some(({ records }) => covers(records, [fingerprint, seq]));
+  const fingerprints = [fingerprintOf(key, writer, 'deleted'), fingerprintOf(key, writer, 'overwritten')];
+  return shards.some(({ records }) => fingerprints.some((fingerprint) => covers(records, [fingerprint, seq])));
 }
 
 export const same = (a: Dot, b: Dot): boolean => a[0] === b[0] && a[1] === b[1];

@@ -33,7 +33,7 @@ export interface RingConfig {
   requestTimeoutMs: number;
   /** @deprecated It is accepted, and has no effect: deletions leave no tombstones. `reapMemoryMs` says how long they are remembered. */
   tombstoneMs: number;
-  /** Keys remember replaced and deleted versions at least this long; from 1,000, default 7 days ([DEL-2]). */
+  /** Nodes remember a deleted key in full at least this long; from 1,000, default 7 days ([DEL-2]). */
   reapMemoryMs: number;
   /**
    * A node that no other node has heard from for this time is out: others take over its data until it is back. Default 10 minutes; 0: never.

@@ -196,7 +196,22 @@ export function compose(options: NodeOptions) {
   const searches = new Searches({ env, loads, replica });
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, loader, (key) => answers.notify(key));
-  const waking = new Waking({ env, replica, loader, forgetting, feeds, subscriptions, holds, runs: peers.runs });
+  const reapedSync = new ReapedSync(env, replica, forgetting, {
+    isHolder: (peer) => subscriptions.isHolder(peer),
+    isCatchingUp: () => holds.isCatchingUp,
+    watches: prefixWatches,
+  });
+  const waking = new Waking({
+    env,
+    replica,
+    loader,
+    forgetting,
+    reapedSync,
+    feeds,
+    subscriptions,
+    holds,
+    runs: peers.runs,
+  });
   const olderBuilds = new OlderBuilds({ env, replica, forgetting });
   const hints = new Hints(env, replica, outgoing, refusing);
   const pulls: Pulls = new Pulls(env, replica, handOff, {
@@ -302,11 +317,7 @@ export function compose(options: NodeOptions) {
     forgetting,
     waking,
     olderBuilds,
-    reapedSync: new ReapedSync(env, replica, forgetting, {
-      isHolder: (peer) => subscriptions.isHolder(peer),
-      isCatchingUp: () => holds.isCatchingUp,
-      watches: prefixWatches,
-    }),
+    reapedSync,
     hints,
     sync,
     syncAnswers,

@@ -17,8 +17,10 @@ export interface RoomSummary {
   readonly size: number;
   /** The Merkle root of each partition. */
   readonly roots: readonly string[];
-  /** The second before which all entries have forgotten their replaced writes ([DEL-2]). */
+  /** The second before which all deleted keys are forgotten ([DEL-2]). */
   readonly oldest: number;
+  /** The digests of the reaped set's shards, and the linked peers that lack only its old records. Earlier builds leave it out. */
+  readonly reaped?: { readonly digests: readonly string[]; readonly spared: readonly NodeId[] };
   readonly prefixes: readonly PrefixSums[];
   readonly subscriptions: readonly SavedSubscription[];
 }

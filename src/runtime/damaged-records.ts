@@ -2,6 +2,7 @@
 
 import type { StoragePort, Stored } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
+import { isUnparsed } from '../core/replica/reaped-shard.ts';
 import type { Entry, Found, OpenedEntry, Read, ReapedShard, StoredEntries } from '../core/storage.ts';
 import { type KeyState, nothing, partOf, type Version, type VersionMetadata } from '../core/version/state.ts';
 import { isKey, soundAlive, soundEntry, soundShard, soundValue } from '../wire/stored.ts';
@@ -29,6 +30,7 @@ export async function soundStored(
 
 /** One shard in a task ([OVR-5]). A damaged shard raises no alarm: it has no data of the user, and every member has a copy. */
 async function soundShards(shards: readonly unknown[]): Promise<ReapedShard[]> {
+  if (shards.every(isUnparsed)) return [...shards];
   const sound: ReapedShard[] = [];
   for (const stored of shards) {
     const shard = soundShard(stored);

@@ -16,6 +16,7 @@ import { fromBase64Url } from '../wire/base64-url.ts';
 import { withArrivals } from './arrivals.ts';
 import { type DayRules, dayBytesSql, hasDays, isChange, isDayDue, keepForDays, takeDay } from './days.ts';
 import { moveInlineValues, withInlineValues } from './inline-values.ts';
+import { shardsIn, unparsedShardsIn } from './shards.ts';
 import { keyIn, type Sqlite, type Statement, usedBytesSql } from './sqlite.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
@@ -115,8 +116,12 @@ export class SqlStorage implements StoragePort {
       });
       const notes = Object.fromEntries(known);
       const rest = this.#readPages(connection);
-      const first = validSummary({ epoch, alive: notes.alive }) ? undefined : rest.next().value;
-      const reaped = shardsIn(connection.sqlite);
+      const summary = validSummary({ epoch, alive: notes.alive });
+      const first = summary ? undefined : rest.next().value;
+      const digests = summary?.reaped?.digests;
+      const reaped = Array.isArray(digests)
+        ? unparsedShardsIn(connection.sqlite, digests)
+        : shardsIn(connection.sqlite);
       return {
         storeId: this.#noteOnce('storeId', randomId),
         epoch,
@@ -397,12 +402,6 @@ function usedBytes(connection: Connection): number {
 
 const put = (connection: Connection, name: string, value: string): void =>
   void prepared(connection, 'insert or replace into meta values (?, ?)').run(name, value);
-
-/** A damaged shard is left out: every member has a copy. */
-export function shardsIn(sqlite: Sqlite): ReapedShard[] {
-  const rows = sqlite.prepare("select value from meta where name like 'reaped %' and json_valid(value)").all();
-  return rows.map((row) => JSON.parse(Object(row).value));
-}
 
 /** Only the keeper needs the times ([SEC-26]) and the checksums ([KEEP-33]). */
 function dated(connection: Connection, write: Write, { sumOf, billsRows }: KeeperDisk): Write {

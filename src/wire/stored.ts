@@ -93,6 +93,7 @@ const keeperNote = v.object({
       size: counter,
       roots: v.array(v.pipe(v.string(), v.regex(/^([0-9a-f]{16})?$/))),
       oldest: v.number(),
+      reaped: v.exactOptional(v.object({ digests: v.array(v.string()), spared: v.array(nodeId) })),
       prefixes: v.array(v.object({ prefix: keyOrNone, plain: counter, exact: counter })),
       subscriptions: v.array(
         v.object({ node: nodeId, id: counter, prefix: keyOrNone, holds: v.boolean(), since: counter, seq: counter }),

@@ -105,7 +105,7 @@ class Key {
     this.#counts.set(node, seq);
     this.#at += pause;
     const { seen, live } = writeOf(this.#newest, [node, seq], { dot: [node, seq], size: 0, time: 0 }, this.#at);
-    this.#newest = { seen: remembered(seen, live, 0, limits.writersMax), live };
+    this.#newest = { seen: remembered(seen, live, limits.writersMax), live };
     this.longest = Math.max(this.longest, this.#newest.seen.length);
   }
 

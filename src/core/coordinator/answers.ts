@@ -47,9 +47,10 @@ export class Answers {
     this.#values = values;
   }
 
-  add(node: NodeId, finding: Finding): void {
+  /** `sift`: removes from the merged answers what only the reaped set knows to be obsolete. A peer may have been away for weeks ([REAP-2]). */
+  add(node: NodeId, finding: Finding, sift = (state: KeyState<Told>) => state): void {
     this.found.set(node, finding);
-    this.state = merge(this.state, finding);
+    this.state = sift(merge(this.state, finding));
     // Some answers have the values, others only name them.
     for (const { dot, value } of finding.live) if (value) this.#values.set(dotName(dot), value);
   }

@@ -138,8 +138,8 @@ export class GetPages implements CallOwner {
     if (state === undefined) return this.#beginAlone(get);
     const env = this.#env;
     const { client, readers, answers } = get;
-    const { seen, live } = this.#replica.withoutReaped(state.key, state);
-    answers.add(owner, { seen, live, settled: true });
+    const { key, seen, live } = state;
+    answers.add(owner, { seen, live, settled: true }, (merged) => this.#replica.withoutReaped(key, merged));
     this.#writer.hears(state.key, state.seen);
     if (answers.found.size < readers.length) return;
     const isDoubtfulMiss = answers.isMiss && env.reach.mayBeApart;

@@ -151,9 +151,8 @@ export class Gets implements CallOwner {
     const target = get.fanout.answered(from);
     if (target === undefined) return;
     const { now, out } = this.#env;
-    // A peer that was away for weeks may still have versions that were deleted long ago. The reaped set drops them ([REAP-2]).
-    const finding = { ...answer, ...this.#replica.withoutReaped(get.key, state) };
-    get.answers.add(from, finding);
+    const finding = { ...answer, ...state };
+    get.answers.add(from, finding, (merged) => this.#replica.withoutReaped(get.key, merged));
     this.#writer.hears(get.key, state.seen);
     this.latencies.answered(from, Math.max(0, now - (get.askedAt.get(from) ?? now)));
     const isFallback = !target.primary && !target.isFormer;

@@ -56,7 +56,7 @@ export class Searches implements CallOwner {
     const search = this.#searches.get(answer.id);
     if (!search?.waiting.delete(from)) return;
     if (answer.type === 'fetched')
-      search.answers.add(from, { ...answer, ...this.#parts.replica.withoutReaped(search.request.key, answer) });
+      search.answers.add(from, answer, (merged) => this.#parts.replica.withoutReaped(search.request.key, merged));
     this.#settle(answer.id, search);
   }
 

@@ -211,8 +211,8 @@ export class Watches {
   /** Merges the states of the replicas, loads the long values, and replies to the clients. */
   #show(key: string, watch: Watch): void {
     const answers = new Answers(nothing, watch.values);
-    // A replica may have been away for weeks, and not have the reaped set yet ([REAP-2]).
-    for (const [node, said] of watch.told) answers.add(node, { ...said, ...this.#replica.withoutReaped(key, said) });
+    for (const [node, said] of watch.told)
+      answers.add(node, said, (merged) => this.#replica.withoutReaped(key, merged));
     if (answers.missing.length === 0) return this.#tell(key, watch, answers);
     if (watch.loading) {
       watch.loading.isBehind = true;

@@ -69,7 +69,7 @@ export class ShownKeys {
     if (merged === before) return [];
     const { live } = merged;
     if (!live.every(hasValue)) return live.filter((version) => !hasValue(version));
-    const seen = remembered(merged.seen, live, Number.NEGATIVE_INFINITY, WRITERS_FACTOR * this.#env.limits.writersMax);
+    const seen = remembered(merged.seen, live, WRITERS_FACTOR * this.#env.limits.writersMax);
     const otherNews = includes(before.seen, seen) ? 'none' : 'seen';
     this.#set(key, { seen, live }, haveSameDots(live, before.live) ? otherNews : 'versions');
     return [];

@@ -1,6 +1,6 @@
 /**
- * The one rule of forgetting ([DEL-2]): an entry remembers replaced and deleted versions for `reapMemory` of the room's time,
- * in whole days. Then only the reaped set has them ([REAP-1]).
+ * The one rule of forgetting ([DEL-2]): the entry of a deleted key stays for `reapMemory` of the room's time,
+ * in whole days. Then only the reaped set has its writes ([REAP-1]).
  *
  * The invariant: a node compares only after it has forgotten what has had its time, and takes none of that back from others.
  * Scenarios: sim/scenarios/forgetting.test.ts, sim/scenarios/old-rooms.test.ts.
@@ -98,7 +98,7 @@ export class Forgetting {
     return !slices.isUnderWay('forget');
   }
 
-  /** The reaped set has grown: removes the versions that it names ([REAP-2]). While entries are loading, `catchUp` does that later. */
+  /** The reaped set has grown: removes the versions and old writes that it names ([REAP-2], [REAP-11]). While entries are loading, `catchUp` does that later. */
   purge(): void {
     if (this.#replica.isOpen) this.#env.slices.begin('purge', this.#purgeAll());
     else this.#oldest = undefined;
@@ -107,6 +107,7 @@ export class Forgetting {
   *#purgeAll(): SlicedWork {
     for (const key of this.#replica.names()) {
       this.#purge(key);
+      if (!this.#env.slices.isUnderWay('forget')) this.#replica.forget(key);
       yield;
     }
   }
@@ -128,21 +129,21 @@ export class Forgetting {
       if (this.#jump === jump) this.#jump = noJump;
     }
     this.#replica.retention.oldest = oldest;
-    yield* this.#reap(oldest);
+    yield* this.#reap();
   }
 
   /** The reaped set takes the records of all keys before any key forgets: otherwise each slice would write its shards again. */
-  *#reap(oldest: number): SlicedWork {
+  *#reap(): SlicedWork {
     const replica = this.#replica;
     const due: string[] = [];
     const records: Sighting[] = [];
     for (const key of replica.names()) {
       this.#purge(key);
-      const expired = replica.retention.expired(replica.state(key));
-      records.push(...replica.reaped.lacking(key, expired, Math.floor(oldest)));
+      const state = replica.state(key);
+      const kept = replica.retention.kept(key, state);
+      records.push(...replica.retention.recordsOf(key, state, kept));
       if (records.length >= RECORDS_AT_ONCE) replica.reaped.add(records.splice(0));
-      if (expired.length > 0) due.push(key);
-      else replica.forget(key);
+      if (kept !== state.seen || kept.length === 0) due.push(key);
       yield;
     }
     replica.reaped.add(records);

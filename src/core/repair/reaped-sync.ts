@@ -12,6 +12,7 @@ import { backoff } from '../backoff.ts';
 import type { Wait } from '../capabilities/line-progress.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
+import type { RoomSummary } from '../keeper-note.ts';
 import type { MessageOf } from '../message.ts';
 import { shardOf } from '../replica/reaped-set.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -93,6 +94,23 @@ export class ReapedSync {
     this.#spared.delete(peer);
   }
 
+  /** For a keeper's summary. A spared peer has other digests, so each wake would parse the set to compare with it again ([REAP-12]). */
+  toStore(): Pick<RoomSummary, 'reaped'> {
+    const { reaped } = this.#replica;
+    if (reaped.isEmpty || !reaped.isSaved) return {};
+    const spared = this.#env.reach.linked().filter((peer) => this.#spared.has(peer) && this.#isTold(peer));
+    return { reaped: { digests: reaped.digests(), spared } };
+  }
+
+  resume({ reaped }: RoomSummary): void {
+    if (reaped === undefined) return;
+    for (const peer of reaped.spared) {
+      this.#told.set(peer, reaped.digests);
+      this.#metAt.set(peer, this.#env.now);
+      this.#spared.add(peer);
+    }
+  }
+
   tick(): void {
     for (const [from, message] of [...this.#putOff]) this.#offered(from, message);
     for (const peer of this.#spared) if (!this.#maySpare(peer)) this.#startOver(peer);
@@ -138,9 +156,7 @@ export class ReapedSync {
 
   /** Whether the peer has confirmed the present records. */
   #isTold(peer: NodeId): boolean {
-    const { reaped } = this.#replica;
-    const told = this.#told.get(peer);
-    return reaped.digests().every((digest, shard) => reaped.recordsOf(shard).length === 0 || told?.[shard] === digest);
+    return this.#replica.reaped.matches(this.#told.get(peer) ?? []);
   }
 
   /** A kept node gets the whole set, and meets each device that returns with a deleted value. */
@@ -169,7 +185,7 @@ export class ReapedSync {
     const { id, digests, records, periods = [] } = message;
     const { reaped } = this.#replica;
     const { isCatchingUp, watches } = this.#neighbours;
-    // A record does not bring the write that has replaced its version. A list would lack the item until that comes ([REAP-7]).
+    // An earlier build's record does not bring the write that has replaced its version. A list would lack the item until that comes ([REAP-7]).
     if (records.length > 0 && (isCatchingUp() || watches.isCheckingHolder(from)))
       return void this.#putOff.set(from, message);
     // Most records that this node seems to lack are those that it is about to make itself.

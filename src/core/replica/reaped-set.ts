@@ -1,97 +1,74 @@
 /**
- * The reaped set ([REAP-1]): fingerprints of the replaced and deleted writes that the entries have forgotten. A node that returns
- * after weeks may still have such a write, or may be the only one that knows of its replacement.
+ * The reaped set ([REAP-1]): fingerprints of the writes that the entries have forgotten. A node that returns after weeks may still
+ * have such a write, or may be the only one that knows of its deletion. A record states one of three facts:
  *
- * The invariant: the set has only writes that were replaced or deleted. So a version is dropped on proof alone, and never because
- * other nodes lack it. The set covers the whole room, whoever owns the keys, and two sets join by union (repair/reaped-sync.ts).
- * Scenarios: sim/scenarios/late-returns.test.ts.
+ *   deleted       these writes of a writer were deleted                   ─► their versions go
+ *   overwritten   they were replaced, in a key with too many writers      ─► they go only beside those later writers ([REAP-9])
+ *   deletion      such a key was deleted at this date                     ─► the writes overwritten before count as deleted ([REAP-10])
+ *
+ * The invariant: only a delete removes a key's last value, and no version goes because other nodes lack it. The set covers the whole
+ * room, whoever owns the keys, and two sets join by union (repair/reaped-sync.ts).
+ * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/overwrites.test.ts.
  */
 import type { Actor, Dot } from '../ids.ts';
+import type { Limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
 import { placeIn } from '../sorted.ts';
 import { REAPED_SHARDS, type ReapedShard } from '../storage.ts';
 import { digest } from '../utf8.ts';
 import { byAge, byFingerprint, type Period } from '../version/periods.ts';
-import { covers, digestOf, includes, joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../version/seen.ts';
+import { covers, includes, joinSeen, latestDate, type Seen, type Sighting, seenOf, withDate } from '../version/seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from '../version/state.ts';
-import { dateAfter } from '../version/writer-limit.ts';
+import { dateAfter, isOutnumbered } from '../version/writer-limit.ts';
 import { renamedDot } from '../version/writer-name.ts';
+import { Shard } from './reaped-shard.ts';
 
-/** 64 bits: a version matches one of 64,000 records by chance once in 10^14 times. */
-export const fingerprintOf = (key: string, writer: Actor): string => digest(`${writer} ${key}`);
+type Fate = 'deleted' | 'overwritten';
+type Where = 'memory' | 'disk';
+
+/**
+ * 64 bits: a version matches one of 64,000 records by chance once in 10^14 times. No writer's name has a colon. Earlier builds know
+ * only the fingerprint of `deleted`, and pass the others on.
+ */
+export const fingerprintOf = (key: string, writer: Actor, fate: Fate = 'deleted'): string =>
+  digest(`${fate === 'deleted' ? '' : 'overwritten:'}${writer} ${key}`);
+
+const deletionOf = (key: string): string => digest(`deletion: ${key}`);
 
 export const shardOf = (fingerprint: string): number => Number.parseInt(fingerprint.charAt(0), 16);
-
-class Shard {
-  /** Sightings with a fingerprint in place of the writer. Their dates only put them in order. */
-  records: Seen = [];
-  /** The records that the disk has. */
-  stored: Seen = this.records;
-  /** The record that leaves a full shard next, once it was needed. */
-  #oldest: Sighting | undefined;
-  #digest: string | undefined;
-  readonly #most: number;
-
-  constructor(most: number) {
-    this.#most = most;
-  }
-
-  get digest(): string {
-    this.#digest ??= digestOf(this.records);
-    return this.#digest;
-  }
-
-  /** Whether the shard lacks some writes of the record, and has room for it. */
-  wants(record: Sighting): boolean {
-    return !includes(this.records, [record]) && !this.isTooOld(record);
-  }
-
-  isTooOld(record: Sighting): boolean {
-    if (this.records.length < this.#most) return false;
-    this.#oldest ??= this.records.reduce((oldest, each) => (byAge(each, oldest) < 0 ? each : oldest));
-    return byAge(record, this.#oldest) < 0;
-  }
-
-  /** Returns whether there was news. */
-  join(records: Seen): boolean {
-    const fitting = this.records.length < this.#most ? records : records.filter((record) => !this.isTooOld(record));
-    // An opening takes the stored records as they are.
-    const joined = this.records.length === 0 ? fitting : joinSeen(this.records, fitting);
-    if (fitting.length === 0 || joined === this.records) return false;
-    const oldest = joined.length <= this.#most ? undefined : joined.toSorted(byAge).at(-this.#most);
-    this.records = oldest ? joined.filter((record) => byAge(record, oldest) >= 0) : joined;
-    this.#oldest = oldest;
-    this.#digest = undefined;
-    return true;
-  }
-}
 
 export class ReapedSet {
   readonly #out: Pick<Outbox, 'writeReaped'>;
   readonly #shards: readonly Shard[];
+  readonly #writersMax: number;
   /** The shards that each write under way carries. */
   readonly #writes = new Map<number, readonly ReapedShard[]>();
   #oldestFirst: Seen | undefined;
 
-  /** `most`: the number of records above which the oldest ones go. */
-  constructor(out: Pick<Outbox, 'writeReaped'>, most: number) {
+  constructor(out: Pick<Outbox, 'writeReaped'>, { reapedMax, writersMax }: Pick<Limits, 'reapedMax' | 'writersMax'>) {
     this.#out = out;
-    this.#shards = Array.from({ length: REAPED_SHARDS }, () => new Shard(Math.ceil(most / REAPED_SHARDS)));
+    this.#shards = Array.from({ length: REAPED_SHARDS }, () => new Shard(Math.ceil(reapedMax / REAPED_SHARDS)));
+    this.#writersMax = writersMax;
   }
 
-  /** Storage was opened. If it is opened again, the records in memory remain true, and are written where the disk lacks them. */
+  /** Storage was opened, for the first time or again. */
   open(found: readonly ReapedShard[]): void {
     this.#writes.clear();
     this.#oldestFirst = undefined;
-    for (const [index, shard] of this.#shards.entries()) {
-      const records = found.find((stored) => stored.shard === index)?.records ?? [];
-      shard.join(records);
-      shard.stored = joinSeen(records, shard.records) === records ? shard.records : records;
-    }
+    for (const [index, shard] of this.#shards.entries()) shard.open(found.find((stored) => stored.shard === index));
+  }
+
+  /** Before work on all keys, which would search the unparsed shards for each of them. */
+  parse(): void {
+    for (const shard of this.#shards) shard.parse();
   }
 
   get isEmpty(): boolean {
-    return this.#shards.every(({ records }) => records.length === 0);
+    return this.#shards.every(({ isEmpty }) => isEmpty);
+  }
+
+  get isSaved(): boolean {
+    return this.#shards.every(({ isSaved }) => isSaved);
   }
 
   /** By shard. Equal digests mean equal records. */
@@ -104,8 +81,9 @@ export class ReapedSet {
     return this.isEmpty ? '' : digest(this.digests().join());
   }
 
-  recordsOf(shard: number): Seen {
-    return this.#shards[shard]?.records ?? [];
+  /** Whether each shard with records has its digest among these. */
+  matches(digests: readonly string[]): boolean {
+    return this.#shards.every((shard, index) => shard.isEmpty || shard.digest === digests[index]);
   }
 
   get oldestFirst(): Seen {
@@ -125,14 +103,24 @@ export class ReapedSet {
    * The records that the set lacks of these sightings of a key. They keep their dates, so that all nodes make the same records.
    * If a full shard would refuse one for its age, it is dated `oldest`.
    */
-  lacking(key: string, forgotten: Seen, oldest: number): Sighting[] {
-    return forgotten.flatMap(([writer, at, spans]) => {
-      const fingerprint = fingerprintOf(key, writer);
-      const shard = this.#shards[shardOf(fingerprint)];
-      const date = shard?.isTooOld([fingerprint, at, spans]) ? Math.max(at, oldest) : at;
-      const record: Sighting = [fingerprint, date, spans];
-      return shard?.wants(record) ? [record] : [];
-    });
+  lacking(key: string, forgotten: Seen, oldest: number, fate: Fate = 'deleted'): Sighting[] {
+    return forgotten.flatMap(([writer, at, spans]) =>
+      this.#lacking([fingerprintOf(key, writer, fate), at, spans], oldest),
+    );
+  }
+
+  /** The record of a key's deletion, if the key may have overwritten writes in the set. Its span ends at the date, so a later deletion is news. */
+  lackingDeletion(key: string, { seen, live }: KeyState, oldest: number): Sighting[] {
+    if (live.length > 0 || seen.length < this.#writersMax) return [];
+    const at = Math.max(1, latestDate(seen));
+    return this.#lacking([deletionOf(key), at, [1, at]], oldest);
+  }
+
+  #lacking([fingerprint, at, spans]: Sighting, oldest: number): Sighting[] {
+    const shard = this.#shards[shardOf(fingerprint)];
+    const date = shard?.isTooOld([fingerprint, at, spans]) ? Math.max(at, oldest) : at;
+    const record: Sighting = [fingerprint, date, spans];
+    return shard?.wants(record) ? [record] : [];
   }
 
   /** Adds records, in any order, to the set in memory. Returns whether there was news. */
@@ -147,34 +135,61 @@ export class ReapedSet {
   }
 
   /**
-   * The state without those of the `suspects` that are in the set. Their writers are in `seen` again, as the newest. So the state
-   * also removes these versions at nodes that do not have the set. Returns the state itself if no suspect is in the set.
+   * The state without those of the `suspects` that were deleted, or whose newer versions it has. Their writers are in `seen` again, as
+   * the newest. So the state also removes these versions at nodes that do not have the set. Returns the state itself if no suspect goes.
    */
   applyTo<T extends Dotted>(key: string, state: KeyState<T>, suspects: readonly Dotted[], now: number): KeyState<T> {
     if (this.isEmpty) return state;
     let result = state;
     for (const { dot } of suspects) {
-      if (!this.#has(key, dot)) continue;
-      const fingerprint = fingerprintOf(key, dot[0]);
-      const spans = spansOf(this.recordsOf(shardOf(fingerprint)), fingerprint);
-      result = merge(result, { seen: [[dot[0], Math.max(now, dateAfter(state.seen)), spans]], live: [] });
+      const obsolete = this.#obsolete(key, dot[0], result, 'memory');
+      if (!covers(obsolete, dot)) continue;
+      result = merge(result, { seen: withDate(obsolete, Math.max(now, dateAfter(state.seen))), live: [] });
     }
     return result;
   }
 
-  /** The writes that the set on disk has of these writers of the key. */
-  storedOf(key: string, writers: Seen): Seen {
-    if (this.isEmpty) return [];
-    return writers.flatMap(([writer, at]): Sighting[] => {
-      const fingerprint = fingerprintOf(key, writer);
-      const spans = spansOf(this.#shards[shardOf(fingerprint)]?.stored ?? [], fingerprint);
-      return spans.length > 0 ? [[writer, at, spans]] : [];
-    });
+  /** The writes of these writers that a disk with this state of the key can do without. */
+  storedBeside(key: string, state: KeyState, writers: Seen): Seen {
+    return writers.flatMap(([writer, at]) => withDate(this.#obsolete(key, writer, state, 'disk'), at));
   }
 
-  #has(key: string, [writer, seq]: Dot): boolean {
-    const fingerprint = fingerprintOf(key, writer);
-    return covers(this.recordsOf(shardOf(fingerprint)), [fingerprint, seq]);
+  /** The writes that the set on disk has of these writers of the key, whatever their fate. */
+  storedOf(key: string, writers: Seen): Seen {
+    return writers.flatMap(([writer, at]) => withDate(this.#forgotten(key, writer, 'disk'), at));
+  }
+
+  /** Whether the set has all writes of the sighting: with this fate, or with any. */
+  has(key: string, sighting: Sighting, fate?: Fate): boolean {
+    const [writer] = sighting;
+    return includes(fate ? this.#record(key, writer, fate, 'memory') : this.#forgotten(key, writer, 'memory'), [
+      sighting,
+    ]);
+  }
+
+  /** The record, if any, with its writer in place of the fingerprint. */
+  #record(key: string, writer: Actor, fate: Fate, where: Where): Seen {
+    const record = this.isEmpty ? undefined : this.#find(fingerprintOf(key, writer, fate), where);
+    return record ? [[writer, record[1], record[2]]] : [];
+  }
+
+  #find(fingerprint: string, where: Where): Sighting | undefined {
+    return this.#shards[shardOf(fingerprint)]?.find(fingerprint, where);
+  }
+
+  #forgotten(key: string, writer: Actor, where: Where): Seen {
+    return joinSeen(this.#record(key, writer, 'deleted', where), this.#record(key, writer, 'overwritten', where));
+  }
+
+  /** The forgotten writes of the writer that have no place in this state of the key. */
+  #obsolete(key: string, writer: Actor, { seen, live }: KeyState<Dotted>, where: Where): Seen {
+    const deleted = this.#record(key, writer, 'deleted', where);
+    const overwritten = this.#record(key, writer, 'overwritten', where);
+    if (overwritten.length === 0) return deleted;
+    const at = latestDate(overwritten);
+    const isDeletedSince = at < (this.#find(deletionOf(key), where)?.[1] ?? at);
+    const hasNewer = isOutnumbered(at, seen, this.#writersMax) && live.some(({ dot }) => !covers(overwritten, dot));
+    return isDeletedSince || hasNewer ? joinSeen(deleted, overwritten) : deleted;
   }
 
   /**
@@ -183,13 +198,14 @@ export class ReapedSet {
    */
   renamed<T extends Dotted>(key: string, copy: KeyState<T>, stored: KeyState): KeyState<T> {
     const [version] = copy.live;
-    if (version === undefined || !this.#has(key, version.dot) || covers(stored.seen, version.dot)) return copy;
+    const isReaped = (dot: Dot): boolean => covers(this.#obsolete(key, dot[0], stored, 'memory'), dot);
+    if (version === undefined || !isReaped(version.dot) || covers(stored.seen, version.dot)) return copy;
     const isObsolete = (dot: Dot): boolean =>
-      this.#has(key, dot) || (covers(stored.seen, dot) && versionAt(stored.live, dot) === undefined);
+      isReaped(dot) || (covers(stored.seen, dot) && versionAt(stored.live, dot) === undefined);
     // An earlier import of the same copy may have been deleted, too. The set and the entry are finite, so this ends.
     let { dot } = version;
     while (isObsolete(dot)) dot = renamedDot(dot);
-    const at = copy.seen.reduce((latest, [, second]) => Math.max(latest, second), 0);
+    const at = Math.max(0, latestDate(copy.seen));
     return { seen: joinSeen(copy.seen, seenOf([dot], at)), live: [{ ...version, dot }] };
   }
 
@@ -198,9 +214,7 @@ export class ReapedSet {
    * that one. Returns the write; undefined if the disk has the whole set.
    */
   save(strict: boolean): number | undefined {
-    const unsaved = this.#shards.flatMap(({ records, stored }, shard) =>
-      records === stored ? [] : [{ shard, records }],
-    );
+    const unsaved = this.#shards.flatMap((each, shard) => (each.isSaved ? [] : [{ shard, records: each.records }]));
     if (unsaved.length === 0) return undefined;
     const write = this.#out.writeReaped(unsaved, strict);
     this.#writes.set(write, unsaved);
@@ -217,9 +231,6 @@ export class ReapedSet {
     const carried = this.#writes.get(write) ?? [];
     this.#writes.delete(write);
     if (!complete) return;
-    for (const { shard: index, records } of carried) {
-      const shard = this.#shards[index];
-      if (shard) shard.stored = records;
-    }
+    for (const { shard, records } of carried) this.#shards[shard]?.saved(records);
   }
 }

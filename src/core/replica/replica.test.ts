@@ -187,21 +187,22 @@ describe('a replaced or deleted write', () => {
   const deleted = (actor: string, at: number): KeyState<Version> =>
     writeOf<Version>(nothing, [actor, 1], undefined, at);
 
-  test('[DEL-2] is forgotten after its time, and does not come back from a node that still knows it', () => {
+  test('[DEL-2] is forgotten with the last write of its deleted key, and does not come back from a node that still knows it', () => {
     store(deleted('a', 10));
     store(deleted('b', 20));
     replica.retention.oldest = 15;
     replica.forget('cart');
-    expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['b']);
-    store(deleted('a', 10));
-    expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['b']);
+    expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['a', 'b']);
     replica.retention.oldest = 25;
     replica.forget('cart');
+    expect(replica.indexed('cart')).toBeUndefined();
+    store(deleted('a', 10));
     expect(replica.indexed('cart')).toBeUndefined();
   });
 
   test('[STO-1] [REAP-1] is acknowledged only by a write with the entry, if it comes beside a write that is under way', () => {
     replica.retention.oldest = 15;
+    replica.reaped.add(replica.reaped.lacking('cart', deleted('a', 10).seen, 0));
     const refused = store(deleted('b', 20));
     const awaited = store(merge(deleted('a', 10), deleted('b', 20)));
     replica.ended(refused, false, 0);
@@ -223,7 +224,7 @@ describe('a replaced or deleted write', () => {
     expect(replica.state('cart').seen).toEqual([['a', 10, [1, 4]]]);
   });
 
-  test('[DEL-2] [VER-13] is forgotten if the disk loses the only version of its writer', () => {
+  test('[REAP-11] [VER-13] is forgotten if the disk loses the only version of its writer', () => {
     const state = versions(version('a', 2), version('b', 1));
     replica.ended(
       store({
@@ -237,8 +238,16 @@ describe('a replaced or deleted write', () => {
       0,
     );
     replica.retention.oldest = 15;
+    replica.reaped.add(replica.reaped.lacking('cart', deleted('a', 10).seen, 0));
     replica.lost('cart', [['a', 2]]);
     expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['b']);
+  });
+
+  test('[REAP-9] [VER-13] can come back if the disk loses the only version of its key', () => {
+    replica.ended(store({ seen: [['a', 10, [1, 2]]], live: [version('a', 2)] }), true, 0);
+    replica.lost('cart', [['a', 2]]);
+    store(versions(version('a', 1)));
+    expect(replica.state('cart').live).toMatchObject([{ dot: ['a', 1] }]);
   });
 
   test('[VER-5] is forgotten if corrected dates put too many writers after it', () => {

@@ -83,7 +83,7 @@ export class Replica {
     this.index = new KeyIndex(limits);
     this.partitions = new StoredPartitions(this.index);
     this.writes = new KeyWrites(out, this.index, this.partitions, limits.cacheBytes);
-    this.reaped = new ReapedSet(out, limits.reapedMax);
+    this.reaped = new ReapedSet(out, limits);
     this.retention = new Retention(this.reaped, limits.writersMax);
   }
 
@@ -118,6 +118,7 @@ export class Replica {
 
   /** All entries are loaded. The replica is open once they are in their trees. */
   *complete(): SlicedWork {
+    this.reaped.parse();
     for (const key of this.index.names()) {
       this.writes.plant(key);
       yield;
@@ -182,8 +183,9 @@ export class Replica {
       live,
     };
     const united = mergeDated<VersionMetadata>(this.state(key), arriving, this.retention.writersMax);
-    const whole = this.withoutReaped(key, united, live);
-    const merged = this.retention.bounded(before, whole);
+    // Many later writers may also show that a stored version has its newer one now ([REAP-9]).
+    const whole = this.withoutReaped(key, united, united.seen.length < this.retention.writersMax ? live : united.live);
+    const merged = this.retention.bounded(key, before, whole);
     // A state that comes late may be forgotten at once. The sender then waits until the reaped set has it on disk.
     const reaping = this.#reap(key, whole, strict);
     if (merged.seen.length === 0) return before ? this.#apply(key, undefined, [], strict) : reaping;
@@ -210,9 +212,10 @@ export class Replica {
    * Returns the write after which the disk has them; undefined if it has.
    */
   #reap(key: string, state: KeyState, strict: boolean): number | undefined {
-    const expired = this.retention.expired(state);
-    if (expired.length === 0) return undefined;
-    this.reaped.add(this.reaped.lacking(key, expired, Math.floor(this.retention.oldest)));
+    const kept = this.retention.kept(key, state);
+    const records = this.retention.recordsOf(key, state, kept);
+    if (kept === state.seen && records.length === 0) return undefined;
+    this.reaped.add(records);
     return this.reaped.save(strict) ?? (strict ? this.flush() : undefined);
   }
 
@@ -262,10 +265,10 @@ export class Replica {
     return true;
   }
 
-  /** Forgets the dots of the key that have had their time ([DEL-2]), and the key with the last of them. */
+  /** Forgets a key that was deleted long ago ([DEL-2]), and the writers that its entry need not keep. */
   forget(key: string): void {
     const before = this.entryOf(key);
-    const seen = before && this.retention.kept(before);
+    const seen = before && this.retention.kept(key, before);
     if (before === undefined || (seen?.length && seen === before.seen)) return;
     this.#reap(key, before, false);
     this.#apply(key, seen?.length ? { ...before, seen } : undefined, [], false);
@@ -282,7 +285,7 @@ export class Replica {
 
   /** Later dates of some writers may leave others outnumbered ([VER-5]). */
   #withinWriterLimit(key: string, entry: Entry): Entry {
-    const seen = remembered(entry.seen, entry.live, Number.NEGATIVE_INFINITY, this.retention.writersMax);
+    const seen = remembered(entry.seen, entry.live, this.retention.writersMax);
     if (seen !== entry.seen) this.#reap(key, entry, false);
     return { ...entry, seen };
   }
@@ -301,7 +304,8 @@ export class Replica {
     if (before === undefined || this.writes.uncommitted(key) !== undefined) return;
     const live = before.live.filter(({ dot }) => !dots.some((lost) => sameDot(lost, dot)));
     const seen = without(before.seen, dots);
-    this.#rewrite(key, seen.length > 0 ? { ...before, seen, live } : undefined);
+    // An entry without a version would say that the key was deleted, and remove the older values of other nodes ([REAP-9]).
+    this.#rewrite(key, live.length > 0 || before.live.length === 0 ? { ...before, seen, live } : undefined);
     this.lastLoss = this.writes.uncommitted(key) ?? 0;
     this.losses.add(key, this.place(key).partition);
     this.#out.mark('value-lost');

@@ -2,7 +2,7 @@
  * Which replaced and deleted writes an entry remembers, and under which dates ([DEL-2], [VER-5]). repair/forgetting.ts moves the bounds.
  * The invariant: a write leaves an entry only for the reaped set, in the same transaction ([REAP-1]).
  */
-import { covers, includes, type Seen, type Sighting, UNDATED } from '../version/seen.ts';
+import { covers, includes, latestDate, type Seen, type Sighting, UNDATED, withDate } from '../version/seen.ts';
 import { type KeyState, versionAt } from '../version/state.ts';
 import { remembered } from '../version/writer-limit.ts';
 import type { ReapedSet } from './reaped-set.ts';
@@ -16,7 +16,7 @@ export interface Jump {
 export const noJump: Jump = { from: Number.POSITIVE_INFINITY, by: 0 };
 
 export class Retention {
-  /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
+  /** Keys that were deleted before this second are forgotten ([DEL-2]). */
   oldest = Number.NEGATIVE_INFINITY;
   /** How many writers an entry has at present ([VER-5], [VER-27]). */
   writersMax: number;
@@ -29,25 +29,42 @@ export class Retention {
     this.writersMax = writersMax;
   }
 
-  /** The sightings of a state that stay; its `seen` itself if all do. */
-  kept({ seen, live }: KeyState): Seen {
-    return remembered(seen, live, this.oldest, this.writersMax);
+  /** Whether the key was deleted so long ago that its entry goes. A key with a value must remember what that value has replaced. */
+  #hasExpired({ seen, live }: KeyState): boolean {
+    return live.length === 0 && latestDate(seen) < this.oldest;
   }
 
-  /** The sightings of a state that have had their time ([DEL-2]), or that too many writers have followed ([VER-5]). */
-  expired({ seen, live }: KeyState): Seen {
-    const left = remembered(seen, live, this.oldest, this.writersMax);
-    if (left === seen) return [];
-    const staying = new Set(left);
-    return seen.filter((sighting) => !staying.has(sighting));
+  /** The sightings of a state that stay; its `seen` itself if all do. */
+  kept(key: string, state: KeyState): Seen {
+    if (state.seen.length > 0 && this.#hasExpired(state)) return [];
+    const seen = remembered(state.seen, state.live, this.writersMax);
+    // Earlier builds forget each old write, and take none back. Their records say which, so the entries become equal ([REAP-11]).
+    const stays = (sighting: Sighting): boolean =>
+      sighting[1] >= this.oldest ||
+      state.live.some(({ dot }) => dot[0] === sighting[0]) ||
+      !this.#reaped.has(key, sighting, 'deleted');
+    return seen.every(stays) ? seen : seen.filter(stays);
+  }
+
+  /** The records that the reaped set needs before an entry with this state keeps only `kept`. */
+  recordsOf(key: string, state: KeyState, kept: Seen): Sighting[] {
+    const reaped = this.#reaped;
+    const oldest = Math.floor(this.oldest);
+    const deletion = reaped.lackingDeletion(key, state, oldest);
+    if (kept === state.seen) return deletion;
+    if (kept.length === 0)
+      return [...deletion, ...reaped.lacking(key, withDate(state.seen, latestDate(state.seen)), oldest)];
+    const staying = new Set(kept);
+    const outnumbered = state.seen.filter((sighting) => !staying.has(sighting) && !reaped.has(key, sighting));
+    return [...deletion, ...reaped.lacking(key, outnumbered, oldest, 'overwritten')];
   }
 
   /**
    * Drops dots that have had their time, so that a peer that has not forgotten
    * them yet does not bring them back. Returns `before` itself if nothing changes.
    */
-  bounded(before: KeyState | undefined, merged: KeyState): KeyState {
-    const seen = remembered(merged.seen, merged.live, this.oldest, this.writersMax);
+  bounded(key: string, before: KeyState | undefined, merged: KeyState): KeyState {
+    const seen = this.kept(key, merged);
     if (seen === merged.seen) return merged;
     const isSame =
       before?.live === merged.live &&
@@ -58,21 +75,18 @@ export class Retention {
 
   /** Whether neither the key's state nor the reaped set has all these writes. */
   isUnknown(key: string, own: KeyState, sighting: Sighting): boolean {
-    if (includes(own.seen, [sighting])) return false;
-    return this.#reaped.isEmpty || this.#reaped.lacking(key, [sighting], this.oldest).length > 0;
+    return !includes(own.seen, [sighting]) && !this.#reaped.has(key, sighting);
   }
 
   /**
    * The sightings of an arriving state. News with an early date may be a moment old, and are dated now ([DEL-11]). A date is early
-   * if its sender is behind, or if it has had its time: a node that is in step would have forgotten it.
+   * if its sender is behind, or if the deletion has had its time: a node that is in step would have forgotten it.
    */
   redated(key: string, own: KeyState, { seen, live }: KeyState, hasEarlyDates: boolean, now: number): Seen {
-    const { oldest } = this;
-    if (!hasEarlyDates && remembered(seen, live, oldest, seen.length) === seen) return seen;
+    if (!hasEarlyDates && !this.#hasExpired({ seen, live })) return seen;
     const replaced = own.live.filter(({ dot }) => covers(seen, dot) && !versionAt(live, dot));
     return seen.map((sighting) => {
       const [writer, at, spans] = sighting;
-      if (!hasEarlyDates && at >= oldest) return sighting;
       const isNews = this.isUnknown(key, own, sighting) || replaced.some(({ dot }) => dot[0] === writer);
       return isNews ? [writer, Math.max(at, now), spans] : sighting;
     });

@@ -16,7 +16,7 @@ import type { MessageOf, SeenKey, WantedKey } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import { includes, joinSeen } from '../version/seen.ts';
-import { sizeOf } from '../version/state.ts';
+import { nothing, sizeOf } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 import type { FileUploads } from './file-uploads.ts';
 import type { Unsynced } from './unsynced.ts';
@@ -307,8 +307,11 @@ export class Confirmations {
   /** Whether this disk has the writes, or knows that they were replaced long ago. */
   readonly #isStored = ({ key, seen }: SeenKey): boolean => {
     const { replica } = this.#parts;
-    const stored = replica.storedEntry(key)?.seen ?? [];
-    return includes(stored, seen) || includes(joinSeen(stored, replica.reaped.storedOf(key, seen)), seen);
+    const stored = replica.storedEntry(key) ?? nothing;
+    return (
+      includes(stored.seen, seen) ||
+      includes(joinSeen(stored.seen, replica.reaped.storedBeside(key, stored, seen)), seen)
+    );
   };
 
   /** A pull brings many keys more cheaply. But a few edits must not wait behind its pages. */

@@ -19,7 +19,7 @@ import { keeperZone } from '../ring/kept.ts';
 import type { Alive, Entry } from '../storage.ts';
 import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../sync-note.ts';
 import { covers, includes, joinSeen, type Seen, type Sighting } from '../version/seen.ts';
-import { type KeyState, merge } from '../version/state.ts';
+import type { KeyState } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 import { UnsyncedFiles } from './unsynced-files.ts';
 
@@ -296,8 +296,12 @@ export class Unsynced implements Serials {
   /** The key's state with the unsynced writes that its entry has forgotten. An ack of less would not confirm the key. */
   stateOf(key: string): KeyState {
     const { replica } = this.#parts;
-    const forgotten = replica.reaped.storedOf(key, this.#keys.get(key)?.seen ?? []);
-    return merge(replica.state(key), { seen: forgotten, live: [] });
+    const state = replica.state(key);
+    const owed = this.#keys.get(key)?.seen ?? [];
+    // Without a version beside them, overwritten writes would read as a delete ([REAP-9]).
+    const forgotten =
+      state.live.length > 0 ? replica.reaped.storedOf(key, owed) : replica.reaped.storedBeside(key, state, owed);
+    return forgotten.length === 0 ? state : { seen: joinSeen(state.seen, forgotten), live: state.live };
   }
 
   /** A node has committed these writes of the key. */

@@ -2,8 +2,8 @@
  * The writes of a key that a node has seen. The set is exact: it names no other write. So any part of it is true as well, and two
  * sets join by union. It is short, because a writer numbers its writes of a key from 1: mostly it has one span for each writer.
  *
- * Each writer's entry has the time at which one of its writes was last made or replaced, and is forgotten by that time
- * ([DEL-2]). No function here changes its arguments. A join returns its first argument itself if the second one brings no news.
+ * Each writer's entry has the time at which one of its writes was last made or replaced. That decides when it is forgotten
+ * ([DEL-2], [VER-5]). No function here changes its arguments. A join returns its first argument itself if the second one brings no news.
  */
 import type { Actor, Dot } from '../ids.ts';
 import { placeIn } from '../sorted.ts';
@@ -23,7 +23,7 @@ export const UNDATED = -1;
 
 const noSpans: readonly number[] = [];
 
-function sightingOf(seen: Seen, actor: Actor): Sighting | undefined {
+export function sightingOf(seen: Seen, actor: Actor): Sighting | undefined {
   const found = seen[placeIn(seen, ([other]) => other < actor)];
   return found?.[0] === actor ? found : undefined;
 }
@@ -31,6 +31,12 @@ function sightingOf(seen: Seen, actor: Actor): Sighting | undefined {
 export const spansOf = (seen: Seen, actor: Actor): readonly number[] => sightingOf(seen, actor)?.[2] ?? noSpans;
 
 export const dateOf = (seen: Seen, actor: Actor): number | undefined => sightingOf(seen, actor)?.[1];
+
+/** Minus infinity if the set is empty. */
+export const latestDate = (seen: Seen): number =>
+  seen.reduce((latest, [, at]) => Math.max(latest, at), Number.NEGATIVE_INFINITY);
+
+export const withDate = (seen: Seen, at: number): Seen => seen.map(([actor, , spans]) => [actor, at, spans]);
 
 export function covers(seen: Seen, [actor, seq]: Dot): boolean {
   const spans = spansOf(seen, actor);

@@ -16,18 +16,11 @@ const writers = (count: number, dateOf: (index: number) => number): Seen =>
 const left = (...of: Parameters<typeof remembered>) => remembered(...of).map(([writer]) => writer);
 
 describe('a key', () => {
-  test('[DEL-2] forgets the writers from before a time, unless they have a live version', () => {
-    const seen = dated({ a: 1, b: 5, c: 9 });
-    expect(left(seen, [], 5, 100)).toEqual(['b', 'c']);
-    expect(left(seen, live('a'), 5, 100)).toEqual(['a', 'b', 'c']);
-    expect(remembered(seen, [], 1, 100)).toBe(seen);
-  });
-
   test('[VER-15] with too many writers forgets the oldest, but none of a live version, and none of the last minute', () => {
     const seen = dated({ a: 300, b: 100, c: 200, d: 240 });
-    expect(left(seen, [], 0, 1)).toEqual(['a', 'd']);
-    expect(left(seen, [], 0, 2)).toEqual(['a', 'c', 'd']);
-    expect(left(seen, live('b'), 0, 1)).toEqual(['a', 'b', 'd']);
+    expect(left(seen, [], 1)).toEqual(['a', 'd']);
+    expect(left(seen, [], 2)).toEqual(['a', 'c', 'd']);
+    expect(left(seen, live('b'), 1)).toEqual(['a', 'b', 'd']);
   });
 
   test('[VER-15] remembers all of 1,000 siblings that one write has replaced, even after a write with a far later date', () => {
@@ -35,19 +28,19 @@ describe('a key', () => {
       writers(1000, () => 5),
       dated({ late: 50_000 }),
     );
-    expect(remembered(seen, [], 0, 500)).toBe(seen);
+    expect(remembered(seen, [], 500)).toBe(seen);
   });
 
   test('[VER-15] [VER-8] has a ceiling for writers of one minute', () => {
     const seen = writers(WRITERS_CEILING + 10, (index) => (index < 10 ? 4 : 5));
-    const kept = remembered(seen, [], 0, 500);
+    const kept = remembered(seen, [], 500);
     expect(kept).toEqual(seen.slice(10));
     expect(isOutnumbered(4, kept, 500)).toBe(true);
   });
 
   test('[VER-5] ends with the same writers, whether its replicas forget before they merge or after', () => {
     const some = fc.dictionary(fc.constantFrom(...'abcdefghij'), fc.nat(300)).map(dated);
-    const trimmed = (seen: Seen) => remembered(seen, [], 0, 3);
+    const trimmed = (seen: Seen) => remembered(seen, [], 3);
     fc.assert(
       fc.property(some, some, (a, b) => {
         expect(trimmed(joinSeen(trimmed(a), trimmed(b)))).toEqual(trimmed(joinSeen(a, b)));

@@ -5,7 +5,7 @@
  * Scenarios: sim/scenarios/writer-limit.test.ts.
  */
 import type { Actor } from '../ids.ts';
-import { dateOf, includes, joinSeen, type Seen, type Sighting, seenOf } from './seen.ts';
+import { dateOf, includes, joinSeen, type Seen, seenOf, withDate } from './seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from './state.ts';
 
 /** In seconds. A writer stays if it is at most this much older than the last of `writersMax`: its versions may still be on their way. */
@@ -72,8 +72,7 @@ function withNewsDated<T extends Dotted>(before: Seen, incoming: Seen, merged: K
     return at >= lastFrom && at < keptFrom && !includes(before, [sighting]);
   });
   if (early.length === 0) return merged;
-  const due = dateAfter(merged.seen);
-  const dated = early.map(([writer, , spans]): Sighting => [writer, due, spans]);
+  const dated = withDate(early, dateAfter(merged.seen));
   return { seen: joinSeen(merged.seen, dated), live: merged.live };
 }
 
@@ -89,13 +88,13 @@ export const lacksDates = (own: Seen, other: Seen, most: number): boolean =>
   own.length > most && joinSeen(own, other) !== own;
 
 /**
- * Forgets the writers from before `oldest` ([DEL-2]), and the oldest ones above `most`. Writers with a version in
+ * Forgets the oldest writers above `most`. Writers with a version in
  * `live` stay ([VER-15]). Returns the set itself if all of it stays.
  */
-export function remembered(seen: Seen, live: readonly Dotted[], oldest: number, most: number): Seen {
-  if (seen.length <= most && seen.every(([, at]) => at >= oldest)) return seen;
+export function remembered(seen: Seen, live: readonly Dotted[], most: number): Seen {
+  if (seen.length <= most) return seen;
   const alive = new Set(live.map(({ dot }) => dot[0]));
-  const keptFrom = Math.max(oldest, nthNewestDate(seen, most) - GRACE);
+  const keptFrom = nthNewestDate(seen, most) - GRACE;
   const aboveCeiling = writersAboveCeiling(seen);
   const left = seen.filter(([writer, at]) => alive.has(writer) || (at >= keptFrom && !aboveCeiling.has(writer)));
   return left.length === seen.length ? seen : left;
@@ -103,7 +102,7 @@ export function remembered(seen: Seen, live: readonly Dotted[], oldest: number, 
 
 /** The state without the writers that an entry would leave out for their number. */
 export const withLastWriters = <T extends Dotted>({ seen, live }: KeyState<T>, most: number): KeyState<T> => ({
-  seen: remembered(seen, live, Number.NEGATIVE_INFINITY, most),
+  seen: remembered(seen, live, most),
   live,
 });
 

@@ -5,8 +5,8 @@ import { joinSeen } from '../../core/version/seen.ts';
 import { lacks, nothing } from '../../core/version/state.ts';
 import { entryIn, mergedEntry } from '../../sqlite/arrivals.ts';
 import { dayMs, hasDays, salvagedMark } from '../../sqlite/days.ts';
+import { shardsIn } from '../../sqlite/shards.ts';
 import { keyIn, type Sqlite } from '../../sqlite/sqlite.ts';
-import { shardsIn } from '../../sqlite/storage.ts';
 import { soundShard } from '../../wire/stored.ts';
 
 export const soundShardsIn = (sqlite: Sqlite) => shardsIn(sqlite).flatMap((shard) => soundShard(shard) ?? []);
@@ -21,7 +21,7 @@ export function reapedSetOf(sqlite: Sqlite): ReapedSet {
         return 0;
       },
     },
-    limits.reapedMax,
+    limits,
   );
   reaped.open(soundShardsIn(sqlite));
   return reaped;
@@ -36,7 +36,8 @@ export function hasNews(copy: Sqlite, room: Sqlite, now: number, until = Infinit
   const [theirReaped, ownReaped] = [reapedSetOf(copy), reapedSetOf(room)];
   for (const [key, entry] of theirs) {
     const { seen, live } = own.get(key) ?? nothing;
-    if (lacks({ seen: joinSeen(seen, ownReaped.storedOf(key, entry.seen)), live }, entry)) return true;
+    if (lacks({ seen: joinSeen(seen, ownReaped.storedBeside(key, { seen, live }, entry.seen)), live }, entry))
+      return true;
   }
   for (const [key, entry] of own)
     if (

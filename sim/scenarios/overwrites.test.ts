@@ -1,0 +1,108 @@
+/** Only a delete removes a key's last value ([REAP-9]). In these rooms, the newer version is on a phone that may never return. */
+import { describe, expect, test } from 'vitest';
+import { Cluster } from './cluster.ts';
+import { day, forgetOverwrites, recordsOn, remembers, short } from './forgetting.fixture.ts';
+
+/** Longer than a deleted key is remembered, even if its page loads have moved its dates ahead. */
+const long = 30 * day;
+
+function room() {
+  const cluster = new Cluster(2, short({ limits: { writersMax: 12 } }));
+  const [phone, tablet] = [cluster.host(0), cluster.host(1)];
+  const write = (value?: string) => cluster.put(phone, 'cart', value, cluster.get(phone, 'cart'));
+  const overwrite = (loads: number): void => {
+    for (let load = 0; load < loads; load++) {
+      cluster.world.stop(phone, 'close');
+      cluster.restart(phone);
+      write('new');
+    }
+  };
+  const leaveOnTablet = (): void => {
+    write('old');
+    cluster.settle();
+    cluster.crash(tablet);
+  };
+  /** The tablet gets only the phone's reaped set, as from a device that stores other keys. */
+  const returnWithoutPhone = (): void => {
+    cluster.crash(phone);
+    cluster.restart(tablet);
+    for (const { records } of phone.disk.backup().reaped ?? [])
+      cluster.answer(tablet, { kind: 'inherit', states: [], reaped: records });
+    cluster.wait(1000);
+  };
+  return { cluster, phone, tablet, write, overwrite, leaveOnTablet, returnWithoutPhone };
+}
+
+describe.each([1, 60])('a value that %i page loads have overwritten', (loads) => {
+  test('[REAP-9] stays until the newer one arrives, even beside a concurrent write', () => {
+    const { cluster, phone, tablet, overwrite, leaveOnTablet, returnWithoutPhone } = room();
+    leaveOnTablet();
+    overwrite(loads);
+    cluster.wait(long);
+    returnWithoutPhone();
+    expect(cluster.read(tablet, 'cart')).toEqual(['old']);
+    cluster.put(tablet, 'cart', 'beside');
+    expect(cluster.read(tablet, 'cart').sort()).toEqual(['beside', 'old']);
+    cluster.restart(phone);
+    cluster.settle();
+    cluster.crash(phone);
+    expect(cluster.read(tablet, 'cart').sort()).toEqual(['beside', 'new']);
+  });
+
+  test('[REAP-10] goes if the key was deleted afterwards', () => {
+    const { cluster, phone, tablet, write, overwrite, leaveOnTablet, returnWithoutPhone } = room();
+    leaveOnTablet();
+    overwrite(loads);
+    cluster.wait(long);
+    write(undefined);
+    cluster.wait(long);
+    expect(remembers(phone)).toBe(false);
+    returnWithoutPhone();
+    expect(cluster.onDisk(tablet, 'cart')).toEqual([]);
+  });
+
+  test('[REAP-10] stays if the key was deleted only before', () => {
+    const { cluster, tablet, write, overwrite, leaveOnTablet, returnWithoutPhone } = room();
+    overwrite(loads);
+    write(undefined);
+    cluster.wait(day);
+    leaveOnTablet();
+    overwrite(loads);
+    cluster.wait(long);
+    returnWithoutPhone();
+    expect(cluster.read(tablet, 'cart')).toEqual(['old']);
+  });
+
+  test('[REAP-2] is in no get of the node with the newer one', () => {
+    const { cluster, phone, tablet, overwrite, leaveOnTablet } = room();
+    leaveOnTablet();
+    overwrite(loads);
+    cluster.wait(long);
+    const [old = ''] = cluster.onDisk(tablet, 'cart');
+    cluster.world.start(tablet);
+    for (let gets = 0; gets < 5000 && cluster.onDisk(tablet, 'cart').includes(old); gets++) {
+      expect(cluster.read(phone, 'cart')).toEqual(['new']);
+      cluster.wait(1);
+    }
+    expect(cluster.onDisk(tablet, 'cart')).toEqual(cluster.onDisk(phone, 'cart'));
+  });
+});
+
+test('[DEL-2] neither old overwrites nor the delete that follows them add records at once', () => {
+  const { cluster, phone, write, overwrite } = room();
+  overwrite(5);
+  cluster.wait(long);
+  write(undefined);
+  cluster.wait(day);
+  expect(recordsOn(phone)).toBe(0);
+});
+
+test('[REAP-11] entries forget an overwrite that a node of an earlier build has forgotten', () => {
+  const { cluster, phone, tablet, write, overwrite } = room();
+  write('old');
+  overwrite(1);
+  cluster.wait(long);
+  forgetOverwrites(cluster, tablet, 'cart');
+  cluster.wait(2000);
+  expect([phone, tablet].map(({ disk }) => disk.entry('cart')?.seen.length)).toEqual([1, 1]);
+});

@@ -1,0 +1,105 @@
+/**
+ * One shard of the reaped set in memory. A keeper that wakes leaves its shards *unparsed*, and looks single records up ([REAP-12]).
+ * The invariant: a full shard keeps its newest records, the same ones at all nodes ([REAP-4]).
+ */
+import type { ReapedShard } from '../storage.ts';
+import { byAge } from '../version/periods.ts';
+import { digestOf, includes, joinSeen, type Seen, type Sighting, sightingOf } from '../version/seen.ts';
+
+/** The storage parses and checks `records` only when they are read. */
+export interface UnparsedShard extends ReapedShard {
+  readonly digest: string;
+  find(fingerprint: string): Sighting | undefined;
+}
+
+export const isUnparsed = (shard: unknown): shard is UnparsedShard => typeof Object(shard).find === 'function';
+
+export class Shard {
+  /** Sightings with a fingerprint in place of the writer. */
+  #records: Seen = [];
+  /** The records that the disk has. */
+  #stored: Seen = this.#records;
+  /** Stands in for both. */
+  #unparsed: UnparsedShard | undefined;
+  /** The record that leaves a full shard next, once it was needed. */
+  #oldest: Sighting | undefined;
+  #digest: string | undefined;
+  readonly #most: number;
+
+  constructor(most: number) {
+    this.#most = most;
+  }
+
+  /** If the storage is opened again, the records in memory remain true, and are unsaved if the disk lacks them. */
+  open(found: ReapedShard | undefined): void {
+    if (this.isEmpty && isUnparsed(found)) {
+      this.#unparsed = found;
+      return;
+    }
+    const records = found?.records ?? [];
+    this.join(records);
+    this.#stored = joinSeen(records, this.records) === records ? this.records : records;
+  }
+
+  parse(): void {
+    const records = this.#unparsed?.records;
+    if (records === undefined) return;
+    this.#unparsed = undefined;
+    this.#digest = undefined;
+    this.#records = records;
+    this.#stored = records;
+  }
+
+  get records(): Seen {
+    this.parse();
+    return this.#records;
+  }
+
+  get isEmpty(): boolean {
+    return this.#unparsed === undefined && this.#records.length === 0;
+  }
+
+  get isSaved(): boolean {
+    return this.#records === this.#stored;
+  }
+
+  saved(records: Seen): void {
+    this.#stored = records;
+  }
+
+  get digest(): string {
+    if (this.#unparsed) return this.#unparsed.digest;
+    this.#digest ??= digestOf(this.#records);
+    return this.#digest;
+  }
+
+  find(fingerprint: string, where: 'memory' | 'disk'): Sighting | undefined {
+    if (this.#unparsed) return this.#unparsed.find(fingerprint);
+    return sightingOf(where === 'disk' ? this.#stored : this.#records, fingerprint);
+  }
+
+  /** Whether the shard lacks some writes of the record, and has room for it. */
+  wants(record: Sighting): boolean {
+    return !includes(this.records, [record]) && !this.isTooOld(record);
+  }
+
+  isTooOld(record: Sighting): boolean {
+    if (this.records.length < this.#most) return false;
+    this.#oldest ??= this.records.reduce((oldest, each) => (byAge(each, oldest) < 0 ? each : oldest));
+    return byAge(record, this.#oldest) < 0;
+  }
+
+  /** Returns whether there was news. */
+  join(records: Seen): boolean {
+    if (records.length === 0) return false;
+    const fitting = this.records.length < this.#most ? records : records.filter((record) => !this.isTooOld(record));
+    // An opening takes the stored records as they are.
+    const joined = this.records.length === 0 ? fitting : joinSeen(this.records, fitting);
+    if (fitting.length === 0 || joined === this.records) return false;
+    const oldest = joined.length <= this.#most ? undefined : joined.toSorted(byAge).at(-this.#most);
+    this.#records = oldest ? joined.filter((record) => byAge(record, oldest) >= 0) : joined;
+    this.#oldest = oldest;
+    this.#digest = undefined;
+    return true;
+  }
+}
