@@ -39,7 +39,7 @@ import {
   silentFor,
   unsyncedOf,
 } from './identity/orphans.ts';
-import { answerRollCalls, isRunning } from './identity/roll-call.ts';
+import { answerRollCalls, isRunning, revisionOf } from './identity/roll-call.ts';
 import { remember } from './identity/web-storage.ts';
 import { copiesOf } from './indexeddb/copies.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
@@ -69,7 +69,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   closedHere.delete(node);
   const here = () => ({ prefixes: room.namespace.prefixes, app: options.app, room: options.room });
   const { evicted, closed, onHurry, checkMark } = awaitEviction(database, here);
-  const stopAnswering = answerRollCalls(node);
+  const stopAnswering = answerRollCalls(node, () => own.keyCommits);
   const cutNotices = cutNoticesOf(node);
   const released = new AbortController();
   const release = (): void => {
@@ -216,6 +216,7 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
     unsynced: (node) => unsyncedOf(room.namespace, node),
     isRunning: async (node, answerMs, isSilent = false) =>
       mayLink(node, transport, isSilent) && isRunning(node, answerMs),
+    revisionOf,
     isBlocked: (node, answerMs) => isBlocked(room.namespace, node, answerMs),
     peek: (node, use) => peekAt(room.namespace, node, use),
     lock: async (node) => {

@@ -25,6 +25,8 @@ export interface Orphans {
   unsynced(node: NodeId): Promise<readonly SeenKey[]>;
   /** Whether the node's tab answers in time, and may link with this one. `isSilent`: the node answers on no link. Never rejects. */
   isRunning(node: NodeId, answerMs: number, isSilent?: boolean): Promise<boolean>;
+  /** Changes whenever the node's tab stores keys; undefined if that tab does not answer in time. Never rejects. */
+  revisionOf?(node: NodeId, answerMs: number): Promise<string | undefined>;
   /** Whether the node's database is silent for so long, as when a frozen tab has a transaction open. Never rejects. */
   isBlocked?(node: NodeId, answerMs: number): Promise<boolean>;
   /** Lends the node's database for reading, whether or not a tab has it. */

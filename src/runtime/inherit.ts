@@ -9,7 +9,7 @@ import type { Dot, NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { Entry, Found, StoredEntries } from '../core/storage.ts';
 import { isUnsynced } from '../core/sync-note.ts';
-import { type KeyState, partOf, sizeOf, type Version } from '../core/version/state.ts';
+import { type KeyState, onlyVersions, sizeOf, type Version } from '../core/version/state.ts';
 import { readInPieces, soundFound, soundStored } from './damaged-records.ts';
 import type { Loans, NodeData, Orphan } from './host.ts';
 
@@ -158,7 +158,7 @@ function* split(entries: StoredEntries): Generator<StoredEntries> {
   }
 }
 
-/** Leaves out the versions whose values the disk has lost, so that other replicas keep theirs. */
+/** Leaves out the versions whose values are lost, or were replaced during the read, so that other replicas keep theirs. */
 async function withValues(data: NodeData, key: string, entry: Entry): Promise<InheritedState> {
   const values = await valuesOf(
     data,
@@ -182,7 +182,8 @@ function stateOf(data: NodeData, key: string, entry: Entry, versions: readonly V
   const syncedBy = isUnsynced(entry, note) ? undefined : note;
   return {
     key,
-    ...partOf(entry, versions),
+    // Without all its versions, an entry would remove older values and bring no newer one ([REAP-9]).
+    ...(versions.length < entry.live.length ? onlyVersions(entry, versions) : { seen: entry.seen, live: versions }),
     heldOnly: entry.heldOnly === true,
     syncedBy,
   };

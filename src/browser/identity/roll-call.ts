@@ -1,6 +1,6 @@
 /**
- * Asks whether the tab of a node runs ([ID-11]). A frozen tab keeps its lock, and may get no event before it stops. A missing link says
- * nothing either: the network may be at fault.
+ * Asks whether the tab of a node runs, and whether it has stored keys since ([ID-11]). A frozen tab keeps its lock, and may get no event
+ * before it stops. A missing link says nothing either: the network may be at fault.
  */
 import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
@@ -8,8 +8,9 @@ import type { NodeId } from '../../core/ids.ts';
 const channelOf = (node: NodeId): BroadcastChannel | undefined =>
   typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel(`tabring/roll-call/${node}`);
 
-/** Returns the function that ends the answers. */
-export function answerRollCalls(node: NodeId): () => void {
+/** `keyCommits`: how often the tab has stored keys. Returns the function that ends the answers. */
+export function answerRollCalls(node: NodeId, keyCommits = (): number => 0): () => void {
+  const openedAt = Date.now();
   const channel = channelOf(node);
   const ended = new AbortController();
   // Chromium delivers these messages also to a page that it has frozen.
@@ -20,7 +21,10 @@ export function answerRollCalls(node: NodeId): () => void {
   for (const type of ['freeze', 'resume'])
     globalThis.document?.addEventListener(type, follow, { signal: ended.signal });
   channel?.addEventListener('message', ({ data }) => {
-    if (data === 'call' && !isFrozen) channel.postMessage('here');
+    if (data !== 'call' || isFrozen) return;
+    channel.postMessage(`revision ${openedAt} ${keyCommits()}`);
+    // Earlier builds know only this answer.
+    channel.postMessage('here');
   });
   return () => {
     ended.abort();
@@ -28,14 +32,21 @@ export function answerRollCalls(node: NodeId): () => void {
   };
 }
 
-/** The tab of an earlier build never answers. */
-export async function isRunning(node: NodeId, answerMs: number): Promise<boolean> {
+/** In ms. A tab of 1.4.0 or earlier names no revision, so it counts as changed this often. */
+const unnamedRevisionMs = 10_000;
+
+/** A text that changes whenever the tab stores keys. Undefined if it does not answer in time, as a tab of a much earlier build. */
+export async function revisionOf(node: NodeId, answerMs: number): Promise<string | undefined> {
   const channel = channelOf(node);
-  const answer = new Promise<boolean>((resolve) => {
+  const answer = new Promise<string | undefined>((resolve) => {
     channel?.addEventListener('message', ({ data }) => {
-      if (data === 'here') resolve(true);
+      if (data === 'here') resolve(`period ${Math.floor(Date.now() / unnamedRevisionMs)}`);
+      else if (String(data).startsWith('revision ')) resolve(data);
     });
   });
   channel?.postMessage('call');
-  return withTimeout(answerMs, answer, () => false).finally(() => channel?.close());
+  return withTimeout(answerMs, answer, () => undefined).finally(() => channel?.close());
 }
+
+export const isRunning = async (node: NodeId, answerMs: number): Promise<boolean> =>
+  (await revisionOf(node, answerMs)) !== undefined;

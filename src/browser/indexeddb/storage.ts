@@ -46,6 +46,8 @@ interface Group {
 type BeforeReopen = (name: string, wasAway: boolean) => Promise<void>;
 
 export class IdbStorage implements StoragePort {
+  /** Counts the transactions that change keys. Another tab's read waits for one that has begun. */
+  keyCommits = 0;
   readonly #name: string;
   readonly #beforeReopen: BeforeReopen;
   readonly #reads = new SharedReads();
@@ -197,6 +199,7 @@ export class IdbStorage implements StoragePort {
       try {
         await commit(database, batches, (transaction) => {
           this.#transaction = transaction;
+          if (batches.some(({ writes }) => writes.some(({ kind }) => kind === 'key'))) this.keyCommits += 1;
           this.#packed?.outdate(transaction, batches);
         });
       } catch (error) {

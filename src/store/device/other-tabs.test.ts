@@ -92,3 +92,31 @@ test('[ID-11] a tab that was copied while it was open is copied once more when i
   }
   expect(copies).toEqual([1, 1, 2, 2]);
 });
+
+test.each([
+  { device: 'has no network', mayLink: false, reads: [1, 1, 2, 2, 3, 3] },
+  { device: 'seems to have one', mayLink: true, reads: [0, 1, 2, 2, 3, 3] },
+])('[ID-11] an unlinked tab is read once for each change if the device $device', async ({ mayLink, reads }) => {
+  const deadlines = new Deadlines({ now: () => 0, wakeAt: vi.fn(), stop: vi.fn() });
+  const revisionOf = vi.fn();
+  const peek = vi.fn().mockResolvedValue(undefined);
+  const orphans: Partial<Orphans> = {
+    all: async () => ['self', 'other'],
+    free: async () => [],
+    unsynced: async () => [{ key: 'held', seen: [] }],
+    isRunning: async () => mayLink && (await revisionOf()) !== undefined,
+    revisionOf,
+    peek,
+  };
+  const reach = { isUsable: () => false, linked: () => [] };
+  const env = { self: 'self', reach, crowd: { isOn: false }, holds: { covers: () => true } };
+  const driver = { deadlines, request: vi.fn() } as unknown as Driver;
+  const tabs = new OtherTabs(driver, orphans as Orphans, { env } as unknown as RingNode);
+  const counted = [];
+  for (const revision of ['1', '1', '2', '2', undefined, undefined]) {
+    revisionOf.mockResolvedValue(revision);
+    await tabs.look();
+    counted.push(peek.mock.calls.length);
+  }
+  expect(counted).toEqual(reads);
+});

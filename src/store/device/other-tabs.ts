@@ -1,7 +1,7 @@
 /**
- * Stands in for those tabs of the profile that cannot speak for themselves: frozen tabs, and closed tabs that have no heir yet. It reads
- * their databases, and gives this tab's node their unsynced keys ([SYNC-5]) and the states that it lacks ([ID-11]). The bytes of files
- * stay where they are ([ID-13]).
+ * Stands in for those tabs of the profile that cannot speak for themselves: frozen tabs, tabs without a link, and closed tabs that have no
+ * heir yet. It reads their databases, and gives this tab's node their unsynced keys ([SYNC-5]) and the states that it lacks ([ID-11]).
+ * The bytes of files stay where they are ([ID-13]).
  *
  * The invariant: the other database stays as it is, so its tab may wake at any moment. It then finds its own writes on one more replica.
  */
@@ -38,8 +38,10 @@ export class OtherTabs {
   readonly #node: RingNode;
   /** The nodes whose tabs ran at the last look. */
   readonly #running = new Set<NodeId>();
-  /** The nodes whose databases were read since their tabs last ran. An open tab that cannot link may still write, so it is read again once closed. */
+  /** The nodes whose databases were read since they last changed. One that was read while open is read again once closed. */
   readonly #read = new Map<NodeId, 'open' | 'closed'>();
+  /** The last revision of each tab without a link; undefined if that tab was silent. */
+  readonly #revisions = new Map<NodeId, string | undefined>();
   /** The copies under way. Each resolves when it has ended, or has had its time. */
   readonly #copies = new Map<NodeId, Promise<unknown>>();
   /** The nodes among these whose databases have given no answer so far. */
@@ -152,7 +154,7 @@ export class OtherTabs {
     const all = await this.#orphans.all().catch(() => []);
     const others = all.filter((node) => node !== this.#node.env.self);
     // A tab that returns from behind a cut has passed on nothing meanwhile.
-    for (const known of [this.#running, this.#read])
+    for (const known of [this.#running, this.#read, this.#revisions])
       for (const node of known.keys()) if (!others.includes(node)) known.delete(node);
     const mayHaveClosed = others.some((node) => !this.#isLinked(node));
     const closed = mayHaveClosed ? await this.#orphans.free().catch(() => others) : [];
@@ -165,11 +167,19 @@ export class OtherTabs {
 
   /** `wasFrozen`: this tab has just woken, and does not know yet which of its links work. */
   async #lookAtOpen(node: NodeId, wasFrozen = false): Promise<void> {
-    const { reach } = this.#node.env;
+    const { reach, crowd } = this.#node.env;
     const answerMs = !wasFrozen && reach.linked().includes(node) ? wait.answerOfLinked : wait.answer;
-    if (this.#isLinked(node) || (await this.#orphans.isRunning(node, answerMs, !reach.isUsable(node)))) {
+    const [isRunning, hasChanged] = await Promise.all([
+      this.#isLinked(node) || this.#orphans.isRunning(node, answerMs, !reach.isUsable(node)),
+      this.#hasChangedUnlinked(node),
+    ]);
+    if (isRunning || hasChanged) this.#read.delete(node);
+    if (isRunning) {
+      // A tab gets one look's time to link. In a crowd, tabs have no links by design.
+      const isNew = !this.#running.has(node);
       this.#running.add(node);
-      this.#read.delete(node);
+      if (isNew) this.#revisions.delete(node);
+      else if (hasChanged && !crowd.isOn) await this.#takeUnsynced(node);
       return;
     }
     this.#running.delete(node);
@@ -177,8 +187,22 @@ export class OtherTabs {
     if (wasFrozen || !reach.isUsable(node)) return this.#copy(node);
     // The tab answers on its link, so it is overloaded, or of an earlier build, which may not name its unsynced keys.
     this.#running.add(node);
-    const unsynced = await this.#tellUnsynced(node);
     // It may also have frozen a moment ago, with edits that no other device can bring.
+    await this.#takeUnsynced(node);
+  }
+
+  /** Whether a tab without a link may have stored keys since the last look. One that has fallen silent may have, just before. */
+  async #hasChangedUnlinked(node: NodeId): Promise<boolean> {
+    if (this.#node.env.reach.isUsable(node)) return false;
+    const revision = await this.#orphans.revisionOf?.(node, wait.answer);
+    // A copy under way may miss the change, so it is left for the next look.
+    if (this.#copies.has(node) || revision === this.#revisions.get(node)) return false;
+    this.#revisions.set(node, revision);
+    return true;
+  }
+
+  async #takeUnsynced(node: NodeId): Promise<void> {
+    const unsynced = await this.#tellUnsynced(node);
     if (unsynced.some((key) => this.#node.env.holds.covers(key))) await this.#copyHeld(node);
   }
 
