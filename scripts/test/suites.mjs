@@ -85,13 +85,16 @@ const quickSim = quickScript('sim', 'scripts/commands/sim.ts');
 const quickVitest = quickScript('test:unit', 'node_modules/vitest/vitest.mjs', 'run');
 const quickE2e = quickScript('test:e2e', 'scripts/test/newer-playwright.mjs', 'test', '-c', 'e2e');
 
-/** @type {Part} */
-const plantedBugs = {
+/**
+ * @param {string[]} options
+ * @returns {Part}
+ */
+const plantedBugs = (...options) => ({
   async run(shell) {
-    const { ok, lastLine } = await shell(quickSim('mutants'));
+    const { ok, lastLine } = await shell(quickSim('mutants', ...options));
     return { ok, count: countPlantedBugs(reportIn(lastLine)) };
   },
-};
+});
 
 /**
  * @param {string[]} options
@@ -137,6 +140,7 @@ const ci = {
   'ci-collections': inBackground(
     simulation(quickSim, '--workers=1', '--collections', '--churn', '--seeds=8', '--nodes=5', '--events=2000'),
   ),
+  'ci-planted-bugs': inBackground(plantedBugs('--quick', '--workers=1')),
   'ci-unit': inBackground(unitTests(quickVitest, 'ci-unit', '--project=ci-shared')),
   'ci-processes': unitTests(script('test:unit'), 'ci-processes', '--project=ci-isolated'),
   'ci-package': browserTests(script('test:consumers'), 'consumers', '--project=ci-*'),
@@ -149,7 +153,7 @@ const all = {
   'all-package': browserTests(script('test:consumers'), 'consumers', '--project=all-*'),
   'all-alone': onAllCores(browserTests(quickE2e, 'e2e', '--project=all-alone')),
   'all-tabs': onAllCores(browserTests(quickE2e, 'e2e', '--project=all-tabs*')),
-  'all-planted-bugs': plantedBugs,
+  'all-planted-bugs': plantedBugs(),
   'all-seeds-long': simulation(quickSim, '--seeds=16', '--events=10000'),
   'all-seeds-faults': freshSeeds(),
   'all-seeds-collections': freshSeeds('--collections', '--churn', '--events=2000'),

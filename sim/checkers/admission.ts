@@ -3,10 +3,12 @@
  */
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Input } from '../../src/core/ready.ts';
-import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
 import type { World } from '../world/world.ts';
+
+/** A simulated host, or one run of a node in a history. */
+type Host = { readonly id: NodeId };
 
 export class AdmissionChecker implements Observer {
   readonly #world: Pick<World, 'report'>;

@@ -9,6 +9,7 @@ import { everydayStories } from './everyday/stories.ts';
 import { groupStories } from './group-stories.ts';
 import type { Edit } from './ledger.ts';
 import { lockStories } from './lock-stories.ts';
+import { overwriteStories } from './overwrite-stories.ts';
 import { type Page, roomName, storedAfterMs } from './page.ts';
 import { sleep, within } from './platform/clock.ts';
 import { rescueStories } from './rescue-stories.ts';
@@ -16,6 +17,7 @@ import { retryStories } from './retry-stories.ts';
 import { sleepStories } from './sleep-stories.ts';
 import { kept, type Story, unkept } from './story.ts';
 import { wakeStories } from './wake-stories.ts';
+import { windowStories } from './window-stories.ts';
 import type { World } from './world.ts';
 
 const photoBytes = 600_000;
@@ -45,6 +47,8 @@ export const stories: Readonly<Record<string, Story>> = {
   ...lockStories,
   ...sleepStories,
   ...wakeStories,
+  ...windowStories,
+  ...overwriteStories,
   ...retryStories,
   ...cutStories,
 

@@ -1,4 +1,5 @@
 /** One room with its server and its devices. Seeded histories and scripted stories both play in it. */
+import { checkLastValues, KeyChanges } from './key-changes.ts';
 import { Ledger } from './ledger.ts';
 import { dayMs, type Log } from './log.ts';
 import { Onlooker, patience } from './onlooker.ts';
@@ -27,6 +28,7 @@ export interface Watcher {
 export class World {
   readonly log: Log;
   readonly wiretap: Wiretap;
+  readonly keyChanges: KeyChanges;
   readonly server: Server;
   readonly ledger = new Ledger();
   readonly onlooker: Onlooker;
@@ -47,6 +49,8 @@ export class World {
   constructor(log: Log, wiretap: Wiretap, scratch: string, hasKeeper: boolean) {
     this.log = log;
     this.wiretap = wiretap;
+    this.keyChanges = new KeyChanges(wiretap);
+    checkLastValues(this.keyChanges, log);
     this.server = new Server(scratch, hasKeeper);
     this.onlooker = new Onlooker(this.ledger, log);
     this.plainKeys = new PlainKeys(log);

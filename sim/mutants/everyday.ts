@@ -19,6 +19,27 @@ const inScenarios: readonly Mutant[] = [
 
 const inHistories: readonly Mutant[] = [
   {
+    name: 'everyday core: an entry forgets its old writers without records',
+    file: 'replica/retention.ts',
+    find: 'this.kept(key, merged)',
+    replace: 'remembered(merged.seen, merged.live, 1)',
+    inHistories: { check: 'REAP-1', everyday: true },
+  },
+  {
+    name: 'everyday core: an owner acknowledges before its commit',
+    file: 'replica/replica-answers.ts',
+    find: "{ type: 'stored', id, strict }, write)",
+    replace: "{ type: 'stored', id, strict })",
+    inHistories: { check: 'S7', everyday: true },
+  },
+  {
+    name: 'everyday core: a replaced version stays',
+    file: 'version/state.ts',
+    find: 'if (!covers(b.seen, left.dot)) live.push(left);',
+    replace: 'live.push(left);',
+    inHistories: { check: 'S5', everyday: true },
+  },
+  {
     name: 'everyday: a list opens only when it is live',
     file: 'hold/held-view.ts',
     find: 'if (!waits)',

@@ -5,7 +5,7 @@
  *   npm run sim -- mutants                    run all
  *   npm run sim -- mutants --only hint        run those with this in their name
  *
- *   --quick         run every fourth bug that seeds show, and every sixteenth that a test shows
+ *   --quick         run every tenth bug that seeds show, and every twentieth that a test shows
  *   --record        note in first-tests.json which test has found each bug; later runs try that test first
  *   --seeds N       try at most N seeds for each bug (60): first the seed that is known to show it, then from 1 on
  *   --nodes N       nodes of the ring at the start (6), unless the bug needs others
@@ -49,7 +49,7 @@ async function main(): Promise<void> {
   const named = mutants.filter(({ name, inHistories }) => name.includes(only) && (hasSqlite || !inHistories));
   const byTest = named.filter(({ test }) => test);
   const bySeeds = named.filter(({ test }) => !test);
-  const some = [...bySeeds.filter((_, at) => at % 4 === 0), ...byTest.filter((_, at) => at % 16 === 0)];
+  const some = [...bySeeds.filter((_, at) => at % 10 === 0), ...byTest.filter((_, at) => at % 20 === 0)];
   const chosen = quick ? some : named;
   if (chosen.length === 0) throw new UsageError(`no mutant has '${only}' in its name`);
   const started = performance.now();

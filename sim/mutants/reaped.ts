@@ -11,7 +11,10 @@ export const reaped: readonly Mutant[] = [
     file: 'replica/retention.ts',
     find: "outnumbered, oldest, 'overwritten')",
     replace: 'outnumbered, oldest)',
-    test: overwrites,
+    inHistories: {
+      check: 'last-value',
+      story: '[REAP-9] a restored keeper keeps a value that 90 page loads have overwritten',
+    },
   },
   {
     name: 'an overwritten version goes beside any other version',

@@ -11,6 +11,7 @@ import type { Device } from '../platform/device.ts';
 import { backUpProfile } from '../platform/profile-backup.ts';
 import type { Task } from '../task.ts';
 import type { World } from '../world.ts';
+import { checkCoreRules } from './core-rules.ts';
 import { checkGrowth } from './growth.ts';
 import { checkPromptSync } from './prompt-sync.ts';
 import { drawnDevices } from './size.ts';
@@ -31,6 +32,7 @@ export async function playMonths(world: World, { seed, devices = drawnDevices(se
   const storageEvents = { ...interludes, ...deviceBackups() };
   // With so short a memory of deletes, nodes also forget during a visit.
   if (random.chance(0.25)) Object.assign(defaultOptions, { times: { ...defaultTimes, ...memoryOf(60_000) } });
+  checkCoreRules(world);
   checkGrowth(world);
   checkPromptSync(world);
   if (devices >= 10) waitForLinks(world);
