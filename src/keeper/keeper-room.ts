@@ -239,7 +239,8 @@ export class KeeperRoom {
       this.usedAt = record.usedAt;
       this.bytes = this.#disk.bytes();
       this.#rename(record);
-      if (this.name !== before) this.#host.server().disconnect(before);
+      // Tabs join again, and their welcome tells them of the backup's snapshot ([DAY-5]). Before its first use, a room may have no server yet.
+      if (this.name !== before || this.#node !== undefined) this.#host.server().disconnect(before);
       this.#host.log(this.id, 'is restored');
     });
   }

@@ -198,6 +198,17 @@ describe('backups', { timeout: 180_000 }, () => {
     expect([days.length, keysIn(data)]).toEqual([1, ['tea']]);
   });
 
+  test('[DAY-5] a tab that is open during a restore lists its snapshot, without --keep-days', async () => {
+    await using server = await serve();
+    await visit(server, 'kitchen', 'tea');
+    await run('backup', backup);
+    await remove(server, 'tea');
+    await using tab = await openTab(server);
+    expect(await listDays(tab)).toEqual([]);
+    await run('restore', backup);
+    await expect.poll(() => listDays(tab), patience).toHaveLength(1);
+  });
+
   test('[KEEP-32] [KEEP-35] [KEEP-36] a backup outlasts an older disk, and its restore shuts the lost phone out again', async () => {
     const [image, old] = [join(root, 'image'), createSealedSecret()];
     const saveWith = async (server: Served, secret: string, key: string) => {

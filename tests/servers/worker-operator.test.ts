@@ -129,6 +129,7 @@ describe.skipIf(node === undefined)('against a Worker', () => {
     await succeed(workerd, 'restore', backup);
     await open.put('open', 'open');
     await open.keep();
+    await expect.poll(() => listDays(open), { timeout: 30_000 }).not.toEqual([]);
     await open.close();
     expect(await valuesIn(workerd, place)).toEqual(['early', 'later', 'open', 'unseen']);
     const latest = await backUp(workerd);
