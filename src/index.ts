@@ -66,6 +66,7 @@ export type { SignalingFunction } from './api/signaling-function.ts';
 export type { StoredRoom } from './api/stored-room.ts';
 export type { TraceEvent, TreePart } from './api/trace.ts';
 export type {
+  AddedEntry,
   EarlierDay,
   FetchDayOptions,
   FetchedDay,

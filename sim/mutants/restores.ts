@@ -31,5 +31,5 @@ export const restores: readonly Mutant[] = [
   },
   bug('unchosen', 2, 'the choice is ignored', '../backup/restore/run.ts', 'chosen && !chosen.has(key)', 'false'),
   bug('unchosen', 2, 'changes are never kept', '../backup/restore/run.ts', '&& !keepChanges', ''),
-  bug('unchosen', 1, 'a card brings no photo', '../backup/restore/restore-room.ts', 'files.keys.get(end)', 'undefined'),
+  bug('unchosen', 1, 'a card brings no photo', '../backup/restore/references.ts', 'this.#files.get(end)', 'undefined'),
 ];

@@ -6,8 +6,12 @@ export interface RestoreOptions {
   dryRun?: boolean | undefined;
   /** Brings back only what is missing. By default, the backup also replaces the items and documents that were edited since. */
   keepChanges?: boolean | undefined;
-  /** Restores only these `entries` of a dry run's report, and the files to which they refer. */
+  /** Restores only these `entries` of a dry run's report, with their `files` and `documents`. */
   only?: readonly RestoreEntry[] | undefined;
+  /** Also lists what the room has and the backup lacks, as the report's `added`. */
+  listAdded?: boolean | undefined;
+  /** Deletes these entries of a dry run's `added`, with their `documents`. To restore nothing beside that, pass `only: []`. */
+  remove?: readonly AddedEntry[] | undefined;
   /** Gets the number of the backup's keys that are done. */
   onProgress?: ((keys: number) => void) | undefined;
   signal?: AbortSignal | undefined;
@@ -33,11 +37,23 @@ export interface RestoreEntry {
   /** The first words of a document. */
   excerpt?: string;
   state: 'missing' | 'changed';
-  /** The `key` of each file to which it refers. */
+  /** The `key` of each file to which it or its `documents` refer. */
   files: string[];
+  /** The `key` of each document that goes along with this item, such as the text of a note. */
+  documents?: string[];
+  /** For users: the title of the item to which this document belongs. */
+  title?: string;
+  /** True for a file to which no item or document refers. */
+  isUnused?: boolean;
 }
 
-/** Something of the backup that does not come back, or not all of it. */
+/** An item, a file or a document that the room has, and the backup lacks. */
+export interface AddedEntry extends Omit<RestoreEntry, 'state'> {
+  /** Opaque. With it, `remove` spares a thing that was edited after the preview. */
+  checksum: string;
+}
+
+/** Something of the backup that does not come back, or not all of it, or an entry of `remove` that stays. */
 export interface RestoreProblem {
   kind: 'item' | 'file' | 'document' | 'line';
   /** The item's key, the name of the file or the document, or the number of the line. */
@@ -55,6 +71,10 @@ export interface RestoreReport {
   documents: RestoreCounts;
   /** All that was missing or changed, in the order of the keys. */
   entries: RestoreEntry[];
+  /** With `listAdded`. Missing if the backup cannot tell what was added, since it lacks lines or is from another room. */
+  added?: AddedEntry[];
+  /** With `remove`: all that was deleted. */
+  removed?: AddedEntry[];
   problems: RestoreProblem[];
   /** The room of the backup. `isOther` is undefined if that is not known, as for a file of 1.3.0. */
   room: { name: string | undefined; isOther: boolean | undefined };

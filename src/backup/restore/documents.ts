@@ -16,7 +16,7 @@ const damaged = () => new Unrestorable('damaged', 'the backup lacks a part of th
 const needsYjs =
   "a document that was edited since comes back only with Yjs: import 'tabring/yjs', or for the command, run `npm install yjs`";
 
-const hasUpdates = (key: string): boolean => !/\/(deleted|restored)-[\d-]+$/.test(key);
+export const hasUpdates = (key: string): boolean => !/\/(deleted|restored)-[\d-]+$/.test(key);
 
 export interface DocumentTarget {
   /** The test double of an import has none of these. */
@@ -40,6 +40,11 @@ export class SavedDocuments {
     if ('problem' in parsed) this.#damaged.add(documentOf(this.#lastKey));
     if (parsed.isLast) this.#lastKey = '';
     return 'content' in parsed && this.all.take(parsed.content.key, parsed.content.values);
+  }
+
+  /** Also of those that have only damaged lines. */
+  get prefixes(): string[] {
+    return [...new Set([...this.all.keys(), ...this.#damaged])].flatMap((prefix) => prefix ?? []);
   }
 
   /** Undefined for the remains of a deleted document. Throws an Unrestorable. */
@@ -74,14 +79,21 @@ function compareWithoutYjs(saved: DocumentValues, present: DocumentValues, { add
   const lacking = onlyIn(saved, present);
   return {
     state: lacking.length > 0 ? 'missing' : 'present',
-    content: lacking.map(({ value }) => new TextDecoder().decode(value)).join(' '),
+    content: [...saved.values()]
+      .flat()
+      .map((value) => new TextDecoder().decode(value))
+      .join(' '),
     async write() {
       for (const { key, value } of lacking) await add(key, value);
     },
   };
 }
 
-async function valuesInRoom(prefix: string, saved: DocumentValues, { store, signal }: DocumentTarget) {
+export async function valuesInRoom(
+  prefix: string,
+  saved: DocumentValues,
+  { store, signal }: Omit<DocumentTarget, 'add'>,
+) {
   const [stored, options] = [new Map<string, Uint8Array[]>(), signal && { signal }];
   if (store.bytes === undefined || documentTools() === undefined) {
     for await (const key of store.keys?.({ prefix, ...options }) ?? saved.keys())

@@ -28,8 +28,6 @@ const damaged = () =>
   new Unrestorable('damaged', 'the backup lacks a part of this file: open another backup, or add the file again');
 
 export class RestoredFiles {
-  /** The keys of the backup's files, by the random end of their ids. */
-  readonly keys = new Map<string, string>();
   readonly #run: Run;
   readonly #waiting = new Map<string, SavedFile>();
   readonly #done = new Set<string>();
@@ -43,7 +41,7 @@ export class RestoredFiles {
     const id = fileOf(key);
     // The mark of an unused file stays behind, so that the file gets its whole time again.
     if (id === undefined || id.includes('/') || this.#done.has(id)) return;
-    this.keys.set(id.slice(id.lastIndexOf('.')), allRecords + id);
+    this.#run.references.addFile(allRecords + id);
     if (this.#run.chosen?.has(allRecords + id) === false) return;
     const file: SavedFile = this.#waiting.get(id) ?? { record: {}, chunks: new Map() };
     this.#waiting.set(id, file);

@@ -15,9 +15,10 @@ import { type Run, read, restoreThing } from './run.ts';
 
 type Values = Uint8Array[];
 
-const textsOf = (values: Values): string[] => values.map((value) => new TextDecoder().decode(value));
+export const textsOf = (values: Values): string[] => values.map((value) => new TextDecoder().decode(value));
 
-const isDeleted = (texts: readonly string[]): boolean => texts.includes(tombstone) && readFields(texts) === undefined;
+export const isDeleted = (texts: readonly string[]): boolean =>
+  texts.includes(tombstone) && readFields(texts) === undefined;
 
 /** An old `minVersion` would lock out the pages of an application that was rolled back. */
 export const isMinVersion = (key: string): boolean => key.endsWith(minVersionId);
@@ -59,7 +60,8 @@ export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Pr
       return undefined;
     }
     const { state, values } = compareItem(key, saved, present);
-    const name = titleOf(readFields(texts) ?? {}) ?? key;
-    return { state, shown: { name }, content: [key, ...texts].join(' '), write: () => put(values) };
+    const fields = readFields(texts) ?? {};
+    const name = titleOf(fields) ?? key;
+    return { state, shown: { name }, fields, content: [key, ...texts].join(' '), write: () => put(values) };
   });
 }

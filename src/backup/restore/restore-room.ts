@@ -12,21 +12,21 @@ import type { FileSource } from '../room-file/lines.ts';
 import { OtherFileError } from '../room-file/other-file.ts';
 import { IncompleteFileError, type ParsedLine, parseBackup } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
-import type { FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
+import { AddedThings } from './added.ts';
+import type { AddedEntry, FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
 import { contentOf } from './day-content.ts';
 import { announceRestore } from './days.ts';
 import { SavedDocuments } from './documents.ts';
 import { RestoredFiles } from './files.ts';
 import { restoreItem } from './items.ts';
 import { shortened } from './labels.ts';
-import { messageOf, type Run, restoreThing } from './run.ts';
-
-const itemsAtOnce = 32;
+import { References } from './references.ts';
+import { itemsAtOnce, messageOf, type Run, restoreThing } from './run.ts';
 
 /**
  * Brings back the items, files and Yjs documents of a file of `exportRoom` or a day of `fetchDay`, into its own room or another one.
- * Things that the backup lacks stay. It resolves when all writes are stored, at least on this device, and may be repeated.
- * Show the `problems` of its report to the user.
+ * Things that the backup lacks stay, except those in `remove`. It resolves when all writes are stored, at least on this device, and may be
+ * repeated. Show the `problems` of its report to the user.
  *
  * Rejects with an OtherFileError if the file is no export, with a ClosedError or the signal's reason, and with a TypeError for wrong
  * arguments. With a day, it also rejects as `fetchDay` does.
@@ -47,15 +47,23 @@ export async function restoreRoom(
     dryRun = false,
     keepChanges = false,
     only,
+    listAdded = false,
+    remove,
     onProgress,
     signal = new AbortController().signal,
     ...others
   } = options;
   const [unknown] = Object.keys(others);
   if (unknown !== undefined)
-    throw new TypeError(`restoreRoom has no option "${unknown}": use dryRun, keepChanges, only, onProgress or signal`);
-  if (typeof dryRun !== 'boolean' || typeof keepChanges !== 'boolean')
-    throw new TypeError('restoreRoom: dryRun and keepChanges must be true or false');
+    throw new TypeError(
+      `restoreRoom has no option "${unknown}": use dryRun, keepChanges, only, listAdded, remove, onProgress or signal`,
+    );
+  if (typeof dryRun !== 'boolean' || typeof keepChanges !== 'boolean' || typeof listAdded !== 'boolean')
+    throw new TypeError('restoreRoom: dryRun, keepChanges and listAdded must be true or false');
+  if (remove !== undefined && !(Array.isArray(remove) && remove.every(isAddedEntry)))
+    throw new TypeError(
+      'restoreRoom: remove must be an array of entries: take them from `added`, after a dry run with listAdded',
+    );
   const chosen = only === undefined ? undefined : chosenBy(only, keepChanges);
 
   const none = (): RestoreCounts => ({ missing: 0, changed: 0, present: 0 });
@@ -70,9 +78,10 @@ export async function restoreRoom(
     keys: 0,
     wasCurrent: await isUpToDate(store, signal),
   };
-  const run = { store, port: attachments.files(), signal, dryRun, keepChanges, chosen, report, references: new Map() };
+  const references = new References();
+  const run = { store, port: attachments.files(), signal, dryRun, keepChanges, chosen, report, references };
   if (!dryRun) await announceRestore(store, signal);
-  const steps = restoreLines(run, backup);
+  const steps = restoreLines(run, backup, { listAdded, remove });
   for await (const keys of dryRun ? steps : attachments.unsynced().saving.importing(steps)) {
     report.keys += keys;
     onProgress?.(report.keys);
@@ -80,20 +89,29 @@ export async function restoreRoom(
   return report;
 }
 
+const isAddedEntry = (entry: Partial<AddedEntry> | null): boolean =>
+  typeof entry?.key === 'string' && typeof entry.checksum === 'string';
+
 function chosenBy(only: NonNullable<RestoreOptions['only']>, keepChanges: boolean): Run['chosen'] {
   if (!Array.isArray(only) || !only.every((entry) => typeof entry?.key === 'string' && Array.isArray(entry.files)))
     throw new TypeError(
       "restoreRoom: only must be an array of entries: take them from the `entries` of a dry run's report",
     );
-  const files = only.flatMap(({ state, files }) => (keepChanges && state === 'changed' ? [] : files));
+  const attached = only.flatMap(({ state, files, documents = [] }) =>
+    keepChanges && state === 'changed' ? [] : [...files, ...documents],
+  );
   return new Map([
-    ...files.map((key) => [key, 'missing'] as const),
+    ...attached.map((key) => [key, 'missing'] as const),
     ...only.map(({ key, state }) => [key, state] as const),
   ]);
 }
 
 /** Yields the number of keys that each step has dealt with. */
-async function* restoreLines(run: Run, backup: FileSource | FetchedDay): AsyncGenerator<number> {
+async function* restoreLines(
+  run: Run,
+  backup: FileSource | FetchedDay,
+  { listAdded, remove }: RestoreOptions,
+): AsyncGenerator<number> {
   const { store, signal, report } = run;
   const [files, documents, items] = [new RestoredFiles(run), new SavedDocuments(), new Map<string, KeyLine>()];
   const restoreItems = async (): Promise<number> => {
@@ -103,9 +121,11 @@ async function* restoreLines(run: Run, backup: FileSource | FetchedDay): AsyncGe
     return lines.length;
   };
   const day = contentOf(backup);
+  const added = new AddedThings(run, day !== undefined);
   for await (const parsed of day?.lines ?? parseBackup(backup as FileSource)) {
     signal.throwIfAborted();
     noteRoom(run, parsed);
+    if (listAdded || remove) added.take(parsed);
     if (documents.take(parsed)) continue;
     if ('problem' in parsed) noteDamage(run, parsed);
     if ('problem' in parsed || parsed.content.values.length === 0) continue;
@@ -127,9 +147,18 @@ async function* restoreLines(run: Run, backup: FileSource | FetchedDay): AsyncGe
   }
   // The files of a day take longest, and the visit may be short.
   yield* files.end(day?.chunks);
-  for (const [entry, ends] of run.references)
-    entry.files = [...new Set(ends)].flatMap((end) => files.keys.get(end) ?? []);
+  linkEntries(run, documents.prefixes);
   report.entries.sort((one, other) => (one.key < other.key ? -1 : 1));
+  if (remove) await added.remove(remove);
+  if (listAdded) await added.list();
+}
+
+function linkEntries({ references, chosen, report }: Run, documents: string[]): void {
+  const { entries, problems, isIncomplete } = report;
+  // A text that was edited since is replaced only if the user picks the text itself.
+  const changed = new Set(entries.flatMap(({ key, state }) => (state === 'changed' ? key : [])));
+  references.link(entries, documents, (key) => !changed.has(key));
+  if (!chosen && !isIncomplete && problems.every(({ kind }) => kind === 'file')) references.markUnused(entries);
 }
 
 function noteRoom({ store, report: { room } }: Run, parsed: ParsedLine): void {

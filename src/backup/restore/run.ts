@@ -1,10 +1,14 @@
 /** The shared state of one call of `restoreRoom`, and the one place that decides whether a thing is written ([BACK-8]). */
 import type { Store } from '../../api/api.ts';
 import type { Context } from '../../api/request-options.ts';
+import type { Fields } from '../../collection/json.ts';
 import type { Search } from '../../core/client-requests.ts';
 import type { FilePort } from '../../store/extensions/file-port.ts';
 import { isClosedError, isHalfReadError } from '../room-file/store-errors.ts';
 import type { RestoreCounts, RestoreEntry, RestoreProblem, RestoreReport } from './api.ts';
+import type { References } from './references.ts';
+
+export const itemsAtOnce = 32;
 
 export interface Run {
   readonly store: Store<unknown>;
@@ -15,8 +19,7 @@ export interface Run {
   /** By key, the state in which the user has seen each chosen thing. Undefined if the user has chosen everything. */
   readonly chosen: ReadonlyMap<string, RestoreEntry['state']> | undefined;
   readonly report: RestoreReport;
-  /** The hex numbers in each entry of the report, which may be the ends of files' ids. */
-  readonly references: Map<RestoreEntry, string[]>;
+  readonly references: References;
 }
 
 /** How an item, a file or a document of the backup compares with the room. */
@@ -25,6 +28,8 @@ export interface Comparison {
   readonly shown?: Partial<Pick<RestoreEntry, 'name' | 'excerpt'>>;
   /** The backup's content as text. */
   readonly content?: string;
+  /** Those of an item. */
+  readonly fields?: Fields;
   /** Set if only a part can come back. */
   readonly flaw?: Unrestorable | undefined;
   /** Makes the thing as it is in the backup. */
@@ -42,34 +47,42 @@ export class Unrestorable extends TypeError {
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
+export const editedSincePreview = () => new Error('it was edited since the preview: open the backup again');
+
 /** Compares one thing, and writes it if the user wants that. A failure goes into the report, and stops nothing else. */
 export async function restoreThing(
-  { signal, dryRun, keepChanges, chosen, report, references }: Run,
+  run: Run,
   { kind, key, name }: Pick<RestoreEntry, 'kind' | 'key' | 'name'>,
   compare: () => Promise<Comparison | undefined>,
 ): Promise<void> {
+  const { dryRun, keepChanges, chosen, report, references } = run;
   if (chosen && !chosen.has(key)) return;
   try {
     const found = await compare();
     if (found === undefined) return;
-    const { state, shown, content = '', flaw } = found;
+    const { state, shown, content = '', fields, flaw } = found;
+    references.addContent(key, content, fields);
     const replaces = state === 'changed' && !keepChanges;
-    if (replaces && chosen?.get(key) === 'missing')
-      throw new Error('it was edited since the preview: open the backup again');
+    if (replaces && chosen?.get(key) === 'missing') throw editedSincePreview();
     if (!dryRun && (replaces || state === 'missing')) await found.write();
     report[`${kind}s`][state] += 1;
-    if (state !== 'present') {
-      const entry: RestoreEntry = { kind, key, name, state, files: [], ...shown };
-      report.entries.push(entry);
-      references.set(entry, content.match(/\.[\da-f]{24}/g) ?? []);
-    }
+    if (state !== 'present') report.entries.push({ kind, key, name, state, files: [], ...shown });
     if (flaw) throw flaw;
   } catch (error) {
-    // An outage of the keeper ends the restore of an earlier day.
-    if (signal.aborted || isClosedError(error) || Object(error).code === 'keep') throw error;
-    const reason = error instanceof Unrestorable ? error.reason : 'failed';
-    report.problems.push({ kind, name, reason, message: messageOf(error) });
+    noteFailure(run, { kind, name }, error);
   }
+}
+
+/** Throws the error if it ends the whole restore. */
+export function noteFailure(
+  { signal, report }: Run,
+  { kind, name }: Pick<RestoreEntry, 'kind' | 'name'>,
+  error: unknown,
+): void {
+  // An outage of the keeper ends the restore of an earlier day.
+  if (signal.aborted || isClosedError(error) || Object(error).code === 'keep') throw error;
+  const reason = error instanceof Unrestorable ? error.reason : 'failed';
+  report.problems.push({ kind, name, reason, message: messageOf(error) });
 }
 
 /** `values` is undefined if they are too large to read, or do not decrypt. */

@@ -102,7 +102,7 @@ export function exportRoom<T>(
       if (count > 1 || identity === undefined) continue;
       const stored = await store.getCopy(nameKey, signal && { signal }).catch(() => undefined);
       const name = latestName(stored?.values ?? [])[0] || identity.room.replace(/^~/, '');
-      held = withMembers(line, { room: { name, id: identity.id } });
+      held = withMembers(line, { room: { name, id: identity.id, ...(prefix && { prefix }) } });
     }
     if (held !== undefined) yield identity ? withMembers(held, { last: true }) : held;
   }

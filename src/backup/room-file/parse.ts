@@ -17,7 +17,7 @@ export type ParsedLine = {
   /** The key with which a record begins that is no JSON. */
   readonly likelyKey?: string | undefined;
   /** Set on the first and on the last line of an export ([BACK-9]). */
-  readonly room?: { readonly name?: unknown; readonly id?: unknown };
+  readonly room?: { readonly name?: unknown; readonly id?: unknown; readonly prefix?: unknown };
   readonly isLast?: true;
 } & ({ readonly content: KeyLine } | { readonly problem: unknown });
 

@@ -24,6 +24,7 @@ interface DocumentTools {
   contentOf(prefix: string, values: DocumentValues): string | undefined;
   /** The content as plain text, for people. */
   textOf(prefix: string, values: DocumentValues): string;
+  delete(store: Store<unknown>, name: string): Promise<void>;
 }
 
 /** It is global, since the inspector has its own copy of the package. */

@@ -1,0 +1,142 @@
+/**
+ * Lists the things that the room has and a backup lacks, and removes the chosen ones ([BACK-21], [BACK-22]). The invariant: a thing is
+ * removed only in the state in which the preview has shown it.
+ */
+import type { ParsedLine } from '../room-file/parse.ts';
+import type { AddedEntry } from './api.ts';
+import { References } from './references.ts';
+import { isGone, type RoomThing, readThing, type Thing, thingAt } from './room-things.ts';
+import { editedSincePreview, itemsAtOnce, noteFailure, type Run } from './run.ts';
+
+export class AddedThings {
+  readonly #run: Run;
+  /** The keys of the backup's things, damaged ones too. */
+  readonly #saved = new Set<string>();
+  /** The backup covers the keys with this prefix. Undefined for lines that do not say so, such as those picked from an export. */
+  #prefix: string | undefined;
+  #hasLostKeys = false;
+  #hasReadAll = true;
+
+  constructor(run: Run, isDay: boolean) {
+    this.#run = run;
+    if (isDay) this.#prefix = '';
+  }
+
+  /** Takes each line of the backup. */
+  take(parsed: ParsedLine): void {
+    if (parsed.room) this.#prefix = String(parsed.room.prefix ?? '');
+    this.#hasLostKeys ||= parsed.key === undefined;
+    const thing = parsed.key === undefined ? undefined : thingAt(parsed.key);
+    if (thing && ('problem' in parsed || !isGone(thing.kind, parsed.content.values))) this.#saved.add(thing.key);
+  }
+
+  get #canTell(): boolean {
+    const { isIncomplete, room } = this.#run.report;
+    return this.#prefix !== undefined && !this.#hasLostKeys && !isIncomplete && !room.isOther;
+  }
+
+  readonly #isAdded = ({ key }: Pick<Thing, 'key'>): boolean =>
+    this.#canTell && key.startsWith(this.#prefix ?? '') && !this.#saved.has(key);
+
+  async list(): Promise<void> {
+    if (this.#canTell) this.#run.report.added = Array.from((await this.#find()).values(), ({ entry }) => entry);
+  }
+
+  async remove(chosen: readonly AddedEntry[]): Promise<void> {
+    const removed = new Map<string, AddedEntry>();
+    // Files go last, when the items and documents that used them are gone.
+    for (const areFiles of [false, true]) {
+      const entries = chosen.filter(({ kind }) => (kind === 'file') === areFiles);
+      if (entries.length === 0) continue;
+      const things = await this.#find(removed);
+      const removeAll = (all: readonly AddedEntry[]) =>
+        inBatches(all, async (entry) => {
+          if (await this.#removeOne(entry, things.get(entry.key))) removed.set(entry.key, entry);
+        });
+      await removeAll(entries.filter(({ kind }) => kind !== 'document'));
+      await removeAll(documentsToRemove(entries, things, removed));
+    }
+    this.#run.report.removed = [...removed.values()];
+  }
+
+  async #removeOne(seen: AddedEntry, now: RoomThing | undefined): Promise<boolean> {
+    try {
+      if (!this.#isAdded(seen)) throw new Error('this backup does not show that it was added: open the backup again');
+      if (now === undefined) return false;
+      if (now.entry.checksum !== seen.checksum) throw editedSincePreview();
+      if (now.entry.kind === 'file' && !now.entry.isUnused)
+        throw new Error('an item or a text may still use this file: remove that first');
+      if (!this.#run.dryRun) await now.remove();
+      return true;
+    } catch (error) {
+      noteFailure(this.#run, seen, error);
+      return false;
+    }
+  }
+
+  /** By key. A dry run leaves the `removed` things in the room. */
+  async #find(removed?: ReadonlyMap<string, unknown>): Promise<Map<string, RoomThing>> {
+    const { store, signal } = this.#run;
+    const [listing, listed] = [store.keys({ signal }), new Map<string, Thing>()];
+    for await (const key of listing) {
+      const thing = thingAt(key);
+      if (thing && !removed?.has(thing.key)) listed.set(thing.key, thing);
+    }
+    const all = [...listed.values()];
+    const added = await this.#read(all.filter(this.#isAdded));
+    const entries = added.map(({ entry }) => entry);
+    // The other things matter only as the users of files and documents.
+    const others = entries.every(({ kind }) => kind === 'item') ? [] : all.filter((thing) => !this.#isAdded(thing));
+    const things = [...added, ...(await this.#read(others))];
+
+    const references = new References();
+    for (const { entry, content = '', fields } of things) references.addContent(entry.key, content, fields);
+    for (const key of keysOf(entries, 'file')) references.addFile(key);
+    references.link(entries, keysOf(entries, 'document'), (_, items) => items.every((key) => this.#isAdded({ key })));
+    this.#hasReadAll &&= listing.coverage === 1 && things.every(({ content }) => content !== undefined);
+    if (this.#hasReadAll) references.markUnused(entries);
+
+    const byKey = new Map(added.map((thing) => [thing.entry.key, thing]));
+    // An edit of a note's text also keeps its item.
+    for (const entry of entries)
+      for (const key of entry.documents ?? []) entry.checksum += byKey.get(key)?.entry.checksum;
+    return byKey;
+  }
+
+  async #read(things: readonly Thing[]): Promise<RoomThing[]> {
+    const unread = ({ kind, key }: Thing, error: unknown): undefined => {
+      noteFailure(this.#run, { kind, name: key }, error);
+      this.#hasReadAll = false;
+    };
+    return (
+      await inBatches(things, (thing) => readThing(this.#run, thing).catch((error) => unread(thing, error)))
+    ).flatMap((thing) => thing ?? []);
+  }
+}
+
+const keysOf = (things: readonly Thing[], wanted: Thing['kind']): string[] =>
+  things.flatMap(({ kind, key }) => (kind === wanted ? key : []));
+
+/** A document goes with the last of its items. It stays with an item that could not be removed, even if it was chosen too. */
+function documentsToRemove(
+  chosen: readonly AddedEntry[],
+  things: ReadonlyMap<string, RoomThing>,
+  removed: ReadonlyMap<string, unknown>,
+): AddedEntry[] {
+  const ofStaying = (entries: readonly AddedEntry[]) =>
+    new Set(entries.flatMap(({ key, documents = [] }) => (things.has(key) && !removed.has(key) ? documents : [])));
+  const all = Array.from(things.values(), ({ entry }) => entry);
+  const [used, refused] = [ofStaying(all), ofStaying(chosen)];
+  const freed = new Set(all.flatMap(({ documents = [] }) => documents).filter((key) => !used.has(key)));
+  return [
+    ...all.filter(({ key }) => freed.has(key)),
+    ...chosen.filter(({ kind, key }) => kind === 'document' && !freed.has(key) && !refused.has(key)),
+  ];
+}
+
+async function inBatches<T, R>(all: readonly T[], work: (each: T) => Promise<R>): Promise<R[]> {
+  const results: R[] = [];
+  for (let at = 0; at < all.length; at += itemsAtOnce)
+    results.push(...(await Promise.all(all.slice(at, at + itemsAtOnce).map(work))));
+  return results;
+}
