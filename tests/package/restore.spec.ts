@@ -106,7 +106,7 @@ test('[BACK-6] [BACK-8] [BACK-9] [BLOB-16] one phone wipes a board and frees its
     await expect(ada.dialog.getByRole('row')).toHaveText(['Missing', 'Items1', 'Files1', 'Texts1'], slow);
     expect(await misfitsOf(ada.page)).toEqual([]);
     await expect(ada.dialog).not.toContainText('another room');
-    await ada.dialog.getByLabel('Select all').uncheck();
+    await expect(ada.dialog.getByRole('checkbox', { checked: true })).toHaveCount(0);
     await ada.dialog.getByLabel(/tea missing · receipt\.jpg/).check();
     await press(ada.page, 'Bring back what is missing');
     await expect(ada.dialog.getByRole('row')).toHaveText(['Restored', 'Items1', 'Files1'], slow);
@@ -114,12 +114,23 @@ test('[BACK-6] [BACK-8] [BACK-9] [BLOB-16] one phone wipes a board and frees its
     await openBackup(ada.page, backup.subarray(0, backup.indexOf('\n')));
     await expect(ada.dialog).toContainText('This backup is incomplete', slow);
     await openBackup(ada.page, Buffer.concat([backup, Buffer.from('{"key":"<b>","error":"away"}')]));
+    await ada.dialog.getByLabel(/note missing/).check(slow);
     await press(ada.page, 'Bring back what is missing');
     await expect(ada.dialog).toContainText(/Only part.*<b>: /s, slow);
     await press(ada.page, 'Close');
     await ben.page.goto(link);
     await showNote(ben.page);
     for (const { page } of [ben, ada]) await expectBoard(page, 2);
+  });
+
+  await test.step('a later card goes only if it is picked', async () => {
+    await openBackup(ada.page, backup);
+    await ada.dialog.getByLabel('rum added').check(slow);
+    expect(await misfitsOf(ada.page)).toEqual([]);
+    await press(ada.page, 'Remove 1 for everyone');
+    await expect(ada.dialog).toContainText('Removed: 1 of 1.', slow);
+    await press(ada.page, 'Close');
+    for (const { page } of [ben, ada]) await expectBoard(page, 1);
   });
 
   await test.step('as a new room', async () => {
@@ -194,7 +205,7 @@ test('[DAY-6] one phone wipes a sealed board, another one gets yesterday back, a
   });
 
   const cleo = await visit(link);
-  await test.step('four taps', async () => {
+  await test.step('five taps', async () => {
     const dialog = cleo.getByRole('dialog');
     await choose(cleo, 'Go back to an earlier day');
     await expect(dialog).toContainText('Choose one', slow);
@@ -204,6 +215,7 @@ test('[DAY-6] one phone wipes a sealed board, another one gets yesterday back, a
       .first()
       .click();
     await expect(dialog.getByRole('row')).toHaveText(['Missing', 'Items50', 'Files2', 'Texts1'], slow);
+    await dialog.getByLabel('Select all').check();
     await press(cleo, 'Bring back what is missing');
     await expect(dialog).toContainText('The backup was restored.', slow);
     await press(cleo, 'Close');

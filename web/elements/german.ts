@@ -177,7 +177,7 @@ export const german: Record<TextName, string> = {
   restoreMissing: 'Fehlen',
   restoreChanged: 'Geändert',
   restorePresent: 'Noch da',
-  restoreNote: 'Was du zurückholst, kommt für alle zurück. Alles andere bleibt, wie es ist.',
+  restoreNote: 'Wähle aus, was für alle zurückkommen soll. Alles andere bleibt, wie es ist.',
   restoreReplaces:
     'Nimmst du die Änderungen zurück, wird jeder ausgewählte Eintrag oder Text durch den Stand der Sicherung ersetzt. Um den jetzigen Stand zu behalten, speichere vorher eine Sicherung. Gibt es Änderungen nur auf diesem Gerät, wird sie automatisch heruntergeladen.',
   restoreEverything: 'Alles auswählen',
@@ -186,6 +186,19 @@ export const german: Record<TextName, string> = {
   restoreMore: 'Und {count} weitere. Du findest sie über die Suche.',
   restoreIsMissing: 'fehlt',
   restoreIsChanged: 'geändert',
+  restoreIsAdded: 'hinzugekommen',
+  restoreIsUnused: 'ungenutzt',
+  restoreUnused: 'Die {count} ungenutzten Dateien auswählen',
+  restoreAdded: 'Folgendes ist seitdem hinzugekommen. Es bleibt, wenn du es nicht zum Entfernen markierst.',
+  restoreNotInFile:
+    'Folgendes steht im Raum, aber nicht in dieser Datei. Es bleibt, wenn du es nicht zum Entfernen markierst.',
+  restoreMarkAll: 'Alles zum Entfernen markieren',
+  restoreRemoves:
+    'Was du entfernst, wird für alle gelöscht. Um eine Kopie zu behalten, speichere vorher eine Sicherung.',
+  restoreRemove: '{count} für alle entfernen',
+  restoreAndRemove: 'Auswahl zurückholen und {count} entfernen',
+  restoreRemoved: 'Entfernt: {count} von {total}.',
+  restoreSkipped: 'Bleibt unverändert ({count}):',
   restoreOtherRoom: 'Diese Sicherung stammt aus einem anderen Raum.',
   restoreUnknownRoom: 'Diese Sicherung stammt vielleicht aus einem anderen Raum.',
   restoreRoomName: 'Sie wurde in „{name}“ gespeichert.',

@@ -3,37 +3,72 @@ import { device, pass } from '../../src/files/files.fixture.ts';
 import { exportRoom, openCollection } from '../../src/index.ts';
 import { within } from '../../src/store/store.fixture.ts';
 import { MemoryHub } from '../../src/testing/index.ts';
+import { restorePicker } from './restore-picker.ts';
 import { showPreview } from './restore-views.ts';
 import type { Menu, Press, View } from './view.ts';
 
-test('[BACK-12] the menu downloads unsynced edits before a restore replaces them', async ({ onTestFinished }) => {
-  const { store } = await device(new MemoryHub());
-  const cards = await within(openCollection<{ title: string }>(store, 'card/'));
-  await within(cards.set('1', { title: 'tea' }));
-  const lines: string[] = [];
-  const gather = async () => {
-    for await (const line of exportRoom(store)) lines.push(line);
-  };
-  await within(gather());
-  await within(cards.set('1', { title: 'rum' }));
+/** The handlers of the checkboxes in a short list, which has no other. */
+function togglesIn(part: unknown): (() => void)[] {
+  if (typeof part === 'function') return [() => part()];
+  const parts: unknown = Array.isArray(part) ? part : Object(part).values;
+  return Array.isArray(parts) ? parts.flatMap(togglesIn) : [];
+}
 
-  const title = () => cards.snapshot().items.get('1')?.title;
-  const click = vi.fn(title);
-  vi.stubGlobal('document', { createElement: () => ({ click }) });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  const buttons = new Map<string, Press>();
-  const menu = {
-    name: 'shop',
-    words: { say: String, number: String },
-    button: (label: string, press: Press) => buttons.set(label, press),
-    show: (view: View): unknown => view.content(menu),
-    progress: vi.fn(),
-    tell: vi.fn(),
-  } as unknown as Menu;
-  const { signal } = new AbortController();
-  await within(showPreview(menu, store, { title: 'openBackup', name: 'backup', open: () => lines }, signal));
-  await within(Promise.resolve(buttons.get('restoreChanges')?.(signal)));
-  await pass(1000);
-  expect(click).toHaveReturnedWith('rum');
-  expect(title()).toBe('tea');
+test.for([
+  { verb: 'replaces', id: '1', button: 'restoreChanges', after: 'tea' },
+  { verb: 'removes', id: '2', button: 'restoreRemove', after: undefined },
+])(
+  '[BACK-12] the menu downloads unsynced edits before a restore $verb them',
+  async ({ id, button, after }, { onTestFinished }) => {
+    const { store } = await device(new MemoryHub());
+    const cards = await within(openCollection<{ title: string }>(store, 'card/'));
+    await within(cards.set('1', { title: 'tea' }));
+    const lines: string[] = [];
+    const gather = async () => {
+      for await (const line of exportRoom(store)) lines.push(line);
+    };
+    await within(gather());
+    await within(cards.set(id, { title: 'rum' }));
+
+    const title = () => cards.snapshot().items.get(id)?.title;
+    const click = vi.fn(title);
+    vi.stubGlobal('document', { createElement: () => ({ click }) });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const buttons = new Map<string, Press>();
+    const show = vi.fn<(view: View) => void>();
+    const render = (): unknown => show.mock.lastCall?.[0].content(menu);
+    const menu = {
+      name: 'shop',
+      words: { say: String, number: String },
+      button: (label: string, press: Press) => buttons.set(label, press),
+      show,
+      refresh: render,
+      progress: vi.fn(),
+      tell: vi.fn(),
+    } as unknown as Menu;
+    const { signal } = new AbortController();
+    await within(showPreview(menu, store, { title: 'openBackup', name: 'backup', open: () => lines }, signal));
+    const [toggle] = togglesIn(render());
+    expect(buttons.get(button)).toBeUndefined();
+    toggle?.();
+    await within(Promise.resolve(buttons.get(button)?.(signal)));
+    await pass(1000);
+    expect(click).toHaveReturnedWith('rum');
+    expect(title()).toBe(after);
+  },
+);
+
+test('[BACK-23] nothing is preselected, and "Select all" leaves out unused files', () => {
+  const missing = { name: '', state: 'missing' as const, files: [] };
+  const picker = restorePicker([
+    { ...missing, kind: 'item', key: 'note', documents: ['text'] },
+    { ...missing, kind: 'file', key: 'used' },
+    { ...missing, kind: 'file', key: 'unused', isUnused: true },
+    { ...missing, kind: 'document', key: 'text' },
+  ]);
+  expect(picker.chosen).toEqual([]);
+  const menu = { words: { say: String, number: String }, refresh: vi.fn() } as unknown as Menu;
+  const [selectAll, ...rows] = togglesIn(picker.render(menu));
+  selectAll?.();
+  expect([picker.chosen.map(({ key }) => key), picker.hasAll, rows.length]).toEqual([['note', 'used'], true, 3]);
 });

@@ -17,7 +17,7 @@ import {
 } from '../../src/index.ts';
 import { chooseFile } from './choose-file.ts';
 import type { TextName } from './english.ts';
-import { Picker } from './restore-picker.ts';
+import { removalPicker, restorePicker } from './restore-picker.ts';
 import { saveBackup } from './save-backup.ts';
 import type { Menu, View } from './view.ts';
 import type { Words } from './words.ts';
@@ -65,12 +65,9 @@ export async function showPreview(
 ): Promise<void> {
   menu.show(note(backup, 'restoreReading'));
   try {
-    const report = await restoreRoom(store, backup.open(menu.progress), { dryRun: true, signal });
-    menu.show(
-      report.keys + report.problems.length > 0
-        ? preview(store, backup, report, new Picker(report.entries))
-        : note(backup, 'backupEmpty'),
-    );
+    const report = await restoreRoom(store, backup.open(menu.progress), { dryRun: true, listAdded: true, signal });
+    const isEmpty = report.keys + report.problems.length === 0 && !report.added?.length;
+    menu.show(isEmpty ? note(backup, 'backupEmpty') : preview(store, backup, report));
   } catch (error) {
     if (Object(error).name !== 'OtherFileError') throw error;
     menu.show(note(backup, 'noBackup'));
@@ -80,7 +77,13 @@ export async function showPreview(
 const sumOf = (report: RestoreReport, found: keyof RestoreCounts): number =>
   allKinds.reduce((sum, kind) => sum + report[kind][found], 0);
 
-const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport, picker: Picker): View => ({
+const preview = (
+  store: Store<unknown>,
+  backup: Backup,
+  report: RestoreReport,
+  picker = restorePicker(report.entries),
+  removals = removalPicker(report.added ?? []),
+): View => ({
   title: backup.title,
   content(menu) {
     const { button, words, options } = menu;
@@ -92,20 +95,25 @@ const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport, p
       const onProgress = (keys: number): void => menu.progress(keys / Math.max(1, report.keys));
       return restoreRoom(target, backup.open(), { ...choice, onProgress });
     };
-    const only = picker.chosen;
+    const [only, remove] = [picker.chosen, removals.chosen];
+    const isRemoving = remove.length > 0;
     const here = (keepChanges: boolean) => async (signal: AbortSignal) => {
       // This device may have the only copy of the edits that the restore replaces ([BACK-12]).
       const { saved, saving } = openSync(store).snapshot();
       if (!keepChanges && (saving || saved === 'device' || saved === 'checking')) await saveBackup(menu, store, signal);
-      const done = await restore(store, { keepChanges, only });
+      const done = await restore(store, { keepChanges, only, ...(isRemoving && !keepChanges && { remove }) });
       // A user who has chosen everything also expects the things that the preview could not offer.
       const all = [...(picker.hasAll ? report.problems : []), ...done.problems];
       const problems = [...new Map(all.map((problem) => [problem.kind + problem.name, problem])).values()];
-      menu.show(result(backup, { ...done, problems }, { keepChanges, isChoice: !picker.hasAll }));
+      menu.show(result(backup, { ...done, problems }, { keepChanges, only, remove, isChoice: !picker.hasAll }));
     };
     const [isMissing, isChanged] = ['missing', 'changed'].map((wanted) => only.some(({ state }) => state === wanted));
     const hasAll = report.entries.length + report.problems.length === 0;
     const mayWrite = !options?.readOnly;
+    const undoLabel = isRemoving
+      ? say(only.length > 0 ? 'restoreAndRemove' : 'restoreRemove', { count: words.number(remove.length) })
+      : say(isMissing && isChanged ? 'restoreAll' : 'restoreChanges');
+    const mayUndo = isChanged || isRemoving;
     return [
       backup.title === 'openBackup' && report.entries.length > 0 && origin(report, menu),
       html`<p>${say('restoreCompared', { name: backup.name })}</p>`,
@@ -116,9 +124,17 @@ const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport, p
       mayWrite &&
         sumOf(report, 'missing') > 0 &&
         button(say('restoreDeleted'), isMissing ? here(true) : undefined, report.room.isOther ? 'danger' : 'primary'),
+      mayWrite &&
+        !removals.isEmpty && [
+          html`<p>${say(backup.title === 'openBackup' ? 'restoreNotInFile' : 'restoreAdded')}</p>`,
+          removals.render(menu),
+        ],
+      isRemoving && html`<p>${say('restoreRemoves')}</p>`,
       mayWrite && isChanged && html`<p>${say('restoreReplaces')}</p>`,
-      mayWrite && isChanged && button(say('backup'), (signal) => saveBackup(menu, store, signal)),
-      mayWrite && isChanged && button(say(isMissing ? 'restoreAll' : 'restoreChanges'), here(false), 'danger'),
+      mayWrite && mayUndo && button(say('backup'), (signal) => saveBackup(menu, store, signal)),
+      mayWrite &&
+        (isRemoving || sumOf(report, 'changed') > 0) &&
+        button(undoLabel, mayUndo ? here(false) : undefined, 'danger'),
       options && button(say('restoreAsNew'), () => fillNewRoom(menu, backup, restore)),
     ].map((part) => part || nothing);
   },
@@ -153,21 +169,35 @@ async function fillNewRoom(
   else menu.show(result(backup, report, { enter }));
 }
 
-interface Ending {
-  readonly keepChanges?: boolean;
+interface Ending extends Pick<RestoreOptions, 'keepChanges' | 'only' | 'remove'> {
   /** Whether the user has left out a part of the backup. */
   readonly isChoice?: boolean;
   readonly enter?: () => unknown;
 }
 
-const result = ({ title }: Backup, report: RestoreReport, { keepChanges, isChoice, enter }: Ending): View => ({
+const result = ({ title }: Backup, report: RestoreReport, { keepChanges, enter, ...choice }: Ending): View => ({
   title,
   content: ({ words, button }) =>
-    html`<p>${words.say(report.problems.length > 0 ? 'restoredPartly' : isChoice ? 'restoredChoice' : 'restored')}</p>
+    html`${summary(report, choice, words)}
       ${table(report, words, { missing: 'restoreReturned', changed: keepChanges ? 'restoreKept' : 'restoreReverted' })}
       ${warnings(report, words)}
       ${enter ? button(words.say('join'), enter, 'primary') : nothing}`,
 });
+
+function summary(
+  { problems, removed }: RestoreReport,
+  { only, remove = [], isChoice }: Ending,
+  { say, number }: Words,
+) {
+  const restored = say(problems.length > 0 ? 'restoredPartly' : isChoice ? 'restoredChoice' : 'restored');
+  // A note and its text are one row, and count once.
+  const gone = new Set(removed?.map(({ key }) => key));
+  const count = number(remove.filter(({ key }) => gone.has(key)).length);
+  return [
+    only?.length === 0 ? nothing : html`<p>${restored}</p>`,
+    removed ? html`<p>${say('restoreRemoved', { count, total: number(remove.length) })}</p>` : nothing,
+  ];
+}
 
 /** Leaves out rows and columns that have only zeros. */
 function table(report: RestoreReport, words: Words, titles: Partial<Record<keyof RestoreCounts, TextName>>) {
@@ -183,11 +213,11 @@ function table(report: RestoreReport, words: Words, titles: Partial<Record<keyof
   </table>`;
 }
 
-function warnings({ problems, wasCurrent, isIncomplete }: RestoreReport, { say, number }: Words) {
+function warnings({ problems, removed, wasCurrent, isIncomplete }: RestoreReport, { say, number }: Words) {
   const entry = ({ kind, name, reason, message }: RestoreProblem) =>
     html`<li><bdi>${kind === 'line' ? say('restoreLine', { name }) : name}</bdi>: ${say(reasons[reason], { message })}</li>`;
   const list = html`<div class="warning">
-    <p>${say('restoreProblems', { count: number(problems.length) })}</p>
+    <p>${say(removed ? 'restoreSkipped' : 'restoreProblems', { count: number(problems.length) })}</p>
     <ul tabindex="0">${problems.slice(0, problemsShown).map(entry)}${problems.length > problemsShown ? html`<li>…</li>` : nothing}</ul>
   </div>`;
   return [
