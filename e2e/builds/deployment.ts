@@ -14,8 +14,11 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 export const ofProtocol9 = 'tabring-336c95d3';
 export const ofProtocol11 = 'tabring-1.2.0';
 export const ofProtocol12 = 'tabring-1.3.0';
+export const lastRelease = 'tabring-1.4.0';
 
-export type ServerBuild = typeof ofProtocol9 | typeof ofProtocol11 | typeof ofProtocol12 | 'this';
+const withCommand = [ofProtocol9, ofProtocol11, ofProtocol12, lastRelease] as const;
+
+export type ServerBuild = (typeof withCommand)[number] | 'this';
 export type PageBuild = ServerBuild | 'tabring-1.0.0';
 
 export interface Deployment extends AsyncDisposable {
@@ -44,13 +47,13 @@ export async function prepareDeployment(node: string): Promise<Deployment> {
     [ofProtocol9]: await recorded(ofProtocol9),
     [ofProtocol11]: await recorded(ofProtocol11),
     [ofProtocol12]: await recorded(ofProtocol12),
+    [lastRelease]: await recorded(lastRelease),
     this: await bundleLibrary(root, [withFilesAndYjs]),
   } satisfies Record<PageBuild, string>);
   await writeFile(join(site, 'index.html'), '<!doctype html><title>Builds</title>');
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
   const commandOf = (build: string): string => join(folder, build === 'this' ? 'cli/main.js' : `${build}.js`);
-  for (const build of [ofProtocol9, ofProtocol11, ofProtocol12])
-    await writeFile(commandOf(build), await recorded(`${build}.cli`));
+  for (const build of withCommand) await writeFile(commandOf(build), await recorded(`${build}.cli`));
   buildCli(join(folder, 'cli'));
   return {
     site,

@@ -20,6 +20,11 @@ export const clockAt = (time: number): string => `Date.now = () => new Date().ge
 
 const environment = { TABRING_KEEPER_DAYS: '14' };
 
+/** The environment in which Node.js runs a result of `clockAt` first. */
+export const withClock = (clock: string) => ({
+  NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(clock)}`,
+});
+
 export async function nodeHost(deployment: Deployment, build: ServerBuild = 'this'): Promise<KeeperHost> {
   const rooms = await deployment.newFolder();
   let server: Served | undefined;
@@ -29,7 +34,7 @@ export async function nodeHost(deployment: Deployment, build: ServerBuild = 'thi
       server = await deployment.serve(build, {
         rooms,
         ...(server && { after: server }),
-        environment: { ...environment, NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(clock)}` },
+        environment: { ...environment, ...withClock(clock) },
       });
       return server;
     },

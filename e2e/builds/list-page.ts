@@ -7,7 +7,7 @@ declare global {
   var todoList: Collection<Item>;
 }
 
-export type ListOptions = Pick<StoreOptions<unknown>, 'room' | 'secret' | 'join'>;
+export type ListOptions = Pick<StoreOptions<unknown>, 'room' | 'secret' | 'join' | 'keep'>;
 
 /** Loads the page, and opens the collection. Resolves with the number of items that it has at that moment. */
 export async function openList(page: Page, address: string, options: ListOptions): Promise<number> {

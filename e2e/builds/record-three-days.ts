@@ -1,18 +1,19 @@
 /**
- * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 1.3.0:
+ * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 1.4.0:
  *
- *   npx tsx e2e/builds/record-three-days.ts <checkout of 1.3.0, with lib/ built>
+ *   npx tsx e2e/builds/record-three-days.ts <checkout of 1.4.0, with lib/ built>
  */
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { withSqlite } from '../../src/node/sqlite.ts';
 import { lightLaunchOptions } from '../support/launch.ts';
 import { readDatabases } from './databases.ts';
-import { ofProtocol12, prepareDeployment } from './deployment.ts';
+import { lastRelease, prepareDeployment } from './deployment.ts';
 import { expect, inStep, leave, newDevice } from './devices.ts';
-import { filesIn } from './family.ts';
+import { filesIn, restoreFolder } from './family.ts';
 import { edit, exportedBy, invitationIn, openHousehold, shownIn, write } from './household-page.ts';
 import { clockAt, type HostName, hostNames, nodeHost, workerdHost } from './keeper-hosts.ts';
 import { itemsOf, openList, setAll } from './list-page.ts';
@@ -20,8 +21,8 @@ import { addressOf } from './served.ts';
 import { type Backup, fileOf, names, type PackedList, packedList, type ThreeDays } from './three-days.ts';
 
 const [, , checkout] = process.argv;
-if (checkout === undefined) throw new Error('Name a checkout of 1.3.0.');
-const worker = resolve(checkout, 'lib/signaling-server/cloudflare/keeper/index.js');
+if (checkout === undefined) throw new Error('Name a checkout of 1.4.0.');
+const worker = resolve(checkout, 'lib/src/keeper/cloudflare/index.js');
 const node = findNewerNode();
 if (node === undefined) throw new Error(withoutNewerNode);
 await using deployment = await prepareDeployment(node);
@@ -29,8 +30,22 @@ await using browser = await chromium.launch(lightLaunchOptions);
 
 const noonOf = (day: number): number => Date.UTC(2025, 5, day, 12);
 
+/** The table `meta` of each room, as text. */
+async function metaIn(folder: ThreeDays['folder']): Promise<string> {
+  const copy = await deployment.newFolder();
+  await restoreFolder({ folder }, copy);
+  const rows = Object.keys(folder)
+    .filter((path) => path.endsWith('.sqlite'))
+    .flatMap((path) =>
+      withSqlite(resolve(copy, path), { readOnly: true }, (sqlite) =>
+        sqlite.prepare('pragma table_info(meta)').get() ? sqlite.prepare('select * from meta').all() : [],
+      ),
+    );
+  return rows.flatMap((row) => Object.values(Object(row))).join('\n');
+}
+
 async function recordRoom(hostName: HostName): Promise<ThreeDays> {
-  await using host = await (hostName === 'node' ? nodeHost(deployment, ofProtocol12) : workerdHost(deployment, worker));
+  await using host = await (hostName === 'node' ? nodeHost(deployment, lastRelease) : workerdHost(deployment, worker));
   await using laptop = await newDevice(browser);
   await using phone = await newDevice(browser);
 
@@ -38,7 +53,7 @@ async function recordRoom(hostName: HostName): Promise<ThreeDays> {
     console.log(`${hostName}: day ${day}`);
     const clock = clockAt(noonOf(day));
     for (const page of [laptop, phone]) await page.goto('about:blank');
-    const address = addressOf(await host.start(clock), ofProtocol12);
+    const address = addressOf(await host.start(clock), lastRelease);
     let invitation = '';
     for (const page of [laptop, phone]) {
       await page.addInitScript(clock);
@@ -52,7 +67,7 @@ async function recordRoom(hostName: HostName): Promise<ThreeDays> {
     await inStep(laptop, phone);
     const target = await deployment.newFolder();
     if (hostName === 'node')
-      expect(await deployment.run(ofProtocol12, 'backup', target, '--data', host.folder)).toMatch(/exit 0$/);
+      expect(await deployment.run(lastRelease, 'backup', target, '--data', host.folder)).toMatch(/exit 0$/);
     return {
       invitation: await invitationIn(laptop),
       shown: await shownIn(laptop)(),
@@ -107,15 +122,23 @@ async function recordRoom(hostName: HostName): Promise<ThreeDays> {
   });
   await edit(laptop, 'third laptop');
   const last = await backUp();
-  expect(last.exported, 'the restored document has its lineage').toContain('/restored-');
+  expect(await laptop.evaluate(() => household.notes.book.doc.getMap('$tabring.restores').size), 'restore notes').toBe(
+    1,
+  );
   const listed = await laptop.evaluate(() => library.listDays(tabring));
   const days = [first.shown, second].map((shown, index) => {
     const day = listed.findLast(({ at }) => at >= noonOf(index + 2));
     if (day === undefined) throw new Error(`The keeper has no snapshot of day ${index + 1}.`);
     return { day, shown };
   });
-  const ofLaptop = await leave(laptop);
+  for (const letter of ' And peas.') await write(laptop, 'diary/März 🥕', letter);
+  await inStep(laptop, phone);
+  // A sleeping room has a summary. A Durable Object that ends while a user types has inline values.
+  const mark = hostName === 'node' ? '"summary"' : 'inline "yjs/';
+  if (hostName === 'node') await expect.poll(async () => metaIn(await filesIn(host.folder))).toContain(mark);
   const folder = await host.stop();
+  expect(await metaIn(folder)).toContain(mark);
+  const ofLaptop = await leave(laptop);
   await edit(phone, 'offline phone');
   await phone.evaluate(() => Promise.all([household.cards.delete('rum'), tabring.update('theme', () => 'dark')]));
   const ofPhone = await leave(phone);
@@ -135,10 +158,10 @@ async function recordRoom(hostName: HostName): Promise<ThreeDays> {
 }
 
 async function recordList(): Promise<PackedList> {
-  await using server = await deployment.serve(ofProtocol12);
+  await using server = await deployment.serve(lastRelease);
   await using page = await newDevice(browser);
   await page.addInitScript(clockAt(noonOf(1)));
-  await openList(page, addressOf(server, ofProtocol12), { room: packedList.room });
+  await openList(page, addressOf(server, lastRelease), { room: packedList.room });
   await setAll(page, itemsOf(packedList.length));
   await expect.poll(async () => JSON.stringify(await page.evaluate(readDatabases, '')).includes('["pack",')).toBe(true);
   await page.goto(server.url);
@@ -150,5 +173,5 @@ async function recordList(): Promise<PackedList> {
 }
 
 const compress = (recording: object) => brotliCompressSync(JSON.stringify(recording));
-await writeFile(fileOf('list'), compress(await recordList()));
-for (const host of hostNames) await writeFile(fileOf(host), compress(await recordRoom(host)));
+await writeFile(fileOf(lastRelease, 'list'), compress(await recordList()));
+for (const host of hostNames) await writeFile(fileOf(lastRelease, host), compress(await recordRoom(host)));

@@ -1,7 +1,8 @@
-/** The recordings of 1.3.0, which record-three-days.ts makes. README.md describes their content. */
+/** The recordings of 1.3.0 and 1.4.0, which record-three-days.ts makes. README.md describes their content. */
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import type { EarlierDay } from '../../src/index.ts';
+import type { lastRelease, ofProtocol12 } from './deployment.ts';
 import { type Family, type Profile, parseAt } from './family.ts';
 import type { Household } from './household.ts';
 import type { Shown } from './household-page.ts';
@@ -26,10 +27,15 @@ export type PackedList = Pick<Family, 'host'> & Pick<Profile, 'databases' | 'loc
 export const packedList = { room: 'pantry', length: 1000 };
 export const names = { room: 'Küche', user: 'Laptop' };
 
-export const fileOf = (name: HostName | 'list'): URL => new URL(`tabring-1.3.0.${name}.json.br`, import.meta.url);
+type Release = typeof ofProtocol12 | typeof lastRelease;
 
-const textOf = (name: HostName | 'list'): string => brotliDecompressSync(readFileSync(fileOf(name))).toString();
+export const fileOf = (build: Release, name: HostName | 'list'): URL =>
+  new URL(`${build}.${name}.json.br`, import.meta.url);
+
+const textOf = (file: URL): string => brotliDecompressSync(readFileSync(file)).toString();
 
 /** With `url`, the profiles are those of a browser that has used this server. */
-export const recordedDays = (host: HostName, url?: string): ThreeDays => parseAt(textOf(host), url);
-export const recordedPackedList = (url: string): PackedList => parseAt(textOf('list'), url);
+export const recordedDays = (build: Release, host: HostName, url?: string): ThreeDays =>
+  parseAt(textOf(fileOf(build, host)), url);
+export const recordedPackedList = (build: Release, url: string): PackedList =>
+  parseAt(textOf(fileOf(build, 'list')), url);

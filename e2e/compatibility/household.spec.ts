@@ -3,7 +3,14 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type TabRing, test } from '../../src/testing/playwright.ts';
 import type { Served } from '../../tests/servers/keeper.fixture.ts';
-import { type Deployment, ofProtocol9, ofProtocol11, ofProtocol12, prepareDeployment } from '../builds/deployment.ts';
+import {
+  type Deployment,
+  lastRelease,
+  ofProtocol9,
+  ofProtocol11,
+  ofProtocol12,
+  prepareDeployment,
+} from '../builds/deployment.ts';
 import { restored } from '../builds/devices.ts';
 import { restoreFolder } from '../builds/family.ts';
 import { recordedHousehold, recordedReplacedRoom, replacements } from '../builds/household.ts';
@@ -153,9 +160,9 @@ for (const build of [ofProtocol9, ofProtocol11])
     await expect.poll(shownIn(page)).toEqual(laptop.shown);
   });
 
-for (const earlier of [ofProtocol9, ofProtocol11, ofProtocol12] as const)
+for (const earlier of [ofProtocol9, ofProtocol11, ofProtocol12, lastRelease] as const)
   test(`[NET-5] tabs of ${earlier} and of this build share a kept room, before and after the server’s upgrade`, {
-    tag: earlier === ofProtocol12 ? '@ci' : '@all',
+    tag: earlier === ofProtocol12 || earlier === lastRelease ? '@ci' : '@all',
   }, async ({ ring }) => {
     const rooms = await deployment.newFolder();
     await using server = await deployment.serve(earlier, { rooms });

@@ -107,13 +107,14 @@ test('a list of 336c95d3 runs unchanged', async ({ page }) => {
   await expect(page.getByRole('status')).toHaveText('Saved on this device');
 });
 
-test('a board of 1.2.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {
-  await using server = await serveFolder(await buildEarlier('board', '1.2.0'));
-  await page.goto(server.url);
-  await add(page, 'tea');
-  await expect(page.getByLabel('Title')).toHaveValue('tea');
-  await expect(badgeOf(page)).toContainText('Saved on this device');
-});
+for (const version of ['1.2.0', '1.4.0'])
+  test(`a board of ${version} runs unchanged`, { tag: '@ci' }, async ({ page }) => {
+    await using server = await serveFolder(await buildEarlier('board', version));
+    await page.goto(server.url);
+    await add(page, 'tea');
+    await expect(page.getByLabel('Title')).toHaveValue('tea');
+    await expect(badgeOf(page)).toContainText('Saved on this device');
+  });
 
 test('[APP-4] [APP-5] [APP-9] the menu invites, saves a backup, and takes a pasted invitation, also in German', {
   tag: '@ci',
