@@ -1,8 +1,9 @@
 /** `tabring export`: all keys of a room, as lines in a file or on standard output. */
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
+import { lacksKeys } from '../src/backup/room-file/export-room.ts';
 import { exportRoom, type RoomExport } from '../src/node/index.ts';
-import { counted, escaped, progress } from '../src/node/output.ts';
+import { counted, escaped, printable, progress } from '../src/node/output.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { checkWritable, replaceFile } from './replace-file.ts';
 import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';
@@ -12,8 +13,11 @@ export const help = `Usage: tabring export LINK [FILE] [--prefix TEXT]
 Exports the room of the invitation LINK as editable JSON, one key per line, for "tabring import".
 A tab or a kept node must be online in the room.
 
-FILE is replaced only when the export is complete. Without FILE, the command writes to standard output
-and escapes non-ASCII characters, because some shells would corrupt them.
+FILE is replaced only when the export is complete. Otherwise an existing FILE stays, the export goes
+to FILE.incomplete, and the command exits with code 1.
+
+Without FILE, the command writes to standard output and escapes non-ASCII characters,
+because some shells would corrupt them.
 
   --prefix TEXT     export only keys with this prefix
 ${visitHelp}`;
@@ -27,15 +31,26 @@ export async function run(args: readonly string[]): Promise<void> {
   if (file !== undefined) await checkWritable(file);
   await visit(link ?? (await linkOfStandardInput()), values, async (store) => {
     const lines = exportRoom(store, { prefix: values.prefix ?? '' });
+    // A room without any key, not even a deleted one, is new or has lost its data.
+    const isComplete = () => !lacksKeys(lines) && (lines.keys > 0 || Boolean(values.prefix));
+    let written = file;
     try {
       if (file === undefined) await pipeline(withProgress(lines), forShells, process.stdout, { end: false });
-      else await replaceFile(file, withProgress(lines));
+      else written = await replaceFile(file, withProgress(lines), isComplete);
     } catch (error) {
       // The program that reads the lines has ended early, as "head" does.
       if (Object(error).code === 'EPIPE') return;
       throw error;
     }
     report(lines);
+    if (written === file) return;
+    const flaw = lines.keys > 0 ? 'incomplete' : 'empty';
+    console.error(
+      printable(
+        `${file} was not replaced, because this export is ${flaw}. It is in ${written}: rename that file if you want it instead.`,
+      ),
+    );
+    process.exitCode = 1;
   });
 }
 
@@ -64,7 +79,7 @@ function report(lines: RoomExport): void {
       `Note: ${away} of the room could not be asked. Writes that no other node has seen yet are not in the file.`,
     );
   }
-  if (failed > 0 || coverage < 1) process.exitCode = 1;
+  if (lacksKeys(lines)) process.exitCode = 1;
 }
 
 async function* withProgress(lines: RoomExport): AsyncGenerator<string> {

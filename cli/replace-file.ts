@@ -16,17 +16,27 @@ export async function checkWritable(file: string): Promise<void> {
   }
 }
 
-export async function replaceFile(file: string, texts: Iterable<string> | AsyncIterable<string>): Promise<void> {
+/**
+ * If the texts have ended and `isComplete` says no, a file with content stays, and the texts go into another file beside it. Resolves with
+ * the name of the file that has them.
+ */
+export async function replaceFile(
+  file: string,
+  texts: Iterable<string> | AsyncIterable<string>,
+  isComplete = () => true,
+): Promise<string> {
   const found = await stat(file).catch(() => undefined);
   // A pipe or a device, such as /dev/stdout, cannot be replaced.
-  if (found?.isFile() === false) return pipeline(texts, createWriteStream(file));
+  if (found?.isFile() === false) return pipeline(texts, createWriteStream(file)).then(() => file);
   const target = found === undefined ? file : await realpath(file);
   const partial = `${target}.${process.pid}.partial`;
   try {
     // A room's data is private: a new file is for its owner alone.
     await pipeline(texts, createWriteStream(partial, { mode: 0o600, flush: true }));
     if (found !== undefined) await chmod(partial, found.mode);
-    await rename(partial, target);
+    const aside = found?.size && !isComplete() ? `${target}.incomplete` : undefined;
+    await rename(partial, aside ?? target);
+    return aside ?? file;
   } catch (error) {
     await rm(partial, { force: true });
     throw fileError(error, 'write', file);

@@ -92,6 +92,21 @@ test('[FILE-5] [FILE-6] a backup in a file is counted, tried and restored', asyn
   expect((await pantry.get('note')).values).toEqual(['mistake']);
 }, 120_000);
 
+test('[FILE-10] an incomplete or empty export leaves the last backup as it is', async () => {
+  const read = (name: string) => readFile(join(folder, name), 'utf8');
+  const exportTo = (name: string) => tabring(['export', linkTo('attic'), name]);
+  const refused = { said: expect.stringContaining('attic.jsonl was not replaced'), code: 1 };
+  await writeFile(join(folder, 'attic.jsonl'), 'the last backup');
+  await using attic = await openRoom('attic');
+  expect(await exportTo('attic.jsonl')).toMatchObject(refused);
+
+  const chunks = [{ sha256: 'of a device that is away', context: '' }];
+  await attic.put('tabring.files/about/1', { state: 'whole', name: 'a.jpg', type: '', size: 1, time: 1, chunks });
+  expect(await Promise.all(['attic.jsonl', 'new.jsonl'].map(exportTo))).toMatchObject([refused, { code: 1 }]);
+  expect(await read('attic.jsonl')).toBe('the last backup');
+  for (const name of ['attic.jsonl.incomplete', 'new.jsonl']) expect(await read(name)).toMatch(/"incomplete":true}\n$/);
+}, 120_000);
+
 test('[FILE-6] an import succeeds if one node of two is there, and a file of another kind takes one line', async () => {
   await using kept = await openRoom('night');
   await (await openNode(linkTo('night'), { join: 'now' })).close();

@@ -49,7 +49,7 @@ export async function createProject(
   } else {
     const merged = mergeManifests(own, manifest, await hasCode(folder));
     files.delete('package.json');
-    finish = () => replaceFile(manifestFile, [textOf(merged)]);
+    finish = async () => void (await replaceFile(manifestFile, [textOf(merged)]));
     notes.push('package.json now has the scripts and dependencies of the template, and "type": "module".');
   }
   await createFiles(folder, files, finish).catch((error: unknown) => {

@@ -70,6 +70,8 @@ test('[FILE-5] the page shows what a backup would restore, and restores the keys
   await choose('Read a file', backup);
   await expect(end).toContainText('Changed 0 keys. Newer in the room: 3 keys.');
 
+  await choose('Restore a file', backup.subarray(0, backup.indexOf('\n')));
+  await expect(effects).toContainText('This file has only a part of its room.');
   await choose('Restore a file', backup);
   await expect(effects).toContainText('Would overwrite: list/overwritten and note.');
   await page.getByLabel('Only keys that begin with').fill('list/');

@@ -1,9 +1,9 @@
 /** The records of all files, as this node holds them. */
 import { allRecords } from '../core/file-keys.ts';
 import type { PrefixChanges, Store } from '../index.ts';
+import { recordIn } from '../store/extensions/file-record.ts';
 import type { ListedFile } from './api.ts';
 import { isId } from './keys.ts';
-import { recordIn } from './record.ts';
 import type { Transfer } from './transfer.ts';
 
 /** `hasSiblings`: the record has several values, such as a manifest beside its deletion. */

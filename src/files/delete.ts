@@ -4,9 +4,9 @@
  */
 
 import { chunkKey } from '../core/file-keys.ts';
+import { encodeRecord, type Manifest, recordIn } from '../store/extensions/file-record.ts';
 import { isError } from './errors.ts';
 import { chunksOf, recordKey } from './keys.ts';
-import { encodeRecord, type Manifest, recordIn } from './record.ts';
 import { inOrder, read, type Transfer } from './transfer.ts';
 
 export async function deleteFile(transfer: Transfer, id: string): Promise<void> {

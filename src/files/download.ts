@@ -5,11 +5,11 @@
 
 import { chunkKey } from '../core/file-keys.ts';
 import { openSync, type Store } from '../index.ts';
+import { type Chunk, type Manifest, recordIn } from '../store/extensions/file-record.ts';
 import type { FileReference } from './api.ts';
 import { type FileError, problemOf } from './errors.ts';
 import { recordKey, uploaderOf } from './keys.ts';
 import { chunksAtOnce } from './limits.ts';
-import { type Chunk, type Manifest, recordIn } from './record.ts';
 import { sha256Of } from './sha256.ts';
 import { type Copy, inOrder, read, type Transfer, until, withTransfer } from './transfer.ts';
 

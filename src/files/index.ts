@@ -4,6 +4,8 @@
  * @module
  */
 // biome-ignore-start lint/performance/noBarrelFile: this is an entry of the package.
+
+export { maxFileBytes } from '../store/extensions/file-record.ts';
 export type {
   FileCopy,
   FileProgress,
@@ -17,7 +19,6 @@ export type {
   Transfers,
 } from './api.ts';
 export { FileError } from './errors.ts';
-export { maxFileBytes } from './limits.ts';
 export { locateFile } from './locate.ts';
 export { openFiles, openTransfers } from './open-files.ts';
 export { findUnusedFiles, freeUnusedFiles } from './unused.ts';

@@ -1,6 +1,3 @@
-/** The largest file, in bytes: 128 MiB. */
-export const maxFileBytes = 134_217_728;
-
 /** Characters of a file's name, and of its type. */
 export const maxTextLength = 1024;
 

@@ -1,8 +1,8 @@
 import { openSync, type Store } from '../index.ts';
+import { maxFileBytes } from '../store/extensions/file-record.ts';
 import type { FileCopy, FileReference, TransferOptions } from './api.ts';
 import { linksMade } from './download.ts';
 import { bytesOfChunks, checked, chunksOf, recordKey } from './keys.ts';
-import { maxFileBytes } from './limits.ts';
 import { withTransfer } from './transfer.ts';
 
 /** Asks the nodes within reach how much they have of a file, and lists those that have some. It fetches no chunk ([BLOB-12]). */

@@ -6,12 +6,12 @@
 
 import { chunkKey } from '../core/file-keys.ts';
 import { openSync, type Receipt } from '../index.ts';
+import { type Chunk, encodeRecord, maxFileBytes } from '../store/extensions/file-record.ts';
 import type { FileReference } from './api.ts';
 import { FileError, isError, problemOf } from './errors.ts';
 import { isDiskFull } from './hold.ts';
 import { bytesOfChunks, recordKey } from './keys.ts';
-import { chunkBytes, maxFileBytes, maxTextLength } from './limits.ts';
-import { type Chunk, encodeRecord } from './record.ts';
+import { chunkBytes, maxTextLength } from './limits.ts';
 import { sha256Of } from './sha256.ts';
 import { inOrder, pause, type Transfer, until } from './transfer.ts';
 

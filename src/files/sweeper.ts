@@ -8,10 +8,10 @@
 import { fileOf, isChunk } from '../core/file-keys.ts';
 import { wakingRetryDelay } from '../core/retry-policy.ts';
 import { releasePrefix, type Store } from '../index.ts';
+import { recordIn } from '../store/extensions/file-record.ts';
 import type { Entry } from './catalog.ts';
 import { deleteFile, freeChunks } from './delete.ts';
 import { chunksOf, recordKey, uploaderOf } from './keys.ts';
-import { recordIn } from './record.ts';
 import { attached, read, type Transfer, withTransfer } from './transfer.ts';
 
 /** In ms. A sweep waits from this long to twice as long, so that the deleting tab, or one other tab, does the work. */

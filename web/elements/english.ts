@@ -192,7 +192,7 @@ export const english = {
   restoreUnknownRoom: 'This backup may be from another room.',
   restoreRoomName: 'It was saved in “{name}”.',
   restoreSeenByAll: 'All members of this room will see what you restore.',
-  restoreIncomplete: 'This backup is incomplete: the end of the file is missing. Copy or save it again if you can.',
+  restoreIncomplete: 'This backup is incomplete: it has only a part of its room. Copy or save it again if you can.',
   restoredChoice: 'Your selection was restored.',
   restoreNothing: 'Everything in this backup is already in the room.',
   restoreStale: 'This device may be out of date. If something is missing later, open the backup again.',

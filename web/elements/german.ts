@@ -204,7 +204,7 @@ export const german: Record<TextName, string> = {
   restoreRoomName: 'Sie wurde in „{name}“ gespeichert.',
   restoreSeenByAll: 'Alle Mitglieder dieses Raums sehen, was du zurückholst.',
   restoreIncomplete:
-    'Diese Sicherung ist unvollständig: Das Ende der Datei fehlt. Kopiere oder speichere sie noch einmal, wenn du kannst.',
+    'Diese Sicherung ist unvollständig: Sie enthält nur einen Teil des Raums. Kopiere oder speichere sie noch einmal, wenn du kannst.',
   restoredChoice: 'Deine Auswahl ist wiederhergestellt.',
   restoreNothing: 'Der Raum hat alles, was in dieser Sicherung steht.',
   restoreStale:

@@ -969,6 +969,7 @@
 'sdc7f061441cba915': `Für die Klasse. „Link kopieren“ und die Adresszeile geben diesen weiter.`,
 'sdcea4d2bfa11ceeb': `Ring`,
 'sdd33fe790c41dde5': `vier`,
+'sdd5dd3d86ac237a5': `Diese Datei enthält nur einen Teil ihres Raums.`,
 'sdd929959dc455597': str`Lektion ${0}`,
 'sdf387c9af6145dca': `Änderungen`,
 'sdf38b55a5411fb66': `Prüfe, ob er läuft, und lade die Seite neu. Dein Warenkorb bleibt erhalten.`,

@@ -969,6 +969,7 @@
 'sdc7f061441cba915': `For pupils. “Copy link” and the address bar use this one.`,
 'sdcea4d2bfa11ceeb': `Ring`,
 'sdd33fe790c41dde5': `four`,
+'sdd5dd3d86ac237a5': `This file has only a part of its room.`,
 'sdd929959dc455597': str`Lesson ${0}`,
 'sdf387c9af6145dca': `changes`,
 'sdf38b55a5411fb66': `Check that it is running, then reload this page. Your cart is kept.`,

@@ -15,6 +15,7 @@ export interface Reading {
   /** The first refusal by the store. For a damaged line, its number is enough. */
   refusal: unknown;
   otherFile: OtherFileError | undefined;
+  isIncomplete: boolean;
 }
 
 /** `onProgress`: the share of the file that was read, and the keys so far. */
@@ -36,6 +37,10 @@ export async function readFile(
     failedLines: [],
     refusal: undefined,
     otherFile: undefined,
+    isIncomplete: false,
+  };
+  const onIncomplete = (): void => {
+    reading.isIncomplete = true;
   };
   let bytes = 0;
   let keys = 0;
@@ -45,7 +50,7 @@ export async function readFile(
       control.enqueue(chunk);
     },
   });
-  for await (const outcome of importRoom(store, file.stream().pipeThrough(counter), options)) {
+  for await (const outcome of importRoom(store, file.stream().pipeThrough(counter), { ...options, onIncomplete })) {
     if (outcome.status === 'fulfilled') {
       keys += 1;
       reading.keys[outcome.effect].push(outcome.key ?? '');
@@ -93,11 +98,12 @@ function named(keys: readonly string[]): string {
   return listed(names, namedMax);
 }
 
-function restInWords({ keys: { same }, failedLines, refusal }: Reading): string[] {
+function restInWords({ keys: { same }, failedLines, refusal, isIncomplete }: Reading): string[] {
   const lines = failedLines.toSorted((a, b) => a - b).map(String);
   const sentences: string[] = [];
   if (same.length > 0) sentences.push(msg(str`Already matching the file: ${count(same.length, 'key')}.`));
   if (lines.length > 0) sentences.push(msg(str`Lines that could not be used: ${listed(lines, namedMax)}.`));
+  if (isIncomplete) sentences.push(msg('This file has only a part of its room.'));
   if (refusal !== undefined) sentences.push(explained(refusal));
   return sentences;
 }

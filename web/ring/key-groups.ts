@@ -3,8 +3,8 @@ import { msg, str } from '@lit/localize';
 import type { FileReference } from '../../src/files/api.ts';
 import { recordKey } from '../../src/files/keys.ts';
 import { locateFile } from '../../src/files/locate.ts';
-import { recordIn } from '../../src/files/record.ts';
 import type { NodeId, Store } from '../../src/index.ts';
+import { recordIn } from '../../src/store/extensions/file-record.ts';
 import { bytes } from '../words.ts';
 import { holdingOf } from './held-versions.ts';
 

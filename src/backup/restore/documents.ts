@@ -8,6 +8,7 @@ import {
   documentTools,
 } from '../../store/extensions/document-tools.ts';
 import { isAmong } from '../room-file/changes.ts';
+import { hasUpdates } from '../room-file/document-parts.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
 import { shortened } from './labels.ts';
 import { type Comparison, Unrestorable } from './run.ts';
@@ -15,8 +16,6 @@ import { type Comparison, Unrestorable } from './run.ts';
 const damaged = () => new Unrestorable('damaged', 'the backup lacks a part of this document: open another backup');
 const needsYjs =
   "a document that was edited since comes back only with Yjs: import 'tabring/yjs', or for the command, run `npm install yjs`";
-
-export const hasUpdates = (key: string): boolean => !/\/(deleted|restored)-[\d-]+$/.test(key);
 
 export interface DocumentTarget {
   /** The test double of an import has none of these. */
@@ -31,14 +30,18 @@ export class SavedDocuments {
   readonly all = new Documents();
   /** The prefixes of those that have lost a line. The rest of their updates may show a text that never existed. */
   readonly #damaged = new Set<string | undefined>();
+  /** By prefix, the number of parts that the export has counted. */
+  readonly #parts = new Map<string | undefined, number>();
   #lastKey = '';
 
   /** Takes each line of the backup. Returns whether it is a usable line of a document. */
   take(parsed: ParsedLine): boolean {
-    // The keys are in order, so a line without a key may belong to the document before it.
+    // The keys are in order, so a line without a key may belong to the document before it, unless that one's parts are counted.
     this.#lastKey = parsed.key ?? parsed.likelyKey ?? this.#lastKey;
-    if ('problem' in parsed) this.#damaged.add(documentOf(this.#lastKey));
-    if (parsed.isLast) this.#lastKey = '';
+    const prefix = documentOf(this.#lastKey);
+    if ('problem' in parsed) this.#damaged.add(prefix);
+    if (parsed.parts) this.#parts.set(prefix, Math.max(parsed.parts, this.#parts.get(prefix) ?? 0));
+    if (parsed.isLast || parsed.parts) this.#lastKey = '';
     return 'content' in parsed && this.all.take(parsed.content.key, parsed.content.values);
   }
 
@@ -50,7 +53,9 @@ export class SavedDocuments {
   /** Undefined for the remains of a deleted document. Throws an Unrestorable. */
   async compare(prefix: string, target: DocumentTarget): Promise<Comparison | undefined> {
     const saved = this.all.get(prefix);
-    if (saved === undefined || ![...saved.keys()].some(hasUpdates)) return undefined;
+    const parts = [...(saved?.keys() ?? [])].filter(hasUpdates).length;
+    if (parts < (this.#parts.get(prefix) ?? 0)) throw damaged();
+    if (saved === undefined || parts === 0) return undefined;
     if (this.#damaged.has(prefix)) throw damaged();
     const present = await valuesInRoom(prefix, saved, target);
     const [tools, bytes, node] = [documentTools(), target.store.bytes, target.store.view?.().self.id];

@@ -30,6 +30,8 @@ export interface ImportOptions extends RequestOptions {
   restore?: boolean;
   /** Writes nothing. The outcomes say what each line would do, and have no receipt. */
   dryRun?: boolean;
+  /** With `restore`, it is called if the file is known to have only a part of its room. Default: a warning on the console. */
+  onIncomplete?: (() => void) | undefined;
 }
 
 /** The outcome of one line of a file: its effect and receipt, or the reason why it was not imported. Lines count from 1. */
@@ -55,7 +57,7 @@ const againMs = 100;
  * Merges an exported file into a room, and yields the outcome of each line. Newer versions in the room stay, as with `putCopy`, unless
  * `restore` is set. A damaged line does not stop the others. A file of another kind has one outcome, with an OtherFileError. Leaving
  * the loop ends the import. At the end, each file of `tabring/files` that cannot be opened has a further, rejected outcome. With
- * `restore`, so has an incomplete backup, and the outcomes of Yjs documents come last.
+ * `restore`, so has an empty backup, and the outcomes of Yjs documents come last.
  */
 export function importRoom<T>(
   store: Target<T>,
@@ -82,9 +84,10 @@ async function* importLines<T>(
   file: FileSource,
   options: ImportOptions,
 ): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined> {
-  const { prefix = '', restore = false, dryRun = false, ...ofWrites } = options;
+  const { prefix = '', restore = false, dryRun = false, onIncomplete = warnOfIncompleteFile, ...ofWrites } = options;
   if (typeof prefix !== 'string' || typeof restore !== 'boolean' || typeof dryRun !== 'boolean')
     throw new TypeError('importRoom: prefix must be a string, and restore and dryRun must be true or false');
+  if (typeof onIncomplete !== 'function') throw new TypeError('importRoom: onIncomplete must be a function');
   if (store.getCopy === undefined && (restore || dryRun))
     throw new TypeError('importRoom: restore and dryRun need a store with getCopy');
   // If files were joined, a key has several lines. Each of them is judged after the one before.
@@ -100,7 +103,7 @@ async function* importLines<T>(
 
   /** A damaged line without a key stays, since it may be one of those that are asked for. */
   async function* lines(): AsyncGenerator<ParsedLine> {
-    for await (const parsed of restore ? parseBackup(file) : parseFile(file)) {
+    for await (const parsed of restore ? parseBackup(file, onIncomplete) : parseFile(file)) {
       if (restore) warnOfOtherRoom(store, parsed);
       if ((parsed.key?.startsWith(prefix) ?? true) && !(restore && restored.holdsBack(parsed))) yield parsed;
     }
@@ -148,6 +151,12 @@ async function* importLines<T>(
   }
   for await (const file of files.unreadable()) yield { ...file, status: 'rejected' };
   yield* restored.documents();
+}
+
+function warnOfIncompleteFile(): void {
+  console.warn(
+    'Warning: this backup has only a part of its room. Unless you picked its lines, copy or export it again.',
+  );
 }
 
 /** It is no failure: a restore may fill another room on purpose ([BACK-9]). */

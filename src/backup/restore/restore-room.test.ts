@@ -26,7 +26,7 @@ import {
   restoreRoom,
 } from '../../index.ts';
 import { documentTools, provideDocumentTools } from '../../store/extensions/document-tools.ts';
-import { until, within } from '../../store/store.fixture.ts';
+import { ring, until, within } from '../../store/store.fixture.ts';
 import { MemoryHub } from '../../testing/index.ts';
 import { TabringProvider } from '../../yjs/index.ts';
 
@@ -363,6 +363,12 @@ test('[BACK-8] the preview names each thing, and a chosen card brings its photo 
   await expect(restore(ada, backup, { only: ['card/1'] as never })).rejects.toThrow('entries');
 });
 
+function warnings() {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  return warn;
+}
+
 test('[BACK-9] a backup names its room, which stays the same under a new invitation', async () => {
   const open = (secret: string) => device(new MemoryHub(), undefined, { secret });
   const secret = createSealedSecret();
@@ -376,8 +382,7 @@ test('[BACK-9] a backup names its room, which stays the same under a new invitat
   const earlier = backup.map((line) => line.replace(/,"room":.*/, '}'));
   expect(await roomAt(secret, earlier)).toEqual({ name: 'Büro?', isOther: undefined });
 
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  onTestFinished(() => warn.mockRestore());
+  const warn = warnings();
   for (const target of [ada, await open(createSealedSecret())]) await ways.importRoom(target, backup);
   expect(warn.mock.calls).toEqual([[expect.stringContaining('is from another room')]]);
 });
@@ -389,12 +394,75 @@ test('[BACK-9] a backup that is cut anywhere is incomplete, and gives no half do
   for (const page of [ada, ben]) await page.write('Buy tea.');
   const lines = await backupOf(ada);
   const cuts = lines.flatMap((line, at) => [0, 5, -9].map((end) => lines.slice(0, at).join('') + line.slice(0, end)));
+  const warn = warnings();
   for (const cut of ['', '\n', ...cuts.slice(2)]) {
+    warn.mockClear();
     expect((await restore(other, [cut])).isIncomplete).toBe(true);
-    expect((await ways.importRoom(other, [cut])).map(({ status }) => status)).toContain('rejected');
+    const outcomes = await ways.importRoom(other, [cut]);
+    if (cut !== lines[0]) expect(outcomes.map(({ status }) => status)).toContain('rejected');
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('only a part'));
   }
   expect(other.shown()).toEqual([{ tea: { title: 'tea' } }, '']);
   expect(await restore(other, lines.toReversed())).toMatchObject({ isIncomplete: false, problems: [] });
+});
+
+/** The messages of all that a way of restoring has refused. */
+const refusals = {
+  restoreRoom: async (target: Device, lines: string[]) =>
+    (await restore(target, lines)).problems.map(({ message }) => message),
+  importRoom: async (target: Device, lines: string[]) =>
+    (await ways.importRoom(target, lines)).flatMap((line) => (line.status === 'rejected' ? `${line.reason}` : [])),
+};
+
+for (const [way, refusedOf] of Object.entries(refusals)) {
+  test(`[BACK-9] ${way} takes picked lines, and refuses only a document that lacks one`, async () => {
+    warnings();
+    const { a, b } = await room(2);
+    const [ada, ben] = [await pageOf(a), await pageOf(b)];
+    await within(Promise.all([ada.cards.set('tea', { title: 'tea' }), ada.store.bytes.put('zoo', Uint8Array.of(1))]));
+    await ada.write('Take 5 mg.');
+    await until(() => ben.text.length > 0);
+    await ben.write('Take 2 mg.');
+    const picked = (await backupOf(ada)).filter((line) => !line.includes('"zoo"'));
+    expect(picked).toHaveLength(3);
+    const uncounted = picked.map((line) => line.replace(/,"parts":\d+/, ''));
+    for (const lines of [picked, picked.toReversed(), picked.slice(1), uncounted]) {
+      await ada.write('A mistake.');
+      expect(await refusedOf(ada, lines)).toEqual([]);
+      await until(() => `${ada.text}` === 'Take 2 mg.');
+    }
+    for (const line of picked.slice(1))
+      expect(await refusedOf(ada, [line, line])).toContainEqual(expect.stringContaining('lacks a part'));
+    expect(`${ada.text}`).toBe('Take 2 mg.');
+  });
+
+  test.each(['size', 'time'])(`[BLOB-8] ${way} reports a file whose %s was saved as text`, async (field) => {
+    const ada = await alone();
+    const file = await within(ada.files.put(photo(0.01)));
+    const backup = await backupOf(ada);
+    const edited = backup.map((line) => line.replace(new RegExp(`"${field}":(\\d+)`), `"${field}":"$1"`));
+    expect((await all(importRoom(ada.store, edited))).map(({ status }) => status)).toContain('rejected');
+    expect(await digestAt(ada, file)).toBe(await digestOf(photo(0.01)));
+    await within(ada.files.delete(file));
+    expect(await refusedOf(ada, edited)).toContainEqual(expect.stringMatching(/receipt\.jpg.*numbers/));
+
+    // An earlier version has stored such a record.
+    const { key, value } = JSON.parse(edited[0] ?? '');
+    const { context } = await within(ada.store.bytes.get(key));
+    await within(ada.store.bytes.put(key, new TextEncoder().encode(JSON.stringify(value)), { context }));
+    expect(await refusedOf(ada, backup)).toEqual([]);
+    expect(await digestAt(ada, file)).toBe(await digestOf(photo(0.01)));
+  });
+}
+
+test('[BACK-9] an export that lacks the keys of absent owners says so', async () => {
+  const { opened, a } = await ring(5);
+  await within(Promise.all(Array.from({ length: 20 }, (_, at) => a.put(`cart/${at}`, []))));
+  await within(Promise.all(opened.slice(1).map((store) => store.close())));
+  const lines = await all(exportRoom(a));
+  expect(JSON.parse(lines.at(-1) ?? '')).not.toHaveProperty('last');
+  for (const picked of [lines, lines.slice(1)])
+    expect(await restore(await alone(), picked)).toMatchObject({ isIncomplete: true, problems: [] });
 });
 
 async function wipedNote() {

@@ -10,7 +10,7 @@ import { isUpToDate } from '../../store/extensions/up-to-date.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import type { FileSource } from '../room-file/lines.ts';
 import { OtherFileError } from '../room-file/other-file.ts';
-import { IncompleteFileError, type ParsedLine, parseBackup } from '../room-file/parse.ts';
+import { type ParsedLine, parseBackup } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
 import { AddedThings } from './added.ts';
 import type { AddedEntry, FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
@@ -120,9 +120,12 @@ async function* restoreLines(
     await Promise.all(lines.map((line) => restoreItem(run, line)));
     return lines.length;
   };
+  const noteIncomplete = (): void => {
+    report.isIncomplete = true;
+  };
   const day = contentOf(backup);
   const added = new AddedThings(run, day !== undefined);
-  for await (const parsed of day?.lines ?? parseBackup(backup as FileSource)) {
+  for await (const parsed of day?.lines ?? parseBackup(backup as FileSource, noteIncomplete)) {
     signal.throwIfAborted();
     noteRoom(run, parsed);
     if (listAdded || remove) added.take(parsed);
@@ -172,7 +175,6 @@ function noteRoom({ store, report: { room } }: Run, parsed: ParsedLine): void {
 function noteDamage({ report, chosen }: Run, parsed: ParsedLine & { problem: unknown }): void {
   const { key, problem } = parsed;
   if (problem instanceof OtherFileError) throw problem;
-  report.isIncomplete ||= problem instanceof IncompleteFileError;
   // A file that lacks a chunk is reported by its name.
   if (key !== undefined && (isChunk(key) || chosen?.has(documentOf(key) ?? key) === false)) return;
   report.problems.push({ ...thingOf(parsed), reason: 'damaged', message: messageOf(problem) });

@@ -7,6 +7,7 @@ import type { KeyListing, KeysOptions } from '../../api/request-options.ts';
 import { withRoomKeys } from '../../api/room-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { attachmentsOf } from '../../store/internals.ts';
+import { type ExportedLine, withParts } from './document-parts.ts';
 import { ExportedFiles } from './exported-files.ts';
 import { lineOf, textOf, withMembers } from './record.ts';
 import { isClosedError } from './store-errors.ts';
@@ -24,6 +25,9 @@ export interface RoomExport extends AsyncIterable<string> {
   /** The share of the ring for which an owner has answered, from 0 to 1. Below 1, the file most likely lacks the keys of the rest. */
   readonly coverage: number;
 }
+
+/** Known once the export has ended. */
+export const lacksKeys = ({ failed, coverage }: RoomExport): boolean => failed > 0 || coverage < 1;
 
 /** A store, or a wrapper or test double of one, whose list may lack `coverage`. */
 interface Source<T> extends Pick<Store<T>, 'getCopy'> {
@@ -49,27 +53,27 @@ export function exportRoom<T>(
   /** The length of the longest recent value. It bounds how many keys are read at once. */
   let longest = 0;
 
-  async function lineFor(key: string, files: ExportedFiles): Promise<string | undefined> {
+  async function lineFor(key: string, files: ExportedFiles): Promise<ExportedLine | undefined> {
     files.listed(key);
     try {
       const copy = await store.getCopy(key, signal && { signal });
       files.read(key, copy.values);
       longest = Math.max(longest / 2, ...copy.values.map(({ length }) => length));
-      if (copy.found !== 'never') return lineOf(key, copy);
+      if (copy.found !== 'never') return { key, text: lineOf(key, copy), isDeleted: copy.values.length === 0 };
       // Its deletion was forgotten meanwhile.
       if (copy.quorum === 'met') return undefined;
       throw new Error('the nodes that have it are away');
     } catch (error) {
       if (isClosedError(error) || signal?.aborted) throw error;
       failed += 1;
-      return textOf({ key, error: error instanceof Error ? error.message : String(error) });
+      return { key, text: textOf({ key, error: error instanceof Error ? error.message : String(error) }) };
     }
   }
 
-  async function* lines(): AsyncGenerator<string, undefined> {
+  async function* lines(): AsyncGenerator<ExportedLine, undefined> {
     failed = 0;
     const files = new ExportedFiles();
-    const underWay: Promise<string | undefined>[] = [];
+    const underWay: Promise<ExportedLine | undefined>[] = [];
     for await (const key of keys) {
       const line = lineFor(key, files);
       // The caller may have left, and not await this line.
@@ -86,16 +90,16 @@ export function exportRoom<T>(
     }
     for (const chunk of files.missing(prefix)) {
       failed += 1;
-      yield textOf(chunk);
+      yield { key: chunk.key, text: textOf(chunk) };
     }
   }
 
-  /** The first line names the room, and the last one says that the file ends there ([BACK-9]). A test double has no room. */
+  /** The first line names the room, and the last one says whether the export is complete ([BACK-9]). A test double has no room. */
   async function* framedLines(): AsyncGenerator<string, undefined> {
     count = 0;
     const identity = attachmentsOf(store)?.room?.();
     let held: string | undefined;
-    for await (const line of lines()) {
+    for await (const line of withParts(lines())) {
       if (held !== undefined) yield held;
       count += 1;
       held = line;
@@ -104,10 +108,11 @@ export function exportRoom<T>(
       const name = latestName(stored?.values ?? [])[0] || identity.room.replace(/^~/, '');
       held = withMembers(line, { room: { name, id: identity.id, ...(prefix && { prefix }) } });
     }
-    if (held !== undefined) yield identity ? withMembers(held, { last: true }) : held;
+    const end = lacksKeys(exported) ? { incomplete: true } : { last: true };
+    if (held !== undefined) yield identity ? withMembers(held, end) : held;
   }
 
-  return {
+  const exported: RoomExport = {
     [Symbol.asyncIterator]: framedLines,
     get keys() {
       return count;
@@ -125,4 +130,5 @@ export function exportRoom<T>(
       return keys.coverage ?? (keys.unreached.length === 0 ? 1 : 0);
     },
   };
+  return exported;
 }

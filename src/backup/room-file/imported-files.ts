@@ -2,6 +2,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { allRecords, chunkKey, fileOf, isChunk } from '../../core/file-keys.ts';
+import { recordIn } from '../../store/extensions/file-record.ts';
+import type { KeyLine } from './record.ts';
 
 type Values = readonly Uint8Array[];
 
@@ -16,19 +18,32 @@ export interface FileRecord {
 
 export const hashOf = (bytes: Uint8Array): string => bytesToHex(sha256(bytes));
 
+/** A record that `tabring/files` cannot read has at most a name. */
 function recordOf(bytes: Uint8Array): FileRecord {
   try {
-    return Object(JSON.parse(new TextDecoder().decode(bytes)));
+    const record = Object(JSON.parse(new TextDecoder().decode(bytes)));
+    return recordIn([bytes]) ? record : { name: record.name };
   } catch {
     return {};
   }
 }
 
-/** The sibling that holds, by the rule of src/files/record.ts. */
+/** The sibling that holds, by the rule of src/store/extensions/file-record.ts. */
 export function standingRecord(values: Values): FileRecord {
   const records = values.map(recordOf);
   const inState = (wanted: string) => records.find(({ state }) => state === wanted);
   return records.find(({ restoredBy }) => restoredBy) ?? inState('deleted') ?? inState('whole') ?? records[0] ?? {};
+}
+
+/** Throws a TypeError if the line has the record of a file, and `tabring/files` could not read it. */
+export function checkFileRecord({ key, values }: KeyLine): void {
+  const id = fileOf(key);
+  if (id === undefined || id.includes('/') || isChunk(key)) return;
+  const damaged = values.map(recordOf).find(({ state }) => state === undefined);
+  if (damaged === undefined) return;
+  throw new TypeError(
+    `the record of the file ${JSON.stringify(damaged.name || id)} is damaged: use the original line, in which "size" and "time" are numbers without quotes`,
+  );
 }
 
 export class ImportedFiles {

@@ -3,6 +3,7 @@
  * invariant: a damaged record is reported with the number of its line, and stops nothing else ([FILE-3]).
  */
 import { isPlausible, ungarbled } from './code-pages.ts';
+import { checkFileRecord } from './imported-files.ts';
 import { parseJson } from './json.ts';
 import type { FileSource } from './lines.ts';
 import { otherFileError } from './other-file.ts';
@@ -19,6 +20,10 @@ export type ParsedLine = {
   /** Set on the first and on the last line of an export ([BACK-9]). */
   readonly room?: { readonly name?: unknown; readonly id?: unknown; readonly prefix?: unknown };
   readonly isLast?: true;
+  /** Takes the place of `isLast` if the export lacks keys. */
+  readonly isIncomplete?: true;
+  /** How many keys with updates the line's document had. Files up to 1.4.0 do not say. */
+  readonly parts?: number;
 } & ({ readonly content: KeyLine } | { readonly problem: unknown });
 
 /** If this many records come before the first one with a key, the file is something else, and the rest is not read. */
@@ -47,25 +52,25 @@ export async function* parseFile(source: FileSource): AsyncGenerator<ParsedLine>
   yield { line: first.line, key: undefined, problem: otherFileError(first.text ?? '') };
 }
 
-export class IncompleteFileError extends SyntaxError {}
-
-/** Like `parseFile`, with a further problem if the file is empty, or an export in it lacks its end. */
-export async function* parseBackup(source: FileSource): AsyncGenerator<ParsedLine> {
+/**
+ * Like `parseFile`, with a further problem if the file is empty. At its end, it calls `onIncomplete` if the file is known to have only a part of
+ * its room. That alone is no problem: a user may have picked the lines.
+ */
+export async function* parseBackup(source: FileSource, onIncomplete: () => void): AsyncGenerator<ParsedLine> {
   // A tool may have sorted the lines, or joined several exports.
   let unended = 0;
+  let lacksKeys = false;
   let last: ParsedLine | undefined;
   for await (last of parseFile(source)) {
     unended += Number(last.room !== undefined) - Number(last.isLast === true);
+    lacksKeys ||= last.isIncomplete === true;
     yield last;
   }
-  if (last === undefined) {
-    const problem = new IncompleteFileError('the backup is empty: unless its room was empty, copy or save it again');
-    return yield { line: 1, key: undefined, problem };
-  }
   // The file of an earlier version shows a cut only by its broken last line.
-  if (unended <= 0 && last.likelyKey === undefined) return;
-  const problem = new IncompleteFileError('the backup is incomplete, since its end is missing: copy or save it again');
-  yield { line: last.line + 1, key: undefined, problem };
+  if (lacksKeys || unended > 0 || last === undefined || last.likelyKey !== undefined) onIncomplete();
+  if (last !== undefined) return;
+  const problem = new SyntaxError('the backup is empty: unless its room was empty, copy or save it again');
+  yield { line: 1, key: undefined, problem };
 }
 
 /** A record of a room, though it may be damaged, or in the quotes of a shell. */
@@ -105,8 +110,15 @@ function parseRecords(line: number, text: string): ParsedLine[] {
   const records: unknown[] = Array.isArray(data) ? data : [data];
   return records.map((record) => {
     const key = isRecord(record) && typeof record.key === 'string' ? record.key : undefined;
-    const { room, last } = Object(record);
-    const place = { line, key, ...(typeof room?.id === 'string' && { room }), ...(last === true && { isLast: last }) };
+    const { room, last, incomplete, parts } = Object(record);
+    const place = {
+      line,
+      key,
+      ...(typeof room?.id === 'string' && { room }),
+      ...(last === true && { isLast: last }),
+      ...(incomplete === true && { isIncomplete: incomplete }),
+      ...(parts > 0 && { parts: Number(parts) }),
+    };
     try {
       const content = keyLineOf(record);
       if (content.isUntouched) return { ...place, content };
@@ -117,6 +129,7 @@ function parseRecords(line: number, text: string): ParsedLine[] {
           'some of its characters have become "?": name the original file instead of piping it, or write a "?" of your own as \\u003f',
         );
       }
+      checkFileRecord(content);
       return { ...place, content };
     } catch (problem) {
       return { ...place, problem };

@@ -2,8 +2,8 @@
 import { isMarker } from '../../../src/collection/item/markers.ts';
 import { isRecord } from '../../../src/collection/json.ts';
 import { allRecords } from '../../../src/core/file-keys.ts';
-import { recordIn } from '../../../src/files/record.ts';
 import { allDocuments, documentNameOf, documentTools } from '../../../src/store/extensions/document-tools.ts';
+import { recordIn } from '../../../src/store/extensions/file-record.ts';
 import { documentIn } from '../../ring/key-groups.ts';
 import { decoded, mergedItem } from '../../ring/value-text.ts';
 import type { RowReader } from './source.ts';

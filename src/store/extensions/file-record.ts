@@ -5,7 +5,9 @@
  *
  * Only a restore goes back. Its manifest holds beside a deletion, which was made without knowledge of it ([BACK-3]).
  */
-import { maxFileBytes } from './limits.ts';
+
+/** The largest file, in bytes: 128 MiB. */
+export const maxFileBytes = 134_217_728;
 
 export interface About {
   name: string;
