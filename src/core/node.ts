@@ -410,7 +410,7 @@ export class RingNode {
   // For observers
 
   /** The ring and its times, as this node knows them. */
-  get env(): Needs<'reach' | 'holds'> {
+  get env(): Needs<'reach' | 'holds' | 'crowd'> {
     return this.#parts.env;
   }
 
