@@ -1,5 +1,5 @@
 /** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
-import { isDangling } from '../../room/invitations/keyring.ts';
+import { isDangling, tabFolder } from '../../room/invitations/keyring.ts';
 import { isSecret, keysOf } from '../../room/secret/keys.ts';
 
 /** A room on this device. Earlier builds have not stored the names of rooms with a secret. */
@@ -16,7 +16,9 @@ export function forgetRoom(here: RoomHere): void {
       const storage = globalThis[name];
       const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? '');
       const isOfRoom = (key: string): boolean =>
-        here.prefixes.some((prefix) => key.endsWith(prefix)) || leadsTo(here, storage.getItem(key) ?? '');
+        here.prefixes.some((prefix) => key.endsWith(prefix)) ||
+        leadsTo(here, storage.getItem(key) ?? '') ||
+        (key.startsWith(tabFolder) && isDangling(storage.getItem(key) ?? ''));
       for (const key of keys.filter(isOfRoom)) storage.removeItem(key);
     } catch {
       // A storage that is switched off has nothing.

@@ -4,12 +4,14 @@
  *   localStorage   NAME                              the link of the room for the page's plain address
  *                  tabring/made/NAME                 the link of the last room that this browser has made
  *                  tabring/keyring/NAME/FINGERPRINT  a link for each room and secret, with the time at which it was opened
+ *   sessionStorage tabring/tab/NAME                  the link of this tab's room, without a secret that localStorage has
  *
  * The invariant: no link replaces that of another room or secret. Each value is a link, by which `eraseRoom` finds and removes it.
  */
-import { fingerprintOf } from './checksum.ts';
+import { checksumIn, fingerprintOf } from './checksum.ts';
 import { formatInvitation, roomOfHash } from './invitation.ts';
 import type { RoomOfLink } from './invitation-url.ts';
+import { ownPartOf } from './pasted-invitation.ts';
 
 export interface KnownRoom extends RoomOfLink {
   /** Wall time in ms; 0 if only an earlier build has opened the room. */
@@ -17,15 +19,18 @@ export interface KnownRoom extends RoomOfLink {
 }
 
 const folder = 'tabring/keyring/';
+export const tabFolder = 'tabring/tab/';
 
 export class Keyring {
   readonly #last: string;
   readonly #made: string;
+  readonly #tab: string;
   readonly #prefix: string;
 
   constructor(name: string) {
     this.#last = name;
     this.#made = `tabring/made/${name}`;
+    this.#tab = tabFolder + name;
     this.#prefix = `${folder}${encodeURIComponent(name)}/`;
     // Earlier builds write only these two entries.
     for (const room of [read(this.#last), read(this.#made)])
@@ -59,6 +64,18 @@ export class Keyring {
     write(this.#last, formatInvitation(room));
   }
 
+  /** Undefined once the room is erased, even if this tab was at another site then. */
+  ofTab(): RoomOfLink | undefined {
+    const link = withStorage((storage) => storage.getItem(this.#tab), 'sessionStorage') ?? '';
+    const checksum = checksumIn(ownPartOf(link)[1]);
+    const whole = roomOfHash(link);
+    return checksum === undefined ? whole && read(this.#entryOf(whole)) : (whole ?? this.find(checksum));
+  }
+
+  setOfTab(link: string): void {
+    withStorage((storage) => storage.setItem(this.#tab, link), 'sessionStorage');
+  }
+
   isMadeHere({ room, secret }: RoomOfLink): boolean {
     const made = read(this.#made);
     return made?.room === room && made.secret === secret;
@@ -80,9 +97,12 @@ export function isDangling(hash: string): boolean {
 }
 
 /** Undefined if the browser allows no storage, or its storage is full. */
-function withStorage<T>(use: (storage: Storage) => T): T | undefined {
+function withStorage<T>(
+  use: (storage: Storage) => T,
+  name: 'localStorage' | 'sessionStorage' = 'localStorage',
+): T | undefined {
   try {
-    return use(localStorage);
+    return use(globalThis[name]);
   } catch {
     return undefined;
   }

@@ -25,7 +25,11 @@ test.each([
   goToLogin();
   expect(location.href).toMatch(/\?lang=de&tabring-login=\d+$/);
   show(returned);
-  expect([pageInvitation('list').secret, location.search, notes.size]).toEqual([secret, search, 0]);
+  expect([pageInvitation('list').secret, location.search, notes.has('tabring/before-login')]).toEqual([
+    secret,
+    search,
+    false,
+  ]);
 });
 
 test('[SIG-41] a page with its own router keeps its hash, which may be its only invitation', async () => {

@@ -8,16 +8,25 @@ import { type PageInvitationOptions, pageInvitation, pageLink } from './page-inv
 const address = new URL('https://a.example/app/?lang=de');
 const items = new Map<string, string>();
 
+const storageOf = (items: Map<string, string>) => ({
+  getItem: items.get.bind(items),
+  setItem: items.set.bind(items),
+  key: (at: number) => [...items.keys()][at],
+  get length() {
+    return items.size;
+  },
+});
+
+/** Continues in the tab with this session storage, or in a new one. */
+function inTab(session = new Map<string, string>()) {
+  vi.stubGlobal('sessionStorage', storageOf(session));
+  return session;
+}
+
 beforeEach(() => {
   items.clear();
-  vi.stubGlobal('localStorage', {
-    getItem: items.get.bind(items),
-    setItem: items.set.bind(items),
-    key: (at: number) => [...items.keys()][at],
-    get length() {
-      return items.size;
-    },
-  });
+  vi.stubGlobal('localStorage', storageOf(items));
+  inTab();
   vi.stubGlobal('location', address);
   const replaceState = (_: unknown, __: string, to: string): void => {
     address.href = new URL(to, address).href;
@@ -46,6 +55,7 @@ test.each(['', '#/', '#settings'])('[INV-2] the hash %j leads to the last room, 
   const secret = createSealedSecret();
   visit('').onSecret(secret);
   expect(address.hash).toContain(secret);
+  inTab();
   expect(visit(hash)).toMatchObject({ secret });
 });
 
@@ -129,6 +139,7 @@ test.each<[PageInvitationOptions, string[]]>([
   for (const [kind, link] of Object.entries(links)) {
     expect(!visit(link, options).readOnly).toBe(writable.includes(kind));
     items.set('board', link);
+    inTab();
     expect(!visit('', options).readOnly).toBe(writable.includes(kind));
   }
 });
@@ -144,4 +155,35 @@ test("[INV-5] the link of a less protected room does not take the page's plain a
 
 test('[INV-5] a page cannot demand more than its own rooms have', () => {
   expect(() => visit('', { sealed: false, atLeast: 'sealed' })).toThrow('atLeast must be one of open, secret');
+});
+
+test.each(Object.entries(links))(
+  '[INV-2] a tab stays in its %s room at a link within the page, until that is erased',
+  (_, link) => {
+    const session = inTab();
+    visit(link, { sealed: true });
+    const invitation = pageLink('board');
+    inTab();
+    visit('', { newRoom: true });
+    inTab(session);
+    address.hash = '#help';
+    expect(pageLink('board')).toBe(invitation);
+    visit('#help', { sealed: true });
+    expect(address.href).toBe(invitation);
+    expect([...session.values()].join()).not.toContain('s=');
+
+    items.clear();
+    address.hash = '#help';
+    expect(() => pageLink('board')).toThrow(InvitationError);
+    expect(visit('#help').invited).toBe(false);
+  },
+);
+
+test('[INV-2] the new secret of a room that the tab has left does not bring the tab back', () => {
+  const { onSecret } = visit('');
+  const { secret } = visit('', { newRoom: true });
+  const successor = createSealedSecret();
+  onSecret(successor);
+  expect(visit(address.hash).secret).toBe(secret);
+  expect(knownSecrets()).toContain(successor);
 });

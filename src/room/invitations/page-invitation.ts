@@ -1,5 +1,5 @@
 /**
- * The room of a page, by its address ([INV-2]). The invariants: a reload leads to the same room with its newest secret, and the page
+ * The room of a page, by its address or its tab ([INV-2]). The invariants: a reload leads to the same room with its newest secret, and the page
  * writes into no room that is less protected than it has asked for ([INV-5]).
  */
 
@@ -47,8 +47,9 @@ const ofKeeper =
   "this link is for the room's keeper, and cannot read the room: open it in a browser that has had the room, or ask a member for the invitation";
 
 /**
- * Returns the options of `openStore` for the room in this page's address. Without one, the page returns to the last room of this browser,
- * or makes a new room with this name. The address names the room from then on, and the browser keeps its invitation until `eraseRoom`.
+ * Returns the options of `openStore` for the room in this page's address. Without one, the page returns to the room of this tab, else
+ * to the last room of this browser, or makes a new room with this name. The address names the room from then on, and the browser keeps
+ * its invitation until `eraseRoom`.
  *
  * Throws an InvitationError if the address has a damaged invitation.
  */
@@ -60,7 +61,7 @@ export function pageInvitation(
   const isWritable = writableBy(options);
   returnFromLogin();
   const keyring = new Keyring(name);
-  const known = newRoom ? undefined : (inAddress(keyring, true) ?? keyring.last() ?? keyring.all().find(isWritable));
+  const known = newRoom ? undefined : (inAddress(keyring, true) ?? remembered(keyring, isWritable));
   const found = known ?? createInvitation(name, options);
   const { room, secret } = found;
   if (known === undefined) keyring.setMadeHere(found);
@@ -70,28 +71,46 @@ export function pageInvitation(
     if (isWritable(entered)) keyring.setLast(entered);
     const link = formatInvitation(entered);
     // Without storage, the address has the only copy of the secret.
-    const shown = secretInAddress || !isStored ? link : link.replace(/&s=.*/, '');
-    history.replaceState(history.state, '', location.pathname + location.search + shown);
+    const short = isStored ? link.replace(/&s=.*/, '') : link;
+    keyring.setOfTab(short);
+    history.replaceState(history.state, '', location.pathname + location.search + (secretInAddress ? link : short));
   };
   enter(found);
+  let current: RoomOfLink = found;
+  const onSecret = (successor: string): void => {
+    const ofTab = keyring.ofTab() ?? current;
+    const hasLeft = ofTab.room !== room || ofTab.secret !== current.secret;
+    current = { room, secret: successor };
+    // The store may outlast the tab's change to another room.
+    if (hasLeft) keyring.add(current);
+    else enter(current);
+  };
   return {
     room,
     ...(secret !== undefined && { secret }),
     // The maker of a room may reload the page before the room is founded.
     invited: known !== undefined && !keyring.isMadeHere(found),
-    onSecret: (successor) => enter({ room, secret: successor }),
+    onSecret,
     ...(!isWritable(found) && { readOnly: true }),
   };
 }
 
 /**
  * Returns the whole invitation of the room that `pageInvitation(name)` has opened in this page, with its newest secret. Throws an
- * InvitationError if the address no longer names a room.
+ * InvitationError if the tab has no room, as after `eraseRoom`.
  */
 export function pageLink(name: string): string {
-  const room = inAddress(new Keyring(name));
+  const keyring = new Keyring(name);
+  const room = inAddress(keyring) ?? keyring.ofTab();
   if (room === undefined) throw new InvitationError('no-link', 'this page has no room in its address: reload it');
   return formatInvitation(room, location.href);
+}
+
+/** A less protected room lasts through a link within the page, but does not take the page's plain address ([INV-5]). */
+function remembered(keyring: Keyring, isWritable: (room: RoomOfLink) => boolean): RoomOfLink | undefined {
+  const ofTab = keyring.ofTab();
+  if (ofTab && (isWritable(ofTab) || location.href.includes('#'))) return ofTab;
+  return keyring.last() ?? keyring.all().find(isWritable);
 }
 
 function writableBy({ sealed, atLeast = sealed ? 'sealed' : 'open' }: PageInvitationOptions) {
