@@ -1,13 +1,16 @@
 /**
  * One component's use of a collection. At each render, the component calls `next`. If it then shows that render, it sets
- * `options`. The invariant: each edit reaches the collection in the order of the calls, or rejects, also if it was made before
- * the store had opened ([BIND-9]).
+ * `options`. The invariant: each edit reaches the collection of its own room in the order of the calls, or fails visibly, also if it was
+ * made before the store had opened ([BIND-9]).
  */
 import { ClosedError } from '../api/errors.ts';
+import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
+import { editGuardOf } from '../browser/edit-guard.ts';
 import type { Collection, CollectionOptions, FullCollection } from '../collection/api.ts';
 import { newId } from '../collection/editing/new-id.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
+import { onMoment } from '../store/awaited-rooms.ts';
 import {
   type CollectionName,
   type CollectionUser,
@@ -16,6 +19,7 @@ import {
   notOpen,
   SharedCollection,
 } from './shared-collection.ts';
+import { StoreWait } from './store-wait.ts';
 
 /** The methods of a collection that a component has. It may call them before the collection has opened, and ignore their promises. */
 export type CollectionMethods<T, Input = T> = Pick<
@@ -39,11 +43,19 @@ export class CollectionUse implements CollectionUser {
   #isFollowed = false;
   /** The use without a store that this one replaces. */
   #before: CollectionUse | undefined;
-  /** The use that has replaced this one, once the store has opened. */
+  /** The use that has replaced this one, which has no store. */
   #after: CollectionUse | undefined;
+  /** The replaced uses whose edits belong to this one's room and prefix. */
+  #earlier: CollectionUse[] = [];
+  #hadStore = false;
+  #wait: StoreWait | undefined;
   /** The edits that wait for the store. */
-  readonly #early: { readonly start: () => void; readonly reject: (error: unknown) => void }[] = [];
+  readonly #early: (() => void)[] = [];
+  readonly #guardEdits = editGuardOf();
   #withoutStore: FullCollectionValues<unknown> = notOpen;
+  /** Why an edit has reached no collection, until the next edit. */
+  #refusal: ClosedError | undefined;
+  #withRefusal: { readonly of: object; readonly values: FullCollectionValues<unknown> } | undefined;
 
   constructor(store: CollectionStore | undefined, prefix: string, options: CollectionOptions<unknown>) {
     this.#store = store;
@@ -52,80 +64,93 @@ export class CollectionUse implements CollectionUser {
     this.options = options;
   }
 
-  /** This use, if it is of the same store and prefix; else another one. */
+  /** This use, if it is of the same store and prefix, and waits for the same room; else another one. */
   next(store: CollectionStore | undefined, prefix: string, options: CollectionOptions<unknown>): CollectionUse {
-    const isSamePrefix = prefix === this.#prefix;
-    if (store === this.#store && isSamePrefix) return this;
+    if (store === undefined) this.#wait?.narrow();
+    if (store === this.#store && prefix === this.#prefix && !this.#wait?.isOutdated) return this;
     const next = new CollectionUse(store, prefix, options);
-    if (this.#store === undefined && isSamePrefix) next.#before = this;
+    next.#hadStore = this.#hadStore || this.#store !== undefined;
+    if (this.#store === undefined) next.#before = this;
     return next;
   }
 
   /** The same object until there is news. */
-  readonly now = (): FullCollectionValues<unknown> => this.#find()?.values ?? this.#withoutStore;
+  readonly now = (): FullCollectionValues<unknown> => {
+    const values = this.#find()?.values ?? this.#withoutStore;
+    if (this.#refusal === undefined) return values;
+    if (this.#withRefusal?.of !== values)
+      this.#withRefusal = { of: values, values: { ...values, error: this.#refusal } };
+    return this.#withRefusal.values;
+  };
 
   /** Calls `changed` when there is news. Returns a function that ends the use. */
   readonly follow = (changed: () => void): (() => void) => {
     this.changed = changed;
     this.#isFollowed = true;
-    const remove = this.#name && SharedCollection.of(this.#name).add(this);
+    const remove = this.#name ? SharedCollection.of(this.#name).add(this) : this.#followWait();
     this.#takeOver();
     return () => {
       this.#isFollowed = false;
-      remove?.();
+      remove();
       // StrictMode follows again at once, and a use with a store takes over at once.
-      if (this.#early.length > 0) void nextTask().then(() => this.#isFollowed || this.#giveUp());
+      if (this.#early.length > 0) void nextTask().then(() => this.#isFollowed || this.#endWaiting());
     };
   };
 
   readonly methods: FullCollectionMethods<unknown, Fields> = {
     set: (id, item) => {
       const seesItems = this.#opened() !== undefined;
-      return this.#edit((collection) => (seesItems ? collection.set(id, item) : collection.setUnseen(id, item)));
+      return this.#edit(id, (collection) => (seesItems ? collection.set(id, item) : collection.setUnseen(id, item)));
     },
-    seed: (id, item) => this.#edit((collection) => collection.seed(id, item)),
-    patch: (id, fields) => this.#edit((collection) => collection.patch(id, fields)),
-    unset: (id, field) => this.#edit((collection) => collection.unset(id, field)),
-    increment: (id, field, by) => this.#edit((collection) => collection.increment(id, field, by)),
-    delete: (id) => this.#edit((collection) => collection.delete(id)),
-    add: (id, field, value) => this.#edit((collection) => collection.add(id, field, value)),
-    remove: (id, field, value) => this.#edit((collection) => collection.remove(id, field, value)),
-    undo: () => this.#edit((collection) => collection.undo()),
-    redo: () => this.#edit((collection) => collection.redo()),
+    seed: (id, item) => this.#edit(id, (collection) => collection.seed(id, item)),
+    patch: (id, fields) => this.#edit(id, (collection) => collection.patch(id, fields)),
+    unset: (id, field) => this.#edit(id, (collection) => collection.unset(id, field)),
+    increment: (id, field, by) => this.#edit(id, (collection) => collection.increment(id, field, by)),
+    delete: (id) => this.#edit(id, (collection) => collection.delete(id)),
+    add: (id, field, value) => this.#edit(id, (collection) => collection.add(id, field, value)),
+    remove: (id, field, value) => this.#edit(id, (collection) => collection.remove(id, field, value)),
+    undo: () => this.#edit(undefined, (collection) => collection.undo()),
+    redo: () => this.#edit(undefined, (collection) => collection.redo()),
     conflicts: (id) => this.#opened()?.conflicts(id) ?? {},
     newId: () => this.#opened()?.newId() ?? newId(),
   };
 
+  /** If the page changes its room, the component renders again, and gets methods for that room. */
+  #followWait(): () => void {
+    this.#wait ??= new StoreWait(this.#hadStore);
+    return onMoment(() => this.#wait?.isOutdated && this.#showWaiting());
+  }
+
   #opened(): SharedCollection['collection'] {
-    return (this.#after ?? this).#find()?.collection;
+    return this.#after ? this.#after.#opened() : this.#find()?.collection;
   }
 
   #find(): SharedCollection | undefined {
     return this.#name && SharedCollection.find(this.#name);
   }
 
-  #edit<Result>(call: EditCall<Result>): Promise<Result> {
+  /** `madeIn`: the use whose method was called. */
+  #edit<Result>(id: string | undefined, call: EditCall<Result>, madeIn: CollectionUse = this): Promise<Result> {
     // A function of an earlier render may be called late.
-    if (this.#after !== undefined) return this.#after.#edit(call);
-    if (this.#name === undefined) return this.#waitForStore(call);
+    if (this.#after !== undefined) return this.#after.#edit(id, call, madeIn);
     this.#takeOver();
+    if (madeIn !== this && !this.#earlier.includes(madeIn)) return this.#refuse(id);
+    if (this.#name === undefined) return this.#waitForStore(id, call, madeIn);
+    if (madeIn === this) this.#showRefusal(undefined);
     return SharedCollection.of(this.#name).edit(call);
   }
 
-  #waitForStore<Result>(call: EditCall<Result>): Promise<Result> {
-    let isStarted = false;
-    const receipt = new Promise<Result>((resolve, reject) => {
-      const start = (): void => {
-        isStarted = true;
-        resolve(this.#edit(call));
-      };
-      this.#early.push({ start, reject });
+  #waitForStore<Result>(id: string | undefined, call: EditCall<Result>, madeIn: CollectionUse): Promise<Result> {
+    this.#wait ??= new StoreWait(this.#hadStore);
+    this.#wait.narrow();
+    const receipt = new Promise<Result>((resolve) => {
+      this.#early.push(() => resolve(this.#after ? this.#edit(id, call, madeIn) : this.#refuse(id)));
     });
-    // The collection reports the edits that have reached it.
-    receipt.catch((error: unknown) => isStarted || console.warn('Tabring:', error));
-    this.#withoutStore = { ...notOpen, pending: this.#early.length };
-    this.changed();
-    if (!this.#isFollowed) void nextTask().then(() => this.#isFollowed || this.#giveUp());
+    // The collection or `#refuse` reports a failure.
+    receipt.catch(() => undefined);
+    this.#guardEdits(true);
+    this.#showWaiting();
+    if (!this.#isFollowed) void nextTask().then(() => this.#isFollowed || this.#endWaiting());
     return receipt;
   }
 
@@ -133,15 +158,45 @@ export class CollectionUse implements CollectionUser {
     const before = this.#before;
     if (before === undefined) return;
     this.#before = undefined;
+    // React may have replaced that use before it was followed.
+    before.#takeOver();
     before.#after = this;
-    for (const { start } of before.#early.splice(0)) start();
+    const store = this.#store;
+    this.#earlier = [...before.#earlier, before].filter(
+      (use) => use.#prefix === this.#prefix && (store === undefined || use.#wait?.isFor(store)),
+    );
+    this.#showRefusal(before.#refusal);
+    before.#endWaiting();
   }
 
-  #giveUp(): void {
-    const error = new ClosedError(
-      'nothing was written: the component had gone, or had another prefix, before its store was open; edit once the store is ready',
-    );
-    for (const { reject } of this.#early.splice(0)) reject(error);
+  /** Passes the waiting edits to the next use. Without one, they fail. */
+  #endWaiting(): void {
+    for (const start of this.#early.splice(0)) start();
+    this.#guardEdits(false);
     this.#withoutStore = notOpen;
+  }
+
+  #refuse(id: string | undefined): Promise<never> {
+    const error = new ClosedError(
+      'nothing was written: the component had gone, or had another room or prefix, before its store was open; repeat the edit once its store is ready',
+    );
+    this.#showRefusal(error);
+    const { onError = () => console.warn('Tabring:', error) } = this.options;
+    callListener(() => onError(error, id), undefined);
+    const refused = Promise.reject(error);
+    refused.catch(() => undefined);
+    return refused;
+  }
+
+  #showWaiting(): void {
+    this.#withoutStore = { ...notOpen, pending: this.#early.length };
+    this.changed();
+  }
+
+  #showRefusal(error: ClosedError | undefined): void {
+    if (error === this.#refusal) return;
+    this.#refusal = error;
+    this.#withRefusal = undefined;
+    this.changed();
   }
 }

@@ -5,6 +5,7 @@
 import type { NodeId, Store } from '../api/api.ts';
 import { openPresence, type Presence, type PresenceOptions } from '../presence/open-presence.ts';
 import { isSame } from './same.ts';
+import { StoreWait } from './store-wait.ts';
 
 /** Presence in a component. */
 export interface PresenceValues<T> {
@@ -28,6 +29,9 @@ export class PresenceUse<T extends object> {
   #state: T | undefined;
   /** The state that the component has passed at its last render. */
   #declared: T | undefined;
+  /** Since `set` was last called without a store. */
+  #wait: StoreWait | undefined;
+  #hadStore = false;
   #now: PresenceValues<T> = nobody;
   #changed = (): void => undefined;
 
@@ -40,8 +44,9 @@ export class PresenceUse<T extends object> {
   next(store: AnyStore | undefined, options: PresenceOptions<T>): PresenceUse<T> {
     if (store === this.#store && options.name === this.#options.name) return this;
     const next = new PresenceUse(store, options);
-    // A state that was set in one room is not shown to another.
-    if (this.#store === undefined) {
+    next.#hadStore = this.#hadStore || this.#store !== undefined;
+    // A state that was set for one room or name is not shown in another.
+    if (store && options.name === this.#options.name && this.#wait?.isFor(store)) {
       next.#state = this.#state;
       next.#declared = this.#declared;
     }
@@ -77,6 +82,7 @@ export class PresenceUse<T extends object> {
 
   /** As `Presence.set`, but it may be called before the store has opened, and a refusal becomes `error`. */
   readonly set = (state: T | undefined): void => {
+    if (this.#store === undefined) this.#wait = new StoreWait(this.#hadStore);
     try {
       if (!this.#store?.closed.aborted) this.#presence?.set(state);
       this.#state = state;

@@ -74,7 +74,7 @@ export function useKey<T>(store: KeyStore<T> | undefined, key: string, merge?: (
 /** The basic members of a `FullUsedCollection`: a type for props and test doubles. */
 export type UsedCollection<T, Input = T> = CollectionValues<T> & CollectionMethods<T, Input>;
 
-/** The result of `useCollection`. Its methods change only with the store or the prefix. */
+/** The result of `useCollection`. Its methods change only with the store, the room that is opening, or the prefix. */
 export type FullUsedCollection<T, Input = T> = FullCollectionValues<T> & FullCollectionMethods<T, Input>;
 
 /**

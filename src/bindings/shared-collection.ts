@@ -3,6 +3,7 @@
  * component uses it or an edit is pending, and until the end of that task. So StrictMode opens it once.
  */
 import { callListener } from '../async/call-listener.ts';
+import { editGuardOf } from '../browser/edit-guard.ts';
 import type { CollectionOptions, CollectionSnapshot, FullCollectionSnapshot } from '../collection/api.ts';
 import type { LiveCollection } from '../collection/collection.ts';
 import type { InvalidItemError } from '../collection/errors.ts';
@@ -68,6 +69,7 @@ export class SharedCollection {
   readonly #opened: Promise<void>;
   /** The edits that wait for the opening, in their order. */
   readonly #early: (() => void)[] = [];
+  readonly #guardEdits = editGuardOf();
   #editError: unknown;
   /** Why the opening or the watch has failed, or why the page may not edit. */
   #failure: unknown;
@@ -121,6 +123,7 @@ export class SharedCollection {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     return new Promise((resolve, reject) => {
       this.#early.push(() => (this.collection ? resolve(call(this.collection)) : reject(this.#failure)));
+      this.#guardEdits(true);
       this.#show();
     });
   }
@@ -134,6 +137,7 @@ export class SharedCollection {
       this.#report(error, undefined);
     }
     for (const start of this.#early.splice(0)) start();
+    this.#guardEdits(false);
     this.collection?.subscribe(() => this.#show());
     this.#show();
   }

@@ -7,6 +7,7 @@ import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
+import { awaitRoom, roomKeyOf } from '../store/awaited-rooms.ts';
 import { forElementsOf } from '../store/internals.ts';
 import { openStore } from '../store/open-store.ts';
 import { serverOfPage } from '../store/server-of-page.ts';
@@ -81,6 +82,8 @@ export class SharedStore {
   readonly #end = new AbortController();
   #options: Options;
   #opening: Opening<unknown>;
+  /** Components also wait for a store that has failed: `retry` may open it. */
+  #endWait: (() => void) | undefined;
   /** The state 'ready' for each codec, each with its own handle of the store. */
   #readyBySlot = new WeakMap<CodecSlot, Opening<unknown>>();
 
@@ -94,6 +97,10 @@ export class SharedStore {
     this.#opening = { ...notYet, retry: this.#retry };
     shared.add(this);
     void this.#open();
+  }
+
+  get room(): string {
+    return roomKeyOf(this.#options);
   }
 
   /** The same object until there is news. */
@@ -120,6 +127,7 @@ export class SharedStore {
 
   close(): void {
     this.#end.abort();
+    this.#endWait?.();
   }
 
   async #open(): Promise<void> {
@@ -174,6 +182,8 @@ export class SharedStore {
   #set(opening: Opening<unknown>): void {
     if (this.#end.signal.aborted) return;
     this.#opening = opening;
+    this.#endWait?.();
+    if (opening.state === 'failed') this.#endWait = awaitRoom(this.room);
     this.#readyBySlot = new WeakMap();
     for (const user of this.#users) user.changed();
   }

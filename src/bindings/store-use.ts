@@ -4,6 +4,7 @@
  */
 import type { Codec } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
+import { roomKeyOf, turnToRoom } from '../store/awaited-rooms.ts';
 import { isCodec } from '../store/settings.ts';
 import { CodecSlot } from './codec-slot.ts';
 import { nameOf, notYet, type Opening, SharedStore, type SharedStoreOptions, type StoreUser } from './shared-store.ts';
@@ -17,6 +18,8 @@ export class StoreUse<T> implements StoreUser {
   /** Ports that are written within a component are new at each render. Those with which it has found its store count. */
   #ports: SharedStoreOptions<T>['ports'];
   #slot: CodecSlot;
+  /** Whether the component had another room, until it shows this one. */
+  #changesRoom = false;
 
   constructor(options: SharedStoreOptions<T>) {
     this.options = options;
@@ -33,7 +36,11 @@ export class StoreUse<T> implements StoreUser {
     const name = nameOf(options);
     const codec = codecOf(options);
     const isSameStore = name === this.#name || this.#find()?.names.has(name);
-    if (!isSameStore || this.#slot.differsFrom(codec)) return new StoreUse(options);
+    if (!isSameStore || this.#slot.differsFrom(codec)) {
+      const next = new StoreUse(options);
+      next.#changesRoom = !isSameStore;
+      return next;
+    }
     // This render hands out the `store` that will have the new codec.
     this.#slot = this.#slot.ownFor(codec);
     return this;
@@ -42,6 +49,8 @@ export class StoreUse<T> implements StoreUser {
   commit(options: SharedStoreOptions<T>): void {
     this.options = options;
     this.#name = nameOf(options);
+    if (this.#changesRoom) turnToRoom(this.#find()?.room ?? roomKeyOf(options));
+    this.#changesRoom = false;
     const codec = codecOf(options);
     const slot = this.#slot.ownFor(codec);
     // Another component has begun to share the slot since `next`.

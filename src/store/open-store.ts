@@ -13,6 +13,7 @@ import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { browserHost } from '../browser/ports.ts';
 import { sealingOf } from '../room/sealed/sealing.ts';
 import { givenHost, type StoreHost } from '../runtime/host.ts';
+import { awaitRoom, noteRoomOf, roomKeyOf } from './awaited-rooms.ts';
 import { identityOf } from './extensions/room-identity.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
 import { checkBrowser } from './required-features.ts';
@@ -32,12 +33,20 @@ export function openStore<T = Uint8Array>(options: StoreOptions<T>): Promise<Sto
 export async function openStore(given: StoreOptions<unknown>): Promise<Store<unknown>> {
   // An earlier failure no longer counts.
   takeFailure();
+  let endWait: (() => void) | undefined;
   try {
-    return await openInTurn(given);
+    const opening = openInTurn(given);
+    const room = roomKeyOf(given);
+    endWait = awaitRoom(room);
+    const store = await opening;
+    noteRoomOf(store, room);
+    return store;
   } catch (error) {
     // A badge has no store yet, and the caller may catch the error ([API-30]).
     if (!given?.signal?.aborted) announceFailure(error);
     throw error;
+  } finally {
+    endWait?.();
   }
 }
 

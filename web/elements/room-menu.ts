@@ -1,5 +1,5 @@
 /** `<tabring-room-menu>`: a button, and a dialog with one view at a time ([APP-4]). Invariant: one action runs at a time, and its failure shows. */
-import { html, nothing } from 'lit';
+import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { eraseRoom, openRoomName, openSync, pageLink } from '../../src/index.ts';
 import { qrStyles } from '../room-parts/qr-code.ts';
@@ -180,6 +180,16 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
       reload: (prepare) => this.reloadPage(prepare),
       erase: (force) => this.#erase(force),
     };
+  }
+
+  /** A question or a typed name is about the room in which the dialog was opened. */
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    super.willUpdate(changed);
+    const store = changed.has('store') ? changed.get('store') : this.store;
+    const options = changed.get('options');
+    const hasOtherOptions = options && (options.room !== this.options?.room || options.secret !== this.options.secret);
+    const hasOtherRoom = store ? store.closed !== this.store?.closed : hasOtherOptions;
+    if (hasOtherRoom && !this.#isErasing) this.#close();
   }
 
   protected override updated(): void {
