@@ -10,13 +10,14 @@ import { nextTask } from '../async/next-task.ts';
 import { withTimeout } from '../async/timeout.ts';
 import type { NodeId } from '../core/ids.ts';
 import { namespaceOf } from '../network/namespace.ts';
-import { transportOf } from '../network/room-transport.ts';
+import { type RoomOptions, transportOf } from '../network/room-transport.ts';
 import { BorrowingStorage } from '../runtime/borrowing-storage.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
 import { replaceEarlierPage } from './earlier-page.ts';
 import { editGuardOf } from './edit-guard.ts';
 import { awaitEviction } from './evictions.ts';
+import { type CopyWatch, watchForCopy } from './identity/copied-profile.ts';
 import { cutNoticesOf } from './identity/cut-notices.ts';
 import { withHome } from './identity/home.ts';
 import {
@@ -25,7 +26,10 @@ import {
   claimNode,
   hasWebLocks,
   holdAgain,
+  isCopied,
   isHistoryFree,
+  nodeOf,
+  nodesAmong,
   profileOf,
   surveyProfile,
 } from './identity/identity.ts';
@@ -61,7 +65,8 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     const ports = { ...others, transport: transportOf(options, () => token), storage: given.storage };
     return { ports, starts, onHidden, offerFaults, guardEdits: editGuardOf() };
   }
-  const { room, transport, claimed, resumeHere } = await findNode(options);
+  let copyWatch: CopyWatch | undefined;
+  const { room, transport, claimed, resumeHere } = await findNode({ ...options, onTaken: () => copyWatch?.taken() });
   const { namespace } = room;
   const { clock, random, starts } = clockAndRandom(given);
   room.entered?.();
@@ -72,6 +77,10 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   const stopAnswering = answerRollCalls(node, () => own.keyCommits);
   const cutNotices = cutNoticesOf(node);
   const released = new AbortController();
+  copyWatch = watchForCopy(database, fresh, released.signal);
+  const copiedNodes = nodesAmong(databaseNames, namespace.prefixes)
+    .filter((name) => isCopied(name))
+    .map(nodeOf);
   const release = (): void => {
     released.abort();
     cutNotices.end();
@@ -97,7 +106,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
       ? {
           painted: paints() ? painted : undefined,
           isHistoryFree: () => isHistoryFree(namespace, node),
-          orphans: { ...orphansOf(room, transport), onHurry, loans: storage },
+          orphans: { ...orphansOf(room, transport), onHurry, loans: storage, copiedNodes },
           ...(room.revoked && { setAside: setAsideNodesOf(room) }),
         }
       : {};
@@ -118,6 +127,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     claim,
     cutNotices,
     evicted,
+    copied: copyWatch.copied,
     bucket,
     copies,
     readPacked: (prefix) => own.readPacked(prefix),
@@ -134,7 +144,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
 }
 
 /** Finds the room on this device, and claims one of its nodes. The disk is asked first, and the socket opens while it answers. */
-async function findNode(options: StoreOptions<unknown>) {
+async function findNode(options: RoomOptions) {
   const { signal, ports: { transport: given } = {} } = options;
   const housed = await abortable(withHome(options), signal);
   const survey = surveyProfile();
@@ -226,7 +236,7 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
       const inherited = await inherit(room.namespace, node);
       if (inherited === undefined) return undefined;
       const { database, release, lost } = inherited;
-      return { storage: new IdbStorage(database, holdAgain), release, lost };
+      return { storage: new IdbStorage(database, holdAgain), release, lost, isCopied: isCopied(database) };
     },
   };
 }

@@ -30,6 +30,8 @@ export interface RendezvousOptions extends Pick<Namespace, 'room'>, Housed {
   readonly signaling?: string | URL | false | SignalingFunction;
   /** The node's own token, which it shows the signaling server again after a reload ([SIG-4]); made up if there is none. */
   readonly token?: (() => string | undefined) | undefined;
+  /** The signaling server has another page as this node ([ID-21]). */
+  readonly onTaken?: (() => void) | undefined;
   /** The room as the application has named it, for a keeper ([KEEP-4]). */
   readonly named?: Omit<KeepRequest, 'token'>;
   /** Of the room's secret. */
@@ -177,6 +179,7 @@ export class Rendezvous {
       isLinked: () => this.#events.isLinked?.() === true,
       changed: () => {
         this.checkRetired();
+        if (this.#signalingClient?.isTaken) this.#options.onTaken?.();
         signalingChanged();
       },
       rejected,

@@ -7,7 +7,7 @@ import { type Housed, namespaceOf } from './namespace.ts';
 import { secretTransportOf } from './secret-transport.ts';
 import { LinkTransport, type TransportOptions } from './transport.ts';
 
-export interface RoomOptions extends StoreOptions<unknown>, Pick<TransportOptions, 'natives'>, Housed {
+export interface RoomOptions extends StoreOptions<unknown>, Pick<TransportOptions, 'natives' | 'onTaken'>, Housed {
   /** Of a node whose storage is not this device's. Without it, the node knows the room's lineage only while it runs. */
   readonly secrets?: { readonly record: SecretRecord; readonly disk: SecretDisk } | undefined;
 }

@@ -14,6 +14,8 @@ import { timerClock } from './timer-clock.ts';
 export interface Orphans {
   /** Set if this tab's storage can borrow chunks ([ID-13]). */
   readonly loans?: Loans;
+  /** The nodes that came with a copy of the profile, and are another device's ([ID-21]). */
+  readonly copiedNodes?: readonly NodeId[];
   free(): Promise<readonly NodeId[]>;
   /** Whether this page has closed the node itself: then no reload is about to open it again. */
   isClosedHere(node: NodeId): boolean;
@@ -55,6 +57,8 @@ export interface NodeData extends Pick<StoragePort, 'read'> {
 /** The database of a closed tab, which no other tab opens until its release. */
 export interface Orphan extends Pick<NodeClaim, 'lost'> {
   readonly storage: StoragePort;
+  /** Whether the node still runs on another device, and so stays in the ring ([ID-21]). */
+  readonly isCopied?: boolean;
   release(): void;
 }
 
@@ -122,6 +126,8 @@ export interface StoreHost {
   readonly claim?: NodeClaim;
   /** Resolves if another tab of the profile erases the room, or has its new link ([ID-9], [SEC-20]). */
   readonly evicted?: Promise<Eviction>;
+  /** Aborts if the profile turns out to be a copy. The next opening is a new device ([ID-21]). */
+  readonly copied?: AbortSignal;
   /** Missing if the storage is not a browser's, or the browser tells nothing about it ([STO-5]). */
   readonly bucket?: Bucket | undefined;
   /** Resolves when the page has painted its next frame. Missing unless the node may wait for that ([STO-40]). */

@@ -19,7 +19,7 @@ type Ask = (request: ClientRequest) => Promise<unknown>;
 /** The orphan is released in any case. */
 export async function inherit(
   node: NodeId,
-  { storage, lost, release }: Orphan,
+  { storage, lost, release, isCopied }: Orphan,
   ask: Ask,
   loans?: Loans,
 ): Promise<void> {
@@ -39,7 +39,7 @@ export async function inherit(
       // The merge has passed over the chunks that the node had borrowed.
       await loans?.redeem(async (key, dot) => (await valuesOf(data, key, [dot]))[0]);
       if (loans?.lapses !== lapses) throw new Error('this tab has lost track of files that it had borrowed');
-      await askWhileHeld({ kind: 'inherited', node, history: data.stored.history });
+      await askWhileHeld({ kind: 'inherited', node: isCopied ? '' : node, history: data.stored.history });
     } finally {
       await storage.close();
     }

@@ -55,7 +55,8 @@ export async function enterRoom(
     return true;
   }
   startNode(parts, new RingNode(options));
-  if (!hasHistory && !(await parts.otherTabs?.beginWithFrozen())) {
+  const { otherTabs } = parts;
+  if (!hasHistory && !(await otherTabs?.beginWithCopied()) && !(await otherTabs?.beginWithFrozen())) {
     waitsFor('introducer');
     const others = await driver.introduced();
     if (others.length === 0 && (await host.isHistoryFree?.())) return false;

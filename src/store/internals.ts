@@ -43,6 +43,8 @@ export interface ForElements {
    * never get `options` that stay the same object.
    */
   openedWith?: StoreOptions<unknown>;
+  /** Aborts if the browser profile turns out to be a copy, which a reload makes a new device ([ID-21]). */
+  readonly copied?: AbortSignal | undefined;
   freeOffer?: FreeOffer;
 }
 

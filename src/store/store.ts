@@ -97,7 +97,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     host.offerFaults?.(faultPort);
     this.faults = faultsOf(parts);
     this.closed = parts.driver.closed;
-    const forElements: ForElements = {};
+    const forElements: ForElements = { copied: host.copied };
     this['~internals'] = {
       attachments: () => parts.attachments,
       sync: () => parts.sync.api,

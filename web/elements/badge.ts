@@ -2,9 +2,11 @@
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { takeFailure } from '../../src/api/failed-opening.ts';
-import { formatInvitation, goToLogin, pageRooms } from '../../src/index.ts';
+import { formatInvitation, goToLogin, openSync, pageRooms } from '../../src/index.ts';
+import { forElementsOf } from '../../src/store/internals.ts';
 import { PageUpdate } from '../room-parts/page-update.ts';
 import type { BadgeElement, ShownTransfer } from './api.ts';
+import { Drafts } from './drafts.ts';
 import type { TextName } from './english.ts';
 import { icon } from './icons.ts';
 import { failureNotice, type Notice, noticesOf, type Remedy } from './notices.ts';
@@ -23,6 +25,8 @@ export class Badge extends RoomElement implements BadgeElement {
   declare transfers: BadgeElement['transfers'];
   declare pageErrors: boolean;
   readonly #newVersion = new PageUpdate(this);
+  readonly #drafts = new Drafts();
+  #isReloading = false;
   #report: StoreReport | undefined;
   #underWay: readonly ShownTransfer[] = [];
   #error: unknown;
@@ -44,7 +48,10 @@ export class Badge extends RoomElement implements BadgeElement {
     addEventListener('error', ({ error }) => this.#caught(error), { signal });
     addEventListener('unhandledrejection', ({ reason }) => this.#caught(reason), { signal });
     followMenus(this.refresh, signal);
+    this.#drafts.follow(() => Boolean(store && openSync(store).snapshot().saving), signal);
     if (store) {
+      forElementsOf(store).copied?.addEventListener('abort', this.refresh, { signal });
+      addEventListener('input', () => this.#reloadIfCopied(), { signal });
       this.#report = new StoreReport(store, this.refresh, signal);
       if (this.#error === this.#openingError) this.#error = undefined;
       this.#openingError = undefined;
@@ -87,6 +94,16 @@ export class Badge extends RoomElement implements BadgeElement {
     if (changed.has('transfers')) this.listenAgain();
     this.#ownsOutput ||= Boolean(this.#report ?? this.#failure);
     if (this.#report?.state.movedTo) void this.#lookForOtherRooms();
+    this.#reloadIfCopied();
+  }
+
+  /** A running node cannot change its id, so a copied profile needs a reload. That waits while it would lose the user's work ([ID-21]). */
+  #reloadIfCopied(): void {
+    const { store } = this;
+    if (!store || !forElementsOf(store).copied?.aborted || store.closed.aborted || this.#isReloading) return;
+    if (this.#drafts.areThere || this.#report?.state.saving || menuOf(store)?.isOpen) return;
+    this.#isReloading = true;
+    void this.reloadPage();
   }
 
   async #lookForOtherRooms(): Promise<void> {

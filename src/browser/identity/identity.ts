@@ -74,7 +74,7 @@ const profileMs = 3000;
 const newProfileMs = 10_000;
 
 /** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
-const zoneName = 'tabring/zone';
+export const zoneName = 'tabring/zone';
 const secretName = 'tabring/secret';
 export const nodePattern = /^[a-z2-7]{12}$/;
 const secretPattern = /^[a-z2-7]{24}$/;
@@ -137,7 +137,7 @@ async function claimFree(
   databaseNames: readonly string[],
   apis: IdentityApis,
 ): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh' | 'databaseNames'>> {
-  const existing = nodesAmong(databaseNames, prefixes);
+  const existing = nodesAmong(databaseNames, prefixes).filter((database) => !isCopied(database, apis));
   // Before a reload, the page may have opened the room without a server.
   const [last] = prefixes.flatMap((each) => recall(apis.session, each, nodePattern) ?? []);
   const isLast = (database: string): boolean => nodeOf(database) === last;
@@ -208,7 +208,7 @@ export async function isHistoryFree(
   apis: IdentityApis = browserApis,
 ): Promise<boolean> {
   for (const database of await freeDatabases(namespace, apis)) {
-    if (nodeOf(database) === self) continue;
+    if (nodeOf(database) === self || isCopied(database, apis)) continue;
     const found = await lockNode(database, { ifAvailable: true }, apis);
     found?.held.release();
     if (found?.contents === 'history') return true;
@@ -233,6 +233,13 @@ async function freeOf(databases: readonly string[], apis: IdentityApis): Promise
 
 /** The node whose database this is. */
 export const nodeOf = (database: string): NodeId => database.slice(database.lastIndexOf('/') + 1);
+
+export const copyMarkOf = (database: string): string =>
+  `tabring/copied/${nodeOf(database)}/${database.slice(0, -nodeOf(database).length)}`;
+
+/** Whether the database came with a copy of the profile, so that its node is another device's ([ID-21]). */
+export const isCopied = (database: string, apis: IdentityApis = browserApis): boolean =>
+  recall(apis.local, copyMarkOf(database), /./) !== undefined;
 
 const allDatabases = (
   prefixes: readonly string[],

@@ -11,14 +11,13 @@ import type { RoomHere } from './room-notes.ts';
 
 type Records = ReadonlyMap<string, NamespaceRecord>;
 
+export const isNodeDatabase = (name: string): boolean =>
+  /^tabring(?::|\+secret:|\/.+\/)/.test(name) && nodePattern.test(nodeOf(name));
+
 /** A room whose secret was replaced is one room, under the newest secret that this device knows. */
 export async function storedRooms(): Promise<StoredRoom[]> {
   const [names, records] = await Promise.all([browserApis.databaseNames(), allRecords()]);
-  const prefixes = names.flatMap((name) =>
-    /^tabring(?::|\+secret:|\/.+\/)/.test(name) && nodePattern.test(nodeOf(name))
-      ? [name.slice(0, -nodeOf(name).length)]
-      : [],
-  );
+  const prefixes = names.filter(isNodeDatabase).map((name) => name.slice(0, -nodeOf(name).length));
   const ids = new Set(prefixes.map((prefix) => newestOf(prefix, records)));
   return [...ids].sort().map((id) => ({ id, hasSecret: id.startsWith('tabring+secret:'), ...namesOf(id, records) }));
 }

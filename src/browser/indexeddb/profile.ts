@@ -3,7 +3,7 @@
  * invariant: it is on the disk before any tab uses it. A browser writes localStorage to disk some time later,
  * and loses it if it is killed. Its tabs would then be in another zone, and would not get their ids back.
  */
-import { type DBSchema, openDB } from 'idb';
+import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { atOnce, isTaken } from './at-once.ts';
 import { unlessBeingMade } from './blocked.ts';
 
@@ -20,6 +20,12 @@ interface Schema extends DBSchema {
 
 const name = 'tabring/profile';
 
+const open = () =>
+  unlessBeingMade(name, openDB<Schema>(name, 1, { upgrade: (opened) => void opened.createObjectStore('profile') }));
+
+const readFrom = async (database: IDBPDatabase<Schema>) =>
+  (await atOnce(database.transaction('profile'), ({ store }) => [store.get('profile')]))[0];
+
 /**
  * The stored profile. If there is no sound one, `made` is stored, or the one that `notedOr` gives: other tabs may have agreed on that
  * while this one was frozen. Tabs that ask at the same time get the same one.
@@ -29,12 +35,10 @@ export async function agreeOnProfile(
   isSound: (profile: Profile) => boolean,
   notedOr = (profile: Profile) => profile,
 ): Promise<Profile> {
-  const opening = openDB<Schema>(name, 1, { upgrade: (opened) => void opened.createObjectStore('profile') });
-  const database = await unlessBeingMade(name, opening);
-  const read = async () => (await atOnce(database.transaction('profile'), ({ store }) => [store.get('profile')]))[0];
+  const database = await open();
   try {
     // Only a profile's first opening needs the strict transaction.
-    const stored = await read();
+    const stored = await readFrom(database);
     if (stored && isSound(stored)) return stored;
     const profile = notedOr(made);
     await atOnce(database.transaction('profile', 'readwrite', { durability: 'strict' }), ({ store }) => [
@@ -42,7 +46,21 @@ export async function agreeOnProfile(
     ]).catch((error: unknown) => {
       if (!isTaken(error)) throw error;
     });
-    return (await read()) ?? profile;
+    return (await readFrom(database)) ?? profile;
+  } finally {
+    database.close();
+  }
+}
+
+/** For a profile that has turned out to be a copy ([ID-21]). */
+export async function replaceZone(zone: string): Promise<void> {
+  const database = await open();
+  try {
+    const stored = await readFrom(database);
+    if (stored === undefined) return;
+    await atOnce(database.transaction('profile', 'readwrite', { durability: 'strict' }), ({ store }) => [
+      store.put({ ...stored, zone }, 'profile'),
+    ]);
   } finally {
     database.close();
   }

@@ -192,6 +192,11 @@ export class SignalingClient {
     return count >= refusalsMin && performance.now() - since >= refusedMs;
   }
 
+  /** Whether another page is in the room as this node. A single refusal may be due to a page that is just closing. */
+  get isTaken(): boolean {
+    return this.#trouble?.reason === 'taken' && this.#refusals.count > 1;
+  }
+
   get state(): 'open' | 'connecting' | 'closed' {
     return this.#state;
   }

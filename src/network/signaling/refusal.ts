@@ -126,7 +126,7 @@ const silent = 'takes connections, and does not welcome this tab: restart it, an
 const full = 'has no place: the room is full, or the server is. Close other tabs of the room, or try again later';
 
 const taken =
-  'has another page as this same node, as of a copy of this browser profile: close that one. This tab is let in once it has gone';
+  'has another page as this same node, as of a copied browser profile or folder: close that one, or reload this page, which then continues as a new device with its data';
 
 const notAllowed = (directive: string, url: URL): string =>
   `cannot be reached from this page, whose Content-Security-Policy forbids it: add ${originOf(url)} to its ${directive}`;

@@ -89,6 +89,13 @@ export class OtherTabs {
     return this.#node.env.ring.members.size > 0;
   }
 
+  /** As `beginWithFrozen`, for the first node of a copied profile ([ID-21]). */
+  async beginWithCopied(): Promise<boolean> {
+    const { copiedNodes = [] } = this.#orphans;
+    await Promise.all(copiedNodes.map((node) => this.#copy(node)));
+    return copiedNodes.length > 0 && this.#node.env.ring.members.size > 0;
+  }
+
   /** Resolves when the node knows which keys were unsynced in the other tabs at its opening. */
   check(): Promise<unknown> {
     const looked = new Promise<void>((resolve) => {
