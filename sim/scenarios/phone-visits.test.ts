@@ -39,6 +39,23 @@ test.each([0, 200, 1000])(
   },
 );
 
+test('[PREFIX-16] a new phone loads a list of 40 pages in ten round trips, with at most eight pages under way', () => {
+  const room = new PhoneRoom({ up: 100, down: 100, roundTripMs }, { limits: { prefixPageKeys: 50 } });
+  room.atLaptop(() => fill(room, 2000));
+  room.world.start(room.phone);
+  const list = holder(room, room.phone);
+  room.until(() => room.agreed(), 'the link');
+  const since = room.world.now;
+  room.until(() => list.items.length === 2000, 'all items', 10 * roundTripMs);
+  const traffic = trafficOf(room, since);
+  expect(valuesIn(traffic)).toBe(2000);
+  let underWay = 0;
+  for (const { type } of traffic) {
+    underWay += Number(type === 'prefix-fetch') - Number(type === 'prefix-fetched');
+    expect(underWay).toBeLessThanOrEqual(8);
+  }
+});
+
 test('[AE-11] a returning owner gets many items by its hold, and not by anti-entropy as well', () => {
   const room = withList(50);
   room.atLaptop(() => fill(room, 1000, 'coffee'));

@@ -11,10 +11,10 @@ function secondQuery(keys: number) {
     theirs.set(`todo/${at}`, state(at === 0 ? 2 : 1));
   }
   const comparison = Comparison.ofCovered(own, [0], 1, 'exact');
-  const { query } = comparison;
-  const checksums = query?.kind === 'checksums' ? query.ranges.map((range) => theirs.checksum([range], true)) : [];
-  comparison.answered({ type: 'prefix-fetched', id: 1, seq: 1, checksums, states: [], next: 0 });
-  return comparison.query;
+  const query = comparison.next([]) ?? expect.unreachable();
+  const checksums = query.kind === 'checksums' ? query.ranges.map((range) => theirs.checksum([range], true)) : [];
+  comparison.answered(query, { type: 'prefix-fetched', id: 1, seq: 1, checksums, states: [], next: 0 });
+  return comparison.next([]);
 }
 
 test('[PREFIX-6] a holder of a short list asks for the range that differs with its values', () => {

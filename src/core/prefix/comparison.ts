@@ -12,7 +12,7 @@ import type { Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { BucketRange, PrefixQuery } from '../prefix-messages.ts';
 import type { Feed } from './feed.ts';
-import { allBuckets, BUCKETS, joined, rangeOf, rangesFrom, split } from './ranges.ts';
+import { allBuckets, BUCKETS, joined, rangeOf, rangesFrom, sharesOf, split, widthOf } from './ranges.ts';
 
 /** `exact`: by the checksums that also cover deletions. `listing`: finds the deletions at a source without such checksums. */
 export type Method = 'plain' | 'exact' | 'listing';
@@ -23,13 +23,17 @@ const SHORT_LIST = 48;
 /** A search in more ranges than this finds many keys, which no second source should list too. */
 const FEW_RANGES = 256;
 
+/** A long list is loaded in so many streams, each with one page under way ([PREFIX-16]). */
+const LOAD_STREAMS = 8;
+
 export class Comparison {
   /** The partitions that it compares. The source owns or holds them. Empty if it lists the source's hints and extras. */
   readonly partitions: readonly Partition[];
   readonly #buckets: Feed['buckets'];
   readonly #isExact: boolean;
   #toSum: readonly BucketRange[] = [];
-  #toLoad: readonly BucketRange[] = [];
+  /** The next query of each stream. */
+  readonly #loads = new Set<PrefixQuery>();
   #toList: readonly BucketRange[] = [];
   #isLarge = false;
   /** Whether the source's list is most likely as short as the watcher's, since they agree in some range. */
@@ -46,7 +50,7 @@ export class Comparison {
     const comparison = new Comparison(buckets, partitions, method);
     const ranges = joined(partitions.map((partition) => rangeOf(partition, of)));
     // Empty partitions between others would only make the query longer.
-    if (buckets.checksum(ranges, comparison.#isExact) === 0) comparison.#toLoad = ranges;
+    if (buckets.checksum(ranges, comparison.#isExact) === 0) comparison.#load(ranges);
     else if (method === 'listing') comparison.#toList = ranges;
     // The source's summary has shown that the whole differs.
     else comparison.#toSum = ranges.length === 1 ? ranges.flatMap(split) : ranges;
@@ -62,31 +66,47 @@ export class Comparison {
 
   /** Whether it is known to cost more than a few small messages. */
   get isCostly(): boolean {
-    return this.#isLarge || (this.#toLoad.length > 0 && !this.#areBothShort);
+    return this.#isLarge || (this.#loads.size > 0 && !this.#areBothShort);
   }
 
-  /** Undefined when the comparison is over. */
-  get query(): PrefixQuery | undefined {
-    if (this.#toLoad.length > 0) return { kind: 'list', ranges: this.#toLoad, brief: false };
+  get isOver(): boolean {
+    return this.next([]) === undefined;
+  }
+
+  /** The query to send beside those that are under way, if there is one. */
+  next(underWay: readonly PrefixQuery[]): PrefixQuery | undefined {
+    const load = [...this.#loads].find((query) => !underWay.includes(query));
+    if (load || underWay.length > 0) return load;
     if (this.#toSum.length > 0)
       return { kind: 'checksums', ranges: this.#toSum, ...(this.#isExact && { exact: true }) };
     if (this.#toList.length > 0) return { kind: 'list', ranges: this.#toList, brief: true };
     return undefined;
   }
 
-  /** Takes the answer to `query`. Returns the watcher's keys that the source should have listed in it. */
-  answered({ checksums, next }: MessageOf<'prefix-fetched'>): string[] {
-    const { query } = this;
-    if (query?.kind !== 'list') {
+  /** Takes the answer to a query. Returns the watcher's keys that the source should have listed in it. */
+  answered(query: PrefixQuery, { checksums, next }: MessageOf<'prefix-fetched'>): string[] {
+    if (query.kind !== 'list') {
       this.#summed(checksums);
       return [];
     }
     this.#isLarge ||= next < BUCKETS;
     if (query.brief) this.#toList = rangesFrom(query.ranges, next);
-    else this.#toLoad = rangesFrom(query.ranges, next);
+    else this.#loaded(query, next);
     if (this.partitions.length === 0) return [];
     const listed = [...this.#buckets.usedIn(query.ranges)].filter((bucket) => bucket < next);
     return listed.flatMap((bucket) => [...this.#buckets.keysIn(bucket)]);
+  }
+
+  #load(ranges: readonly BucketRange[]): void {
+    if (ranges.length > 0) this.#loads.add({ kind: 'list', ranges, brief: false });
+  }
+
+  /** Keys are spread evenly over the buckets, so a full page shows how many pages are left. */
+  #loaded(query: PrefixQuery & { kind: 'list' }, next: number): void {
+    this.#loads.delete(query);
+    const rest = rangesFrom(query.ranges, next);
+    const pages = Math.ceil(widthOf(rest) / (widthOf(query.ranges) - widthOf(rest)));
+    for (const share of sharesOf(rest, Math.min(pages, LOAD_STREAMS - this.#loads.size))) this.#load(share);
   }
 
   #summed(checksums: readonly number[]): void {
@@ -105,7 +125,7 @@ export class Comparison {
     }
     this.#isLarge ||= toSum.length > FEW_RANGES;
     this.#toSum = toSum;
-    this.#toLoad = joined(toLoad);
+    this.#load(joined(toLoad));
     this.#toList = joined(toList);
   }
 

@@ -180,7 +180,7 @@ export class PrefixWatch {
     } else {
       // The list says all that the source knows, unless its reaped set has further records ([PREFIX-11]).
       const saysAll = sink.kind === 'replica' && !source.isHome && sink.hasReaped(message.reaped);
-      for (const key of source.comparison?.answered(message) ?? []) {
+      for (const key of source.comparison?.answered(query, message) ?? []) {
         if (saysAll) this.#refill(source, key, theirs.get(key) ?? nothing);
         else this.#listed(source, key, theirs.get(key) ?? nothing);
       }
@@ -275,7 +275,7 @@ export class PrefixWatch {
     for (const source of this.#sources.values()) {
       for (const key of keys) source.questions.lookUp(key);
       // The checksums of a replica have a key only when it is on disk. Until then, another source would send it again.
-      if (source.comparison?.query === undefined && source.unsaved.size === 0) source.comparison = undefined;
+      if (source.comparison?.isOver && source.unsaved.size === 0) source.comparison = undefined;
     }
     for (const source of this.#sources.values()) this.#ask(source);
     if (this.#expectsKeys || (sink.kind === 'replica' && sink.isRefusing)) return;
@@ -285,11 +285,15 @@ export class PrefixWatch {
   }
 
   #ask(source: Source): void {
-    if (!source.isReady || source.query || source.unsaved.size >= UNSAVED_PAGES) return;
-    if (this.#isPaused && source.node === this.#env.self) return;
-    if (source.unsaved.size === 0) source.comparison ??= this.#nextComparison(source);
-    const query = source.comparison?.query;
-    if (query) return source.ask(query);
+    if (!source.isReady || source.unsaved.size >= UNSAVED_PAGES) return;
+    if (source.node === this.#env.self && (this.#isPaused || source.query)) return;
+    if (source.unsaved.size === 0 && !source.query) source.comparison ??= this.#nextComparison(source);
+    const query = source.comparison?.next(source.queries);
+    if (query) {
+      source.ask(query);
+      return this.#ask(source);
+    }
+    if (source.query) return;
     if (!source.questions.isEmpty && !source.isBusy) this.#askForKeys(source);
     if (source.hasWork) return;
     // The source may have brought versions that others have deleted, or lack. Their checksums then differ.

@@ -47,6 +47,20 @@ export function split([from, to]: BucketRange): BucketRange[] {
   return parts;
 }
 
+export const widthOf = (ranges: readonly BucketRange[]): number =>
+  ranges.reduce((sum, [from, to]) => sum + to - from, 0);
+
+/** Divides the buckets of the ranges into at most so many shares of equal width. */
+export function sharesOf(ranges: readonly BucketRange[], count: number): BucketRange[][] {
+  const buckets = ranges.flatMap(([from, to]) =>
+    Array.from({ length: to - from }, (_, at) => rangeOf(from + at, BUCKETS)),
+  );
+  const width = Math.ceil(buckets.length / count);
+  const shares: BucketRange[][] = [];
+  for (let at = 0; at < buckets.length; at += width) shares.push(joined(buckets.slice(at, at + width)));
+  return shares;
+}
+
 /** The parts of the ranges from this bucket on. */
 export const rangesFrom = (ranges: readonly BucketRange[], bucket: number): BucketRange[] =>
   ranges.filter(([, to]) => to > bucket).map(([from, to]) => [Math.max(from, bucket), to]);

@@ -1,5 +1,5 @@
 /**
- * A watcher's subscription at one source: its lease, and its one query under way. The invariant: `isSynced` holds only if the
+ * A watcher's subscription at one source: its lease, and its queries under way. The invariant: `isSynced` holds only if the
  * watcher has compared its keys with the source's, and has got each change that the source has sent since.
  */
 
@@ -59,7 +59,8 @@ export class Source {
   /** As in `prefix-changed`. */
   #since: number | undefined;
   #seq = -1;
-  #call: Call | undefined;
+  /** The oldest first. Only the load of a long list has several. */
+  #calls: Call[] = [];
   #renewedAt = Number.NEGATIVE_INFINITY;
   /** In ms, from that renewal to the next one. */
   #pause = 0;
@@ -105,6 +106,16 @@ export class Source {
     return this.#env.now < this.#busyUntil;
   }
 
+  /** The other calls wait behind this one, so only it can be late. */
+  get #call(): Call | undefined {
+    return this.#calls[0];
+  }
+
+  get queries(): PrefixQuery[] {
+    return this.#calls.map(({ message }) => message.query);
+  }
+
+  /** The oldest of them. */
   get query(): PrefixQuery | undefined {
     return this.#call?.message.query;
   }
@@ -162,7 +173,7 @@ export class Source {
     this.isSynced = false;
     this.comparison = undefined;
     this.waitsSince = undefined;
-    this.#call = undefined;
+    this.#calls = [];
     this.compareAgain();
   }
 
@@ -277,20 +288,23 @@ export class Source {
   ask(query: PrefixQuery, bytes = 0): void {
     const { calls, now, out } = this.#env;
     const message = { type: 'prefix-fetch', id: this.id, seq: calls.nextId(), query } as const;
-    this.#call = { message, bytes, repeats: 0, sentAt: now, isLate: false };
+    this.#calls.push({ message, bytes, repeats: 0, sentAt: now, isLate: false });
     out.send(this.node, message);
   }
 
   /** Ends the query that the message answers, and returns it. Undefined if the answer is late or doubled. */
   answered({ seq, busy }: MessageOf<'prefix-fetched'>): PrefixQuery | undefined {
-    const message = this.#call?.message;
-    if (message?.seq !== seq) return undefined;
-    this.#call = undefined;
+    const at = this.#calls.findIndex(({ message }) => message.seq === seq);
+    const call = this.#calls[at];
+    if (call === undefined) return undefined;
+    this.#calls.splice(at, 1);
+    // Queries that were sent after this one have waited for its answer.
+    if (!call.isLate) for (const later of this.#calls.slice(at)) later.sentAt = this.#env.now;
     this.#heard();
     if (busy) {
       this.#busyUntil = this.#env.now + this.#env.times.ping;
       this.questions.release();
     }
-    return message.query;
+    return call.message.query;
   }
 }
