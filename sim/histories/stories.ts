@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { eraseRoom, listRooms, pageLink, revokeInvitation } from '../../src/index.ts';
 import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
+import { crowdStories } from './crowd-stories.ts';
 import { cutStories } from './cut-stories.ts';
 import { dayStories } from './day-stories.ts';
 import { everydayStories } from './everyday/stories.ts';
@@ -44,6 +45,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...dayStories,
   ...everydayStories,
   ...groupStories,
+  ...crowdStories,
   ...lockStories,
   ...sleepStories,
   ...wakeStories,

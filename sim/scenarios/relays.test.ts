@@ -267,6 +267,20 @@ test('[RELAY-5] a visitor that cannot link with the relay of its gateways tries 
   star.expectMet(visitor, 'reached');
 });
 
+test('[CROWD-15] a visitor that finds no second gateway dials rarely, and at once when a member comes', () => {
+  const star = new Star(4, { join: 'auto', limits: { crowdAbove: 4 } });
+  const { world } = star;
+  const visitor = star.open(world.addHost(undefined, { onlyVisits: true }));
+  star.wait(180_000);
+  for (let second = 0; second < 30; second++) {
+    star.wait(1000);
+    expect([...visitor.dial]).toEqual([star.kept.id]);
+  }
+
+  star.open(world.addKeptNode());
+  star.until(() => star.view(visitor).crowd?.gateways.length === 2, 'a second gateway', 10_000);
+});
+
 test('[MEM-27] a new tab says when relays reach the last member that is present', () => {
   const star = new Star(2);
   const members = star.tabs;

@@ -59,6 +59,8 @@ export interface TransportPort {
       readonly isSparse?: boolean;
       /** The linked peer that passes signals on towards each node, for the time when the server is gone. A transport may ignore this. */
       readonly routes?: readonly (readonly [to: NodeId, by: NodeId])[];
+      /** The peers that a relay reaches, so that their direct links can wait. A transport may ignore this. */
+      readonly relayed?: readonly NodeId[];
     },
   ): void;
   /** Queues one encoded message; all messages of one turn to one peer travel together ([NET-1]). */

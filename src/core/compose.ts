@@ -348,10 +348,10 @@ function composePeers(env: Environment, uptime: Uptime) {
   const attendance = new Attendance(env, uptime);
   const outVoting = new OutVoting(env, detector, attendance);
   const gatewayRole = new GatewayRole(env, crowd, membership, detector, outVoting);
-  const links = new Links(env, { crowd, gateways, membership, lifecycle, gatewayRole, groupLinks });
   const directLinks = new DirectLinks(env);
   const relayRole = new RelayRole(env, directLinks);
   const relayedLinks = new RelayedLinks(env, directLinks, detector, gateways);
+  const links = new Links(env, { crowd, gateways, membership, lifecycle, gatewayRole, relayedLinks, groupLinks });
   const relay = new Relay(env, gateways, detector, relayedLinks);
   const lines = new Lines({
     env,

@@ -107,6 +107,8 @@ export interface LinkPlan {
   readonly isSparse?: boolean;
   /** The linked peer that passes signals on towards each node ([GROUP-7]). */
   readonly routes?: readonly (readonly [to: NodeId, by: NodeId])[];
+  /** The peers that a relay reaches, so that their direct links can wait ([NET-21]). */
+  readonly relayed?: readonly NodeId[];
 }
 
 /** All that a driver must do after a step. */

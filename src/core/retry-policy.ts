@@ -20,5 +20,8 @@ export const wakingRetryDelay = (retries: number): number =>
     ? retryDelay(retries)
     : backoff({ least: firstWakeMs, most: lastWakeMs }, retries - quickRetries);
 
+/** The same for a link that a node can do without. Each attempt costs a phone hundreds of packets. */
+export const linkRetryDelay = (retries: number): number => wakingRetryDelay(retries);
+
 /** The least delay if the server has refused a tab. No event reports a login, but one gets less likely the longer the user is idle. */
 export const loginRetryDelay = (idleMs: number): number => Math.min(firstWakeMs, idleMs / 10);

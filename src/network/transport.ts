@@ -254,7 +254,7 @@ export class LinkTransport implements RevocableTransport {
       post: (to, signal, paths) => signals.post(to, signal, paths),
       call: (peer) => this.#dialer.call(peer),
       mayStart: (link) => mayStart(this.#links.all, link),
-      hasKeeper: () => this.hasKeeperLink,
+      hasRelay: (peer) => this.hasKeeperLink || this.#links.relayed.has(peer),
       isMember: (peer) => this.#links.dialled.has(peer),
       up: (peer, afterFailures) => this.#linkUp(peer, afterFailures, handlers),
       down: (peer, saidGoodbye) => this.#linkDown(peer, saidGoodbye, handlers),

@@ -25,6 +25,8 @@ const WAIT = {
   move: 3,
   /** Between two calls to join, and between the turns of two members. */
   turn: 5,
+  /** Until the networks of two members most likely allow no link. */
+  link: 15,
   /** Until a silent node counts as gone. */
   silent: 30,
 };
@@ -50,6 +52,8 @@ export class GatewayRole {
   #movedAt = 0;
   /** Since when each member has had no link. */
   #unlinkedAt = new Map<NodeId, number>();
+  /** Since when each member that the signaling server lists has had no direct link. */
+  #dialledAt = new Map<NodeId, number>();
   #calledAt = Number.NEGATIVE_INFINITY;
   /** Since when members are missing, in the ring of that hash. */
   #missing: { readonly since: number; readonly hash: string } | undefined;
@@ -116,9 +120,18 @@ export class GatewayRole {
     const { now, times } = this.#env;
     this.#crowd.count();
     this.#tell();
+    const unlinkable = this.#unlinkable();
     if (!this.#isGateway) return;
-    if (now - this.#movedAt >= WAIT.move * times.gossip) this.#spread();
-    this.#call();
+    if (now - this.#movedAt >= WAIT.move * times.gossip) this.#spread(unlinkable);
+    this.#call(unlinkable);
+  }
+
+  /** The members that are in the room, and with which no direct link opens. */
+  #unlinkable(): NodeId[] {
+    const { now, ring, reach, times } = this.#env;
+    const dialled = this.#isGateway ? reach.introducedWithoutLink.filter((node) => ring.members.has(node)) : [];
+    this.#dialledAt = new Map(dialled.map((node) => [node, this.#dialledAt.get(node) ?? now]));
+    return [...this.#dialledAt].flatMap(([node, since]) => (now - since > WAIT.link * times.gossip ? [node] : []));
   }
 
   /** The visitors that have been silent for long. A visitor that is back dials again. */
@@ -161,19 +174,27 @@ export class GatewayRole {
     this.#greet([...new Set([...behind, ...members, ...random.pick(untold, TOLD_AT_ONCE)])]);
   }
 
-  /** Sends the visitors above this member's share to members below theirs. */
-  #spread(): void {
-    const { now, self, random, out } = this.#env;
+  /** For each visitor above this member's share, a member below its own. */
+  #lessLoaded(): NodeId[] {
+    const { self, random } = this.#env;
     const own = this.#crowd.linksOf(self);
     const share = this.#loads.reduce((sum, [, links]) => sum + links, 0) / this.#loads.length;
-    if (own <= Math.max(share * TOLERANCE, Math.ceil(share))) return;
-    this.#movedAt = now;
+    if (own <= Math.max(share * TOLERANCE, Math.ceil(share))) return [];
     // A member is named once for each link that it lacks.
     const free = this.#loads.flatMap(([node, links]) =>
       Array<NodeId>(Math.max(0, Math.ceil(share - links))).fill(node),
     );
+    return random.pick(free, own - Math.ceil(share));
+  }
+
+  /** Sends visitors to other members. One that arrives at an unlinkable member can become its relay ([CROWD-16]). */
+  #spread(unlinkable: readonly NodeId[]): void {
+    const { now, self, random, out } = this.#env;
+    const targets = [...unlinkable.filter((node) => this.#crowd.linksOf(node) === 0), ...this.#lessLoaded()];
+    if (targets.length === 0) return;
+    this.#movedAt = now;
     const unmoved = new Map(random.pick([...this.#crowd.visitorReports], this.#crowd.visitorReports.size));
-    for (const moveTo of random.pick(free, own - Math.ceil(share))) {
+    for (const moveTo of targets) {
       const [visitor] =
         [...unmoved].find(([, { gateways }]) => gateways.includes(self) && !gateways.includes(moveTo)) ?? [];
       if (visitor === undefined) continue;
@@ -184,9 +205,9 @@ export class GatewayRole {
   }
 
   /** Members call in the order of their ids, and a change of the ring starts the turns again. So most often only one calls. */
-  #call(): void {
+  #call(unlinkable: readonly NodeId[]): void {
     const { now, self, ring, times } = this.#env;
-    const called = this.#toCall();
+    const called = this.#toCall(unlinkable);
     if (called.length === 0 || this.#missing?.hash !== ring.hash) this.#missing = { since: now, hash: ring.hash };
     const turn = this.#loads.filter(([node, links]) => node < self && links > 0).length;
     const turnAt = this.#missing.since + turn * WAIT.turn * times.gossip;
@@ -198,9 +219,9 @@ export class GatewayRole {
     this.#greet(called, { join: true });
   }
 
-  /** Visitors that have stayed fill the ring. Others join only while the present members are too few for their visitors. */
-  #toCall(): NodeId[] {
-    const { ring, limits } = this.#env;
+  /** Visitors that have stayed fill the ring. Others join only while the present members are too few, or this one needs a relay. */
+  #toCall(unlinkable: readonly NodeId[]): NodeId[] {
+    const { self, ring, limits } = this.#env;
     const { visitorReports, membersMax } = this.#crowd;
     const { visitors } = sizeOf(this.#loads);
     const wanted = Math.min(membersMax, Math.max(ring.n + spareMembers, Math.ceil(visitors / limits.visitorsEach)));
@@ -208,9 +229,13 @@ export class GatewayRole {
     const shown = this.#crowd.usableVisitors().filter((node) => !this.#membership.isHidden(node));
     const stayed = shown.filter((node) => visitorReports.get(node)?.joins === 'stayed');
     const early = shown.filter((node) => visitorReports.get(node)?.joins === 'early');
-    const needed = wanted - this.#present();
+    const present = this.#present();
+    const linked = [...ring.members.keys()].filter((node) => node !== self && this.#detector.usableDirectly(node));
+    // Like a visitor, this member needs a second way to the others ([CROWD-16]).
+    const needsRelay = unlinkable.length > 0 && linked.length < limits.gateways && present < membersMax;
+    const needed = Math.max(wanted - present, needsRelay ? 1 : 0);
     const welcome = Math.min(stayed.length, membersMax - ring.members.size);
-    return [...stayed, ...early].slice(0, Math.max(0, needed, welcome));
+    return [...stayed, ...early].slice(0, Math.max(needed, welcome));
   }
 
   /** Counts the members that have a link, or may only be slow to get one. More members would make a busy room busier. */

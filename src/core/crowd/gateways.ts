@@ -13,6 +13,7 @@ import type { Crowd } from '../membership/crowd.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { GatewayLoad, GatewayStatus } from '../message.ts';
 import { keepersOf } from '../ring/kept.ts';
+import { GatewayTries } from './gateway-tries.ts';
 
 type Env = Needs<'random' | 'reach' | 'inventory'>;
 
@@ -43,6 +44,7 @@ export class Gateways {
   readonly #crowd: Crowd;
   readonly #detector: Detector;
   readonly #formerGroup: FormerGroup;
+  readonly #tries: GatewayTries;
   /** The usable gateways, the home first. */
   usable: readonly NodeId[] = [];
   /** For each member that a gateway reaches, the first such gateway. */
@@ -68,6 +70,7 @@ export class Gateways {
     this.#env = env;
     this.#crowd = crowd;
     this.#detector = detector;
+    this.#tries = new GatewayTries(env);
   }
 
   announced(): void {
@@ -86,6 +89,7 @@ export class Gateways {
     if (join) this.#joinsBy ??= now + PATIENCE.least * times.gossip;
     if (this.#isRelay(from) || this.#keepers.includes(from)) return;
     if (moveTo === undefined || this.#move || this.#chosen.has(moveTo) || this.usable.length < limits.gateways) return;
+    if (!this.#tries.take('balance')) return;
     this.#move = { from, to: moveTo };
     this.#chosen.set(moveTo, this.#deadline);
   }
@@ -132,6 +136,7 @@ export class Gateways {
     if (!this.#crowd.isOn) this.#smallAt = this.#env.now;
     if (this.#crowd.isVisitor) {
       this.usable = this.#usable();
+      this.#tries.update(this.#situation());
       this.#moveToRelay();
       this.#choose();
     } else if (this.#chosen.size > 0) {
@@ -144,6 +149,12 @@ export class Gateways {
     // Reversed, so that the first gateway that reaches a member wins.
     const ways = this.usable.flatMap((gateway) => this.#linkedWith(gateway).map((node) => [node, gateway] as const));
     this.routes = new Map(ways.filter(([node]) => members.has(node)).reverse());
+  }
+
+  /** How many gateways this visitor has, which members they report, and whether it has a way to all of those. */
+  #situation(): string {
+    const reported = new Set(this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => node)));
+    return `${this.usable.length} ${[...reported].sort()} ${this.routes.size >= reported.size}`;
   }
 
   /** The gateway, and the members to which it has a direct link. A message is relayed only once. */
@@ -175,7 +186,7 @@ export class Gateways {
     const to = relays.find(isWorthTrying) ?? this.#otherMembers().find(isWorthTrying);
     // The gateway that needs most relays is given up.
     const [from] = [...this.usable].sort((a, b) => this.#relayedBy(b).length - this.#relayedBy(a).length);
-    if (to === undefined || from === undefined) return;
+    if (to === undefined || from === undefined || !this.#tries.take('need')) return;
     this.#movesToRelayAt = now + PATIENCE.least * times.gossip;
     this.#move = { from, to };
     this.#chosen.set(to, this.#deadline);
@@ -250,7 +261,7 @@ export class Gateways {
     return failed;
   }
 
-  /** Adds the cheapest members to `chosen`. Among equals it draws lots, so that visitors spread. */
+  /** Adds the cheapest members to `chosen`, first those that have not failed for longest. Among equals it draws lots, so that visitors spread. */
   #fill(chosen: NodeId[], wanted: number): void {
     const { now, ring, random, times } = this.#env;
     const { unlinked } = this.#env.reach;
@@ -266,11 +277,13 @@ export class Gateways {
       if (chosen.some((other) => zoneOf(other) === zoneOf(node))) sum += COST.sameZone;
       return sum;
     };
-    while (chosen.length < wanted) {
+    while (chosen.length < wanted && (this.usable.length === 0 || this.#tries.take('need'))) {
       const others = [...ring.members.keys()].filter((node) => !chosen.includes(node));
       const least = Math.min(...others.map(cost));
       const cheapest = others.filter((node) => cost(node) === least);
-      chosen.push(...random.pick(cheapest, 1));
+      const longestAgo = Math.min(...cheapest.map((node) => this.#lastFailure(node)));
+      const inTurn = cheapest.filter((node) => this.#lastFailure(node) === longestAgo);
+      chosen.push(...random.pick(inTurn, 1));
     }
   }
 

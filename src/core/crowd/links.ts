@@ -20,6 +20,7 @@ interface Roles {
   readonly gatewayRole: GatewayRole;
   readonly membership: Membership;
   readonly lifecycle: Lifecycle;
+  readonly relayedLinks: { working(): NodeId[] };
   readonly groupLinks: { plan(usual: LinkPlan): LinkPlan };
 }
 
@@ -80,8 +81,11 @@ export class Links {
     this.#visit = visit;
     const hangUp = crowd.isVisitor ? gateways.toHangUp() : gatewayRole.silent();
     const { dial, ...plan } = this.#roles.groupLinks.plan({ dial: gateways.toDial(), hangUp });
-    const dialled = membership.digest + (crowd.isOn || plan.routes ? JSON.stringify([dial, plan]) : '');
-    if (dialled !== this.#dialled) this.#env.out.dial(dial, { isMember: membership.isMember, ...plan });
+    const relayed = this.#roles.relayedLinks.working();
+    const dialled =
+      membership.digest + relayed.join() + (crowd.isOn || plan.routes ? JSON.stringify([dial, plan]) : '');
+    if (dialled !== this.#dialled)
+      this.#env.out.dial(dial, { isMember: membership.isMember, ...plan, ...(relayed.length > 0 && { relayed }) });
     this.#dialled = dialled;
   }
 

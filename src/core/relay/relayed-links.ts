@@ -55,6 +55,11 @@ export class RelayedLinks {
     return this.#chosenAt.size;
   }
 
+  /** The peers whose relayed link works. */
+  working(): NodeId[] {
+    return [...this.#chosenAt.keys()].filter((node) => this.#detector.usable(node));
+  }
+
   /** Takes the offer of a member. Returns the nodes that are new in it. */
   offered(relay: NodeId, nodes: readonly NodeId[]): NodeId[] {
     const { self, ring } = this.#env;

@@ -6,6 +6,7 @@
  */
 
 import { backoff } from '../../core/backoff.ts';
+import { linkRetryDelay } from '../../core/retry-policy.ts';
 import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
 import { timings } from './link-state.ts';
 
@@ -119,6 +120,11 @@ export class LinkAttempts {
   maximizeBackoff(): void {
     this.#failures = failuresMax;
     this.#failingSince = Number.NEGATIVE_INFINITY;
+  }
+
+  /** The delay after a futile attempt, while a relay reaches the peer. The jitter spreads the attempts of members that joined together. */
+  relayedBackoffMs(): number {
+    return linkRetryDelay(this.#attempts) * (1 + Math.random());
   }
 
   /**

@@ -35,8 +35,8 @@ export interface LinkHost {
   mayStart(link: { readonly isStranger: boolean; readonly failures: number }): boolean;
   /** Whether the peer is a member of the ring, as far as this node knows ([MEM-8]). */
   isMember(peer: NodeId): boolean;
-  /** Whether this node has a link to the keeper, which relays between its tabs. */
-  hasKeeper(): boolean;
+  /** Whether the keeper, or another relay, carries the messages to the peer. */
+  hasRelay(peer: NodeId): boolean;
   /** The link has opened. `afterFailures`: earlier attempts had failed. */
   up(peer: NodeId, afterFailures: boolean): void;
   down(peer: NodeId, saidGoodbye: boolean): void;
@@ -92,8 +92,6 @@ export const timings = {
   backoffMax: 5000,
   /** The longest backoff for a stranger. */
   strangerMax: 30_000,
-  /** The backoff for a peer with which no connection opens, while the keeper relays. */
-  relayed: 300_000,
   /** A socket that ends after this long is made again without a backoff. */
   steady: 5000,
 };

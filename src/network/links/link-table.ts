@@ -25,6 +25,7 @@ export class LinkTable {
   /** As in `LinkPlan`. */
   isSparse = false;
   routes: ReadonlyMap<NodeId, NodeId> = new Map();
+  relayed: ReadonlySet<NodeId> = new Set();
   /** Undefined before `start`. */
   #host: LinkHost | undefined;
 
@@ -88,7 +89,7 @@ export class LinkTable {
 
   dial(
     peers: readonly NodeId[],
-    { isMember, isSparse = false, routes }: Partial<LinkPlan> & { isMember: boolean },
+    { isMember, isSparse = false, routes, relayed = [] }: Partial<LinkPlan> & { isMember: boolean },
   ): void {
     this.#dialled = new Set(peers.filter((peer) => peer !== this.#host?.self.id));
     for (const peer of this.#dialled) this.linkTo(peer);
@@ -100,6 +101,9 @@ export class LinkTable {
     this.#isMember = isMember;
     this.isSparse = isSparse;
     this.routes = new Map(routes);
+    const withoutRelay = [...this.relayed].filter((peer) => !relayed.includes(peer));
+    this.relayed = new Set(relayed);
+    for (const peer of withoutRelay) this.#links.get(peer)?.relayLost();
   }
 
   /** Wants these links for a while, though the core of a tab in a group does not dial them. */

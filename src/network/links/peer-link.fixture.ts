@@ -65,7 +65,7 @@ export class Side {
   paths: readonly Path[] = ['room'];
   mayStart = true;
   isMember = true;
-  hasKeeper = false;
+  hasRelay = false;
 
   constructor(self: PeerName, peer: PeerName) {
     this.self = self;
@@ -79,7 +79,7 @@ export class Side {
       paths: () => this.paths,
       post: (_, signal, paths) => this.posted.push({ signal, paths }),
       mayStart: () => this.mayStart,
-      hasKeeper: () => this.hasKeeper,
+      hasRelay: () => this.hasRelay,
       isMember: () => this.isMember,
       up: (_, again) => {
         this.log.push('up');

@@ -375,9 +375,9 @@ describe('[NET-13] a connection on which no packets pass', () => {
   });
 });
 
-test('[NET-21] beside a keeper, a node rarely dials a peer with which no connection opens, and again when it wakes', async () => {
+test('[NET-21] beside a relay, a node rarely dials a peer with which no connection opens, and again when it wakes or loses the relay', async () => {
   const a = new Side(small, large);
-  a.hasKeeper = true;
+  a.hasRelay = true;
   a.link.want(true);
   const answerAsks = async (seconds: number): Promise<void> => {
     for (let second = 0; second < seconds; second++) {
@@ -391,4 +391,9 @@ test('[NET-21] beside a keeper, a node rarely dials a peer with which no connect
   a.link.check();
   await answerAsks(2);
   expect(a.links).toHaveLength(4);
+  await answerAsks(590);
+  expect(a.links).toHaveLength(4);
+  a.link.relayLost();
+  await answerAsks(2);
+  expect(a.links).toHaveLength(5);
 });

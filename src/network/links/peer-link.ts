@@ -442,15 +442,22 @@ export class PeerLink {
     const wasUp = this.isOpen && !this.#isSuspended;
     this.#isSuspended = false;
     this.#enter(idle);
-    const backoffMs = this.#isRelayEnough ? timings.relayed : this.#attempts.backoffMs(this.isStranger);
+    const backoffMs = this.#isRelayEnough
+      ? this.#attempts.relayedBackoffMs()
+      : this.#attempts.backoffMs(this.isStranger);
     this.#dialIn(backoffMs + this.#peersHeadStartMs);
     if ('connection' in before) before.connection.close();
     if (wasUp) this.#host.down(this.peer, saidGoodbye);
   }
 
+  /** Ends the long backoff that a relay has allowed. */
+  relayLost(): void {
+    if (this.#attempts.isFutile) this.retryNow();
+  }
+
   /** Each attempt costs a phone hundreds of packets ([NET-21]). */
   get #isRelayEnough(): boolean {
-    return this.#attempts.isFutile && this.#host.hasKeeper();
+    return this.#attempts.isFutile && this.#host.hasRelay(this.peer);
   }
 
   /** Every change of state passes here. Entering the same state again only restarts its timeout. */
