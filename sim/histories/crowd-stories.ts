@@ -20,20 +20,22 @@ async function connectionsIn(ms: number): Promise<number> {
 }
 
 export const crowdStories: Readonly<Record<string, Story>> = {
-  '[CROWD-15] [CROWD-16] [NET-21] a crowd behind NATs stops dialling, and outlasts its only relay': unkept(async (world) => {
-    const [first, last] = [await world.found(), world.addDevice()];
-    const behindNats = Array.from({ length: 11 }, () => world.addDevice());
-    for (const { line } of behindNats) line.reaches = (other) => other === first.line || other === last.line;
-    world.onlooker.excuse(120_000);
-    const relay = await world.open(first);
-    const pages: Page[] = [];
-    for (const device of [...behindNats, last]) pages.push(await world.open(device));
-    await sleep(150_000);
-    const connections = await connectionsIn(30_000);
-    assert.ok(connections <= pages.length, `${connections} new connections`);
+  '[CROWD-15] [CROWD-16] [NET-21] a crowd behind NATs stops dialling, and outlasts its only relay': unkept(
+    async (world) => {
+      const [first, last] = [await world.found(), world.addDevice()];
+      const behindNats = Array.from({ length: 11 }, () => world.addDevice());
+      for (const { line } of behindNats) line.reaches = (other) => other === first.line || other === last.line;
+      world.onlooker.excuse(120_000);
+      const relay = await world.open(first);
+      const pages: Page[] = [];
+      for (const device of [...behindNats, last]) pages.push(await world.open(device));
+      await sleep(150_000);
+      const connections = await connectionsIn(30_000);
+      assert.ok(connections <= pages.length, `${connections} new connections`);
 
-    await relay.tab.close();
-    const edit = await (pages.at(-2) ?? assert.fail()).add();
-    await until('all phones show the edit', 10_000, () => pages.every(({ shown }) => shown.has(edit)));
-  }),
+      await relay.tab.close();
+      const edit = await (pages.at(-2) ?? assert.fail()).add();
+      await until('all phones show the edit', 10_000, () => pages.every(({ shown }) => shown.has(edit)));
+    },
+  ),
 };

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import type { Page } from './page.ts';
 import { sleep } from './platform/clock.ts';
+import type { Device } from './platform/device.ts';
 import { asleep, until } from './sleep-stories.ts';
 import { kept, type Story } from './story.ts';
 import type { World } from './world.ts';
@@ -43,17 +44,18 @@ async function watchedKeys({ store }: Page, prefix: string): Promise<string[]> {
   return [...keys];
 }
 
+const firstIdOf = (page: Page): string => [...page.items.keys()][0] ?? '';
+
 const editsBeside = (join: 'now' | 'visit'): Story =>
   kept(async (world) => {
     const ada = await world.open(await world.found(), undefined, { join: 'now' });
     const bo = await world.open(world.addDevice(), undefined, { join });
     await ada.addPhoto(1000);
     await sleep(10_000);
-    const firstId = (): string => [...ada.items.keys()][0] ?? '';
     const acts = {
       add: () => showsSoon(bo, ada.add()),
-      rename: () => showsSoon(ada, bo.rename(firstId())),
-      delete: () => ada.delete(firstId()),
+      rename: () => showsSoon(ada, bo.rename(firstIdOf(ada))),
+      delete: () => ada.delete(firstIdOf(ada)),
       typing: async () => {
         for (let left = 10; left > 0; left--) await Promise.all([ada.type(), sleep(200)]);
       },
@@ -70,17 +72,75 @@ const editsBeside = (join: 'now' | 'visit'): Story =>
     assert.deepEqual(bo.shown, ada.shown);
   });
 
+const addMany = (page: Page, count: number) => Promise.all(Array.from({ length: count }, () => page.add()));
+
+/** Two devices that have the whole room, with so many further items. */
+async function regulars(world: World, items: number) {
+  const [ada, bo] = [await world.found(), world.addDevice()];
+  await world.visit(ada, (page) => addMany(page, items).then(() => world.synced(page)));
+  for (const device of [ada, bo, ada, bo]) await world.visit(device, () => sleep(5000));
+  return [ada, bo] as const;
+}
+
+const visitsTo = (items: number): Story =>
+  kept(async (world) => {
+    const [ada, bo] = await regulars(world, items);
+    const acts: Record<string, (page: Page) => Promise<unknown>> = {
+      put: ({ tab, store }) => tab.do(() => store.put('plain', 1)),
+      photo: (page) => page.addPhoto(20_000),
+      add: (page) => page.add(),
+      rename: (page) => page.rename(firstIdOf(page)),
+      delete: (page) => page.delete(firstIdOf(page)),
+      many: (page) => addMany(page, 20),
+      typing: (page) => page.type(),
+      paste: (page) => page.type(5000),
+    };
+    /** Returns what the device shows when it is current, after a visit that has not loaded the room. */
+    const visit = async (device: Device, name: string, act?: (page: Page) => Promise<unknown>) => {
+      let shown: Page['shown'] | undefined;
+      const use = async (page: Page): Promise<void> => {
+        await current(page);
+        await act?.(page);
+        shown = page.shown;
+        await sleep(4000);
+      };
+      assert.equal(await loadsOf(world, () => world.visit(device, use)), 0, name);
+      return shown;
+    };
+    for (const [name, act] of Object.entries(acts)) {
+      assert.deepEqual(await visit(bo, name, act), await visit(ada, `missed ${name}`));
+      ada.line.state = 'offline';
+      await world.visit(ada, (page) => Promise.race([act(page), sleep(2000)]).then(() => sleep(2000)));
+      ada.line.state = 'up';
+      await visit(bo, `concurrent ${name}`, act);
+      assert.deepEqual(await visit(ada, `offline ${name}`), await visit(bo, `missed offline ${name}`));
+    }
+  });
+
 export const wakeStories: Readonly<Record<string, Story>> = {
   '[WAKE-1] [WAKE-3] no edit beside another member loads the room': editsBeside('now'),
   '[WAKE-1] [WAKE-3] no edit beside a visitor loads the room': editsBeside('visit'),
 
-  '[WAKE-1] a visit loads the room only if the device has missed a write': kept(async (world) => {
-    const [ada, bo] = [await world.found(), world.addDevice()];
-    for (const device of [ada, bo, ada]) await world.visit(device, () => sleep(5000));
-    const write = (page: Page) => current(page).then(() => page.add());
-    assert.equal(await loadsOf(world, () => world.visit(ada, write)), 0);
-    const read = (page: Page) => current(page).then(() => assert.equal(page.items.size, 2));
-    assert.equal(await loadsOf(world, () => world.visit(bo, read)), 1);
+  '[WAKE-5] a visit to a short list does not load the room for the edits of either side': visitsTo(5),
+  '[WAKE-5] a visit to a long list does not load the room for the edits of either side': visitsTo(100),
+
+  '[WAKE-5] a device that has missed more than the log has gets all of it': kept(async (world) => {
+    const [ada, bo] = await regulars(world, 1);
+    await world.visit(bo, (page) => addMany(page, 300).then(() => world.synced(page)));
+    const read = (page: Page) => current(page).then(() => assert.equal(page.items.size, 302));
+    assert.equal(await loadsOf(world, () => world.visit(ada, read)), 1);
+  }),
+
+  '[WAKE-6] a new day loads the room only if a delete expires': kept(async (world) => {
+    const [ada] = await regulars(world, 2);
+    await rested(world);
+    await world.visit(ada, (page) => page.delete(firstIdOf(page)).then(() => world.synced(page)));
+    const loads: number[] = [];
+    for (const days of [1, 1, 40, 1]) {
+      await world.pass(days);
+      loads.push(await loadsOf(world, () => world.visit(ada, (page) => current(page).then(() => sleep(3000)))));
+    }
+    assert.deepEqual(loads, [0, 0, 1, 0]);
   }),
 
   '[WAKE-4] a device that has missed an edit of its list gets no Merkle roots': kept(async (world) => {

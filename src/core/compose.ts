@@ -54,6 +54,7 @@ import { Relay } from './relay/relay.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
 import { ChunkHandOff } from './repair/chunk-hand-off.ts';
+import type { Holders } from './repair/comparison.ts';
 import { Forgetting } from './repair/forgetting.ts';
 import { FreeSpace } from './repair/free-space.ts';
 import { HandOff } from './repair/hand-off.ts';
@@ -221,10 +222,11 @@ export function compose(options: NodeOptions) {
     isWatchLoading: () => prefixWatches.isLoading || firstKeys.areAwaited,
     heldPrefixes: () => holds.followed().slice(0, env.limits.heldPrefixes),
   });
-  const holders = {
+  const holders: Holders = {
     get isFillingReplica() {
       return prefixWatches.isFillingReplica || firstKeys.areAwaited;
     },
+    awaits: (peer) => prefixWatches.awaits(peer),
   };
   const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, holders, olderBuilds, loader);
   const syncAnswers = new SyncAnswers(env, replica, outgoing, handOff, forgetting, pulls, holders, olderBuilds);

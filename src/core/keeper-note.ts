@@ -19,6 +19,10 @@ export interface RoomSummary {
   readonly roots: readonly string[];
   /** The second before which all deleted keys are forgotten ([DEL-2]). */
   readonly oldest: number;
+  /** No entry has anything to forget from before this second. Left out if none ever will ([WAKE-6]). */
+  readonly nextToExpire?: number;
+  /** The keys that have changed last, the oldest first. Earlier builds leave it out, and `nextToExpire` and `ranges` too. */
+  readonly log?: readonly string[];
   /** The digests of the reaped set's shards, and the linked peers that lack only its old records. Earlier builds leave it out. */
   readonly reaped?: { readonly digests: readonly string[]; readonly spared: readonly NodeId[] };
   readonly prefixes: readonly PrefixSums[];
@@ -30,6 +34,8 @@ export interface PrefixSums {
   readonly prefix: string;
   readonly plain: number;
   readonly exact: number;
+  /** The exact checksums of its narrow ranges, but for those that are 0. */
+  readonly ranges?: readonly (readonly [range: number, exact: number])[];
 }
 
 /** A subscriber that has confirmed every change. `seq`: its last page. */

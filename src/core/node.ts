@@ -67,6 +67,7 @@ export class RingNode {
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(env.self, said);
     this.#parts.confirmations.stepped();
+    this.#parts.syncAnswers.stepped();
     this.#parts.freshness.stepped();
     this.#parts.outgoing.stepped();
     if (input.type === 'wake' && input.isLast) this.#reactions.closing();

@@ -140,6 +140,7 @@ export class Reactions {
     if (undone.length > 0 && env.zone !== keeperZone) this.#parts.rest.stir();
     replica.ended(write, complete, env.now);
     this.#parts.unsynced.writeEnded(write, undone);
+    if (env.zone === keeperZone) replica.log.stored(changes);
     this.#parts.feeds.stored(changes);
     this.#parts.holds.writeEnded(write, complete);
     // After the replica: the comparison that follows a pull needs the trees with this write.
@@ -311,7 +312,7 @@ export class Reactions {
     for (const { id, purpose } of env.calls.to(peer)) callers[purpose].suspected?.(peer, id);
     refusing.clear(peer);
     this.#parts.freshness.mayHaveChanged();
-    for (const part of [sync, outgoing, handOff, gets, pulls]) part.forget(peer);
+    for (const part of [sync, this.#parts.syncAnswers, outgoing, handOff, gets, pulls]) part.forget(peer);
   }
 
   /** The signaling server lists these peers without a link. A node that is alone learns by the first list that its watches are complete. */

@@ -2,7 +2,7 @@
  * Lets a keeper's node work without loading its entries ([WAKE-1]). The node's last note has a *summary* of the room. The next node
  * reads only the keys that requests name, updates the summary with each commit, and answers the usual comparisons from it.
  *
- *   opened with a summary ─► reads single keys ─ a comparison finds a difference, or work needs all keys ─► loads all entries
+ *   opened with a summary ─► reads single keys ─ its log does not explain a difference, or work needs all keys ─► loads all entries
  *
  * The invariant: a summary replaces the work of hashing, and never a comparison. Tests: sim/histories/wake-stories.ts.
  */
@@ -40,9 +40,10 @@ export class Waking {
   opened(summary: RoomSummary, isFirst: boolean): void {
     const { replica, loader, forgetting, reapedSync, feeds, subscriptions } = this.#parts;
     loader.defer();
-    if (!isFirst || !this.#ownsAll(summary.roots.length)) return loader.loadAll();
+    replica.log.resume(summary.log ?? []);
+    if (!isFirst || summary.log === undefined || !this.#ownsAll(summary.roots.length)) return loader.loadAll();
     replica.summary = new ReplicaSummary(summary);
-    forgetting.resume(summary.oldest);
+    forgetting.resume(summary);
     reapedSync.resume(summary);
     feeds.resume(summary.prefixes);
     subscriptions.resume(summary.subscriptions);
@@ -71,6 +72,8 @@ export class Waking {
         size,
         roots,
         oldest,
+        ...forgetting.toStore(),
+        log: replica.log.keys,
         ...reapedSync.toStore(),
         prefixes: feeds.toStore(),
         subscriptions: subscriptions.toStore(),

@@ -93,8 +93,17 @@ const keeperNote = v.object({
       size: counter,
       roots: v.array(v.pipe(v.string(), v.regex(/^([0-9a-f]{16})?$/))),
       oldest: v.number(),
+      nextToExpire: v.exactOptional(v.number()),
+      log: v.exactOptional(v.array(key)),
       reaped: v.exactOptional(v.object({ digests: v.array(v.string()), spared: v.array(nodeId) })),
-      prefixes: v.array(v.object({ prefix: keyOrNone, plain: counter, exact: counter })),
+      prefixes: v.array(
+        v.object({
+          prefix: keyOrNone,
+          plain: counter,
+          exact: counter,
+          ranges: v.exactOptional(v.array(v.strictTuple([counter, counter]))),
+        }),
+      ),
       subscriptions: v.array(
         v.object({ node: nodeId, id: counter, prefix: keyOrNone, holds: v.boolean(), since: counter, seq: counter }),
       ),

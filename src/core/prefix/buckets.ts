@@ -7,7 +7,6 @@
  * The invariant: a range without a key has the checksums 0, and one without a live version has the plain checksum 0.
  */
 import { dotName } from '../ids.ts';
-import type { PrefixSums } from '../keeper-note.ts';
 import type { BucketRange } from '../prefix-messages.ts';
 import { md5Of } from '../utf8.ts';
 import type { KeyContext } from '../version/state.ts';
@@ -17,7 +16,7 @@ import { BUCKETS, bucketOf } from './ranges.ts';
 const HASH_BYTES = 6;
 const MODULUS = 2 ** (8 * HASH_BYTES);
 
-const add = (a: number, b: number): number => (a + b >= MODULUS ? a + b - MODULUS : a + b);
+export const add = (a: number, b: number): number => (a + b >= MODULUS ? a + b - MODULUS : a + b);
 
 /** 0 for equal checksums. It stays the same when both sides make the same change. */
 export const differenceOf = (a: number, b: number): number => (a >= b ? a - b : a - b + MODULUS);
@@ -44,12 +43,11 @@ function hashesOf(key: string, { seen, live }: KeyContext): Hashes {
   };
 }
 
-/** The checksums of a whole prefix after one of its keys has changed. */
-export function sumsAfter(sums: PrefixSums, key: string, before?: KeyContext, after?: KeyContext): PrefixSums {
+/** The amounts that the change of a key adds to the checksums. */
+export function changeOfHashes(key: string, before?: KeyContext, after?: KeyContext): Hashes {
   const removed = before ? hashesOf(key, before) : noHashes;
   const added = after ? hashesOf(key, after) : noHashes;
-  const sumOf = (kind: keyof Hashes): number => add(sums[kind], differenceOf(added[kind], removed[kind]));
-  return { prefix: sums.prefix, plain: sumOf('plain'), exact: sumOf('exact') };
+  return { plain: differenceOf(added.plain, removed.plain), exact: differenceOf(added.exact, removed.exact) };
 }
 
 /** Buckets are also summed in groups of so many, since a source sums up its ranges for each page that it sends. */

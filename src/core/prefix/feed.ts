@@ -1,6 +1,6 @@
 /** The keys of one prefix, as a source serves them: from its disk (replica-feeds.ts), or from a watch (shared-feeds.ts). */
 import type { Told } from '../message.ts';
-import type { SourceSummary } from '../prefix-messages.ts';
+import type { BucketRange, SourceSummary } from '../prefix-messages.ts';
 import type { KeyState, Version } from '../version/state.ts';
 import type { Buckets } from './buckets.ts';
 
@@ -19,6 +19,10 @@ export interface Feed {
 }
 
 export interface UnreadKeys {
+  /** The exact checksum of each range, if the summary has them all. */
+  checksums(ranges: readonly BucketRange[]): number[] | undefined;
+  /** The keys that have changed last. */
+  logged(): string[];
   /** Calls `then` when `state` knows these keys. */
   load(keys: readonly string[], then: () => void): void;
   /** The listener hears when the feed has its buckets. */

@@ -162,6 +162,8 @@ export class PrefixWatch {
     const isFirstPage = message.seq === message.since;
     this.#hear(source, message.states, isFirstPage ? 'fetched' : 'pushed');
     if (isFirstPage) this.#awaitDisk(source, message.states);
+    // With the long values of that page, there is most likely nothing left to search for.
+    if (isFirstPage && source.questions.lacksValues && !source.query) this.#askForKeys(source);
     this.#goOn();
   }
 

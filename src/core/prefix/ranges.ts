@@ -13,10 +13,17 @@ export const BUCKETS = limits.partitionsMax;
 
 export const allBuckets: readonly BucketRange[] = [[0, BUCKETS]];
 
+/** A holder subscribes with at most so many checksums, which fit into the first packets of a connection. A keeper's summary stores as many. */
+export const NARROW_RANGES = 512;
+
 /** A range that differs is split into so many. Three splits lead from all buckets to a single one. */
 const FAN_OUT = 16;
 
 export const bucketOf = (key: string): number => bucketAt(positionOf(key));
+
+/** All buckets, as so many ranges of equal width. */
+export const equalRanges = (count: number): BucketRange[] =>
+  Array.from({ length: count }, (_, at) => rangeOf(at, count));
 
 export function rangeOf(partition: Partition, partitions: number): BucketRange {
   const width = BUCKETS / partitions;

@@ -18,8 +18,9 @@ import type { SlicedWork } from '../slices.ts';
 import type { Entry } from '../storage.ts';
 import { dateOf } from '../version/seen.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
-import { Buckets, sumsAfter } from './buckets.ts';
+import { Buckets } from './buckets.ts';
 import type { Feed, FeedListener, Feeds, UnreadKeys } from './feed.ts';
+import { PrefixSummary, sumsOf } from './prefix-summary.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
 import { hasValue } from './sink.ts';
 
@@ -58,7 +59,7 @@ export class ReplicaFeeds implements Feeds {
   readonly #isComplete: (partition: Partition) => boolean;
   readonly #indexes = new Map<string, Index>();
   /** By prefix, the checksums from the room's summary. They serve until the prefix is indexed ([WAKE-1]). */
-  readonly #sums = new Map<string, PrefixSums>();
+  readonly #sums = new Map<string, PrefixSummary>();
   /** Where the entries on their way to the disk have come from, if that decides whether they are pushed. */
   readonly #origins = new WeakMap<Entry, Origin['way']>();
   /** Kept between two calls of `update`, since it is costly while partitions move. */
@@ -83,6 +84,8 @@ export class ReplicaFeeds implements Feeds {
     const index = this.#indexes.get(prefix) ?? this.#newIndex(prefix);
     const sums = this.#sums;
     const unread: UnreadKeys = {
+      checksums: (ranges) => sums.get(prefix)?.checksums(ranges),
+      logged: () => this.#replica.log.keys.filter((key) => key.startsWith(prefix)),
       load: (keys, then) => this.#loader.whenEachKnown(keys, then),
       loadAll: () => this.#loader.loadAll(),
     };
@@ -107,7 +110,7 @@ export class ReplicaFeeds implements Feeds {
   }
 
   resume(prefixes: readonly PrefixSums[]): void {
-    for (const sums of prefixes) this.#sums.set(sums.prefix, sums);
+    for (const sums of prefixes) this.#sums.set(sums.prefix, new PrefixSummary(sums));
     this.#loader.ifEverLoaded(() => {
       for (const prefix of this.#sums.keys()) if (!this.#indexes.has(prefix)) this.#sums.delete(prefix);
     });
@@ -117,12 +120,8 @@ export class ReplicaFeeds implements Feeds {
   toStore(): PrefixSums[] {
     const indexed = [...this.#indexes.values()]
       .filter(({ prefix, isReady }) => isReady && !this.#sums.has(prefix))
-      .map(({ prefix, buckets }) => ({
-        prefix,
-        plain: buckets.checksum(allBuckets),
-        exact: buckets.checksum(allBuckets, true),
-      }));
-    const unread = this.#replica.isOpen ? [] : [...this.#sums.values()];
+      .map(({ prefix, buckets }) => sumsOf(prefix, buckets));
+    const unread = this.#replica.isOpen ? [] : [...this.#sums.values()].map((sums) => sums.toStore());
     return [...indexed, ...unread].slice(0, this.#env.limits.servedPrefixes);
   }
 
@@ -216,7 +215,7 @@ export class ReplicaFeeds implements Feeds {
 
   /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */
   stored(changes: readonly StoredChange[]): void {
-    for (const change of changes) this.#addToSums(change);
+    for (const sums of this.#sums.values()) for (const change of changes) sums.stored(change);
     for (const index of this.#indexes.values()) {
       const keys: string[] = [];
       const held: string[] = [];
@@ -233,11 +232,6 @@ export class ReplicaFeeds implements Feeds {
       if (keys.length + held.length > 0) tell(index, keys, held);
     }
     for (const { after } of changes) if (after) this.#origins.delete(after);
-  }
-
-  #addToSums({ key, before, after }: StoredChange): void {
-    for (const [prefix, sums] of this.#sums)
-      if (key.startsWith(prefix)) this.#sums.set(prefix, sumsAfter(sums, key, before, after));
   }
 
   /** Tells the listeners if the ring, what this node lacks of it, or what it holds, has changed. */

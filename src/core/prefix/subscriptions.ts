@@ -14,8 +14,8 @@ import type { Uplink } from '../line/uplink.ts';
 import type { Message, MessageOf } from '../message.ts';
 import type { SourceSummary } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { Feed, Feeds } from './feed.ts';
-import { addDifferences, addUpTo } from './first-page.ts';
+import type { Feed, Feeds, UnreadKeys } from './feed.ts';
+import { addDifferences, missedKeys } from './first-page.ts';
 import { KnownStates } from './known-states.ts';
 import { deltaOf, type Naming, Page } from './page.ts';
 import { answerQuery } from './queries.ts';
@@ -147,7 +147,24 @@ export class Subscriptions {
     subscriber.until = this.#env.now + lease;
     subscriber.isDormant = false;
     subscriber.isAsking = true;
-    this.#push(subscriber);
+    if (known || !subscriber.topic.feed.unread) this.#push(subscriber);
+    else this.#beginFromLog(subscriber, subscriber.topic.feed.unread);
+  }
+
+  /** Reads only the keys that a new subscriber has most likely missed, for its first page ([WAKE-5]). */
+  #beginFromLog(subscriber: Subscriber, unread: UnreadKeys): void {
+    const missed = subscriber.checksums ? missedKeys(unread, subscriber.checksums) : [];
+    if (missed === undefined) {
+      unread.loadAll();
+      return this.#push(subscriber);
+    }
+    unread.load(missed, () => {
+      // All keys may have loaded meanwhile.
+      if (subscriber.since !== undefined) return;
+      subscriber.checksums = undefined;
+      for (const key of missed) subscriber.changed.add(key);
+      this.#push(subscriber);
+    });
   }
 
   get #isMember(): boolean {
@@ -162,15 +179,12 @@ export class Subscriptions {
     const ofNode = this.#subscribers.get(node) ?? new Map<number, Subscriber>();
     const topic = ofNode.size < this.#env.limits.watches ? this.#topicOf(prefix, shared) : undefined;
     if (topic === undefined) return undefined;
-    const { unread } = topic.feed;
-    const isEqual = unread && checksums && addUpTo(checksums, topic.feed);
-    if (checksums && !isEqual) unread?.loadAll();
     const subscriber: Subscriber = {
       node,
       id,
       topic,
       holds,
-      checksums: isEqual ? undefined : checksums,
+      checksums,
       known: deltas && node !== this.#env.self ? new KnownStates() : undefined,
       until: 0,
       since: undefined,
@@ -375,13 +389,16 @@ export class Subscriptions {
 
   #fetch(subscriber: Subscriber, message: MessageOf<'prefix-fetch'>): void {
     const { unread } = subscriber.topic.feed;
-    const { query } = message;
+    const { id, seq, query } = message;
     subscriber.query = undefined;
     if (unread === undefined) return this.#answer(subscriber, message);
     if (query.kind === 'keys') {
       const keys = query.keys.map(([key]) => key);
       return unread.load(keys, () => this.#answer(subscriber, message));
     }
+    const checksums = query.kind === 'checksums' && query.exact && unread.checksums(query.ranges);
+    if (checksums)
+      return this.#env.out.send(subscriber.node, { type: 'prefix-fetched', id, seq, checksums, states: [], next: 0 });
     subscriber.query = message;
     unread.loadAll();
   }

@@ -14,6 +14,8 @@ export interface ChunksInTrees {
 /** A comparison waits while a hold gets many keys, since it would bring them a second time ([AE-11]). */
 export interface Holders {
   readonly isFillingReplica: boolean;
+  /** Whether the peer may have keys that a watch has yet to get. */
+  awaits(peer: NodeId): boolean;
 }
 
 /** The stage of a partition that differs. */

@@ -7,6 +7,7 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
+import type { RoomSummary } from '../keeper-note.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import { noJump } from '../replica/retention.ts';
@@ -25,6 +26,8 @@ export class Forgetting {
   readonly #changed: (key: string) => void;
   /** The second before which this node has forgotten, or is about to. It moves each day, and with `reapMemory` ([CFG-1]). */
   #oldest: number | undefined;
+  /** As in the summary, for the entries that are still on disk. */
+  #nextOnDisk = Number.NEGATIVE_INFINITY;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
   #jump = noJump;
   /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
@@ -46,7 +49,26 @@ export class Forgetting {
   }
 
   /** The last node on this disk had come so far. */
-  resume(oldest: number): void {
+  resume({ oldest, nextToExpire = Number.POSITIVE_INFINITY }: RoomSummary): void {
+    this.#nextOnDisk = nextToExpire;
+    this.#skipTo(oldest);
+  }
+
+  toStore(): Pick<RoomSummary, 'nextToExpire'> {
+    const nextToExpire = this.#nextToExpire();
+    return nextToExpire < Number.POSITIVE_INFINITY ? { nextToExpire } : {};
+  }
+
+  #nextToExpire(): number {
+    const replica = this.#replica;
+    let next = replica.isOpen ? Number.POSITIVE_INFINITY : this.#nextOnDisk;
+    for (const key of replica.names())
+      next = Math.min(next, replica.retention.expiryOf(key, replica.state(key), replica.isOpen));
+    return next;
+  }
+
+  /** No entry has anything to forget from before this second. */
+  #skipTo(oldest: number): void {
     this.#oldest = oldest;
     this.#replica.retention.oldest = oldest;
   }
@@ -89,6 +111,8 @@ export class Forgetting {
     const { clocks, slices } = this.#env;
     if (!this.#replica.hasRoots) return false;
     const oldest = this.#oldestOn(clocks.day);
+    const isNewDay = this.#oldest !== undefined && oldest > this.#oldest;
+    if (isNewDay && this.#replica.summary && oldest <= this.#nextToExpire()) this.#skipTo(oldest);
     if (oldest !== this.#oldest) {
       this.#loader.loadAll();
       if (!this.#replica.isOpen) return false;

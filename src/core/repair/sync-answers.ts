@@ -13,6 +13,7 @@ import { withoutRuns } from '../replica/listed-runs.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import { bytesOf } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
+import { keepersOf } from '../ring/kept.ts';
 import { firstOf } from '../sorted.ts';
 import { type ChunksInTrees, type Holders, WINDOW } from './comparison.ts';
 import type { Forgetting } from './forgetting.ts';
@@ -20,6 +21,9 @@ import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
 
 type Env = Needs<'out' | 'clocks' | 'placement'>;
+
+/** In ms. For at most so long, the keeper's comparison waits for this node's lists. */
+const LISTS_FIRST_MS = 2000;
 
 export class SyncAnswers {
   readonly #env: Env;
@@ -30,6 +34,8 @@ export class SyncAnswers {
   readonly #pulls: Pulls;
   readonly #holders: Holders;
   readonly #older: ChunksInTrees;
+  /** The comparison of each keeper that waits for this node's lists, and until when. */
+  readonly #waiting = new Map<NodeId, { readonly message: MessageOf<'compare'>; readonly until: number }>();
   /** Copies sent because they were asked for. */
   sent = 0;
 
@@ -64,7 +70,7 @@ export class SyncAnswers {
     if (message.type !== 'compare' && !(isListing ? this.#replica.hasRoots : this.#replica.isOpen)) return;
     switch (message.type) {
       case 'compare':
-        return this.#compare(from, message);
+        return this.#compareAfterLists(from, message);
       case 'descend':
         return this.#descend(from, message);
       case 'list':
@@ -77,6 +83,32 @@ export class SyncAnswers {
       default:
         message satisfies never;
     }
+  }
+
+  /** A difference makes a keeper load its entries, and the lists that are catching up most likely remove it ([WAKE-4]). */
+  #compareAfterLists(from: NodeId, message: MessageOf<'compare'>): void {
+    const { now, ring, times } = this.#env;
+    this.#waiting.delete(from);
+    if (!keepersOf(ring).includes(from) || !this.#awaitsLists(from)) return this.#compare(from, message);
+    this.#waiting.set(from, { message, until: now + Math.min(LISTS_FIRST_MS, times.requestTimeout / 2) });
+  }
+
+  #awaitsLists(peer: NodeId): boolean {
+    return this.#holders.awaits(peer) && !this.#holders.isFillingReplica;
+  }
+
+  /** Runs at the end of each step. */
+  stepped(): void {
+    for (const [peer, { message, until }] of this.#waiting) {
+      if (this.#env.now < until && this.#awaitsLists(peer)) continue;
+      this.#waiting.delete(peer);
+      this.#compare(peer, message);
+    }
+  }
+
+  /** The contact with the peer is broken, so its roots may be out of date. */
+  forget(peer: NodeId): void {
+    this.#waiting.delete(peer);
   }
 
   #compare(from: NodeId, { id, roots: told, brief, strict, partial = [] }: MessageOf<'compare'>): void {

@@ -20,6 +20,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import type { Dot, NodeId, Partition } from '../ids.ts';
 import type { CopyOutcome } from '../line/copy-queue.ts';
+import { SHORT_BYTES } from '../line/line.ts';
 import type { Outgoing } from '../line/outgoing.ts';
 import type { Listed, MessageOf, WantedKey } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
@@ -47,6 +48,8 @@ import type { RefusingPeers } from './refusing-peers.ts';
 
 type Env = Needs<'out' | 'calls' | 'random' | 'clocks' | 'placement' | 'reach' | 'lines' | 'group' | 'storing'>;
 
+type Loader = Pick<EntryLoader, 'whenAllKnown' | 'whenEachKnown' | 'isLoading'>;
+
 /** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
 const SIDE_BY_SIDE = 48;
 
@@ -66,7 +69,7 @@ export class Sync {
   readonly #pulls: Pulls;
   readonly #holders: Holders;
   readonly #older: ChunksInTrees;
-  readonly #loader: Pick<EntryLoader, 'whenAllKnown'>;
+  readonly #loader: Loader;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
@@ -86,7 +89,7 @@ export class Sync {
     pulls: Pulls,
     holders: Holders,
     older: ChunksInTrees,
-    loader: Pick<EntryLoader, 'whenAllKnown'>,
+    loader: Loader,
   ) {
     this.#loader = loader;
     this.#env = env;
@@ -266,12 +269,47 @@ export class Sync {
     }
     const known = differ.filter(({ partition }) => session.revisions.has(partition));
     if (known.length === 0 || this.#replica.isOpen) return this.#descend(session, known);
-    const isInUse = known.every(({ partition }) => this.#replica.summary?.used.has(partition));
-    session.moved = isInUse && (this.#busyRounds.get(session.peer) ?? 0) < PATIENT_ROUNDS;
+    this.#differsFromSummary(session, known);
+  }
+
+  /** A node with a summary loads its entries only if neither a write under way nor its log explains the difference. */
+  #differsFromSummary(session: Comparison, known: MessageOf<'compared'>['differ']): void {
+    const replica = this.#replica;
+    const rounds = this.#busyRounds.get(session.peer) ?? 0;
+    const differing = known.map(({ partition }) => partition);
+    const unused = differing.filter((partition) => !replica.summary?.used.has(partition));
+    // A peer that has just returned calls its partitions partial, and may have missed a key that is in use, too.
+    const behind = new Set([...unused, ...differing.filter((partition) => session.partial.has(partition))]);
+    const missed = replica.log.keys.filter((key) => behind.has(replica.place(key).partition));
+    const explained = new Set(missed.map((key) => replica.place(key).partition));
+    if (rounds === 0 && missed.length > 0 && unused.every((each) => explained.has(each)) && !this.#loader.isLoading) {
+      // If no write is under way, patience will not help after that.
+      this.#busyRounds.set(session.peer, unused.length === differing.length ? PATIENT_ROUNDS : 1);
+      return this.#loader.whenEachKnown(missed, () => this.#sendMissed(session, missed));
+    }
+    session.moved = unused.length === 0 && rounds < PATIENT_ROUNDS;
     if (session.moved) return this.#end(session);
     this.#loader.whenAllKnown(() => {
       if (this.#sessions.get(session.peer) === session) this.#descend(session, known);
     });
+  }
+
+  /** Sends logged keys, and then compares again ([WAKE-5]). The peer may have them, so long values wait for that comparison. */
+  #sendMissed(session: Comparison, missed: readonly string[]): void {
+    const { peer } = session;
+    const open = new Set(missed.filter((key) => sizeOf(this.#replica.state(key).live) <= SHORT_BYTES));
+    const goOn = (): void => {
+      if (open.size > 0 || this.#sessions.get(peer) !== session) return;
+      this.#putOff(session, 0);
+      this.#begin(peer, true);
+    };
+    this.sent += open.size;
+    for (const key of [...open])
+      this.#outgoing.add(peer, key, { reason: 'sync', strict: mustBeStrict(this.#env.options), known: [] }, () => {
+        open.delete(key);
+        goOn();
+      });
+    goOn();
   }
 
   #descend(session: Comparison, known: MessageOf<'compared'>['differ']): void {

@@ -19,6 +19,7 @@ import {
   versionAt,
 } from '../version/state.ts';
 import { mergeDated, remembered } from '../version/writer-limit.ts';
+import { ChangeLog } from './change-log.ts';
 import { type IndexedKey, KeyIndex, type Place } from './key-index.ts';
 import { KeyWrites } from './key-writes.ts';
 import { Losses } from './losses.ts';
@@ -57,6 +58,8 @@ export class Replica {
   readonly writes: KeyWrites;
   readonly partitions: StoredPartitions;
   readonly retention: Retention;
+  /** Only a keeper fills it. */
+  readonly log = new ChangeLog();
   readonly losses = new Losses();
   readonly reaped: ReapedSet;
   /** Whether the disk has refused the last write. */

@@ -46,6 +46,13 @@ export class Retention {
     return seen.every(stays) ? seen : seen.filter(stays);
   }
 
+  /** The second that `oldest` must pass before `kept` drops any of this state. `mayParse`: whether the reaped set may be asked. */
+  expiryOf(key: string, { seen, live }: KeyState, mayParse: boolean): number {
+    if (live.length === 0) return latestDate(seen);
+    const replaced = mayParse ? seen.filter(([writer]) => !live.some(({ dot }) => dot[0] === writer)) : [];
+    return Math.min(...replaced.filter((sighting) => this.#reaped.has(key, sighting, 'deleted')).map(([, at]) => at));
+  }
+
   /** The records that the reaped set needs before an entry with this state keeps only `kept`. */
   recordsOf(key: string, state: KeyState, kept: Seen): Sighting[] {
     const reaped = this.#reaped;

@@ -1,0 +1,34 @@
+/**
+ * The keys that have changed last on a keeper's disk. A returning device has most likely missed only some of these ([WAKE-5]).
+ * The invariant: the log only saves work. A comparison follows, and finds whatever the log lacks.
+ */
+import { isChunk } from '../file-keys.ts';
+import { lacks, nothing } from '../version/state.ts';
+import type { StoredChange } from './key-writes.ts';
+
+const LOGGED_KEYS = 256;
+
+export class ChangeLog {
+  #keys = new Set<string>();
+
+  /** The oldest first. */
+  get keys(): string[] {
+    return [...this.#keys];
+  }
+
+  resume(keys: readonly string[]): void {
+    this.#keys = new Set(keys);
+  }
+
+  stored(changes: readonly StoredChange[]): void {
+    for (const { key, before = nothing, after = nothing } of changes) {
+      if (isChunk(key) || !lacks(before, after)) continue;
+      this.#keys.delete(key);
+      this.#keys.add(key);
+    }
+    for (const key of this.#keys) {
+      if (this.#keys.size <= LOGGED_KEYS) break;
+      this.#keys.delete(key);
+    }
+  }
+}
