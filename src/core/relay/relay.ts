@@ -84,7 +84,7 @@ export class Relay {
     // Without an offer, only a visitor's gateway may speak for a member.
     const isOfCrowd = isVisitorMessage(message) && (!ring.members.has(from) || this.#gateways.usable.includes(peer));
     if (!isOfLink && !isOfCrowd) return false;
-    if (!ring.members.has(from)) this.#back.set(from, { via: peer, at: now });
+    if (!ring.members.has(from) && !isAnswer(message)) this.#back.set(from, { via: peer, at: now });
     if (message.type === 'store' && peer === this.#env.group.hub && this.#env.reach.isDirect(from))
       this.#fromHub.set(`${message.id} ${from}`, now);
     if ('id' in message) this.#open.delete(`${message.id} ${from}`);
@@ -100,7 +100,7 @@ export class Relay {
       // A link whose only relay is suspected has no other way.
       if (isOpen && this.#detector.via(send.to) === via) continue;
       this.#open.delete(name);
-      if (isOpen && this.#env.reach.isUsable(send.to)) this.#env.out.send(send.to, send.message);
+      if (isOpen && this.#env.reach.isReadable(send.to)) this.#env.out.send(send.to, send.message);
     }
   }
 
