@@ -160,8 +160,9 @@ export class Gets implements CallOwner {
     if (target.primary && !answer.settled) {
       get.isUnsettled = true;
       this.#askSpares(get);
-      this.#askOldOwners(get, answer.holders ?? []);
     }
+    // If the partition has moved twice, only the owner in between may know the first one.
+    if (!isFallback) this.#askOldOwners(get, answer.holders ?? []);
     if (countsTowardsR(target, finding)) {
       if (this.#env.placement.keptBeyondN(get.key).includes(from)) get.countedBeyondN += 1;
       else get.counted += 1;
