@@ -11,7 +11,7 @@ const changes: readonly Change[] = [
   {
     name: 'in a crowd, slow members are replaced',
     file: 'crowd/gateway-role.ts',
-    find: 'wanted - this.#present()',
+    find: 'wanted - present',
     replace: 'wanted - this.#loads.length',
   },
   {
@@ -71,7 +71,7 @@ const changes: readonly Change[] = [
   {
     name: 'in a crowd, calls are lost with their gateway',
     file: 'relay/relay.ts',
-    find: 'isOpen && this.#env.reach.isUsable(send.to)',
+    find: 'isOpen && this.#env.reach.isReadable(send.to)',
     replace: 'false',
   },
   {
