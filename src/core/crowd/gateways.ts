@@ -154,7 +154,8 @@ export class Gateways {
   /** How many gateways this visitor has, which members they report, and whether it has a way to all of those. */
   #situation(): string {
     const reported = new Set(this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => node)));
-    return `${this.usable.length} ${[...reported].sort()} ${this.routes.size >= reported.size}`;
+    const members = [...this.#env.ring.members.keys()].filter((node) => reported.has(node));
+    return `${this.usable.length} ${members} ${this.routes.size >= members.length}`;
   }
 
   /** The gateway, and the members to which it has a direct link. A message is relayed only once. */
