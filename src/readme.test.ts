@@ -468,6 +468,7 @@ test('the README and the guide show exactly the examples that tests run', () => 
     'import-map.html',
     'node.mjs',
     'policy.txt',
+    'search.txt',
     'sim.mjs',
     'two-phones.txt',
   ];

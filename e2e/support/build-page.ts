@@ -30,7 +30,7 @@ export default async function buildPage(): Promise<() => Promise<void>> {
       assetsDir: 'bare',
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 1000,
-      rolldownOptions: { input: [join(bare, 'bare.html'), join(bare, 'invited.html')] },
+      rolldownOptions: { input: ['bare.html', 'invited.html', 'merging.html'].map((name) => join(bare, name)) },
     },
   });
   process.env[builtPage] = outDir;

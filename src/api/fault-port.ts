@@ -1,5 +1,6 @@
 /** The calls that the demo, the inspector and the Playwright fixture need of a store beyond `store.faults`. It is not public. */
 import type { NodeId } from '../core/ids.ts';
+import type { Store } from './api.ts';
 
 export interface CutPeer {
   readonly id: NodeId;
@@ -18,7 +19,25 @@ export interface CutRule {
   isolates?(): boolean;
 }
 
+/** A fact about the data that enters or leaves a node. */
+export type FlowEvent =
+  | { readonly kind: 'wrote'; readonly key: string; readonly dot: string }
+  /** `peer`: the node that has acknowledged the version. Without it, this node stores the version. */
+  | { readonly kind: 'stored'; readonly key: string; readonly dot: string; readonly peer?: NodeId }
+  /** `peer`: the sender of a message with the version, even if a relay has passed it on. */
+  | { readonly kind: 'received'; readonly key: string; readonly dot: string; readonly peer: NodeId }
+  | { readonly kind: 'heard'; readonly peer: NodeId }
+  /** The page has called `faults.heal`. */
+  | { readonly kind: 'healed'; readonly peers: readonly NodeId[] | undefined };
+
 export interface FaultPort {
+  readonly closed: AbortSignal;
+  /** Empty while the node's own storage has yet to name it. */
+  self(): NodeId;
+  /** Undefined while the store opens. */
+  store(): Store<unknown> | undefined;
+  /** Sets the one observer, until the returned function is called. */
+  observe(tell: (event: FlowEvent) => void): () => void;
   /** Adds the rule. Call it again whenever the rule's answers have changed. */
   follow(rule: CutRule): void;
   unfollow(rule: CutRule): void;

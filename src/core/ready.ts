@@ -96,6 +96,8 @@ export type Notice =
       readonly dot: Dot;
       readonly time: number;
       readonly date: number;
+      /** Set if the request has brought the name: the write was made earlier. */
+      readonly isCopy?: boolean;
     }
   | { readonly kind: 'mark'; readonly name: string };
 

@@ -20,6 +20,8 @@ type Members = ReadonlyMap<NodeId, { readonly zone: string }>;
 const covers = (cut: Direction | undefined, way: 'send' | 'receive'): boolean => cut === 'both' || cut === way;
 
 export class Cuts {
+  /** Gets each call of `heal`. */
+  onHeal: ((peers: readonly NodeId[] | undefined) => void) | undefined;
   readonly #transport: TransportPort;
   readonly #members: () => Members | undefined;
   readonly #notices: CutNotices | undefined;
@@ -49,6 +51,7 @@ export class Cuts {
   }
 
   heal(peers?: readonly NodeId[]): void {
+    this.onHeal?.(peers);
     for (const peer of peers ?? [...this.#named.keys(), ...this.#ruled]) this.#healed(peer);
     this.#change(() => this.#transport.heal(peers));
     this.update();

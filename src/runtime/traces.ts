@@ -51,6 +51,8 @@ const unknownCall: Call = { about: nothing, isInspection: false };
 type Question = Extract<Message, { key: string }>;
 
 export class Traces {
+  /** Gets each step as it is. */
+  onStep: ((input: Input, ready: Ready) => void) | undefined;
   readonly #readers = new Set<TraceReader>();
   /** The subjects of questions, by the asking node, and its number of the question. A page of gets or puts has several. */
   readonly #calls = new Map<string, readonly Call[]>();
@@ -66,6 +68,7 @@ export class Traces {
       step: (now, input) => {
         const ready = node.step(now, input);
         if (this.isRead) this.#stepped(now, input, ready);
+        this.onStep?.(input, ready);
         return ready;
       },
     };

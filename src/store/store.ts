@@ -93,7 +93,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       alarm: (alarm) => this.emit('alarm', alarm),
     });
     this.#partsAsTheyAre = parts;
-    const faultPort = createFaultPort(parts);
+    const faultPort = createFaultPort(parts, this as NodeStore<unknown>);
     host.offerFaults?.(faultPort);
     this.faults = faultsOf(parts);
     this.closed = parts.driver.closed;

@@ -66,7 +66,8 @@ export const libraries = {
   '@lit/localize @tanstack/lit-virtual uplot uqr workbox-precaching': 'web',
   'd3-scale d3-shape': 'web/picture sim/experiments',
   '@playwright/test': 'src/testing/{playwright.ts,tabs}',
-  'node ws ipaddr.js': 'signaling-server src/{node,keeper/node,vite} cli sim/{experiments,histories,run,mutants}',
+  'node ws ipaddr.js':
+    'signaling-server src/{node,keeper/node,vite,testing/tabs} cli sim/{experiments,histories,run,mutants}',
   'node-datachannel': 'src/node',
   'send mrmime node-forge': 'signaling-server',
   'esbuild vite vitest fake-indexeddb prosemirror-model y-prosemirror': 'sim/{histories,mutants}',

@@ -149,7 +149,7 @@ export class Puts implements CallOwner {
     const known = [context.seen, this.#seenHere(key)];
     const dot = copied ?? this.#writer.next(key, known);
     const date = Math.max(this.#env.clocks.second, ...known.map((seen) => dateAfter(seen, dot[1] === 1)));
-    this.#env.out.notice({ kind: 'named', request, key, dot, time, date });
+    this.#env.out.notice({ kind: 'named', request, key, dot, time, date, isCopy: copied !== undefined });
     return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date);
   }
 

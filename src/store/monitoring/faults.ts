@@ -1,4 +1,5 @@
 /** The faults that a store injects into itself, with their arguments checked. */
+import type { Store } from '../../api/api.ts';
 import { ClosedError } from '../../api/errors.ts';
 import type { FaultPort } from '../../api/fault-port.ts';
 import type { FaultInjection } from '../../api/faults.ts';
@@ -6,6 +7,7 @@ import { isChunk } from '../../core/file-keys.ts';
 import { dotName, type NodeId } from '../../core/ids.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { checkNames, describeValue } from '../validation.ts';
+import { observeFlow } from './data-flow.ts';
 
 /** In ms. Messages to a paused node are kept in memory until it goes on. */
 const longestPause = 60_000;
@@ -35,7 +37,11 @@ export const faultsOf = ({ driver, shutdown }: StoreParts): FaultInjection => ({
   },
 });
 
-export const createFaultPort = (parts: StoreParts): FaultPort => ({
+export const createFaultPort = (parts: StoreParts, store: Store<unknown>): FaultPort => ({
+  closed: parts.driver.closed,
+  self: () => parts.host.node ?? parts.opened.self,
+  store: () => (parts.keeperCare || parts.driver.starting ? store : undefined),
+  observe: (tell) => observeFlow(parts.driver, tell),
   follow: (rule) => parts.driver.cuts.follow(rule),
   unfollow: (rule) => parts.driver.cuts.unfollow(rule),
   hasKeeper() {

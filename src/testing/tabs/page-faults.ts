@@ -1,50 +1,67 @@
 /** The part of the fixture that runs in a page, before the page's own scripts. Playwright sends its source, so it uses no import. */
 import type { NodeId, Store } from '../../api/api.ts';
-import type { CutPeer, CutRule, FaultPort } from '../../api/fault-port.ts';
+import type { CutPeer, CutRule } from '../../api/fault-port.ts';
 import type { WithInternals } from '../../store/internals.ts';
+import type { PagePort, Reporter } from './page-reports.ts';
 
 /** The groups of one call of `cut`. One of them has the id `keeper`. */
-export type Cut = readonly (readonly NodeId[])[];
+type Cut = readonly (readonly NodeId[])[];
 
 export interface PageFaults {
   readonly cuts: readonly Cut[];
-  /** The node that this tab was last. If it opens as a new node, that one is on the same side. */
-  readonly node: NodeId | undefined;
-  /** Set while the device is offline: the nodes of its tabs. */
-  readonly offline: readonly NodeId[] | undefined;
+  /** The number of all cuts of the test. While there is one, the page reports its versions. */
+  readonly cutCount: number;
+  /** The nodes of this device that the fixture knows. */
+  readonly nodes: readonly NodeId[];
+  readonly isOffline: boolean;
+  /** Whether Playwright has switched the browser's network off. */
+  readonly isUnplugged: boolean;
   readonly lacksServer: boolean;
 }
 
 /** A new document runs all earlier calls again, in any order. The highest `version` counts. */
-export function applyFaults(given: PageFaults & { readonly version: number }): true {
+export function applyFaults(reporter: Reporter, given: PageFaults & { readonly version: number }): true {
   const key = Symbol.for('tabring.apply-faults');
-  const installed: typeof applyFaults | undefined = Reflect.get(globalThis, key);
+  const installed: typeof apply | undefined = Reflect.get(globalThis, key);
   if (installed) return installed(given);
 
-  let faults: typeof given = { ...given, offline: undefined };
-  const ports = new Set<FaultPort>();
+  let faults: typeof given = { ...given, isOffline: false };
+  /** Ends the reports of each port. */
+  const stops = new WeakMap<PagePort, (() => void) | undefined>();
   const sockets = new Set<WebSocket>();
   /** The peers for which a page has called `store.faults.heal`. */
   const healed = new Set<NodeId>();
 
   function separates(cut: Cut, self: NodeId, { id, kept }: CutPeer): boolean {
-    const groupsOf = (node = '') => cut.filter((group) => group.includes(node));
-    const near = groupsOf(cut.flat().includes(self) ? self : faults.node);
+    const groupsOf = (...nodes: NodeId[]) => cut.filter((group) => nodes.some((node) => group.includes(node)));
     const far = groupsOf(kept && !cut.flat().includes(id) ? 'keeper' : id);
-    return near.some((group) => far.some((other) => other !== group));
+    const isApart = (near: Cut): boolean => near.some((group) => far.some((other) => other !== group));
+    if (faults.nodes.includes(self)) return isApart(groupsOf(self));
+    // A new node waits for its side, which comes with those of all earlier nodes. So one end of each link knows both sides.
+    return far.length === 0 || isApart(groupsOf(...faults.nodes));
   }
 
   const rule: CutRule = {
     cuts(self, peer) {
-      if (faults.offline && !peer.isLocal && !faults.offline.includes(peer.id)) return true;
+      if (faults.cutCount === 0 && !faults.lacksServer) return false;
+      if (!faults.nodes.includes(self)) reporter.opened(self);
+      if (peer.kept) reporter.report({ kind: 'kept', node: peer.id });
+      if (faults.isOffline && !peer.isLocal && !faults.nodes.includes(peer.id)) return true;
       if (faults.lacksServer && peer.kept === 'keeper') return true;
       return !healed.has(peer.id) && faults.cuts.some((cut) => separates(cut, self, peer));
     },
     healed: (peer) => void healed.add(peer),
   };
 
-  function follow(port: FaultPort): void {
-    ports.add(port);
+  function follow(port: PagePort): void {
+    reporter.ports.add(port);
+    if (faults.cutCount === 0) {
+      stops.get(port)?.();
+      stops.delete(port);
+    } else if (!stops.has(port)) {
+      const stop = port.observe?.((event) => reporter.report({ ...event, node: port.self?.() ?? '' }));
+      stops.set(port, stop);
+    }
     port.follow(rule);
   }
 
@@ -52,9 +69,11 @@ export function applyFaults(given: PageFaults & { readonly version: number }): t
   function cutExposedStore(): void {
     const store: Partial<Store<unknown>> & WithInternals = Object(Reflect.get(globalThis, 'tabring'));
     const port = store['~internals']?.faults?.();
-    if (port) return follow(port);
+    if (port) return port.closed?.aborted ? undefined : follow(port);
     if (!store.view || faults.cuts.length === 0) return;
     const { self, members } = store.view();
+    // These cuts cannot be taken back, so they wait until the node has its side.
+    if (!faults.nodes.includes(self.id)) return;
     const kept = members.filter(({ zone }) => zone.startsWith('tabring-kept:')).map(({ id }) => id);
     const peers = [...faults.cuts.flat(2).filter((id) => id !== 'keeper' && id !== self.id), ...kept];
     store.faults?.cut(peers.filter((id) => rule.cuts(self.id, { id, kept: kept.includes(id) ? 'node' : undefined })));
@@ -73,7 +92,7 @@ export function applyFaults(given: PageFaults & { readonly version: number }): t
     // The store asks by HEAD why it gets no socket.
     if (faults.lacksServer && options?.method === 'HEAD') return true;
     const isLocal = /^(blob|data):/.test(resource instanceof Request ? resource.url : String(resource));
-    return faults.offline !== undefined && !isLocal && !navigator.serviceWorker?.controller;
+    return faults.isOffline && !isLocal && !(faults.isUnplugged && navigator.serviceWorker?.controller);
   }
 
   function setOnline(isOnline: boolean): void {
@@ -87,14 +106,16 @@ export function applyFaults(given: PageFaults & { readonly version: number }): t
     const before = faults;
     faults = next;
     if (next.cuts.length !== before.cuts.length) healed.clear();
+    // The check of a new cut has none of the earlier reports.
+    reporter.sent.clear();
     cutExposedStore();
-    for (const port of ports) follow(port);
+    for (const port of reporter.ports) follow(port);
     if (next.lacksServer) for (const socket of sockets) socket.close();
-    if (!next.offline !== !before.offline) setOnline(!next.offline);
+    if (next.isOffline !== before.isOffline) setOnline(!next.isOffline);
     return true;
   }
 
-  addEventListener('tabring-fault-port', (event) => follow((event as CustomEvent<FaultPort>).detail));
+  addEventListener('tabring-fault-port', (event) => follow((event as CustomEvent<PagePort>).detail));
   // The sockets of an adopted page are older than this script.
   WebSocket.prototype.send = new Proxy(WebSocket.prototype.send, {
     apply: (send, socket, parameters) => Reflect.apply(send, track(socket), parameters),

@@ -1,155 +1,133 @@
-/** The faults of a test. They are kept outside of the browser, and each document gets them before its own scripts run ([FIX-2]). */
+/** The faults of a test. They belong to devices and pages, which report each node that they open ([FIX-6]). */
 import type { BrowserContext, Page } from '@playwright/test';
 import type { NodeId } from '../../api/api.ts';
-import { freeze, type Resume } from './freeze.ts';
-import { applyFaults, type Cut, type PageFaults } from './page-faults.ts';
+import { CutCheck, type NameOf, type Verdict } from './cut-check.ts';
+import { Device } from './device.ts';
+import type { RingNode } from './groups.ts';
+import type { Report } from './page-reports.ts';
+import { Sides } from './sides.ts';
+import { unlisted } from './steps.ts';
+import { isTab } from './tab.ts';
 
-interface Device {
-  readonly nodes: Set<NodeId>;
-  isOffline: boolean;
-  lacksServer: boolean;
-  /** Whether Playwright has switched the browser's network off. */
-  isUnplugged: boolean;
-}
-
-interface FaultyPage {
-  node?: NodeId;
-  /** The faults that the page has, as JSON. */
-  sent?: string;
-  resume?: Resume | undefined;
-}
+type Opened = Omit<Extract<Report, { kind: 'opened' }>, 'kind'>;
 
 export class RingFaults {
+  /** The page that has opened each node last. */
+  readonly pages = new Map<NodeId, Page>();
   readonly #devices = new Map<BrowserContext, Device>();
-  readonly #pages = new Map<Page, FaultyPage>();
-  #cuts: readonly Cut[] = [];
+  readonly #notes = new WeakMap<Page, ReadonlyMap<string, NodeId>>();
+  #cuts: readonly { readonly sides: Sides; readonly check: CutCheck }[] = [];
   #newDevicesLackServer = false;
-  #version = 0;
 
-  /** Gives the page its faults from now on. If it was another node before, the new one takes the same sides. */
-  add(page: Page, node?: NodeId): Promise<void> {
-    const known = this.#pages.get(page) ?? {};
-    this.#pages.set(page, known);
-    if (node === undefined) return this.#send(page, known);
-    const { node: old = node } = known;
-    const sideOf = (cut: Cut, id: NodeId): number => cut.findIndex((group) => group.includes(id));
-    if (this.#cuts.some((cut) => sideOf(cut, old) >= 0 && ![-1, sideOf(cut, old)].includes(sideOf(cut, node))))
+  deviceOf(page: Page): Device {
+    return this.#deviceIn(page.context());
+  }
+
+  /** The page's node in each room that it has opened, as its sessionStorage has them. */
+  notesOf(page: Page): [room: string, node: NodeId][] {
+    return [...(this.#notes.get(page) ?? [])];
+  }
+
+  async addDevice(context: BrowserContext): Promise<void> {
+    await this.#deviceIn(context).ready;
+    await this.#update();
+  }
+
+  /** Gives the page its faults from now on. `opened`: its exposed node, which it may have opened before it could report that. */
+  async add(page: Page, opened?: Opened): Promise<void> {
+    if (opened && this.#cuts.some(({ sides }) => sides.separates(page, opened.node)))
       throw new Error(
         "The tab's node was not free, so it has opened that of a closed tab behind the cut. Reopen that tab first",
       );
-    const withNode = (group: readonly NodeId[]) => (group.includes(old) ? [...group, node] : group);
-    this.#cuts = this.#cuts.map((cut) => (cut.flat().includes(node) ? cut : cut.map(withNode)));
-    known.node = node;
-    this.#deviceOf(page).nodes.add(node);
-    return this.#sendAll();
+    if (opened) this.#place(page, opened);
+    await this.deviceOf(page).add(page);
+    await this.#update();
   }
 
-  /** The page may have crashed, so it gets no further change. */
-  forget(page: Page): void {
-    this.#pages.delete(page);
+  /** The new page of a tab takes the sides and nodes of the old one. */
+  replace(old: Page, page: Page): void {
+    for (const { sides } of this.#cuts) sides.join(page, sides.of(old));
+    for (const [node, opener] of this.pages) if (opener === old) this.pages.set(node, page);
+    this.#notes.set(page, new Map(this.notesOf(old)));
   }
 
-  cut(cut: Cut): Promise<void> {
-    this.#cuts = [...this.#cuts, cut];
-    return this.#sendAll();
+  async cut(groups: readonly (readonly RingNode[])[]): Promise<void> {
+    // A tab of `tabOf` may be new to this ring.
+    for (const { page, id } of groups.flat().filter(isTab))
+      await this.add(page, this.pages.has(id) ? undefined : { node: id, notes: [] });
+    const memberOf = (node: RingNode) => (isTab(node) ? node.page : (this.pages.get(node.id) ?? node.id));
+    const sides = new Sides(groups.map((group) => group.map(memberOf)));
+    for (const [node, page] of this.pages) sides.place(page, node);
+    const check = new CutCheck(sides);
+    this.#cuts = [...this.#cuts, { sides, check }];
+    await this.#update();
+    await this.#flush();
+    check.begin();
   }
 
-  async goOffline(pages: readonly Page[]): Promise<void> {
-    for (const page of pages) this.#deviceOf(page).isOffline = true;
-    await this.#sendAll();
-    // Without a service worker, the page could not be loaded again.
-    for (const page of pages) {
-      if (!(await this.#isControlled(page))) continue;
-      this.#deviceOf(page).isUnplugged = true;
-      await page.context().setOffline(true);
-    }
+  /** The verdict on the present cuts. */
+  async check(nameOf: NameOf): Promise<Verdict> {
+    if (this.#cuts.length > 0) await this.#flush();
+    const verdicts = this.#cuts.map(({ check }) => check.verdict(nameOf));
+    const all = (part: keyof Verdict): string[] => [...new Set(verdicts.flatMap((verdict) => verdict[part]))];
+    return { leaks: all('leaks'), gaps: all('gaps') };
   }
 
   /** Without pages, for all devices. */
-  async goOnline(pages: readonly Page[]): Promise<void> {
-    for (const [context, device] of this.#devicesOf(pages)) {
-      if (device.isUnplugged) await context.setOffline(false);
-      device.isUnplugged = false;
-      device.isOffline = false;
-    }
-    await this.#sendAll();
+  setOffline(pages: readonly Page[], isOffline: boolean): Promise<void> {
+    for (const device of this.#devicesOf(pages)) device.isOffline = isOffline;
+    return this.#update();
   }
 
   /** Without pages, for all present and later devices. */
   setServer(pages: readonly Page[], lacksServer: boolean): Promise<void> {
     if (pages.length === 0) this.#newDevicesLackServer = lacksServer;
-    for (const [, device] of this.#devicesOf(pages)) device.lacksServer = lacksServer;
-    return this.#sendAll();
+    for (const device of this.#devicesOf(pages)) device.lacksServer = lacksServer;
+    return this.#update();
   }
 
   async heal(): Promise<void> {
     this.#cuts = [];
     await this.setServer([], false);
-    await this.goOnline([]);
+    await this.setOffline([], false);
   }
 
-  isFrozen(page: Page): boolean {
-    return !page.isClosed() && this.#pages.get(page)?.resume !== undefined;
+  #take(page: Page, report: Report): void {
+    for (const { check } of this.#cuts) check.take(report);
+    if (report.kind === 'opened') this.#place(page, report);
+    // If this fails, so does the test's next call: it waits for the same change.
+    if (report.kind === 'opened' || report.kind === 'service-worker')
+      unlisted(page, () => this.#update()).catch(() => undefined);
   }
 
-  async freeze(page: Page, isSilent: boolean): Promise<void> {
-    const known = this.#pages.get(page);
-    if (known) known.resume ??= await freeze(page, isSilent);
+  #place(page: Page, { node, notes }: Opened): void {
+    this.pages.set(node, page);
+    this.#notes.set(page, new Map([...this.notesOf(page), ...notes]));
+    this.deviceOf(page).nodes.add(node);
+    for (const { sides, check } of this.#cuts) {
+      sides.place(page, node);
+      if (sides.separates(page, node)) check.openedAcross(node);
+    }
   }
 
-  async resume(page: Page): Promise<void> {
-    const known = this.#pages.get(page);
-    if (known?.resume === undefined) return;
-    const faults = { ...this.#faultsOf(page, known), version: ++this.#version };
-    await known.resume(`(${applyFaults})(${JSON.stringify(faults)})`);
-    known.resume = undefined;
-    await this.#send(page, known);
-  }
-
-  async #isControlled(page: Page): Promise<boolean> {
-    if (page.isClosed() || this.isFrozen(page)) return false;
-    return page.evaluate(() => Boolean(navigator.serviceWorker?.controller));
-  }
-
-  #deviceOf(page: Page): Device {
-    const fresh = { nodes: new Set<NodeId>(), isOffline: false, isUnplugged: false };
-    const device = this.#devices.get(page.context()) ?? { ...fresh, lacksServer: this.#newDevicesLackServer };
-    this.#devices.set(page.context(), device);
+  #deviceIn(context: BrowserContext): Device {
+    const device =
+      this.#devices.get(context) ??
+      new Device(context, this.#newDevicesLackServer, (page, report) => this.#take(page, report));
+    this.#devices.set(context, device);
     return device;
   }
 
-  #devicesOf(pages: readonly Page[]): (readonly [BrowserContext, Device])[] {
-    return pages.length === 0 ? [...this.#devices] : pages.map((page) => [page.context(), this.#deviceOf(page)]);
+  #devicesOf(pages: readonly Page[]): Device[] {
+    return pages.length === 0 ? [...this.#devices.values()] : pages.map((page) => this.deviceOf(page));
   }
 
-  #faultsOf(page: Page, { node }: FaultyPage): PageFaults {
-    const { nodes, isOffline, lacksServer } = this.#deviceOf(page);
-    // A page may open any free node of its device.
-    const cuts = this.#cuts.filter((cut) => cut.flat().some((each) => nodes.has(each)));
-    return {
-      cuts,
-      node: cuts.length > 0 ? node : undefined,
-      offline: isOffline ? [...nodes] : undefined,
-      lacksServer: lacksServer || isOffline,
-    };
+  async #update(): Promise<void> {
+    const cuts = this.#cuts.map(({ sides }) => sides.nodes);
+    await Promise.all(this.#devicesOf([]).map((device) => device.update(cuts)));
   }
 
-  async #sendAll(): Promise<void> {
-    await Promise.all([...this.#pages].map(([page, known]) => this.#send(page, known)));
-  }
-
-  async #send(page: Page, known: FaultyPage): Promise<void> {
-    const faults = this.#faultsOf(page, known);
-    const text = JSON.stringify(faults);
-    if (known.sent === text || known.resume || page.isClosed()) return;
-    known.sent = text;
-    const given = { ...faults, version: ++this.#version };
-    try {
-      await page.addInitScript(applyFaults, given);
-      // Unlike `evaluate`, this outlasts a navigation that is under way.
-      if (page.url() !== 'about:blank') await page.waitForFunction(applyFaults, given);
-    } catch (error) {
-      if (!page.isClosed()) throw error;
-    }
+  async #flush(): Promise<void> {
+    await Promise.all(this.#devicesOf([]).map((device) => device.flush()));
   }
 }

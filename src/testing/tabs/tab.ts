@@ -1,14 +1,19 @@
 /** A page with its store. */
 import type { JSHandle, Page } from '@playwright/test';
 import type { NodeId, Store } from '../../api/api.ts';
+import { withTimeout } from '../../async/timeout.ts';
+import { unlisted } from './steps.ts';
 
 /** A tab of a ring. It stays valid when its page is loaded again. After `reopen`, read `page` and `store` from the tab again. */
 export interface RingTab {
   readonly page: Page;
-  /** The store of the page. After a reload, its methods wait for the new store. */
+  /** The store that the page exposes now. After a reload, its methods wait for the new store. */
   readonly store: JSHandle<Store<unknown>>;
+  /** The node of the store that the page exposed when the ring last opened or reloaded it. */
   readonly id: NodeId;
 }
+
+export type NamedTab = Pick<RingTab, 'store'> & { readonly name: string };
 
 export const isTab = (node: unknown): node is RingTab => 'page' in Object(node) && 'store' in Object(node);
 
@@ -20,22 +25,39 @@ export async function tabOf(page: Page): Promise<RingTab> {
 
 const callsIntoPage: readonly unknown[] = ['evaluate', 'evaluateHandle', 'getProperties', 'getProperty', 'jsonValue'];
 
-/** Playwright's own handles end with their document. */
-async function lastingHandle(page: Page): Promise<RingTab['store']> {
+/** In ms. How long a page without a store gets to say why. */
+const reasonMs = 1000;
+
+async function exposedStore(page: Page): Promise<RingTab['store']> {
   const exposed = (): Store<unknown> => Reflect.get(globalThis, 'tabring');
-  const find = () => page.waitForFunction(exposed, undefined, { polling: 50 });
-  let handle = await find();
-  let hasNavigated = false;
-  // The event also comes for a new fragment, which leaves the handle valid.
-  page.once('framenavigated', () => {
-    hasNavigated = true;
-  });
+  const wasClosed = page.isClosed();
+  try {
+    return await page.waitForFunction(exposed, undefined, { polling: 50 });
+  } catch (error) {
+    if (wasClosed || !(error instanceof Error)) throw error;
+    const asked = page.evaluate(() => String(Reflect.get(globalThis, Symbol.for('tabring.failed-opening')) ?? ''));
+    const failure = await withTimeout(reasonMs, asked, () => '').catch(() => '');
+    const advice = failure
+      ? `openStore has failed with ${failure}`
+      : 'Set `globalThis.tabring = store` in the page. If it does so, check the URL, the login and the console';
+    // The fragment may have a room's secret.
+    const message = `The page ${page.url().split('#')[0]} exposes no store. ${advice}.\n${error.message}`;
+    throw Object.assign(error, { stack: error.stack?.replace(error.message, () => message), message });
+  }
+}
+
+/** Playwright's own handles end with their document, and stay with a store that the page has replaced. */
+async function lastingHandle(page: Page): Promise<RingTab['store']> {
+  let handle = await exposedStore(page);
+  const isLatest = (store: Store<unknown>): boolean => store === (Reflect.get(globalThis, 'tabring') ?? store);
+  const renew = async (): Promise<void> => {
+    if (!(await handle.evaluate(isLatest).catch(() => false))) handle = await exposedStore(page);
+  };
   return new Proxy(handle, {
     get(_, name) {
       if (!callsIntoPage.includes(name)) return Reflect.get(handle, name);
       return async (...parameters: unknown[]) => {
-        const isValid = !hasNavigated || (await handle.evaluate(() => true).catch(() => false));
-        if (!isValid) handle = await find();
+        await unlisted(page, renew);
         return Reflect.apply(Reflect.get(handle, name), handle, parameters);
       };
     },

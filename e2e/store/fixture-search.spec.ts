@@ -1,0 +1,41 @@
+/** The guide's search for merge bugs, on a page with and without one. */
+import { readFile } from 'node:fs/promises';
+import { type Browser, type BrowserContext, expect } from '@playwright/test';
+import fc from 'fast-check';
+import { type OpenOptions, type RingTab, TabRing, tabOf } from '../../src/testing/playwright.ts';
+import { figure, test } from '../support/fixtures.ts';
+
+const itemsOf = ({ page }: RingTab) => page.getByRole('listitem');
+
+async function add({ page }: RingTab, title: string): Promise<void> {
+  await page.getByLabel('New item').fill(title);
+  await page.keyboard.press('Enter');
+}
+
+/** Runs the body of the guide's test. */
+async function search(browser: Browser, url: string): Promise<void> {
+  class Ring extends TabRing {
+    override openIn(context: BrowserContext, options?: OpenOptions): Promise<RingTab> {
+      return super.openIn(context, { url, ...options });
+    }
+  }
+  const example = await readFile(new URL('../../tests/package/app/search.txt', import.meta.url), 'utf8');
+  const scope = { test, expect, fc, add, itemsOf };
+  const body = new Function(...Object.keys(scope), `return (${example.slice(example.indexOf('async ({ ring })'))}`);
+  const ring = new Ring(browser, tabOf);
+  fc.configureGlobal({ seed: 1 });
+  await body(...Object.values(scope))({ ring }).finally(() => ring.close());
+}
+
+test.describe.configure({ mode: 'parallel' });
+
+test("the guide's search finds a planted merge bug", { tag: '@all' }, async ({ browser, server }) => {
+  const failure = await search(browser, `${server.url}/merging.html?bug`).catch((error) => error);
+  expect(failure?.message).toMatch(/seed: 1,.*Counterexample: .*"(cut|offline)"/s);
+  expect(failure.cause.message).toContain('toHaveText');
+  figure(failure.message);
+});
+
+test("the guide's search passes with a correct merge", { tag: '@all' }, ({ browser, server }) =>
+  search(browser, `${server.url}/merging.html`),
+);

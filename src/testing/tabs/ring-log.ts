@@ -1,0 +1,34 @@
+/** The sequence of a test's faults, and the names that messages give to its tabs ([FIX-4]). */
+import type { RingNode } from './groups.ts';
+
+export type Groups = readonly (readonly RingNode[])[];
+
+export class RingLog<T extends RingNode> {
+  /** All tabs that were ever open. Messages number them in this order. */
+  tabs: T[] = [];
+  readonly #entries: { readonly ms: number; readonly action: string; readonly groups: Groups }[] = [];
+  readonly #startedAt = performance.now();
+
+  get text(): string {
+    return this.#entries
+      .map(({ ms, action, groups }) => `${(ms / 1000).toFixed(1).padStart(6)} s  ${this.describe(action, groups)}`)
+      .join('\n');
+  }
+
+  add(action: string, ...groups: Groups): void {
+    this.#entries.push({ ms: performance.now() - this.#startedAt, action, groups: groups.map((group) => [...group]) });
+  }
+
+  /** A step has its title before its arguments are checked, so the groups may be anything. */
+  describe(action: string, groups: Groups): string {
+    const names = groups.map((group) => [group].flat().map((node) => this.nameOf(Object(node))));
+    return `${action} ${names.map((group) => group.join(', ')).join(' | ')}`.trimEnd();
+  }
+
+  nameOf(node: RingNode): string {
+    const known: readonly RingNode[] = this.tabs;
+    const place = known.indexOf(node);
+    const number = 1 + (place < 0 ? known.findIndex(({ id }) => id === node.id) : place);
+    return number > 0 ? `tab ${number}` : node.id;
+  }
+}
