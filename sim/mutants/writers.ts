@@ -7,15 +7,15 @@ export const writers: readonly Mutant[] = [
   {
     name: 'a key remembers any number of writers',
     file: 'version/writer-limit.ts',
-    find: 'Math.max(oldest, nthNewestDate(seen, most) - GRACE)',
-    replace: 'oldest',
+    find: 'keptFrom = nthNewestDate(seen, most) - GRACE',
+    replace: 'keptFrom = Number.NEGATIVE_INFINITY',
     needs: manyWriters,
   },
   {
     name: 'a key forgets writers whose versions are still on their way',
     file: 'version/writer-limit.ts',
-    find: 'Math.max(oldest, nthNewestDate(seen, most) - GRACE)',
-    replace: 'Math.max(oldest, nthNewestDate(seen, most))',
+    find: 'keptFrom = nthNewestDate(seen, most) - GRACE',
+    replace: 'keptFrom = nthNewestDate(seen, most)',
     needs: manyWriters,
   },
   {
