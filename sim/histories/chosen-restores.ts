@@ -2,7 +2,7 @@
  * Members restore parts of two backups: alone, at once, or while one is offline.
  *
  *   `invented`   each restored thing is as in a backup that a member has chosen, and a photo is stored once ([BACK-2] to [BACK-4], [BACK-7]).
- *                A word that another member corrects meanwhile ends as that member wrote it ([BACK-10])
+ *                If another member corrects a word meanwhile, each editor offers that version, and can go back to it ([BACK-10], [BACK-11])
  *   `unchosen`   the preview lists just what differs, and all that no member has chosen stays as it was ([BACK-8])
  */
 import assert from 'node:assert/strict';
@@ -107,7 +107,15 @@ async function restoreBesideCorrection({ world, random }: Scene, one: Page, othe
   const corrected = ben.content;
   await inTab(one, () => restoreRoom(one.store, lines, { only: entries.filter(({ key }) => key in corrected) }));
   line.state = 'up';
-  await expectIn([ada, ben, await open(one)], corrected);
+  const books = [ada, ben, await open(one)];
+  await Promise.all(books.map(({ page }) => world.synced(page)));
+  await sleep(settleMs);
+  if (!(await until(() => books.every(({ offered }) => isDeepStrictEqual(offered, corrected)), waitMs))) {
+    const offered = books.map((book) => book.offered);
+    world.log.report('invented', `editors offer ${JSON.stringify(offered)}, not ${JSON.stringify(corrected)}`);
+  }
+  await one.tab.do(() => ada.goBack());
+  await expectIn(books, corrected);
   await weigh(ada, '74');
   await expectIn([ada, ben, await open(other)], ada.content);
 }

@@ -64,12 +64,25 @@ export class Cookbook {
   }
 
   get content(): Content {
+    return this.#contentOf(({ doc }) => doc);
+  }
+
+  /** The content after `goBack`. */
+  get offered(): Content {
+    return this.#contentOf(({ doc, conflicts }) => conflicts[0]?.doc() ?? doc);
+  }
+
+  async goBack(): Promise<void> {
+    for (const { conflicts } of [this.#plain, this.#rich]) await conflicts[0]?.restore();
+  }
+
+  #contentOf(docOf: (provider: TabringProvider) => Doc): Content {
     return this.page.tab.call(() => {
-      const draft = initProseMirrorDoc(this.#rich.doc.getXmlFragment(), schema).doc;
+      const draft = initProseMirrorDoc(docOf(this.#rich).getXmlFragment(), schema).doc;
       const cards = ['soup', 'tea'].map((id) => [`${this.name}/${id}`, canonicalOf(this.cards.get(id)) ?? '']);
       return {
         ...Object.fromEntries(cards),
-        [this.#plain.prefix]: this.#plain.doc.getText().toString(),
+        [this.#plain.prefix]: docOf(this.#plain).getText().toString(),
         [this.#rich.prefix]: draft.textContent === '' ? '' : draft.toString(),
       };
     });

@@ -40,8 +40,8 @@ export const histories: readonly Mutant[] = [
   {
     name: 'histories: a document leaves out the first stored update',
     file: '../yjs/provider.ts',
-    find: 'this.#incoming.take(news.added)',
-    replace: 'this.#incoming.take(news.added.slice(this.doc.isLoaded ? 0 : 1))',
+    find: 'this.#incoming.take(news)',
+    replace: 'this.#incoming.take({ ...news, added: news.added.slice(this.doc.isLoaded ? 0 : 1) })',
     inHistories: { check: 'shown-lost' },
   },
   {

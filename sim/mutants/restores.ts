@@ -12,13 +12,20 @@ const bug = (check: string, seed: number, name: string, file: string, find: stri
 
 export const restores: readonly Mutant[] = [
   bug('invented', 2, 'later text stays beside the old', '../yjs/revert.ts', '!wanted.has(each)', 'false'),
-  bug('invented', 6, 'two restores both keep their text', '../yjs/rival-restores.ts', 'latest.length < 2', 'true'),
+  bug(
+    'invented',
+    6,
+    'two restores both keep their text',
+    '../yjs/restores/rivals.ts',
+    '!hasSeen(winner, client)',
+    'false',
+  ),
   bug(
     'invented',
     2,
-    'a correction joins the old word',
-    '../yjs/passages.ts',
-    '!givesWay && unaware.length === 0',
+    'a correction joins the old word without a notice',
+    '../yjs/restores/conflicts.ts',
+    'missed.length === 0',
     'true',
   ),
   bug('invented', 3, 'later fields stay', '../backup/restore/items.ts', "kind: 'set'", "kind: 'patch'"),

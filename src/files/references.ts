@@ -51,8 +51,10 @@ export class ReferenceSearch {
       if (error) this.isComplete = false;
       if (values.length > 0) this.#search(documents.take(key, values) ? key : textOf(key, values));
     }
-    for (const [name, stored] of documents)
+    for (const [name, stored] of documents) {
+      await documentTools()?.prepare(name, stored);
       this.#search(documentTools()?.contentOf(name, stored) ?? textOf(name, [...stored.values()].flat()));
+    }
   }
 
   async #readKey(key: string): Promise<void> {

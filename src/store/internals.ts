@@ -4,12 +4,14 @@
  * It is a property of the store, since its readers share no module with the store: the elements and the inspector are bundles of their own,
  * and Playwright sends the source of its functions into the page. A copy of the store, such as a component's, has the same internals.
  */
+
 import type { Store, StoreOptions } from '../api/api.ts';
 import type { FaultPort } from '../api/fault-port.ts';
 import type { Revocation } from '../api/ports.ts';
 import type { ClientRequest } from '../core/client-requests.ts';
 import type { PresencePort } from '../runtime/presence-port.ts';
 import type { Attachments } from './extensions/attachments.ts';
+import { DocumentConflicts } from './extensions/document-conflicts.ts';
 import type { FreeOffer } from './extensions/free-offer.ts';
 import type { Sync } from './sync/api.ts';
 
@@ -46,6 +48,7 @@ export interface ForElements {
   /** Aborts if the browser profile turns out to be a copy, which a reload makes a new device ([ID-21]). */
   readonly copied?: AbortSignal | undefined;
   freeOffer?: FreeOffer;
+  conflicts?: DocumentConflicts;
 }
 
 /** A stand-in for a store, as in a test, has only some internals, or none. */
@@ -65,3 +68,9 @@ export const forElementsOf = (store: object): ForElements => internalsOf(store).
 
 export const selfOf = (store: Pick<Store<unknown>, 'view'>): string =>
   attachmentsOf(store)?.self() ?? store.view().self.id;
+
+export function conflictsOf(store: object): DocumentConflicts {
+  const shared = forElementsOf(store);
+  shared.conflicts ??= new DocumentConflicts();
+  return shared.conflicts;
+}

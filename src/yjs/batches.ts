@@ -2,11 +2,12 @@
 import type { Doc } from 'yjs';
 import { retryDelay } from '../core/retry-policy.ts';
 import { ValueTooLargeError } from '../index.ts';
-import { impliedDeletions } from './concurrent-restores.ts';
 import { excerptOf } from './excerpt.ts';
-import { contains, type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
+import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
+import { impliedDeletions } from './restores/deletions.ts';
+import { groupedByStamps, hasStamps, restoresOf, stamped, withoutStamps } from './restores/stamps.ts';
 import type { Entry, UpdateLog } from './update-log.ts';
 
 interface Listener {
@@ -47,22 +48,24 @@ export class Batches {
 
   /** Stores an edit of this tab. The edits of one task share a batch. */
   add(update: Uint8Array): void {
-    if (this.#edits.push(update) === 1) queueMicrotask(() => this.#sendIfFree());
+    if (this.#edits.push(stamped(update, restoresOf(this.#doc))) === 1) queueMicrotask(() => this.#sendIfFree());
     this.#listener.busy();
   }
 
   /** Stores those changes of an update that the log lacks. It may have them if the update comes from another provider. */
   offer(update: Uint8Array): void {
     if (isEmpty(extentOf(update))) return;
-    if (this.#offers.push(update) === 1) queueMicrotask(() => this.#sendIfFree());
+    if (this.#offers.push(stamped(update, restoresOf(this.#doc))) === 1) queueMicrotask(() => this.#sendIfFree());
     this.#listener.busy();
   }
 
   unkept(extents: readonly Extent[]): void {
-    // Readers report the copy of a block after each update, until it is stored.
-    const last = this.#unkept.at(-1) ?? {};
-    const isNew = (extent: Extent): boolean => !contains(last, extent) || !contains(extent, last);
-    this.#unkept = this.#unkept.concat(extents.filter(isNew));
+    this.#unkept = this.#unkept.concat(extents);
+  }
+
+  /** The changes that the document has, and that are neither in the log nor on their way. */
+  lost(): Extent {
+    return without(unionOf(this.#unkept), unionOf(this.#log.entries().map((entry) => entry.extent() ?? {})));
   }
 
   /** An edit cannot be read without the changes on which it builds. So it shares its batch with those that the log lacks ([YJS-6]). */
@@ -116,8 +119,10 @@ export class Batches {
 
   #send(): void {
     const updates = [...this.#lacking(this.#isLoaded ? this.#offers.splice(0) : []), ...this.#edits.splice(0)];
-    if (updates.length === 0) return;
-    const batch = merged(updates);
+    for (const group of groupedByStamps(updates)) this.#sendBatch(merged(group));
+  }
+
+  #sendBatch(batch: Uint8Array): void {
     const sending = this.#write(batch)
       .catch((error) => {
         this.#failed(batch, error);
@@ -145,15 +150,19 @@ export class Batches {
   /** Leaves out the changes that are stored or on their way, since no compaction removes a second copy from another slot. */
   #lacking(offers: readonly Uint8Array[], unwanted: readonly Extent[] = []): Uint8Array[] {
     if (offers.length === 0) return [];
+    const restores = restoresOf(this.#doc);
     const stored = unionOf([
       this.#log.extent(),
-      impliedDeletions(this.#doc),
+      restores.length > 0 ? impliedDeletions(this.#doc) : {},
       ...unwanted,
       ...[...this.#edits, ...this.#underWay.values()].map(extentOf),
     ]);
     return offers.flatMap((update) => {
-      const rest = without(extentOf(update), stored);
-      return isEmpty(rest) ? [] : [excerptOf(this.#doc, rest) ?? update];
+      const rest = withoutStamps(without(extentOf(update), stored));
+      if (isEmpty(rest)) return [];
+      // If a restore has arrived since the offer, the document may have freed the offer's content.
+      const excerpt = hasStamps(update, restores) ? excerptOf(this.#doc, rest) : undefined;
+      return [excerpt ? stamped(excerpt, restores) : update];
     });
   }
 

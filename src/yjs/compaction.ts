@@ -2,11 +2,13 @@
  * Merges the versions of a slot, and frees deleted content. The invariant: a put replaces only versions whose changes it contains, and no
  * key of a readable document is deleted ([YJS-3]). So tabs need not agree on who compacts, and any of their writes may fail to arrive.
  */
+
 import { type Doc, getState } from 'yjs';
 import { excerptOf } from './excerpt.ts';
 import { contains, extentOf, rangesOf } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
+import { groupedByStamps, hasStamps, knownTo, restoresOf } from './restores/stamps.ts';
 import { bytesAfter, bytesIn, type Entry, isFull, type UpdateLog } from './update-log.ts';
 
 export class Compaction {
@@ -62,10 +64,17 @@ export class Compaction {
 
   async #merge(slot: Entry): Promise<void> {
     const extent = slot.extent();
-    if (extent === undefined) return;
-    const excerpt = excerptOf(this.#doc, extent);
+    if (extent === undefined || groupedByStamps(slot.updates).length > 1) return;
+    const excerpt = this.#afterRestores([slot]).length > 0 ? excerptOf(this.#doc, extent) : undefined;
     // The deletions of other slots are left to the sweep.
     await this.#log.replace(slot, excerpt && contains(extent, extentOf(excerpt)) ? excerpt : merged(slot.updates));
+  }
+
+  /** Content is freed only in the entries that follow all restores. The others are the version without a restore ([BACK-10]). */
+  #afterRestores(entries: readonly Entry[]): Entry[] {
+    const present = this.#log.entries().flatMap((entry) => (this.#log.isEarlier(entry) ? [] : entry.updates));
+    const restores = [...restoresOf(this.#doc), ...knownTo(present)];
+    return entries.filter(({ updates }) => updates.every((update) => hasStamps(update, restores)));
   }
 
   #sweepSoon(): void {
@@ -81,7 +90,7 @@ export class Compaction {
     if (!isSynced) this.#sweepSoon();
     if (!isSynced && !this.#isSweepDue) return;
     this.#isSweepDue = false;
-    const wasteful = this.#log.entries().flatMap((entry) => this.#wasteOf(entry) ?? []);
+    const wasteful = this.#afterRestores(this.#log.entries()).flatMap((entry) => this.#wasteOf(entry) ?? []);
     const isUrgent = wasteful.reduce((sum, { bytes }) => sum + bytes, 0) >= limits.wasteBytes;
     if (!isSynced && !isUrgent) return;
     for (const { entry, rest } of wasteful) this.#run(entry, () => this.#log.replace(entry, rest));

@@ -1,9 +1,14 @@
 /** Brings the changes of the log into the document. */
 import { type Doc, type Transaction, transact } from 'yjs';
 import type { Batches } from './batches.ts';
-import { keepRemoved, settleRestores } from './concurrent-restores.ts';
-import { extentOf } from './extent.ts';
+import { excerptOf } from './excerpt.ts';
+import { type Extent, extentOf, isEmpty, without } from './extent.ts';
 import { applyAll } from './merge.ts';
+import { migrationOf } from './migration/on-demand.ts';
+import { deleteInsertions } from './restores/deletions.ts';
+import { insertionsUpTo, restoresIn } from './restores/notes.ts';
+import { dropBeatenCopies } from './restores/rivals.ts';
+import { restoresOf, stamped } from './restores/stamps.ts';
 import { seedUpdate } from './seed.ts';
 import type { News, UpdateLog } from './update-log.ts';
 
@@ -13,6 +18,8 @@ export class Incoming {
   readonly #batches: Batches;
   readonly #origin: unknown;
   readonly #report: (error: unknown) => void;
+  /** The insertions that the document had when the restore of a deleted document arrived. */
+  #beforeRestore: Extent = {};
 
   constructor(doc: Doc, log: UpdateLog, batches: Batches, origin: unknown, report: (error: unknown) => void) {
     this.#doc = doc;
@@ -22,33 +29,57 @@ export class Incoming {
     this.#report = report;
   }
 
-  take(added: News['added']): void {
+  take({ added, unkept }: Pick<News, 'added' | 'unkept'>): void {
     // These updates may complete changes of another provider, which then look like changes from the store.
     this.#batches.offerPending();
     const apply = (transaction: Transaction): void => {
-      this.#apply(added);
-      // Each reader makes these changes by itself. Like a seed, they are stored with the next edit.
-      const settled = settleRestores(transaction, [this.#log]);
-      if (settled) this.#batches.unkept([settled]);
+      if (added.length > 0) this.#apply(added);
+      this.#migrate(added.map(({ update }) => update));
+      this.#dropBeatenCopies(transaction);
+      this.#dropDeletedContent(transaction, unkept.length > 0);
     };
     try {
-      if (added.length > 0) transact(this.#doc, apply, this.#origin, false);
+      if (added.length + unkept.length > 0) transact(this.#doc, apply, this.#origin, false);
     } catch (error) {
       // An observer of the application has thrown. The document has the updates.
       this.#report(error);
     }
   }
 
-  /** Another provider, such as y-indexeddb, may bring a restore before the log does. */
-  readonly afterTransaction = (transaction: Transaction): void => {
-    if (!transaction.local && transaction.origin !== this.#origin) keepRemoved(transaction);
-  };
-
   /** Shows the initial content. It is stored with the first edit ([YJS-13]). */
   seed(fill: (doc: Doc) => void): void {
     const update = seedUpdate(fill);
     this.#batches.unkept([extentOf(update)]);
-    this.take([{ key: 'seed', update }]);
+    this.take({ added: [{ key: 'seed', update }], unkept: [] });
+  }
+
+  #migrate(added: readonly Uint8Array[]): void {
+    for (const update of migrationOf(this.#log.updates(), added)) {
+      applyAll(this.#doc, [update]);
+      this.#store(update);
+    }
+  }
+
+  #dropBeatenCopies(transaction: Transaction): void {
+    const deletions = dropBeatenCopies(transaction);
+    const update = isEmpty(deletions) ? undefined : excerptOf(this.#doc, deletions);
+    if (update) this.#store(stamped(update, restoresOf(this.#doc)));
+  }
+
+  /** Each reader can make this change by itself, so it is no error if the write fails, as a viewer's does. The next edit then stores it. */
+  #store(update: Uint8Array): void {
+    this.#batches.unkept([extentOf(update)]);
+    this.#log.append(update).catch(() => undefined);
+  }
+
+  /** A restore cannot remove what only an open editor still has of the deleted document, so that editor does ([BACK-14]). */
+  #dropDeletedContent(transaction: Transaction, hasLostMore: boolean): void {
+    const { beforeState } = transaction;
+    const hasArrived = restoresIn(this.#doc).some(({ client, isAnew }) => isAnew && !beforeState.has(client));
+    if (hasArrived) this.#beforeRestore = insertionsUpTo(beforeState);
+    if (!(hasArrived || hasLostMore) || isEmpty(this.#beforeRestore)) return;
+    const lost = this.#batches.lost();
+    this.#batches.unkept([deleteInsertions(transaction, without(lost, without(lost, this.#beforeRestore)))]);
   }
 
   #apply(added: News['added']): void {

@@ -13,5 +13,7 @@ export {
   type ProviderEvents,
   type ProviderOptions,
   type ProviderStatus,
+  type RestoreEvents,
   TabringProvider,
 } from './provider.ts';
+export type { RestoreConflict } from './restores/open-conflicts.ts';

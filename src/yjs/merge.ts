@@ -20,3 +20,13 @@ export function applyAll(doc: Doc, updates: readonly Uint8Array[]): void {
   const waiting = doc.store.pendingStructs;
   if (waiting) applyUpdateV2(doc, waiting.update);
 }
+
+/** Leaves out damaged updates, and returns the others. */
+export function applyReadable(doc: Doc, updates: readonly Uint8Array[]): readonly Uint8Array[] {
+  try {
+    if (updates.length > 0) applyAll(doc, updates);
+    return updates;
+  } catch {
+    return updates.length > 1 ? updates.flatMap((update) => applyReadable(doc, [update])) : [];
+  }
+}

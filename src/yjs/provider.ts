@@ -1,17 +1,22 @@
 /** The provider as an application sees it: it ties a document to its log, and tells its state ([YJS-1]). */
+
 import { Awareness } from 'y-protocols/awareness';
 import { type Doc, encodeStateAsUpdateV2, type Transaction } from 'yjs';
 import type { PrefixChanges, Store } from '../index.ts';
-import { selfOf } from '../store/internals.ts';
+import { documentNameOf } from '../store/extensions/document-tools.ts';
+import { conflictsOf, selfOf } from '../store/internals.ts';
 import { SharedAwareness } from './awareness.ts';
 import { Batches } from './batches.ts';
 import { Compaction } from './compaction.ts';
 import { Incoming } from './incoming.ts';
 import { Listeners } from './listeners.ts';
+import { lacksMigration, loadMigration } from './migration/on-demand.ts';
 import { prefixOf, watchDocument } from './names.ts';
+import { plainTextOf } from './plain-text.ts';
+import { OpenConflicts, type RestoreConflict } from './restores/open-conflicts.ts';
 import { stopUndoAtRestores } from './undo-barrier.ts';
 import { UnsyncedEdits } from './unsynced-edits.ts';
-import { UpdateLog } from './update-log.ts';
+import { type News, UpdateLog } from './update-log.ts';
 
 /**
  * 'connecting': the tab still compares the document with other nodes. 'connected': edits travel to and from the nodes within reach.
@@ -33,13 +38,21 @@ export interface ProviderEvents {
 export interface EditorEvents extends ProviderEvents {
   /** The value of `synced`, when it has changed and after `connect()`. */
   sync: boolean;
-  /** A tab has deleted the document. `doc` keeps its content, and a further edit stores all of it again. */
+  /** A tab has deleted the document. `doc` keeps its content, and a further edit stores all of it again, unless a restore arrives first. */
   deleted: Doc;
   /** Lexical listens to it. It never comes. */
   reload: Doc;
   /** Lexical's type of a provider has it. It never comes. */
   update: unknown;
 }
+
+/** The events of a provider about restores. */
+export interface RestoreEvents {
+  /** The value of `conflicts`, when it has changed. */
+  conflicts: readonly RestoreConflict[];
+}
+
+type Events = EditorEvents & RestoreEvents;
 
 /** The options of `TabringProvider`. */
 export interface ProviderOptions {
@@ -70,10 +83,11 @@ export class TabringProvider {
   readonly #batches: Batches;
   readonly #compaction: Compaction;
   readonly #incoming: Incoming;
+  readonly #conflicts: OpenConflicts;
   readonly #ownsAwareness: boolean;
   readonly #seed: ProviderOptions['seed'];
   #hasOpened = false;
-  readonly #listeners = new Listeners<EditorEvents>();
+  readonly #listeners = new Listeners<Events>();
   readonly #ending = new AbortController();
   readonly #unsynced: UnsyncedEdits;
   /** The watch that feeds the log. A disconnected provider has one only for its own edits. */
@@ -120,6 +134,18 @@ export class TabringProvider {
       failed: this.#report,
     });
     this.#incoming = new Incoming(doc, this.#log, this.#batches, this, this.#report);
+    this.#conflicts = new OpenConflicts(this.#log, {
+      doc,
+      flush: this.flush,
+      assertConnected: () => {
+        signal.throwIfAborted();
+        if (!this.#shared) throw new Error('the provider is disconnected: call `connect()` before you end a conflict');
+      },
+      changed: () => {
+        this.#listConflicts();
+        this.#listeners.emit('conflicts', this.conflicts);
+      },
+    });
     this.#ownsAwareness = awareness === undefined;
     this.awareness = awareness ?? new Awareness(doc);
     if (connect) this.connect();
@@ -132,7 +158,6 @@ export class TabringProvider {
     this.#batches.offer(encodeStateAsUpdateV2(doc));
     stopUndoAtRestores(doc);
     doc.on('updateV2', this.#updated);
-    doc.on('afterTransaction', this.#incoming.afterTransaction);
     doc.on('destroy', this.destroy);
     store.addEventListener('membership', () => this.#showStatus(), { signal });
     // A hidden page may be ended without a further event.
@@ -155,21 +180,29 @@ export class TabringProvider {
     return this.#status === 'connected';
   }
 
+  /** The versions with edits that were concurrent with a restore, until a member restores or dismisses them ([BACK-10]). */
+  get conflicts(): readonly RestoreConflict[] {
+    return this.#conflicts.all;
+  }
+
   on<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
+  on<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
   on<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
-  on<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
+  on<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
     this.#listeners.of(name).set(listener, 'on');
   }
 
   once<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
+  once<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
   once<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
-  once<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
+  once<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
     this.#listeners.of(name).set(listener, 'once');
   }
 
   off<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
+  off<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
   off<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
-  off<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
+  off<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
     this.#listeners.of(name).delete(listener);
   }
 
@@ -192,6 +225,7 @@ export class TabringProvider {
     if (!this.#batches.needsLog) this.#endWatch();
     this.#shared?.close();
     this.#shared = undefined;
+    this.#listConflicts();
     this.#showStatus();
   };
 
@@ -221,7 +255,6 @@ export class TabringProvider {
   #end(reason: unknown): Promise<void> {
     if (this.#destroyed) return this.#destroyed;
     this.#batches.end();
-    this.doc.off('afterTransaction', this.#incoming.afterTransaction);
     this.#destroyed = Promise.all([this.#flushQuietly(), this.#compaction.end()]).then(() => undefined);
     this.#ending.abort(reason);
     this.disconnect();
@@ -270,7 +303,10 @@ export class TabringProvider {
         // The first result has all keys, and the document may lack any of them.
         if (isFirst) this.#batches.unkept(this.#log.clear());
         isFirst = false;
-        this.#take(result);
+        const news = this.#log.take(result.changes);
+        this.#batches.unkept(news.unkept);
+        if (lacksMigration(news.added.map(({ update }) => update))) await loadMigration().catch(this.#report);
+        if (!signal.aborted) this.#take(result, news);
       }
     } catch (error) {
       if (signal.aborted) return;
@@ -281,14 +317,13 @@ export class TabringProvider {
     if (!signal.aborted) this.#batches.loaded();
   }
 
-  #take({ changes, status }: PrefixChanges<Uint8Array>): void {
+  #take({ changes, status }: PrefixChanges<Uint8Array>, news: News): void {
     const wasOnlyForOffers = !this.#shared && this.#batches.needsLog;
     this.#watchStatus = status;
     const hadContent = this.doc.isLoaded && this.doc.store.clients.size > 0;
-    const news = this.#log.take(changes);
-    this.#batches.unkept(news.unkept);
     for (const { error } of changes.values()) if (error) this.#report(error);
-    if (this.#shared) this.#incoming.take(news.added);
+    if (this.#shared) this.#incoming.take(news);
+    if (this.#shared) this.#guarded(() => this.#conflicts.took(news));
     if (this.#shared && status !== 'loading' && !this.#hasOpened) this.#guarded(() => this.#opened());
     this.#batches.loaded();
     if (wasOnlyForOffers || this.#destroyed) this.#endWatch();
@@ -313,6 +348,12 @@ export class TabringProvider {
     } catch (error) {
       this.#report(error);
     }
+  }
+
+  /** The badge shows the conflicts of connected providers. */
+  #listConflicts(): void {
+    const [name, conflicts] = [documentNameOf(this.prefix), this.#shared ? this.conflicts : []];
+    conflictsOf(this.#store).set(this, { name, conflicts, text: () => plainTextOf(this.doc) });
   }
 
   #showStatus(): void {

@@ -64,11 +64,13 @@ function follow(
   };
   provider.on('status', changed);
   provider.on('synced', changed);
+  provider.on('conflicts', changed);
   provider.on('error', failed);
   changed();
   return () => {
     provider.off('status', changed);
     provider.off('synced', changed);
+    provider.off('conflicts', changed);
     provider.off('error', failed);
     // React cleans up children after their parent, and an editor may make a last edit then.
     queueMicrotask(() => provider.doc.destroy());

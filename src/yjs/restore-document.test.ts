@@ -3,10 +3,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import type { DocumentValues } from '../store/extensions/document-tools.ts';
-import { settleRestores } from './concurrent-restores.ts';
-import { excerptOf } from './excerpt.ts';
-import { extentOf, without } from './extent.ts';
-import { applyAll } from './merge.ts';
 import { compareDocument } from './restore-document.ts';
 import { docOf, logOf } from './stored-document.ts';
 
@@ -20,7 +16,7 @@ class Room {
   }
 
   readonly put = async (key: string, value: Uint8Array) => this.keys.set(key, [...(this.keys.get(key) ?? []), value]);
-  doc = () => docOf(logOf(prefix, this.keys));
+  doc = () => docOf(logOf(prefix, this.keys).updates());
   text = () => this.doc().getText().toString();
 
   /** Returns a backup. */
@@ -114,192 +110,9 @@ const rewrite = (wanted: string) => (text: Y.Text) => {
   text.insert(at, next.join(''));
 };
 
-test.each([
-  ['5', '3', '1'],
-  ['15', '23', '24'],
-  ['15', '13', '23'],
-  ['5', '3', '30'],
-  ['50', '5', '7'],
-  ['5', '50', '60'],
-  ['five big', '3 small', '1 small'],
-  ['🍵🍵', '🥛🥛', '🥛2🥛'],
-])('[BACK-10] a restore of "%s" over "%s" gives way to the offline correction "%s"', async (saved, now, corrected) => {
-  const room = new Room();
-  const backup = room.edit(rewrite(`Give ${saved} mg on Monday.`));
-  room.edit(rewrite(`Give ${now} mg on Monday.`));
-  const phone = new Room(room.edit(correct('Monday', 'Friday')));
-  phone.edit(rewrite(`Give ${corrected} mg on Friday.`));
-  await room.restore(backup);
-  await room.meet(phone);
-  expect(room.text()).toBe(`Give ${corrected} mg on Monday.`);
-  await room.restore(backup);
-  expect(room.text()).toBe(`Give ${saved} mg on Monday.`);
-});
-
-test('[BACK-10] a correction wins on a phone that has missed the replaced text too', async () => {
-  const room = new Room();
-  const backup = room.edit(rewrite('Give 50 mg.'));
-  const phone = new Room(backup);
-  phone.edit(correct('5', '1'));
-  room.edit(correct('5', '3'));
-  await room.restore(backup);
-  await room.meet(phone);
-  expect(room.text()).toBe('Give 10 mg.');
-});
-
 const wordsFrom = (...units: string[]) => fc.string({ unit: fc.constantFrom(...units), minLength: 1, maxLength: 5 });
 
-test('[BACK-10] a restore and any concurrent correction of a word end as one of the two', async () => {
-  const dose = wordsFrom('1', '2', '3').map((word) => `Give ${word} mg.`);
-  const property = fc.asyncProperty(dose, dose, dose, async (saved, now, corrected) => {
-    const room = new Room();
-    const backup = room.edit(rewrite(saved));
-    const phone = new Room(room.edit(rewrite(now)));
-    phone.edit(rewrite(corrected));
-    await room.restore(backup);
-    await room.meet(phone);
-    expect([saved, corrected]).toContain(room.text());
-  });
-  await fc.assert(property, { seed: 1, numRuns: 100 });
-});
-
-/** An open editor: it settles restores after each update, and stores those changes with its next edit. */
-class Reader {
-  readonly room = new Room();
-  readonly doc = new Y.Doc();
-  text = () => this.doc.getText().toString();
-
-  take(updates: readonly Uint8Array[]): this {
-    for (const update of updates) {
-      void this.room.put(`${prefix}1`, update);
-      this.doc.transact((transaction) => {
-        applyAll(this.doc, [update]);
-        settleRestores(transaction, [logOf(prefix, this.room.keys)]);
-      });
-    }
-    return this;
-  }
-
-  /** The high client id puts its text after most concurrent text. */
-  write(wanted: string): Uint8Array[] {
-    this.doc.clientID = 2 ** 32 - ++clients;
-    rewrite(wanted)(this.doc.getText());
-    const unstored = without(extentOf(Y.encodeStateAsUpdateV2(this.doc)), logOf(prefix, this.room.keys).extent());
-    const updates = [excerptOf(this.doc, unstored) ?? []].flat();
-    this.take(updates);
-    return updates;
-  }
-}
-
-const give = (dose: string) => `Give ${dose} mg`;
-const updatesOf = ({ keys }: Room) => [...keys.values()].flat();
-
-/** A step restores the backup with that index, or types that dose. Each step adds a backup, and the first two are `saved` and `now`. */
-async function whileOffline(saved: string, now: string, corrected: string, steps: readonly (number | string)[]) {
-  const room = new Room();
-  const backups = [saved, now].map((dose) => room.edit(rewrite(give(dose))));
-  const [shared, online] = [updatesOf(room), [] as Uint8Array[]];
-  for (const step of steps) {
-    if (typeof step === 'number') await room.restore(backups[step] ?? room.keys);
-    else room.edit((text, doc) => doc.transact(() => rewrite(give(step))(text)));
-    online.push(...updatesOf(room).filter((update) => ![...shared, ...online].includes(update)));
-    backups.push(new Map(room.keys));
-  }
-  return { shared, online, offline: new Reader().take(shared).write(give(corrected)) };
-}
-
-const ordersOf = <T>(all: readonly T[]): T[][] =>
-  all.length === 0
-    ? [[]]
-    : all.flatMap((one) => ordersOf(all.filter((each) => each !== one)).map((rest) => [one, ...rest]));
-
-/** Returns the text that readers show for each order of arrival. They must also agree after one of them types on. */
-async function agreedText(story: Parameters<typeof whileOffline>, pick = 0): Promise<string> {
-  const { shared, online, offline } = await whileOffline(...story);
-  const readers = ordersOf([...online, ...offline]).map((order) => new Reader().take([...shared, ...order]));
-  const writer = readers[pick % readers.length] as Reader;
-  const text = writer.room.text();
-  expect(new Set(readers.map((reader) => reader.text()))).toEqual(new Set([text]));
-  for (const next of [text.replace(' mg', '0 mg'), give('9')]) {
-    const updates = writer.write(next);
-    expect(new Set([writer.room.text(), ...readers.map((reader) => reader.take(updates).text())])).toEqual(
-      new Set([next]),
-    );
-  }
-  return text;
-}
-
-test.each([
-  ['15', '13', '23', [0, 1], '23'],
-  ['15', '13', '23', [0, 1, 0], '23'],
-  ['11', '1', '71', [0, '1', 0], '71'],
-  ['15', '13', '23', [0, '16', 1], '23'],
-  ['five big', '3 small', '1 small', [0, 1], '1 small'],
-  ['15', '13', '23', [0, '16'], '23 16'],
-  ['15', '13', '14', [0, '16'], '14 16'],
-  ['15', '13', '23', [0, '150'], '23 150'],
-  ['15', '13', '23', [0, '5'], '23 5'],
-  ['15', '13', '23', [0, '15 more'], '23 more'],
-])(
-  '[BACK-10] with "%s" saved, "%s" corrected offline to "%s", and the steps %j, all read "%s"',
-  async (saved, now, corrected, steps, dose) => {
-    expect(await agreedText([saved, now, corrected, steps])).toBe(give(dose));
-  },
-);
-
-test('[BACK-10] an edited word stays whole if a reader has stored that its restore gave way', async () => {
-  const { shared, online, offline } = await whileOffline('15', '13', '23', [0, '16']);
-  const phone = new Reader().take([...shared, ...offline, ...online.slice(0, 1)]);
-  const stored = phone.write('Give 23 mg!');
-  const other = new Reader().take([...shared, ...online, ...offline, ...stored]);
-  for (const reader of [phone.take(online.slice(1)), other, other.room]) expect(reader.text()).toBe('Give 23 16 mg!');
-});
-
-test('[BACK-10] a backup from before the edit of a restored word comes back exactly', async () => {
-  const { shared, online, offline } = await whileOffline('15', '13', '23', [0, '16']);
-  const reader = new Reader().take([...shared, ...offline, ...online.slice(0, 1)]);
-  const backup = new Map(reader.room.keys);
-  await reader.take(online.slice(1)).room.restore(backup);
-  expect(reader.room.text()).toBe(give('23'));
-});
-
-test('[BACK-10] two phones that have missed different restores both keep their words', async () => {
-  const { shared, online, offline } = await whileOffline('15', '13', '23', [0, 1]);
-  const second = new Reader().take([...shared, ...online.slice(0, 1)]).write(give('16'));
-  for (const order of ordersOf([...online, ...offline, ...second]))
-    expect(new Reader().take([...shared, ...order]).text()).toBe(give('23 16'));
-});
-
-test('[BACK-10] after successive restores and edits, all readers show the same whole words', async () => {
-  const dose = wordsFrom('1', '2', '3');
-  const correction = fc.tuple(fc.nat(5), fc.nat(2));
-  const steps = fc.array(fc.oneof(fc.nat(2), dose), { minLength: 1, maxLength: 2 });
-  const property = fc.asyncProperty(
-    dose,
-    dose,
-    correction,
-    steps,
-    fc.nat(),
-    async (saved, now, [at, cut], steps, pick) => {
-      fc.pre(saved !== now);
-      const corrected = `${now.slice(0, at)}7${now.slice(at + cut)}`;
-      const doses = [saved, now, saved];
-      let typed = '';
-      for (const step of steps) {
-        const next = typeof step === 'number' ? (doses[step] ?? '') : step;
-        if (next !== doses.at(-1)) typed = next === step ? next : '';
-        doses.push(next);
-      }
-      // A user who types the restored word again may have left no edit.
-      const words = typed === saved ? [typed, ''] : [typed];
-      const text = await agreedText([saved, now, corrected, [0, ...steps]], pick);
-      expect(words.map((word) => give(`${corrected} ${word}`.trim()))).toContain(text);
-    },
-  );
-  await fc.assert(property, { seed: 1, numRuns: 40 });
-});
-
-test('[BACK-10] no edit that follows a restore undoes it', async () => {
+test('[BACK-4] no edit that follows a restore undoes it', async () => {
   const steps = fc.array(fc.tuple(wordsFrom('1', '2', ' '), fc.nat(4)), { minLength: 6, maxLength: 6 });
   const property = fc.asyncProperty(steps, async (steps) => {
     const [room, backups] = [new Room(), [] as DocumentValues[]];
@@ -334,17 +147,6 @@ test('[BACK-7] successive restores that lose to a concurrent one leave none of t
   await other.restore(short);
   await room.meet(other);
   expect(room.text()).toBe('Stop');
-});
-
-test('[BACK-7] no copy goes that a user has edited', async () => {
-  const room = new Room();
-  const [one, two] = [room.edit((text) => text.insert(0, '(5 mg)')), room.edit(correct('5', '2'))];
-  const other = new Room(room.edit(wipe));
-  await Promise.all([room.restore(one), other.restore(two)]);
-  room.edit(correct('mg', 'ml'));
-  other.edit(correct('mg', 'drops'));
-  await room.meet(other);
-  expect(['(5 ml) (2 drops)', '(2 drops) (5 ml)']).toContain(room.text());
 });
 
 test('[BACK-4] a long document that was deleted comes back', async () => {

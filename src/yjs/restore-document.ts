@@ -1,22 +1,23 @@
 /** Compares a document with its backup, and restores it by one new update ([BACK-4]). */
+
 import { sha256 } from '@noble/hashes/sha2.js';
-import { applyUpdateV2, type Doc, encodeStateAsUpdateV2, getState } from 'yjs';
+import { Doc, encodeSnapshotV2, encodeStateAsUpdateV2, snapshot } from 'yjs';
 import type { DocumentComparison, DocumentValues } from '../store/extensions/document-tools.ts';
-import { firstRestoreClient as trialClient } from './clients.ts';
-import { impliedDeletions, openPassages, settleRestores } from './concurrent-restores.ts';
 import { excerptOf } from './excerpt.ts';
-import { extentOf, unionOf, without } from './extent.ts';
-import { keepBlocks } from './removed-blocks.ts';
-import { formatEndsOf } from './removed-formats.ts';
-import { noteRestore } from './restore-notes.ts';
+import { contains, extentOf, without } from './extent.ts';
+import { limits } from './limits.ts';
+import { applyAll } from './merge.ts';
+import { insertionsUpTo, noteDismissal, noteRestore, restoresIn, type Unseen } from './restores/notes.ts';
+import { dropBeatenCopies, rankOf } from './restores/rivals.ts';
+import { firstRestoreClient, restoresOf, stamped, withoutStamps } from './restores/stamps.ts';
 import { revert } from './revert.ts';
 import { isBlank, jsonOf, rootsOf, wordsOf } from './shown-content.ts';
 import { docOf, isWhole, logOf } from './stored-document.ts';
-import { replaceWholeWords } from './whole-words.ts';
+import type { UpdateLog } from './update-log.ts';
 
 export function compareDocument(prefix: string, saved: DocumentValues, present: DocumentValues): DocumentComparison {
   const savedLog = logOf(prefix, saved);
-  const [backup, now] = [docOf(savedLog), docOf(logOf(prefix, present))];
+  const [backup, now] = [docOf(savedLog.updates()), docOf(logOf(prefix, present).updates())];
   const content = jsonOf(backup);
   // Empty documents count as equal. A new room still gets the backup's structure, such as an empty table.
   const isPresent = content === jsonOf(now) || (isBlank(backup) && isBlank(now) && rootsOf(now).length > 0);
@@ -27,38 +28,57 @@ export function compareDocument(prefix: string, saved: DocumentValues, present: 
     words: rootsOf(backup)
       .map(([, type]) => wordsOf(type))
       .join(' '),
-    async write(store, node) {
-      const log = logOf(prefix, present, store, node);
-      const revertedBy = (clientID: number) => {
-        const doc = Object.assign(docOf(log, savedLog), { clientID });
-        // The backup may show characters that its reader has revived, and that no log has.
-        applyUpdateV2(doc, encodeStateAsUpdateV2(backup));
-        doc.transact((transaction) => settleRestores(transaction, [log, savedLog]));
-        const needless = unionOf([log.extent(), impliedDeletions(doc)]);
-        // If the room only lacks updates, as after `deleteDocument`, the backup's own updates are enough.
-        if (jsonOf(doc) !== content)
-          doc.transact((transaction) => {
-            const open = openPassages(doc, [log, savedLog]);
-            const { keptLength, removed } = revert(transaction, backup);
-            const passages = replaceWholeWords(transaction, new Set(removed), open);
-            noteRestore(doc, keptLength, passages, keepBlocks(removed), formatEndsOf(removed));
-          });
-        return { doc, needless };
-      };
-      const trial = revertedBy(trialClient);
-      const isReverted = trial.doc.store.clients.has(trialClient);
-      const { doc, needless } = isReverted ? revertedBy(clientFor(trial.doc)) : trial;
-      const all = encodeStateAsUpdateV2(doc);
-      const update = excerptOf(doc, without(extentOf(all), needless)) ?? all;
-      await log.append(update, isReverted ? log.slotOf(doc.clientID) : undefined);
-    },
+    write: (store, node) => writeRestore(logOf(prefix, present, store, node), backup),
   };
 }
 
-/** A hash of the copies, as with a seed. So two devices that restore the same at once make the same changes, which Yjs takes once. */
+/** Stores the edit after which the log's document shows what `backup` shows. The same update dismisses `conflict`. */
+export async function writeRestore(log: UpdateLog, backup: Doc, conflict?: Unseen): Promise<void> {
+  const [stored, saved] = [log.extent(), encodeStateAsUpdateV2(backup)];
+  // An editor that stayed open across a deletion may have deleted any of the backup's ids, so none of them stays in use ([BACK-14]).
+  const isAnew = log.generation > 0 && !contains(stored, insertionsUpTo(snapshot(backup).sv));
+  const { doc, brought } = withBackup(log, saved);
+  const lacking = (): Uint8Array => {
+    const all = encodeStateAsUpdateV2(doc);
+    return stamped(excerptOf(doc, withoutStamps(without(extentOf(all), stored))) ?? all, restoresOf(doc));
+  };
+  // If the room only lacks updates, as a new one does, the backup's own updates are enough.
+  if (!isAnew && !conflict && brought.length === 0 && jsonOf(doc) === jsonOf(backup))
+    return void (await log.append(lacking()));
+
+  const generation = Math.max(log.generation, ...restoresIn(doc).map((each) => each.generation));
+  const note = { after: restoresOf(doc), brought, seen: encodeSnapshotV2(snapshot(doc)), generation, isAnew };
+  const restoreIn = (target: Doc, clientID: number, rank: number): number =>
+    Object.assign(target, { clientID }).transact((transaction) => {
+      // The note builds on nothing. So readers have it as soon as the deletions, even if the copies wait for an earlier update.
+      noteRestore(target, { ...note, rank });
+      if (conflict) noteDismissal(target, conflict);
+      if (isAnew) revert(transaction, new Doc(), rank);
+      return revert(transaction, backup, rank);
+    });
+  const trial = withBackup(log, saved).doc;
+  const keptLength = restoreIn(trial, firstRestoreClient, firstRestoreClient);
+  const client = clientFor(trial);
+  restoreIn(doc, client, rankOf(client, generation, keptLength));
+  await log.append(lacking(), log.slotOf(client));
+  // Edits that have missed the deletion build on the old ids, and so does the version of their conflict.
+  if (isAnew && saved.length <= limits.secondCopyBytes) await log.append(stamped(saved, restoresOf(backup)));
+}
+
+/** The log's document with the backup's updates, and the restores that these add to a document that was not empty. */
+function withBackup(log: UpdateLog, saved: Uint8Array): { doc: Doc; brought: number[] } {
+  const doc = docOf(log.updates());
+  const [own, isEmpty] = [restoresOf(doc), log.entries().length === 0];
+  doc.transact((transaction) => {
+    applyAll(doc, [saved]);
+    dropBeatenCopies(transaction);
+  });
+  return { doc, brought: isEmpty ? [] : restoresOf(doc).filter((client) => !own.includes(client)) };
+}
+
+/** A hash of the result, as with a seed. So two devices that restore the same at once make the same changes, which Yjs takes once. */
 function clientFor(trial: Doc): number {
-  const copies = excerptOf(trial, { [`+${trialClient}`]: [[0, getState(trial.store, trialClient)]] });
-  let hash = new DataView(sha256(copies ?? new Uint8Array()).buffer).getUint32(0);
-  while (trial.store.clients.has(trialClient + hash)) hash = (hash + 1) % trialClient;
-  return trialClient + hash;
+  let hash = new DataView(sha256(encodeStateAsUpdateV2(trial)).buffer).getUint32(0);
+  while (trial.store.clients.has(firstRestoreClient + hash)) hash = (hash + 1) % firstRestoreClient;
+  return firstRestoreClient + hash;
 }

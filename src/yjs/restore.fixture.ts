@@ -1,72 +1,134 @@
-/** A device with an open editor, on a store that is only a map. */
+/** A device with an open editor. Its store is only a list of versions, so a test decides which of them arrive, and when. */
 import { Doc } from 'yjs';
 import type { DocumentValues } from '../store/extensions/document-tools.ts';
-import { settleRestores } from './concurrent-restores.ts';
-import { excerptOf } from './excerpt.ts';
-import { type Extent, extentOf, unionOf } from './extent.ts';
-import { applyAll, merged } from './merge.ts';
+import { deleteDocument } from './delete-document.ts';
 import { plainTextOf } from './plain-text.ts';
+import { TabringProvider } from './provider.ts';
 import { compareDocument } from './restore-document.ts';
-import { logOf } from './stored-document.ts';
 
-type Stored = readonly [key: string, update: Uint8Array];
+export interface Version {
+  readonly key: string;
+  readonly dot: string;
+  /** A delete has none. */
+  readonly value: Uint8Array | undefined;
+  readonly replaces: readonly string[];
+}
 
-let clients = 0;
+let count = 0;
+const open = new Set<Device>();
+
+/** The store does all its work in microtasks. */
+export const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+/** Ends all providers, and throws the first error that one has reported. The next devices get the same ids again. */
+export async function closeDevices(): Promise<void> {
+  const devices = [...open];
+  open.clear();
+  await Promise.all(devices.map(({ provider }) => provider.destroy()));
+  count = 0;
+  for (const { errors } of devices) if (errors[0]) throw errors[0];
+}
+
+class ListStore {
+  readonly #versions = new Set<Version>();
+  readonly #replaced = new Set<string>();
+  readonly #watches = new Set<(key: string) => void>();
+
+  versions = (): Version[] => [...this.#versions].filter(({ dot }) => !this.#replaced.has(dot));
+  keys = (): string[] => [...new Set(this.versions().map(({ key }) => key))];
+  delete = (key: string, options: { context: string }) => this.put(key, undefined, options);
+
+  put = async (key: string, value: Uint8Array | undefined, { context = '' } = {}) => {
+    this.take({ key, value, dot: `${++count}`, replaces: context.split(',') });
+    return this.read(key);
+  };
+
+  take(version: Version): void {
+    if (this.#versions.has(version)) return;
+    this.#versions.add(version);
+    for (const dot of version.replaces) this.#replaced.add(dot);
+    for (const changed of this.#watches) changed(version.key);
+  }
+
+  read(key: string) {
+    const all = this.versions().filter((version) => version.key === key);
+    return {
+      values: all.flatMap(({ value }) => value ?? []),
+      dots: all.flatMap(({ value, dot }) => (value ? dot : [])),
+      context: `${[...new Set(all.flatMap(({ dot, replaces }) => [dot, ...replaces]))]}`,
+    };
+  }
+
+  async *watchPrefix(_: string, { signal }: { signal?: AbortSignal }) {
+    const keys = this.keys();
+    let wake = (): void => undefined;
+    this.#watches.add((key) => keys.push(key) && wake());
+    while (!signal?.aborted) {
+      yield { status: 'live', changes: new Map(keys.splice(0).map((key) => [key, this.read(key)])) };
+      if (keys.length === 0)
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
+    }
+  }
+}
 
 export class Device {
-  readonly doc = Object.assign(new Doc(), { clientID: ++clients });
-  readonly #keys = new Map<string, Uint8Array[]>();
-  readonly #log = logOf('', new Map());
-  readonly #unkept: Extent[] = [];
+  readonly errors: Error[] = [];
+  readonly #bytes = new ListStore();
+  readonly #id = `device ${++count}`;
+  readonly #store = {
+    '~internals': { presence: () => ({ seal: () => new Uint8Array(), set: () => undefined, close: () => undefined }) },
+    bytes: this.#bytes,
+    view: () => ({ self: { id: this.#id }, members: [], visitors: [] }),
+    closed: new AbortController().signal,
+    addEventListener: () => undefined,
+  } as never;
+  readonly doc = Object.assign(new Doc(), { clientID: Math.imul(++count, 2_654_435_761) >>> 0 });
+  provider = this.#newProvider();
 
   text = (): string => plainTextOf(this.doc);
-  backup = (): DocumentValues => new Map(this.#keys);
-  updates = (): Stored[] => [...this.#keys].flatMap(([key, values]) => values.map((value): Stored => [key, value]));
-  reopened = (): Device => new Device().take(this.updates());
+  conflicts = (): string[] => this.provider.conflicts.map((conflict) => conflict.text());
+  versions = this.#bytes.versions;
+  backup = (): DocumentValues => new Map(this.#bytes.keys().map((key) => [key, this.#bytes.read(key).values]));
+  reopened = (): Promise<Device> => new Device().take(this.versions());
+  delete = (): Promise<void> => deleteDocument(this.#store, 'note').then(settled);
 
-  take(stored: readonly Stored[]): this {
-    if (stored.length === 0) return this;
-    for (const [key, update] of stored)
-      if (!this.#keys.get(key)?.includes(update)) this.#set(key, [...(this.#keys.get(key) ?? []), update]);
-    this.doc.transact((transaction) => {
-      applyAll(
-        this.doc,
-        stored.map(([, update]) => update),
-      );
-      this.#unkept.push(settleRestores(transaction, [this.#log]) ?? {});
-    });
+  #newProvider(): TabringProvider {
+    const provider = new TabringProvider(this.#store, 'note', this.doc);
+    provider.on('error', (error) => this.errors.push(error));
+    open.add(this);
+    return provider;
+  }
+
+  /** Gives the same `Doc` a new provider. */
+  async replaceProvider(meanwhile?: () => unknown): Promise<void> {
+    await this.provider.destroy();
+    await meanwhile?.();
+    this.provider = this.#newProvider();
+    await settled();
+  }
+
+  async take(versions: readonly Version[]): Promise<this> {
+    for (const version of versions) this.#bytes.take(version);
+    await settled();
     return this;
   }
 
-  #set(key: string, values: Uint8Array[]): void {
-    this.#keys.set(key, values);
-    this.#log.take(new Map([[key, { values, dots: [], context: '' }]]));
+  async meet(...others: Device[]): Promise<this> {
+    for (const other of [...others, ...others]) await this.take((await other.take(this.versions())).versions());
+    return this;
   }
 
-  meet(other: Device): this {
-    other.take(this.updates());
-    return this.take(other.updates());
-  }
-
-  edit(change: (doc: Doc) => unknown): this {
-    const edits: Uint8Array[] = [];
-    const note = (update: Uint8Array) => edits.push(update);
-    this.doc.on('updateV2', note);
+  async edit(change: (doc: Doc) => unknown): Promise<this> {
     this.doc.transact(() => change(this.doc));
-    this.doc.off('updateV2', note);
-    const settled = excerptOf(this.doc, unionOf(this.#unkept.splice(0))) ?? [];
-    return this.take([[`${this.doc.clientID}`, merged([settled, edits].flat())]]);
+    await settled();
+    return this;
   }
 
   async restore(backup: DocumentValues): Promise<void> {
-    const { state, write } = compareDocument('', backup, this.backup());
-    if (state !== 'present') await write({ put: async (...stored: Stored) => this.take([stored]) } as never, 'ada');
-  }
-
-  /** Merges each slot, and frees deleted content. */
-  compact(): this {
-    for (const [key, updates] of this.#keys)
-      this.#set(key, [excerptOf(this.doc, unionOf(updates.map(extentOf))) ?? merged(updates)]);
-    return this;
+    const { state, write } = compareDocument(this.provider.prefix, backup, this.backup());
+    if (state !== 'present') await write(this.#bytes as never, this.#id);
+    await settled();
   }
 }

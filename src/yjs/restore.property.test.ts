@@ -1,140 +1,170 @@
-/** Restores beside offline edits, in plain text and in y-prosemirror, with any order of arrival and with compaction. */
-import fc from 'fast-check';
-import { Schema } from 'prosemirror-model';
-import { expect, test } from 'vitest';
-import { updateYFragment } from 'y-prosemirror';
-import type * as Y from 'yjs';
-import { Device } from './restore.fixture.ts';
+/** Random histories of restores, with real providers. `SEEDS_FROM` and `SEEDS` choose the seeds, and any must pass. */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs';
+import { Random } from '../core/random.ts';
+import { limits } from './limits.ts';
+import { applyAll } from './merge.ts';
+import { closeDevices, Device, settled } from './restore.fixture.ts';
+import { type Editor, editors, wordOf } from './restores/editors.fixture.ts';
+import { jsonOf } from './shown-content.ts';
 
-/** Lines of words. In rich text, a word that ends in 0 or 5 is bold. */
-type Lines = string[][];
+const [firstSeed, seeds] = [Number(process.env.SEEDS_FROM || 1), Number(process.env.SEEDS || 10)];
 
-const schema = new Schema({
-  nodes: { doc: { content: 'paragraph*' }, paragraph: { content: 'text*' }, text: {} },
-  marks: { strong: {} },
-});
+const usual = { ...limits };
+beforeAll(() => void Object.assign(limits, { compactUpdates: 2, sweepMs: 1e6 }));
+afterAll(() => void Object.assign(limits, usual));
 
-const editors = {
-  'plain text'(doc: Y.Doc, lines: Lines): void {
-    const text = doc.getText();
-    const [old, next] = [[...`${text}`], [...lines.map((words) => words.join(' ')).join('\n')]];
-    let at = 0;
-    for (; old.length > 0 && old[0] === next[0]; at++) for (const each of [old, next]) each.shift();
-    while (old.length > 0 && old.at(-1) === next.at(-1)) for (const each of [old, next]) each.pop();
-    text.delete(at, old.length);
-    text.insert(at, next.join(''));
+const shownBy = ({ doc }: Device): string => jsonOf(doc);
+const versionsOn = ({ provider }: Device): string[] => provider.conflicts.map((each) => jsonOf(each.doc())).sort();
+
+class History {
+  readonly random: Random;
+  readonly #editor: Editor;
+  readonly #backups: { file: ReturnType<Device['backup']>; shown: string }[] = [];
+  /** The words that no user has seen and removed. */
+  readonly owed = new Set<string>();
+  #words = 0;
+
+  constructor(editor: Editor, seed: number) {
+    this.#editor = editor;
+    this.random = new Random(seed);
+  }
+
+  async edit(device: Device, times = 1 + this.random.below(3)): Promise<Device> {
+    for (let left = times; left > 0; left--) {
+      const word = wordOf(this.#words++);
+      await this.#knowingly(device, () => device.edit((doc) => this.#editor(doc, word, this.random)));
+      this.owed.add(word);
+    }
+    return device;
+  }
+
+  save(device: Device): void {
+    this.#backups.push({ file: device.backup(), shown: shownBy(device) });
+  }
+
+  async restore(device: Device): Promise<string> {
+    for (const { file, shown } of this.random.pick(this.#backups, 1)) {
+      await this.#knowingly(device, () => device.restore(file));
+      expect(shownBy(device), 'a restore is exact').toBe(shown);
+    }
+    return shownBy(device);
+  }
+
+  async #knowingly(device: Device, change: () => Promise<unknown>): Promise<void> {
+    const before = device.text();
+    await change();
+    const after = device.text();
+    for (const word of this.owed) if (before.includes(word) && !after.includes(word)) this.owed.delete(word);
+  }
+
+  /** The versions arrive one by one, in any order. A second provider may be quicker. */
+  async deliver(from: Device, to: Device): Promise<void> {
+    const sync = () => applyUpdate(to.doc, encodeStateAsUpdate(from.doc), 'second provider');
+    const way = this.random.below(6);
+    if (way === 0) sync();
+    if (way === 1) await to.replaceProvider(sync);
+    await settled();
+    const had = new Set(to.versions());
+    const waiting = from.versions().filter((version) => !had.has(version));
+    while (waiting.length > 0) await to.take(waiting.splice(this.random.below(waiting.length), 1));
+  }
+}
+
+async function expectAgreement(first: Device, ...others: Device[]): Promise<void> {
+  await first.meet(...others, ...others);
+  const plain = new Doc();
+  applyAll(
+    plain,
+    [...first.backup().values()].flat().filter(({ length }) => length > 0),
+  );
+  expect(jsonOf(plain), 'plain Yjs agrees').toBe(shownBy(first));
+  for (const device of [...others, await first.reopened()])
+    expect(shownBy(device), 'devices agree').toBe(shownBy(first));
+}
+
+type Story = (history: History, ada: Device, ben: Device) => Promise<void>;
+
+const stories: Record<string, Story> = {
+  async '[BACK-4] restores and edits in turn are exact, and cause no conflict'(history, ada, ben) {
+    for (let step = 0; step < 5; step++) {
+      const [one, other] = history.random.below(2) ? [ada, ben] : [ben, ada];
+      await (history.random.below(2) ? history.restore(one) : history.edit(one));
+      history.save(one);
+      const shown = shownBy(one);
+      await other.meet(one);
+      expect([shownBy(other), ...ada.conflicts(), ...ben.conflicts()]).toEqual([shown]);
+    }
   },
-  'y-prosemirror'(doc: Y.Doc, lines: Lines): void {
-    const nodesOf = (word: string) => [
-      schema.text(' '),
-      schema.text(word, /[05]$/.test(word) ? [schema.mark('strong')] : []),
-    ];
-    const paragraphs = lines.map((words) => schema.node('paragraph', null, words.flatMap(nodesOf).slice(1)));
-    updateYFragment(doc, doc.getXmlFragment('xml'), schema.node('doc', null, paragraphs), {
-      mapping: new Map(),
-      isOMark: new Map(),
-    });
+  async '[BACK-7] of two concurrent restores, one wins'(history, ada, ben) {
+    const results = [await history.restore(ada), await history.restore(ben)];
+    await history.deliver(ada, ben);
+    await expectAgreement(ada, ben);
+    expect(results).toContain(shownBy(ada));
+  },
+  async '[BACK-10] all devices can go back to exactly the version of an offline editor'(history, ada, ben) {
+    const offline = shownBy(await history.edit(ben));
+    await history.restore(ada);
+    await history.deliver(ada, ben);
+    await history.deliver(ben, ada);
+    await expectAgreement(ada, ben);
+    if (shownBy(ada) === offline) return;
+    await ada.meet(await history.edit(ben));
+    for (const device of [ada, ben, await ada.reopened()]) expect(versionsOn(device)).toEqual([offline]);
+    await ada.provider.conflicts[0]?.restore();
+    await expectAgreement(ada, ben);
+    expect([shownBy(ben), ...ada.conflicts(), ...ben.conflicts()]).toEqual([offline]);
+  },
+  async '[BACK-14] an editor that stayed open across a deletion goes on from the restored document'(history, ada, ben) {
+    if (history.random.below(2)) await history.restore(ada);
+    await (await ben.meet(ada)).delete();
+    const restored = await history.restore(ben);
+    expect(shownBy(await ada.meet(ben))).toBe(restored);
+    const edited = shownBy(await history.edit(ada));
+    await expectAgreement(ada, ben);
+    expect([shownBy(ben), ...ben.conflicts()]).toEqual([edited]);
+  },
+  async '[BACK-10] after any history, devices agree, and each word is in the text or in a conflict'(history, ada, ben) {
+    const devices: [Device, Device, Device] = [ada, ben, await ada.reopened()];
+    for (let step = 0; step < 24; step++) {
+      const [[device = ada, other = ben], kind] = [history.random.pick(devices, 2), history.random.below(18)];
+      if (kind < 8) await history.edit(device, 1);
+      else if (kind < 11) await history.restore(device);
+      else if (kind < 13) history.save(device);
+      else if (kind < 14) devices[devices.indexOf(device)] = await device.reopened();
+      else if (kind < 16) await device.meet(other);
+      else await history.deliver(other, device);
+    }
+    await expectAgreement(...devices);
+    for (const device of [devices[0], await devices[0].reopened()]) {
+      const all = [device.text(), ...device.conflicts()].join();
+      expect(
+        [...history.owed].filter((word) => !all.includes(word)),
+        'no word is lost',
+      ).toEqual([]);
+    }
+    const last = await history.restore(devices[1]);
+    await expectAgreement(...devices);
+    expect(shownBy(devices[0]), 'the last restore holds').toBe(last);
   },
 };
 
-const changes = {
-  correct: (lines: Lines, line: number, at: number, word: () => string) => lines[line]?.splice(at, 1, word()),
-  add: (lines: Lines, line: number, at: number, word: () => string) => lines[line]?.splice(at + 1, 0, word()),
-  cut: (lines: Lines, line: number, at: number) => at > 0 && lines[line]?.splice(at, 1),
-  paste: (lines: Lines, line: number, at: number, word: () => string) =>
-    lines[line]?.splice(at, 1, ...Array.from({ length: 55 }, word)),
-  addLine: (lines: Lines, line: number, _: number, word: () => string) => lines.splice(line + 1, 0, [word(), word()]),
-};
-type Step = [change: keyof typeof changes, line: number, word: number];
+async function play(story: Story, history: History): Promise<void> {
+  const ada = new Device();
+  for (const times of [3, 1, 2]) history.save(await history.edit(ada, times));
+  await history.edit(ada);
+  await story(history, ada, await ada.reopened()).finally(closeDevices);
+}
 
-const steps = fc.array(fc.tuple(fc.constantFrom(...(Object.keys(changes) as Step[0][])), fc.nat(9), fc.nat(99)), {
-  minLength: 1,
-  maxLength: 3,
+describe.each(Object.entries(editors))('with %s', (_, editor) => {
+  test.each(Object.entries(stories))(
+    '%s',
+    async (_, story) => {
+      const failures: string[] = [];
+      for (let seed = firstSeed; seed < firstSeed + seeds; seed++)
+        await play(story, new History(editor, seed)).catch((error) => failures.push(`seed ${seed}: ${error}`));
+      expect(failures).toEqual([]);
+    },
+    seeds * 6000,
+  );
 });
-const linesOn = (device: Device): Lines =>
-  device
-    .text()
-    .split('\n')
-    .map((line) => line.split(' ').filter(Boolean));
-
-const stories = [
-  'one restore',
-  'an edit after the restore',
-  'a restore and its undoing',
-  'a restore on each side',
-  'two restores beside a third device',
-] as const;
-const cases = Object.entries(editors).flatMap(([name, write]) => stories.map((kind) => [name, kind, write] as const));
-
-test.each(cases)(
-  '[BACK-10] [BACK-11] in %s with %s, devices agree, and no word is lost or invented',
-  async (_, kind, write) => {
-    const order = fc.array(fc.nat(99), { minLength: 12, maxLength: 12 });
-    const property = fc.asyncProperty(steps, steps, order, async (since, offline, picks) => {
-      const written: string[] = [];
-      const word = (): string => written[written.push(`${100 + ((written.length * 37) % 900)}`) - 1] ?? '';
-      const play = (device: Device, [change, line, at]: Step): Device => {
-        const lines = linesOn(device);
-        changes[change](lines, line % lines.length, at % (lines[line % lines.length]?.length || 1), word);
-        return device.edit((doc) => write(doc, lines));
-      };
-      const room = new Device().edit((doc) =>
-        write(doc, [
-          [word(), word(), word()],
-          [word(), word()],
-        ]),
-      );
-      const [backup, saved] = [room.backup(), room.text()];
-      const [second = backup] = since.map((step) => play(room, step).backup());
-      const [phone, rival, known, latest] = [room.reopened(), room.reopened(), written.length, room.backup()];
-      const texts = [saved, room.text()];
-      if (kind === 'a restore on each side') await phone.restore(second);
-      for (const step of offline) play(phone, step);
-      await room.restore(backup);
-      expect(room.text()).toBe(saved);
-      // Concurrent edits of any other word mix without a restore too.
-      const restored = linesOn(room)
-        .flat()
-        .find((each) => !texts[1]?.includes(each));
-      if (kind === 'an edit after the restore')
-        room.edit((doc) =>
-          write(
-            doc,
-            linesOn(room).map((words) => words.map((each) => (each === restored ? word() : each))),
-          ),
-        );
-      if (kind === 'a restore and its undoing') await room.restore(latest);
-      if (kind === 'two restores beside a third device') await rival.restore(second);
-      room.meet(rival);
-      const typed = [phone, room]
-        .flatMap(linesOn)
-        .flat()
-        .filter((each) => written.indexOf(each) >= known);
-      const story = JSON.stringify([...texts, phone.text(), room.text()]);
-
-      const [reader, waiting] = [new Device(), room.reopened().take(phone.updates()).updates()];
-      for (const pick of picks) reader.take(waiting.splice(pick % waiting.length, 1));
-      room.compact().meet(phone.compact());
-      const text = room.text();
-      for (const device of [phone, reader, reader.compact().reopened(), room.compact().reopened()])
-        expect(device.text(), story).toBe(text);
-      const words = linesOn(room).flat();
-      const [lost, invented] = [
-        typed.filter((each) => !words.includes(each)),
-        words.filter((each) => !written.includes(each)),
-      ];
-      expect({ lost, invented }, story + JSON.stringify(text)).toEqual({ lost: [], invented: [] });
-
-      for (const device of [phone, reader]) {
-        play(device, ['correct', picks[0] ?? 0, picks[1] ?? 0]);
-        room.meet(device);
-        expect(room.compact().reopened().text()).toBe(device.text());
-      }
-      await room.restore(backup);
-      for (const device of [phone.meet(room), room.reopened()]) expect(device.text()).toBe(saved);
-    });
-    // Other seeds find known bugs that join or split words, mostly with a restore on each side (docs/LIMITS.md#restores).
-    await fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
-  },
-  60_000,
-);

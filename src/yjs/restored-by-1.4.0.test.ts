@@ -1,11 +1,15 @@
 /** Documents that 1.4.0 has restored show what they showed there, also if no tab has resolved their conflicts. */
-import { describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
 import { documentName, recordedDocuments, shownBy } from '../../e2e/builds/restored-documents.ts';
 import { exportRoom, importRoom, restoreRoom, type Store } from '../index.ts';
 import { type CartItems, open, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/index.ts';
 import { TabringProvider } from './index.ts';
+import { loadMigration } from './migration/on-demand.ts';
+
+// The fake clock does not wait for an import.
+beforeAll(loadMigration);
 
 type Device = Store<CartItems>;
 

@@ -5,10 +5,9 @@
 import { createID, type Doc, getItemCleanEnd, getItemCleanStart, getState, Item, type Transaction } from 'yjs';
 import { entriesOf, listOf, rootsOf, type Type, typeIn } from './shown-content.ts';
 
-/** The transaction's document has all updates of the backup. Returns the length of the content that stays, and the outermost items that go. */
-export function revert(transaction: Transaction, backup: Doc): { keptLength: number; removed: Item[] } {
+/** The transaction's document has all updates of the backup. `valueClient` writes the values of maps. Returns the length of the content that stays. */
+export function revert(transaction: Transaction, backup: Doc, valueClient: number): number {
   const { doc } = transaction;
-  const removed: Item[] = [];
   let keptLength = 0;
 
   function revertType(saved: Type, present: Type): void {
@@ -28,10 +27,7 @@ export function revert(transaction: Transaction, backup: Doc): { keptLength: num
       for (const [piece, content] of piecesOf(item)) left = place(piece, content, item, left);
     for (const [key, item] of entriesOf(saved))
       for (const [piece, content] of piecesOf(item)) place(piece, content, item, present._map.get(key) ?? null);
-    for (const item of [...listOf(present), ...entries].filter((each) => !wanted.has(each))) {
-      item.delete(transaction);
-      removed.push(item);
-    }
+    for (const item of [...listOf(present), ...entries].filter((each) => !wanted.has(each))) item.delete(transaction);
   }
 
   /** The document's items with the ids of a backup's item, each with a copy of the content that it had. */
@@ -58,12 +54,13 @@ export function revert(transaction: Transaction, backup: Doc): { keptLength: num
 
   function insert(content: Item['content'], parent: Type, left: Item | null, key: string | null): Item {
     const right = key === null ? (left ? left.right : parent._start) : null;
-    const id = createID(doc.clientID, getState(doc.store, doc.clientID));
+    const client = key === null ? doc.clientID : valueClient;
+    const id = createID(client, getState(doc.store, client));
     const item = new Item(id, left, left?.lastId ?? null, right, right?.id ?? null, parent, key, content);
     item.integrate(transaction, 0);
     return item;
   }
 
   for (const name of new Map([...rootsOf(backup), ...rootsOf(doc)]).keys()) revertType(backup.get(name), doc.get(name));
-  return { keptLength, removed };
+  return keptLength;
 }

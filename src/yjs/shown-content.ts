@@ -1,6 +1,6 @@
 /** The content that a document shows, without its history. It needs no schema: each type of Yjs is a list and a map. */
 import { ContentFormat, ContentString, ContentType, type Doc, type Item, Text, XmlElement } from 'yjs';
-import { restoresName } from './restore-notes.ts';
+import { restoresName } from './restores/notes.ts';
 
 export type Type = ContentType['type'];
 

@@ -2,10 +2,10 @@
 import { Doc, getState } from 'yjs';
 import type { ByteStore } from '../index.ts';
 import type { DocumentValues } from '../store/extensions/document-tools.ts';
-import { settleRestores } from './concurrent-restores.ts';
 import { rangesOf } from './extent.ts';
-import { applyAll } from './merge.ts';
-import { jsonOf } from './shown-content.ts';
+import { applyReadable } from './merge.ts';
+import { migrationOf } from './migration/on-demand.ts';
+import { dropBeatenCopies } from './restores/rivals.ts';
 import { type Entry, UpdateLog } from './update-log.ts';
 
 const refuse = (): never => {
@@ -19,20 +19,12 @@ export function logOf(prefix: string, stored: DocumentValues, store = noStore, n
   return log;
 }
 
-/** Leaves out damaged updates, as a provider does. Of an insertion that several logs have, the first log's counts. */
-export function docOf(...logs: UpdateLog[]): Doc {
+/** The document as a provider shows it. */
+export function docOf(updates: readonly Uint8Array[]): Doc {
   const doc = new Doc();
-  const apply = (updates: readonly Uint8Array[]): void => {
-    try {
-      if (updates.length > 0) applyAll(doc, updates);
-    } catch {
-      if (updates.length > 1) for (const update of updates) apply([update]);
-    }
-  };
-  // Yjs frees deleted content at the end of a transaction, and a restore may have to put it back.
   doc.transact((transaction) => {
-    for (const log of logs) apply(log.entries().flatMap(({ updates }) => updates));
-    settleRestores(transaction, logs);
+    applyReadable(doc, [...updates, ...migrationOf(updates)]);
+    dropBeatenCopies(transaction);
   });
   return doc;
 }
@@ -45,11 +37,4 @@ export function isWhole(doc: Doc, log: UpdateLog): boolean {
       ranges.every(([, to]) => to <= getState(doc.store, client)),
     );
   return log.entries().every((entry) => log.isEarlier(entry) || isRead(entry));
-}
-
-/** All texts and values that the document shows. Undefined if some of its updates cannot be read. */
-export function contentOf(prefix: string, stored: DocumentValues): string | undefined {
-  const log = logOf(prefix, stored);
-  const doc = docOf(log);
-  return isWhole(doc, log) ? jsonOf(doc) : undefined;
 }

@@ -3,7 +3,8 @@
  * earlier step would insert that content again, or mix an older version into it.
  */
 import { type Doc, type Snapshot, snapshot, type Transaction, UndoManager } from 'yjs';
-import { restoresName } from './restore-notes.ts';
+import { restoresName } from './restores/notes.ts';
+import { isRestore } from './restores/stamps.ts';
 
 type Step = UndoManager['undoStack'][number];
 
@@ -25,7 +26,8 @@ const guarded = new WeakSet<Doc>();
 export function stopUndoAtRestores(doc: Doc): void {
   if (guarded.has(doc)) return;
   guarded.add(doc);
-  const countRestores = (): number => doc.share.get(restoresName)?._map.size ?? 0;
+  const countRestores = (): number =>
+    [...(doc.share.get(restoresName)?._map.keys() ?? [])].map(Number).filter(isRestore).length;
   let restores = countRestores();
   let barrier: Snapshot | undefined;
   doc.on('beforeTransaction', ({ origin }: Transaction) => {

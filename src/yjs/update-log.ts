@@ -8,10 +8,12 @@
  *
  * Other keys, such as the `restored-…` of earlier versions, are left alone.
  */
+
 import type { ByteStore, Context, KeyChange } from '../index.ts';
 import { contains, type Extent, extentOf, unionOf } from './extent.ts';
 import { limits } from './limits.ts';
 import { asRemnant, concatenated, remnantsIn } from './long-update.ts';
+import { groupedByStamps } from './restores/stamps.ts';
 
 /** A slot, or all keys of one long update. */
 export interface Entry {
@@ -61,6 +63,15 @@ export class UpdateLog {
 
   entries(): Entry[] {
     return [...this.#entries.values()];
+  }
+
+  updates(): Uint8Array[] {
+    return this.entries().flatMap(({ updates }) => updates);
+  }
+
+  /** How often the document was deleted. */
+  get generation(): number {
+    return this.#generation;
   }
 
   bytes(): number {
@@ -119,7 +130,7 @@ export class UpdateLog {
   }
 
   /** Stores an update beside all others. Resolves with its slot, if it has one and the watch has shown it. */
-  async append(update: Uint8Array, slot = this.#openSlot()): Promise<Entry | undefined> {
+  async append(update: Uint8Array, slot = this.#openSlot(update)): Promise<Entry | undefined> {
     if (update.length > limits.partBytes) return void (await this.#writeParts(update));
     const write = { slot, update };
     this.#underWay.add(write);
@@ -163,14 +174,16 @@ export class UpdateLog {
     return entry;
   }
 
-  /** The first slot of this node's series that has room. An unused one has, so the search ends. */
-  #openSlot(): string {
+  /** The first slot of this node's series that has room, and only updates with the same stamps. An unused one fits, so the search ends. */
+  #openSlot(next: Uint8Array): string {
     for (let number = this.#generation * slotsOfGeneration + this.#series; ; number += limits.series) {
       const name = `${number}`;
       const entry = this.#entries.get(name);
       const coming = [...this.#underWay].filter(({ slot }) => slot === name).map(({ update }) => update);
+      const updates = [...(entry?.updates ?? []), ...coming];
+      if (isFull(updates) || groupedByStamps([...updates, next]).length > 1) continue;
       // A slot with a damaged value cannot be merged.
-      if (!isFull([...(entry?.updates ?? []), ...coming]) && (entry === undefined || entry.extent())) return name;
+      if (entry === undefined || entry.extent()) return name;
     }
   }
 

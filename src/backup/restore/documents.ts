@@ -60,6 +60,7 @@ export class SavedDocuments {
     const present = await valuesInRoom(prefix, saved, target);
     const [tools, bytes, node] = [documentTools(), target.store.bytes, target.store.view?.().self.id];
     if (!tools || !bytes || node === undefined) return compareWithoutYjs(saved, present, target);
+    for (const values of [saved, present]) await tools.prepare(prefix, values);
     const { state, isWhole, content, words, write } = tools.compare(prefix, saved, present);
     // The room itself could not read some updates. The content that it showed then may fill a gap, but replaces nothing.
     if (!isWhole && state !== 'missing') throw damaged();

@@ -286,7 +286,7 @@ test.each(Object.entries(ways))('[BACK-3] %s after different deletions of a phot
   }
 });
 
-test('[BACK-10] open editors show an offline correction of a restored word, and go on from it', async () => {
+test('[BACK-10] open editors offer an offline correction of a restored word, and go on from it', async () => {
   const { hub, a, b } = await room(2);
   const [ada] = [await pageOf(a), await pageOf(b)];
   const replace = ({ text }: typeof ada, at: number, digits: string) => {
@@ -304,34 +304,12 @@ test('[BACK-10] open editors show an offline correction of a restored word, and 
   await restore(ada, backup);
   const ben = await pageOf(await device(hub, b.disk));
   await pass(20_000);
+  for (const { provider } of [ada, ben]) expect(provider.conflicts.map((each) => each.text())).toEqual(['Give 24 mg.']);
+  for (const conflict of ada.provider.conflicts) await within(conflict.restore());
+  await pass(2000);
   expect([`${ada.text}`, `${ben.text}`]).toEqual(['Give 24 mg.', 'Give 24 mg.']);
   await replace(ben, 5, '3');
   expect([`${ada.text}`, `${(await pageOf(a)).text}`]).toEqual(['Give 34 mg.', 'Give 34 mg.']);
-});
-
-test('[BACK-10] open editors keep both an online and an offline correction of a restored word', async () => {
-  const { hub, a, b } = await room(2);
-  const [ada] = [await pageOf(a), await pageOf(b)];
-  const replace = ({ text }: typeof ada, at: number, length: number, digits: string) => {
-    text.delete(at, length);
-    text.insert(at, digits);
-    return pass(2000);
-  };
-  await ada.write('Give 15 mg.');
-  const backup = await backupOf(ada);
-  await replace(ada, 6, 1, '3');
-  await close(b);
-  const offline = await pageOf(await device(new MemoryHub(), b.disk));
-  await replace(offline, 5, 1, '2');
-  await close(offline);
-  await restore(ada, backup);
-  await pass(2000);
-  await replace(ada, 6, 1, '6');
-  const ben = await pageOf(await device(hub, b.disk));
-  await pass(20_000);
-  expect([`${ada.text}`, `${ben.text}`]).toEqual(['Give 23 16 mg.', 'Give 23 16 mg.']);
-  await replace(ben, 5, 3, '');
-  expect([`${ada.text}`, `${(await pageOf(a)).text}`]).toEqual(['Give 16 mg.', 'Give 16 mg.']);
 });
 
 test('[BACK-8] the preview names each thing, and a chosen card brings its photo and nothing else', async () => {
@@ -516,7 +494,7 @@ test('[BLOB-8] an export names a file whose restore has not brought the chunks y
   expect(whole.failed).toBe(0);
 });
 
-test('[BACK-11] an offline edit in a removed block survives a new provider on the same document', async () => {
+test('[BACK-10] an offline edit in a removed block survives a new provider on the same document', async () => {
   const { hub, a, b } = await room(2);
   const [ada] = [await pageOf(a), await pageOf(b)];
   const blocksOf = ({ provider }: typeof ada) => provider.doc.getArray<Text>('blocks');
@@ -535,7 +513,10 @@ test('[BACK-11] an offline edit in a removed block survives a new provider on th
   const ben = await pageOf(await device(hub, b.disk));
   await pass(20_000);
   await within(ada.provider.destroy());
-  await within(new TabringProvider(a.store, 'my/note', ada.provider.doc).whenSynced);
+  const provider = new TabringProvider(a.store, 'my/note', ada.provider.doc);
+  await within(provider.whenSynced);
+  for (const conflict of provider.conflicts) await within(conflict.restore());
+  await pass(2000);
   blocksOf(ada).get(0).insert(9, '!');
   await pass(20_000);
   for (const page of [ada, ben, await pageOf(a)]) expect(blocksOf(page).toJSON()).toEqual(['Give 2 mg!']);

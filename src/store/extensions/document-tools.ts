@@ -19,8 +19,10 @@ export interface DocumentComparison {
 }
 
 interface DocumentTools {
+  /** Await it before the other methods get these values. It loads a migration if they need one. */
+  prepare(prefix: string, values: DocumentValues): Promise<void>;
   compare(prefix: string, saved: DocumentValues, present: DocumentValues): DocumentComparison;
-  /** All texts and values that the document shows. Undefined if some of its updates cannot be read. */
+  /** All texts and values that the document or one of its conflicts shows. Undefined if some of its updates cannot be read. */
   contentOf(prefix: string, values: DocumentValues): string | undefined;
   /** The content as plain text, for people. */
   textOf(prefix: string, values: DocumentValues): string;

@@ -6,15 +6,18 @@ import { allDocuments, documentNameOf, documentTools } from '../../../src/store/
 import { recordIn } from '../../../src/store/extensions/file-record.ts';
 import { documentIn } from '../../ring/key-groups.ts';
 import { decoded, mergedItem } from '../../ring/value-text.ts';
-import type { RowReader } from './source.ts';
+import type { RowReader, StoredKeys } from './source.ts';
+
+const valuesOf = (stored: StoredKeys) => new Map(Array.from(stored, ([key, { values }]) => [key, values]));
 
 const documents: RowReader = {
   rowKeyOf: (key) => documentIn(key) ?? key,
+  prepare: (key, stored) => documentTools()?.prepare(key, valuesOf(stored)),
   read(key, stored) {
     // A deleted document leaves only a marker.
     if (key !== documentIn(key) || [...stored.keys()].every((each) => each.startsWith(`${key}deleted-`)))
       return undefined;
-    const values = new Map(Array.from(stored, ([each, { values }]) => [each, values]));
+    const values = valuesOf(stored);
     const text = documentTools()?.textOf(key, values) ?? '(The text appears if the page imports tabring/yjs.)';
     const bytes = [...values.values()].flat().reduce((sum, { length }) => sum + length, 0);
     return { key, id: documentNameOf(key), fields: { text, bytes } };

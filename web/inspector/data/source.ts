@@ -69,6 +69,8 @@ export type StoredKeys = ReadonlyMap<string, KeyChange<Uint8Array>>;
 export interface RowReader {
   /** The key of the row to which a stored key belongs. */
   rowKeyOf(key: string): string;
+  /** Loads the code that `read` needs for these keys. */
+  prepare?(rowKey: string, stored: StoredKeys): Promise<void> | undefined;
   /** Undefined if the keys are nothing that an application sees. */
   read(rowKey: string, stored: StoredKeys): Row | undefined;
 }
@@ -99,12 +101,21 @@ export class WatchedSource implements Source {
       const hold = faultPortOf(store)?.holds(this.prefix) === true;
       for await (const { changes, status } of store.bytes.watchPrefix(this.prefix, { hold, signal })) {
         for (const [key, change] of changes) this.#take(key, change);
+        if (this.#reader.prepare) await this.#prepare();
         if (status === this.status) continue;
         this.status = status;
         statusChanged();
       }
     } catch (error) {
       if (!signal.aborted) this.failure = error;
+    }
+  }
+
+  async #prepare(): Promise<void> {
+    for (const key of [...this.#changed]) {
+      await this.#reader.prepare?.(key, this.#stored.get(key) ?? new Map());
+      // The row may have been read meanwhile.
+      this.#changed.add(key);
     }
   }
 

@@ -1,11 +1,11 @@
 /**
- * Puts back the formats and embeds that a restore has removed ([BACK-15]). In Yjs, a format is an item that holds until the next one with
+ * Puts back the formats and embeds that a restore has removed. In Yjs, a format is an item that holds until the next one with
  * its key. The value null ends it.
  */
 import { ContentEmbed, ContentFormat, type ID, type Item, type Transaction } from 'yjs';
-import { isUser, lastClocksOf } from './clients.ts';
-import { deletes, type Extent } from './extent.ts';
-import { itemsOf, leadingId, revive, revivedId, textOf } from './revived-text.ts';
+import { deletes, type Extent } from '../extent.ts';
+import { isUser } from './clients.ts';
+import { itemsOf, leadingId, revive, revivedId } from './revived-text.ts';
 
 /** An embed has no key. The value is JSON, as in Yjs's own encoding. */
 type Mark = [id: ID, key: string | null, value: string];
@@ -38,40 +38,6 @@ function* itemsFrom(start: Item | null): Generator<Item> {
 const textsAround = (items: readonly Item[]): Item[][] =>
   Array.from(new Set(items.map(({ parent }) => parent)), (text) => [...itemsFrom(Object(text)._start)]);
 
-/** Call it after `revert`. The result describes the formatting that a span of items had before, if the restore changes it. */
-export function formattingIn(
-  { changed, doc }: Transaction,
-  removed: ReadonlySet<Item>,
-): (span: readonly Item[]) => Formatting | undefined {
-  const wasShown = (item: Item): boolean => removed.has(item) || (!item.deleted && item.id.client !== doc.clientID);
-  const states = new Map<Item | undefined, [before: Attributes, after: Attributes]>();
-  for (const type of changed.keys()) {
-    let [before, after]: [Attributes, Attributes] = [{}, {}];
-    for (const item of itemsFrom(type._start)) {
-      states.set(item, [before, after]);
-      for (const [, key, value] of marksOf(item)) {
-        if (key !== null && wasShown(item)) before = { ...before, [key]: value };
-        if (key !== null && !item.deleted) after = { ...after, [key]: value };
-      }
-    }
-  }
-  return (span) => {
-    const [before = {}, after = {}] = states.get(span[0]) ?? [];
-    const old = span.filter((item) => wasShown(item) && (textOf(item) !== '' || marksOf(item).length > 0));
-    const [[first], marks] = [old, old.flatMap(marksOf)];
-    const differing = Object.keys({ ...before, ...after }).filter(
-      (key) => (before[key] ?? 'null') !== (after[key] ?? 'null'),
-    );
-    if (!first || marks.length + differing.length === 0) return undefined;
-    const keys = [...differing, ...marks.flatMap(([, key]) => key ?? [])];
-    return {
-      removed: marks,
-      opening: differing.map((key) => [{ ...first.id }, key, before[key] ?? 'null']),
-      closing: Object.fromEntries(keys.map((key) => [key, after[key] ?? 'null'])),
-    };
-  };
-}
-
 /** Inserts the mark before the item with its id. */
 function insert(transaction: Transaction, id: ID, [at, key, value]: Mark, isGone = false): Extent[] {
   const [old] = itemsOf(transaction, [at.client, at.clock, ' ']);
@@ -95,14 +61,6 @@ export function reviveFormatting(
       insert(transaction, leadingId(marker, `close ${key}`), [marker, key, value]),
     ),
   ].flat();
-}
-
-export function formatEndsOf(removed: readonly Item[]): FormatEnds {
-  const ends = removed.filter(({ content }) => content instanceof ContentFormat && content.value === null);
-  const formats = textsAround(ends)
-    .flat()
-    .filter(({ id, content, deleted }) => content instanceof ContentFormat && !deleted && isUser(id.client));
-  return { removed: ends.flatMap(marksOf), seen: lastClocksOf(formats) };
 }
 
 /** A concurrent format may rely on an end that the restore has removed. Without it, the format would spread to the text after it. */

@@ -1,9 +1,10 @@
 /**
- * A *block* is any nested type. If a restore removes one that a user edits concurrently, readers put it back whole ([BACK-11]).
+ * A *block* is any nested type. If a restore removes one that a user edits concurrently, readers put it back whole.
  *
  * Yjs cannot undo a deletion, so they make a copy. Each item keeps its clock, and its client is shifted by a hash of the block's id. So all
  * readers make the same copy, and edits that arrive later find their place in it.
  */
+
 import {
   applyUpdateV2,
   ContentType,
@@ -17,9 +18,10 @@ import {
   type Transaction,
   XmlText,
 } from 'yjs';
-import { firstBlockClient, hashOf, isRestore, isUser, lastClocksOf } from './clients.ts';
-import { excerptOf } from './excerpt.ts';
-import { contains, deletionsOf, type Extent, isEmpty, rangesOf, unionOf, without } from './extent.ts';
+import { excerptOf } from '../excerpt.ts';
+import { contains, deletionsOf, type Extent, isEmpty, rangesOf, unionOf, without } from '../extent.ts';
+import { isRestore } from '../restores/stamps.ts';
+import { firstBlockClient, hashOf, isUser } from './clients.ts';
 
 /** It is stored in the restore's note. */
 export interface RemovedBlocks {
@@ -52,12 +54,6 @@ export function keep(block: Item): Item[] {
   const items = [block, ...itemsIn(block)];
   for (const item of items) item.keep = true;
   return items;
-}
-
-export function keepBlocks(removed: readonly Item[]): RemovedBlocks {
-  const blocks = removed.filter(({ content }) => content instanceof ContentType);
-  blocks.sort((a, b) => a.id.client - b.id.client || a.id.clock - b.id.clock);
-  return { blocks: blocks.map(({ id }) => ({ ...id })), seen: lastClocksOf(blocks.flatMap(keep)) };
 }
 
 /** Whether a user has added an item that the restore has not seen. */

@@ -1,5 +1,5 @@
 /**
- * A restore replaces whole words, and gives way to a concurrent edit of them ([BACK-10]). A *passage* is such a run of words:
+ * A restore of 1.4.0 replaces whole words, and gives way to a concurrent edit of them. A *passage* is such a run of words:
  *
  *   left bound | the replaced text, deleted | a marker, deleted | the backup's text | right bound
  *
@@ -7,9 +7,9 @@
  * A reader that drops the backup's text adds an *end marker* after it, so that later edits do not look like edits of that text.
  */
 import { ContentDeleted, createID, type Doc, getItemCleanStart, getState, type ID, Item, type Transaction } from 'yjs';
+import { contains, deletes, deletionsOf, type Extent, extentOfItem, includes, unionOf } from '../extent.ts';
 import { isRevived, isUser } from './clients.ts';
 import type { ChangesBesides } from './deletions.ts';
-import { contains, deletes, deletionsOf, type Extent, extentOfItem, includes, unionOf } from './extent.ts';
 import { type Formatting, reviveFormatting } from './removed-formats.ts';
 import {
   bound,
@@ -37,11 +37,9 @@ export interface Passage {
   readonly replaced: Run[];
   readonly restored: string;
   /** By client, the last clock that the restore saw here. Such text is no concurrent edit, even if its deletion arrives late. */
-  readonly seen?: Record<number, number>;
+  readonly seen: Record<number, number>;
   /** The markers of the earlier passages in this one that had not given way. If one does, so does this one. */
-  readonly covers?: readonly ID[];
-  /** The oldest notes lack it. Readers settle each version as they always did, so its documents do not change. */
-  readonly version?: 2 | 3;
+  readonly covers: readonly ID[];
   readonly formatting?: Formatting;
 }
 
@@ -56,10 +54,10 @@ export function keepTexts(transaction: Transaction, client: number, passage: Pas
   }
 }
 
-export const isLong = ({ version, replaced, restored }: Passage): boolean =>
-  version !== undefined && (restored.length > 200 || replaced.reduce((sum, [, , text]) => sum + text.length, 0) > 200);
+const isLong = ({ replaced, restored }: Passage): boolean =>
+  restored.length > 200 || replaced.reduce((sum, [, , text]) => sum + text.length, 0) > 200;
 
-/** Older tabs copy a short passage by character, and all copies must have the same ids. */
+/** 1.4.0 copies a short passage by character, and all copies must have the same ids. */
 export const runsToCopy = (passage: Passage, runs: Run[]): Run[] =>
   isLong(passage) ? runs : runs.flatMap(byCharacter);
 
@@ -85,7 +83,7 @@ export interface Conflict {
 }
 
 const covers = (outer: Passage, { client, passage }: Conflict): boolean =>
-  outer.covers?.some((id) => id.client === client && id.clock === passage.marker) === true;
+  outer.covers.some((id) => id.client === client && id.clock === passage.marker);
 
 const isTyped = (item: Item): boolean => !item.deleted && textOf(item) !== '' && !isRevived(item.id.client);
 
@@ -114,14 +112,13 @@ export function conflictOf(
   if (!(marker instanceof Item)) return undefined;
   const [items, end] = [[] as Item[], itemAt(doc, marker.rightOrigin)];
   const start: Item | null = passage.left ? itemAt(doc, passage.left)?.right : Object(marker.parent)._start;
-  const isSeen = (id: ID | null): boolean => id !== null && id.clock <= (passage.seen?.[id.client] ?? -1);
+  const isSeen = (id: ID | null): boolean => id !== null && id.clock <= (passage.seen[id.client] ?? -1);
   const isOldText = ({ lastId, origin, rightOrigin }: Item): boolean =>
     isRevived(lastId.client) ? isSeen(origin) && isSeen(rightOrigin) : isSeen(lastId);
   for (let item = start; item && item !== end; item = item.right) if (!isOldText(item)) items.push(item);
   const aware = new Set(descendants(doc, items, ({ id }) => id.client === client || later.includes(id.client)));
   // An edit counts even after its deletion, since an open editor may have given way already.
-  const isEdit = (item: Item): boolean => (passage.version ? isUser(item.id.client) : isTyped(item));
-  const unaware = items.filter((item) => !aware.has(item) && isEdit(item));
+  const unaware = items.filter((item) => !aware.has(item) && isUser(item.id.client));
   // An edit of a still older text says nothing about several replaced words, unless a restore has replaced that text.
   const touchesReplaced = (edit: Item): boolean =>
     passage.replaced.some((run) => isIn(run, edit.origin) || isIn(run, edit.rightOrigin)) ||
@@ -130,8 +127,7 @@ export function conflictOf(
   const typed = passage.replaced.filter(([author]) => isUser(author));
   const isCut =
     earlier.some((conflict) => conflict.givesWay && covers(passage, conflict)) ||
-    (passage.version !== undefined &&
-      passage.restored !== '' &&
+    (passage.restored !== '' &&
       typed.some((run) => deletedParts(run, besides([client, ...later], 'certain')).length > 0));
   const edits = isCut || !bound.test(passage.restored) || unaware.some(touchesReplaced) ? unaware : [];
   const hasGivenWay =
@@ -179,13 +175,13 @@ export function giveWay(
     revived.push(
       ...reviveFormatting(transaction, passage.formatting, createID(client, passage.marker), stored, isReplaced),
     );
-  const isWanted = passage.version === 3 && !isReplaced && !isOutranked;
+  const isWanted = !isReplaced && !isOutranked;
   const hasLines = !isReplaced && restoresLines(passage, all);
   const isCleared = isWanted && isOnlyCleared(transaction.doc, conflict, besides);
   return [...revived, ...stray, ...settleRestored(transaction, conflict, { isReplaced, isCleared, hasLines }, besides)];
 }
 
-/** Whether users have deleted exactly the replaced text, as the restore has ([BACK-14]). */
+/** Whether users have deleted exactly the replaced text, as the restore has. */
 function isOnlyCleared(doc: Doc, { client, passage, later, edits }: Conflict, besides: ChangesBesides): boolean {
   const [first] = runsToCopy(passage, [restoredRun(client, passage)]);
   // Once a user has built on this result, it is final. That user may well delete a bound.
@@ -201,10 +197,10 @@ function isOnlyCleared(doc: Doc, { client, passage, later, edits }: Conflict, be
   );
 }
 
-/** Such text is more than another version of the replaced words, so an edit of those does not drop it ([BACK-14]). */
+/** Such text is more than another version of the replaced words, so an edit of those does not drop it. */
 function restoresLines(passage: Passage, all: readonly Conflict[]): boolean {
-  const { version, restored } = passage;
-  if (version !== 3 || !restored.trim().includes('\n')) return false;
+  const { restored } = passage;
+  if (!restored.trim().includes('\n')) return false;
   const covered = all.filter((each) => each.givesWay && covers(passage, each)).map((each) => each.passage);
   const old = [passage, ...covered]
     .flatMap(({ replaced }) => replaced)
@@ -213,7 +209,7 @@ function restoresLines(passage: Passage, all: readonly Conflict[]): boolean {
   return restored.split('\n').some((line) => !old.includes(line));
 }
 
-/** Drops the restored text, unless [BACK-14] keeps it or a user has edited it. If that edit arrives after a reader has dropped the text, the text returns. `isReplaced`: by a later restore. */
+/** Drops the restored text, unless it has further lines, the replaced text was only cleared, or a user has edited it. If that edit arrives after a reader has dropped the text, the text returns. `isReplaced`: by a later restore. */
 function settleRestored(
   transaction: Transaction,
   { client, passage, later, edits, followUps, isCut }: Conflict,
@@ -259,12 +255,12 @@ export function markEnd(transaction: Transaction, id: ID, last: Item): Extent[] 
 function separate(
   transaction: Transaction,
   client: number,
-  { marker, version }: Passage,
+  { marker }: Passage,
   isDue: boolean,
   reason: string,
 ): Extent[] {
   const id = revivedId(createID(client, marker), reason);
-  if (!version || !(isDue || itemAt(transaction.doc, id))) return [];
+  if (!(isDue || itemAt(transaction.doc, id))) return [];
   return charactersIn(transaction, [client, marker, ' ']).flatMap((space) => revive(transaction, id, space, !isDue));
 }
 

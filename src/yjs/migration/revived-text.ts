@@ -12,8 +12,8 @@ import {
   Item,
   type Transaction,
 } from 'yjs';
+import { deletionsOf, type Extent, extentOfItem } from '../extent.ts';
 import { firstRevivedClient, hashOf } from './clients.ts';
-import { deletionsOf, type Extent, extentOfItem } from './extent.ts';
 
 export type Run = [client: number, clock: number, text: string];
 

@@ -1,7 +1,8 @@
 /**
- * If devices restore a document concurrently and make different copies, all readers keep the copy of the same restore ([BACK-7]).
+ * If devices restore a document concurrently and make different copies, all readers keep the copy of the same restore.
  * The invariant: a copy that a user has edited stays, or returns if the edit arrives late.
  */
+
 import {
   ContentDeleted,
   ContentString,
@@ -10,15 +11,15 @@ import {
   createID,
   type Doc,
   GC,
-  getItem,
   getItemCleanEnd,
   type ID,
   Item,
   type Transaction,
 } from 'yjs';
-import { firstRevivedClient, isRestore } from './clients.ts';
+import { deletes, type Extent, extentOfItem } from '../extent.ts';
+import { isRestore } from '../restores/stamps.ts';
+import { firstRevivedClient } from './clients.ts';
 import type { ChangesBesides } from './deletions.ts';
-import { deletes, type Extent, extentOfItem } from './extent.ts';
 import { type Conflict, endMarkerId, isIn, markEnd, type Passage, restoredRun, runsToCopy } from './passages.ts';
 import { keep, parentOf, reviveBlock } from './removed-blocks.ts';
 import type { Restore } from './restore-notes.ts';
@@ -49,12 +50,7 @@ const copiesBy = (doc: Doc, client: number): Item[] =>
   itemsBy(doc, client).filter((item) => item.parentSub === null && parentClientOf(item) !== client);
 
 /** Whether a user has written inside the copies of these clients. */
-function isEdited(
-  doc: Doc,
-  clients: readonly (number | undefined)[],
-  isOlder: boolean,
-  isDeleted: (id: ID) => boolean,
-): boolean {
+function isEdited(doc: Doc, clients: readonly (number | undefined)[], isDeleted: (id: ID) => boolean): boolean {
   const isInside = (item: Item): boolean =>
     clients.includes(parentClientOf(item)) ||
     [item.origin, item.rightOrigin].every((id) => clients.includes(id?.client)) ||
@@ -62,8 +58,7 @@ function isEdited(
     [item.origin, item.rightOrigin].some((id) => id && clients.includes(id.client) && isDeleted(id));
   const users = [...doc.store.clients.keys()].filter((client) => client < firstRevivedClient && !isRestore(client));
   // A deleted edit counts too, since an open editor may have seen it, and Yjs deletes an edit that arrives in a dropped block.
-  const counts = (item: Item): boolean => !item.deleted || !isOlder;
-  return users.some((client) => itemsBy(doc, client).some((item) => counts(item) && isInside(item)));
+  return users.some((client) => itemsBy(doc, client).some(isInside));
 }
 
 /** The deletions of all restores hold. So the one that has kept least comes first, since its result is still whole. */
@@ -76,13 +71,13 @@ export const isOutranked = (restore: Restore, all: readonly Restore[]): boolean 
 function beatenOf(doc: Doc, all: readonly Restore[]): number[] {
   const latest = all.filter(({ client }) => !all.some(({ after }) => after.includes(client)));
   if (latest.length < 2) return [];
-  const isStanding = ({ client, passages, version }: Restore): boolean => {
+  const isStanding = ({ client, passages }: Restore): boolean => {
     // If a user's deletions changed the winner, readers that got them late would have dropped the other restore.
-    if (version && !itemAt(doc, dropMarkerId(client))) return true;
+    if (!itemAt(doc, dropMarkerId(client))) return true;
     const copies = copiesBy(doc, client).filter(
       ({ id, length }) => length > 1 || !passages.some(({ marker }) => marker === id.clock),
     );
-    const hasGivenWay = passages.some((passage) => passage.version && itemAt(doc, endMarkerId(client, passage)));
+    const hasGivenWay = passages.some((passage) => itemAt(doc, endMarkerId(client, passage)));
     return hasGivenWay || copies.length === 0 || copies.some(({ deleted }) => !deleted);
   };
   const [winner] = latest.filter(isStanding).sort(byRank);
@@ -109,27 +104,21 @@ export function settleRivals(
   const restores = all.filter(({ client }) => beaten.includes(client));
   const markers = beaten.map((client) => dropMarkerId(client).client);
   const ends = restores.flatMap(({ client, passages }) => passages.map((each) => endMarkerId(client, each).client));
-  const hasOlder = restores.some(({ isOlder }) => isOlder);
-  const isDeleted = (id: ID): boolean =>
-    hasOlder ? getItem(doc.store, id).deleted : deletes(besides([...beaten, ...markers, ...ends]), id);
-  const stays = isEdited(doc, beaten, hasOlder, isDeleted);
+  const isDeleted = (id: ID): boolean => deletes(besides([...beaten, ...markers, ...ends]), id);
+  const stays = isEdited(doc, beaten, isDeleted);
   const isCut = (id: ID): boolean => deletes(besides([...all.map(({ client }) => client), ...markers, ...ends]), id);
-  const changes = restores.flatMap(({ client, passages, isOlder }) => {
+  const changes = restores.flatMap(({ client, passages }) => {
     const isDropped = itemAt(doc, dropMarkerId(client)) !== undefined;
     if (stays && !isDropped) return [];
     const goneOf = (run: Run): Extent => (stays || beaten.includes(run[0]) ? deletionOf([run]) : besides(beaten));
     const undone = passages
       .flatMap((passage) => runsToCopy(passage, passage.replaced))
-      .flatMap((run) => reviveRun(transaction, run, isOlder ? '' : 'lost', goneOf(run)));
+      .flatMap((run) => reviveRun(transaction, run, 'lost', goneOf(run)));
     undone.push(...passages.flatMap((passage) => mendBounds(transaction, client, passage, isCut, stays)));
     const copies = copiesBy(doc, client);
     for (const copy of copies) keep(copy);
     if (!stays)
-      return [
-        ...undone,
-        ...(isDropped || isOlder ? [] : markDrop(transaction, client, passages)),
-        ...drop(transaction, copies),
-      ];
+      return [...undone, ...(isDropped ? [] : markDrop(transaction, client, passages)), ...drop(transaction, copies)];
     const runs = passages.flatMap((passage) => runsToCopy(passage, [restoredRun(client, passage)]));
     const others = copies.filter(({ id }) => !runs.some((run) => isIn(run, id)));
     return [
@@ -147,11 +136,11 @@ export function settleRivals(
 function mendBounds(
   transaction: Transaction,
   client: number,
-  { version, left, marker, restored }: Passage,
+  { left, marker, restored }: Passage,
   isCut: (id: ID) => boolean,
   stays: boolean,
 ): Extent[] {
-  if (version !== 3 || restored === '') return [];
+  if (restored === '') return [];
   const mend = (id: ID | null | undefined, neighbour: number): Extent[] => {
     if (!id || !isCut(id) || !isCut(createID(client, neighbour))) return [];
     const space: Run = [id.client, id.clock, ' '];
@@ -187,7 +176,7 @@ function markDrop(transaction: Transaction, client: number, passages: readonly P
   const marker = new GC(dropMarkerId(client), 1);
   marker.integrate(transaction, 0);
   const ends = passages
-    .flatMap((passage) => (passage.version === 3 ? itemsOf(transaction, restoredRun(client, passage)).slice(-1) : []))
+    .flatMap((passage) => itemsOf(transaction, restoredRun(client, passage)).slice(-1))
     .flatMap((last) => markEnd(transaction, revivedId(last.lastId, 'end'), last));
   return [extentOfItem('+', marker), ...ends];
 }
@@ -214,7 +203,7 @@ function separate(
   all: readonly Restore[],
   conflicts: readonly Conflict[],
 ): Extent[] {
-  const [{ client, isOlder, passages }, rivals] = [restore, rivalsOf(restore, all)];
+  const [{ client, passages }, rivals] = [restore, rivalsOf(restore, all)];
   const followsRival = (start: Item): boolean => {
     let [text, isPastOrigin] = ['', false];
     for (let item = start.left; item && item.id.client !== client; item = item.left) {
@@ -232,15 +221,14 @@ function separate(
   const givenBack = conflicts
     .filter((each) => each.givesWay && rivals.some((rival) => rival.client === each.client))
     .flatMap(({ passage }) => passage.replaced);
-  const followsGivenBack = ({ version, replaced }: Passage): boolean =>
-    version === 3 &&
+  const followsGivenBack = ({ replaced }: Passage): boolean =>
     replaced
       .slice(-1)
       .some(([author, clock, text]) => givenBack.some((run) => isIn(run, createID(author, clock + text.length - 1))));
   const isStart = (item: Item): boolean =>
     passages.some(({ marker, restored }) => marker === item.id.clock && restored !== '') ||
     (item.origin?.client !== client && textOf(item) !== '' && textOf(item).search(bound) !== 0);
-  const starts = isOlder ? [] : copiesBy(transaction.doc, client).filter(isStart);
+  const starts = copiesBy(transaction.doc, client).filter(isStart);
   return starts.flatMap((old) => {
     const id = leadingId(old.id, 'rival');
     // A passage that gives way has a space of its own, if it needs one.

@@ -1,8 +1,7 @@
 /** A document does not record who has deleted an item. The stored updates do, since a restore has a slot of its own. */
 import { ContentDeleted, decodeUpdateV2, GC, Item } from 'yjs';
-import { isRestore } from './clients.ts';
-import { deletionsOf, type Extent, extentOf, unionOf, without } from './extent.ts';
-import type { UpdateLog } from './update-log.ts';
+import { deletionsOf, type Extent, extentOf, unionOf, without } from '../extent.ts';
+import { isRestore } from '../restores/stamps.ts';
 
 interface Changes {
   /** The clients with insertions. */
@@ -33,14 +32,13 @@ function changesOf(update: Uint8Array): Changes {
 }
 
 /** Always leaves out the restores that are not `noted` yet, because they wait for earlier updates. */
-export function changesIn(logs: readonly UpdateLog[], noted: readonly { client: number }[]): ChangesBesides {
+export function changesIn(updates: readonly Uint8Array[], noted: readonly { client: number }[]): ChangesBesides {
   const isNoted = (restore: number): boolean => noted.some(({ client }) => client === restore);
   const found: Record<string, Extent> = {};
   return (clients, which = 'all') =>
     (found[which + clients] ??= unionOf(
-      logs
-        .flatMap((log) => log.entries())
-        .flatMap((entry) => (entry.extent() ? entry.updates.map(changesOf) : []))
+      updates
+        .map(changesOf)
         .filter(({ authors, restores }) => restores.every(isNoted) && !clients.some((client) => authors.has(client)))
         .map((changes) => changes[which]),
     ));

@@ -1,0 +1,86 @@
+/** Finds the edits that are concurrent with a restore, and the version of the document that their authors had ([BACK-10]). */
+import { Doc, decodeUpdateV2, getState, ID, Item } from 'yjs';
+import { excerptOf } from '../excerpt.ts';
+import { type Extent, extentOf, isEmpty, unionOf, without } from '../extent.ts';
+import { applyAll, applyReadable } from '../merge.ts';
+import { jsonOf } from '../shown-content.ts';
+import { docOf } from '../stored-document.ts';
+import type { UpdateLog } from '../update-log.ts';
+import { changesSettledBy, type Restore, restoresIn, type Unseen } from './notes.ts';
+import { authorsOf, groupedByStamps, isRestore, knownTo, knowsOnly, withoutStamps } from './stamps.ts';
+
+/** The changes of all authors who knew the same restores, and have missed `restores`. */
+export interface Conflict extends Unseen {
+  /** It stays the same when further such changes arrive. */
+  readonly name: string;
+  /** The document without the missed restores, and without the edits that followed them. */
+  version(): Doc;
+  /** Whether the missed restores change nothing in that version. */
+  isHarmless(): boolean;
+}
+
+/** Leaves out the restores of another room, and those before a deletion. */
+function presentRestores(doc: Doc, log: UpdateLog): Restore[] {
+  const all = restoresIn(doc);
+  return all.filter(
+    ({ client, generation }) => generation >= log.generation && !all.some(({ brought }) => brought.includes(client)),
+  );
+}
+
+/** `doc` has the updates of the log. */
+export function conflictsIn(doc: Doc, log: UpdateLog): Conflict[] {
+  const restores = presentRestores(doc, log).map((each) => ({ ...each, settled: changesSettledBy(doc, each) }));
+  if (restores.length === 0) return [];
+  const all = log.entries().flatMap((entry) => (entry.extent() ? entry.updates : []));
+  return groupedByStamps(all).flatMap((group) => {
+    const known = knownTo(group);
+    const unknown = restores.filter(({ client }) => !known.includes(client));
+    if (unknown.length === 0) return [];
+    const changes = withoutStamps(unionOf(group.map(extentOf)));
+    const missed = unknown
+      .map((restore) => ({ ...restore, unseen: without(changes, restore.settled) }))
+      .filter(({ unseen }) => !isEmpty(unseen));
+    if (missed.length === 0) return [];
+    const isInVersion = (update: Uint8Array): boolean => knowsOnly(update, known);
+    const isInMerge = (update: Uint8Array): boolean =>
+      isInVersion(update) ||
+      missed.some(({ client, after }) => authorsOf(update).includes(client) || knowsOnly(update, after));
+    const version = (): Doc => completed(docOf(all.filter(isInVersion)), all);
+    return {
+      name: `${known}`,
+      restores: missed.map(({ client }) => client),
+      changes: unionOf(missed.map(({ unseen }) => unseen)),
+      version,
+      isHarmless: () => jsonOf(version()) === jsonOf(completed(docOf(all.filter(isInMerge)), all)),
+    };
+  });
+}
+
+/** An edit that followed a restore may reach an author before that restore. Adds the insertions on which such an author has built. */
+function completed(version: Doc, all: readonly Uint8Array[]): Doc {
+  if (!version.store.pendingStructs) return version;
+  const whole = new Doc({ gc: false });
+  // An insertion may be stored twice, and a tab that knew more restores may have freed its content.
+  for (const group of groupedByStamps(all).sort((a, b) => knownTo(a).length - knownTo(b).length))
+    applyReadable(whole, group);
+  // Each turn adds insertions of `whole`, so the loop ends.
+  for (let added = extentOf(version.store.pendingStructs.update); ; ) {
+    const awaited = without(awaitedBy(version, whole), added);
+    const update = isEmpty(awaited) ? undefined : excerptOf(whole, awaited);
+    if (!update) return version;
+    applyAll(version, [update]);
+    added = unionOf([added, awaited]);
+  }
+}
+
+function awaitedBy({ store }: Doc, whole: Doc): Extent {
+  const structs = store.pendingStructs ? decodeUpdateV2(store.pendingStructs.update).structs : [];
+  const ids = structs
+    .flatMap((each) => (each instanceof Item ? [each.id, each.origin, each.rightOrigin, each.parent] : [each.id]))
+    .filter((id) => id instanceof ID)
+    .filter(
+      ({ client, clock }) =>
+        !isRestore(client) && clock >= getState(store, client) && clock < getState(whole.store, client),
+    );
+  return unionOf(ids.map(({ client, clock }) => ({ [`+${client}`]: [[getState(store, client), clock + 1]] })));
+}

@@ -1,0 +1,33 @@
+/** The deletions that follow from a restore, and that no user makes. */
+import { createID, type Doc, getItemCleanStart, getState, Item, type Transaction } from 'yjs';
+import { deletionsOf, type Extent, includes, rangesOf } from '../extent.ts';
+import { restoresName } from './notes.ts';
+
+export const shownItemsBy = (doc: Doc, client: number): Item[] =>
+  (doc.store.clients.get(client) ?? []).filter(
+    (item): item is Item => item instanceof Item && !item.deleted && item.parent !== doc.share.get(restoresName),
+  );
+
+export function deleteItems(transaction: Transaction, items: readonly Item[]): Extent {
+  for (const item of items) item.delete(transaction);
+  return deletionsOf(items);
+}
+
+/** Deletes the insertions of the extent, and returns these deletions. */
+export function deleteInsertions(transaction: Transaction, extent: Extent): Extent {
+  const { doc } = transaction;
+  const items = rangesOf(extent, '+').flatMap(([client, ranges]) => {
+    for (const clock of ranges.flat())
+      if (clock < getState(doc.store, client)) getItemCleanStart(transaction, createID(client, clock));
+    return shownItemsBy(doc, client).filter(({ id }) => includes(extent, '+', id));
+  });
+  return deleteItems(transaction, items);
+}
+
+/** Yjs deletes each edit that arrives in a deleted type. If a tab stored these deletions, they would look like a user's. */
+export const impliedDeletions = (doc: Doc): Extent =>
+  deletionsOf(
+    [...doc.store.clients.values()]
+      .flat()
+      .filter((each) => !(each instanceof Item) || Object(each.parent)._item?.deleted),
+  );

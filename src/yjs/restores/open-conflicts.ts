@@ -1,0 +1,81 @@
+/** The conflicts of an open document, as the application and the badge get them ([BACK-11]). */
+import type { Doc } from 'yjs';
+import { plainTextOf } from '../plain-text.ts';
+import { writeRestore } from '../restore-document.ts';
+import type { News, UpdateLog } from '../update-log.ts';
+import { type Conflict, conflictsIn } from './conflicts.ts';
+import { countNotes, noteDismissal } from './notes.ts';
+import { authorsOf, hasStamps, isRestore, restoresOf } from './stamps.ts';
+
+/** A version of a document with edits that were concurrent with a restore. The document may hide them, or mix them with restored text. */
+export interface RestoreConflict {
+  /** The version without the restore, as plain text. */
+  text(): string;
+  /** That version in a new `Doc`, for a preview. Edits of it are not stored. */
+  doc(): Doc;
+  /** Makes the document show that version, and ends the conflict for all members. It replaces later edits too. Rejects like `put`. */
+  restore(): Promise<void>;
+  /** Leaves the document as it is, and ends the conflict for all members. Rejects like `put`. */
+  dismiss(): Promise<void>;
+}
+
+interface Editor {
+  readonly doc: Doc;
+  /** Throws unless the log follows the store. */
+  assertConnected(): void;
+  flush(): Promise<void>;
+  changed(): void;
+}
+
+export class OpenConflicts {
+  all: readonly RestoreConflict[] = [];
+  readonly #log: UpdateLog;
+  readonly #editor: Editor;
+  #found: readonly Conflict[] = [];
+  #notes = 0;
+
+  constructor(log: UpdateLog, editor: Editor) {
+    this.#log = log;
+    this.#editor = editor;
+  }
+
+  /** Call it when the document has these updates of the log. An edit that follows all restores causes no search. */
+  took({ added, isDeleted }: News): void {
+    const { doc } = this.#editor;
+    if (countNotes(doc) === 0) return;
+    const restores = restoresOf(doc);
+    const follows = (update: Uint8Array): boolean => hasStamps(update, restores) && !authorsOf(update).some(isRestore);
+    if (isDeleted || this.#notes !== countNotes(doc) || !added.every(({ update }) => follows(update))) this.#search();
+  }
+
+  #search(): void {
+    const [{ doc }, before] = [this.#editor, this.#found];
+    this.#notes = countNotes(doc);
+    this.#found = conflictsIn(doc, this.#log).filter(
+      ({ name, isHarmless }) => before.some((each) => each.name === name) || !isHarmless(),
+    );
+    if (before.length + this.#found.length === 0) return;
+    this.all = this.#found.map((conflict) => this.#offer(conflict));
+    this.#editor.changed();
+  }
+
+  #offer(conflict: Conflict): RestoreConflict {
+    const { doc, assertConnected, flush } = this.#editor;
+    const dismiss = async (): Promise<void> => {
+      assertConnected();
+      noteDismissal(doc, conflict);
+      await flush();
+      this.#search();
+    };
+    return {
+      text: () => plainTextOf(conflict.version()),
+      doc: conflict.version,
+      restore: async () => {
+        assertConnected();
+        await flush();
+        await writeRestore(this.#log, conflict.version(), conflict);
+      },
+      dismiss,
+    };
+  }
+}
