@@ -54,6 +54,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'split'),
     // The packed package.
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),
+    ...specs('tests/package', 'restore-conflict'),
   ],
 
   // Matrices, further cases of a feature, and tests of the measuring tools.

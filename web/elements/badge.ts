@@ -134,6 +134,7 @@ export class Badge extends RoomElement implements BadgeElement {
       isClosed: report?.isClosed ?? false,
       hasNewVersion: this.#newVersion.isThere,
       hasOtherRooms: this.#hasOtherRooms,
+      hasConflict: report?.hasConflict,
       options: this.storeOptions,
     });
     const failure = this.#failure ? failureNotice(this.#failure) : undefined;

@@ -114,6 +114,16 @@ export const german: Record<TextName, string> = {
     'Die alte Einladung ist ungültig. Sende diese an alle, die bleiben, und zwar so, dass das verlorene Gerät sie nicht lesen kann.',
   unconfirmedNote: 'Das wird die neue Einladung. Bewahre eine Kopie auf, denn kein anderes Gerät hat sie.',
   newInvitation: 'Neue Einladung zeigen',
+  conflictNotice:
+    'Ein Text wurde wiederhergestellt und zugleich woanders bearbeitet. Änderungen können verdeckt oder vermischt sein.',
+  compareTexts: 'Fassungen vergleichen',
+  conflictNote: 'Die Fassung, die du wählst, bleibt für alle. Kopiere vorher, was du aus der anderen brauchst.',
+  conflictNow: 'Jetzt',
+  conflictWithout: 'Ohne die Wiederherstellung',
+  conflictKeep: 'So lassen, wie es jetzt ist',
+  conflictGoBack: 'Fassung ohne Wiederherstellung nehmen',
+  conflictKept: 'Der Text bleibt, wie er ist.',
+  conflictUndone: 'Die Fassung ohne die Wiederherstellung ist zurück.',
   setAside: 'Daten der alten Einladung',
   setAsideQuestion:
     'Dieses Gerät hat Daten, die dem Raum fehlen. Ein ausgesperrtes Gerät kann manches davon geschrieben oder geändert haben. Sie bleiben hier, bis du entscheidest.',

@@ -1,7 +1,10 @@
 /** The entries of the room's menu: the state in which each works, and its action ([APP-9]). */
+
 import { openRoomName, openSync, openUserName, pageRooms, type Store } from '../../src/index.ts';
 import { offersDays } from '../../src/store/extensions/day-offer.ts';
+import { conflictsOf } from '../../src/store/internals.ts';
 import { branches, invitation, remove, setAside, showNewInvitation, shutOut } from './access-views.ts';
+import { showConflict } from './conflict-view.ts';
 import { showDays } from './day-views.ts';
 import { promptToInstall, wayToInstall } from './installation.ts';
 import { openBackup } from './restore-views.ts';
@@ -50,6 +53,7 @@ function entriesWith(store: Store<unknown>, menu: Menu): Entries {
     newInvitation: when(state.revoking, () => showNewInvitation(menu, store)),
     branches: when(mayWrite && state.branched, opens(branches(store))),
     setAside: when(mayWrite && state.setAside, opens(setAside(store))),
+    compareTexts: when(mayWrite && conflictsOf(store).first, () => showConflict(menu, store)),
     rename: when(mayWrite && hasSpace && !state.waiting, () =>
       menu.show(naming('rename', 'renameNote', openRoomName(store))),
     ),

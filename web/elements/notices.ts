@@ -47,11 +47,13 @@ export interface Situation {
   readonly isClosed: boolean;
   readonly hasNewVersion: boolean;
   readonly hasOtherRooms?: boolean | undefined;
+  readonly hasConflict?: boolean | undefined;
   readonly options: Pick<StoreOptions<unknown>, 'readOnly' | 'secret'> | undefined;
 }
 
 /** In the order in which they get a place. */
-export function noticesOf({ state, alarms, isClosed, hasNewVersion, hasOtherRooms, options }: Situation): Notice[] {
+export function noticesOf(situation: Situation): Notice[] {
+  const { state, alarms, isClosed, hasNewVersion, hasOtherRooms, hasConflict, options } = situation;
   const notices = hasNewVersion ? [notice('newVersion', 'line', 'reload')] : [];
   const problem = state && problemOf(state, alarms);
   // A closed store is offline too, but nobody can go on working with it. Neither can a viewer.
@@ -60,6 +62,7 @@ export function noticesOf({ state, alarms, isClosed, hasNewVersion, hasOtherRoom
     : options?.readOnly && (problem === 'offline' || problem === 'serverDown');
   if (options?.readOnly && !options.secret?.startsWith('sealed.')) notices.push(notice('readOnly', 'card', 'rooms'));
   if (problem && !isMoot) notices.push(problemNotice(problem, state, hasOtherRooms));
+  if (hasConflict) notices.push(notice('conflictNotice', 'card', 'compareTexts'));
   if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));
   return notices;
 }

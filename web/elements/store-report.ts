@@ -1,5 +1,7 @@
 /** The facts about a store that the badge shows. It follows them until the signal aborts. */
+
 import { type AlarmCode, openSync, type Store, type SyncState } from '../../src/index.ts';
+import { conflictsOf } from '../../src/store/internals.ts';
 import { followCalmly } from './saving.ts';
 import { isAllWell, problemOf } from './sync-words.ts';
 
@@ -30,6 +32,7 @@ export class StoreReport {
     store.addEventListener('alarm', readAlarms, { signal });
     store.closed.addEventListener('abort', readAlarms, { signal });
     store.addEventListener('change', () => found(true), { signal, once: true });
+    conflictsOf(store).addEventListener('change', changed, { signal });
     readAlarms();
     hasAnyKey(store).then(found, () => undefined);
     const stop = followCalmly(openSync(store), (state) => {
@@ -44,6 +47,10 @@ export class StoreReport {
 
   get isClosed(): boolean {
     return this.#store.closed.aborted;
+  }
+
+  get hasConflict(): boolean {
+    return conflictsOf(this.#store).first !== undefined;
   }
 
   get hasStopped(): boolean {

@@ -119,6 +119,7 @@ export const menuStyles = css`
   .picker label { display: flex; align-items: center; gap: 4px; cursor: pointer; }
   .picker label span { min-inline-size: 0; padding-block: 4px; }
   .picker [type='checkbox'] { flex: none; min-block-size: 24px; min-inline-size: 24px; margin: 10px 8px 10px 4px; }
+  .version { max-block-size: 22dvh; padding: 8px 14px; overflow-y: auto; border: 1px solid var(--_line); border-radius: 6px; white-space: pre-wrap; }
   meter { inline-size: 100%; block-size: 24px; }
   [part~='danger'] { background: color-mix(in srgb, var(--_bad) 12%, var(--_surface)); color: var(--_bad); }
   /* iOS zooms into a field with smaller letters. */

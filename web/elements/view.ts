@@ -6,7 +6,7 @@ import type { Words } from './words.ts';
 
 /** The entries below "Invite". Groups and entries have the names of their texts. */
 export const entryGroups = {
-  groupOpen: ['newInvitation', 'setAside'],
+  groupOpen: ['newInvitation', 'setAside', 'compareTexts'],
   groupRooms: ['rename', 'paste', 'rooms', 'branches'],
   groupData: ['backup', 'openBackup', 'earlierDays', 'space'],
   groupDevices: ['userName', 'install', 'persist', 'shutOut', 'remove'],
