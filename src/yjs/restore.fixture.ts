@@ -17,6 +17,9 @@ export interface Version {
 let count = 0;
 const open = new Set<Device>();
 
+/** Tests run in Node.js, but fixtures get the types of a browser. */
+declare const setImmediate: (callback: () => void) => void;
+
 /** The store does all its work in microtasks. */
 export const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 

@@ -57,7 +57,7 @@ export function changesSettledBy(doc: Doc, { client, seen }: Restore): Extent {
     ([author, ranges]): Extent => ({ [`-${author}`]: ranges.map(({ clock, len }) => [clock, clock + len]) }),
   );
   const dismissed = entriesIn<Unseen>(doc).flatMap(([, note]) =>
-    note?.restores?.includes(client) ? note.changes : [],
+    note?.restores?.includes(client) ? [note.changes] : [],
   );
   return unionOf([insertionsUpTo(sv), ...deletions, ...dismissed]);
 }
