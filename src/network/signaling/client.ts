@@ -82,6 +82,8 @@ const mergedBytes = 32_768;
 /** A refusal may pass, as when a tab of a full room closes. It is final only after this number of refusals, over this many ms. */
 const refusalsMin = 3;
 const refusedMs = 6000;
+/** In ms. The least delay while the server's hook refuses the tab: each try may cost the application two queries ([RETRY-10]). */
+const hookRetryMs = 6000;
 /** A host counts as having no signaling server after this number of answers in a row. One may come just as a server is back. */
 const missingMin = 2;
 
@@ -228,7 +230,7 @@ export class SignalingClient {
   /** A link was lost, and may need the signaling server to be made again: the client tries more often for a while. */
   hurry(): void {
     this.#linkLostAt = performance.now();
-    this.check();
+    if (!this.#address.isRefusedByHook) this.check();
   }
 
   /** Asks at once whether the socket is alive. If there is none, the next try is made now. */
@@ -341,6 +343,7 @@ export class SignalingClient {
     this.#renewLater();
     this.#welcomedAt = performance.now();
     this.#refusals.count = 0;
+    this.#address.isRefusedByHook = false;
     this.#isForbidden = false;
     this.#trouble = undefined;
     this.#serverTrouble = undefined;
@@ -396,7 +399,8 @@ export class SignalingClient {
     const isFirst = welcomed && this.#failures === 0;
     this.#closeSockets();
     const usualMs = Math.min(this.#hurriedDelayMs, backoff(retryMs, this.#failures));
-    const delay = withJitter(Math.max(usualMs, this.#refusedDelayMs));
+    const leastMs = this.#address.isRefusedByHook && this.#refusals.count > 0 ? hookRetryMs : 0;
+    const delay = Math.max(leastMs, withJitter(Math.max(usualMs, this.#refusedDelayMs)));
     this.#failures = Math.min(this.#failures + 1, 10);
     this.#timer = setTimeout(() => this.#retry(), delay);
     if (!isFirst) this.#setState('connecting');
@@ -408,7 +412,8 @@ export class SignalingClient {
   /** A server without a place for signaling may still make one for the link of a kept room ([KEEP-21]). */
   #retry(): void {
     const mayBeFull = this.#trouble?.reason === 'refused' && !(this.#trouble instanceof NoSignalingServer);
-    this.#connect(mayBeFull && !this.#isForbidden ? this.#events.offer?.() : undefined);
+    const isShutOut = this.#isForbidden || this.#address.isRefusedByHook;
+    this.#connect(mayBeFull && !isShutOut ? this.#events.offer?.() : undefined);
   }
 
   async #diagnose(failure: Failure): Promise<void> {

@@ -8,6 +8,8 @@ export type HostAnswer =
   | 'server'
   | 'redirect'
   | 'login'
+  /** As 'login', by the hook of a server of Tabring. */
+  | 'hook'
   | 'busy'
   | 'down'
   /** Another web server, with a page or without. */
@@ -16,8 +18,11 @@ export type HostAnswer =
 
 const answerMs = 3000;
 
-export async function askHost(url: URL): Promise<HostAnswer> {
+/** Each request calls the server's hook. So if that has refused the tab before, one request finds out whether it still does ([RETRY-10]). */
+export async function askHost(url: URL, wasRefusedByHook = false): Promise<HostAnswer> {
   const address = httpAddressOf(url);
+  if (wasRefusedByHook && kindOf(await ask(address, { redirect: 'manual', credentials: 'include' })) === 'hook')
+    return 'hook';
   const page = globalThis.location;
   if (page !== undefined && page.origin !== address.origin) return askOtherOrigin(address);
   const response = await ask(address, { redirect: 'manual' });
@@ -33,7 +38,7 @@ export async function askHost(url: URL): Promise<HostAnswer> {
 async function askOtherOrigin(address: URL): Promise<HostAnswer> {
   if (kindOf(await ask(address, { mode: 'no-cors' })) === 'none') return 'none';
   const answer = kindOf(await ask(address, { redirect: 'manual', credentials: 'include' }));
-  return answer === 'login' || answer === 'busy' || answer === 'down' ? answer : 'server';
+  return ['login', 'hook', 'busy', 'down'].includes(answer) ? answer : 'server';
 }
 
 function kindOf(response: Response | undefined): HostAnswer {
@@ -41,6 +46,7 @@ function kindOf(response: Response | undefined): HostAnswer {
   const { type, status, headers } = response;
   if (type === 'opaque') return 'server';
   if (type === 'opaqueredirect' || (status >= 300 && status < 400)) return 'redirect';
+  if (status === 403 && headers.get('Content-Type') === probeType) return 'hook';
   if ([401, 403, 407, 511].includes(status)) return 'login';
   if (status === 408 || status === 429) return 'busy';
   if (status >= 500) return 'down';

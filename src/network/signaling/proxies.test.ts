@@ -95,6 +95,27 @@ test.each<[string, string, Proxy]>([
   expect(client.serverTrouble).toBe(trouble);
 });
 
+test.each(['https://old.example/', 'https://app.example/'])(
+  '[RETRY-10] a logged-out page at %s calls the hook at most 20 times in 30 s',
+  async (page) => {
+    vi.stubGlobal('location', new URL(page));
+    const hook = vi.fn(says(403, probeHeaders));
+    const { client } = behind(hook);
+    for (let lostLinks = 0; lostLinks < 30; lostLinks++) {
+      client.hurry();
+      await pass(1000);
+    }
+    expect(client.serverTrouble).toBe('login');
+    expect(dialed.length + hook.mock.calls.length).toBeLessThanOrEqual(20);
+    hook.mockImplementation(says(502));
+    await pass(6100);
+    expect(client.serverTrouble).toBe('down');
+    admitted = server;
+    await pass(6100);
+    expect(client.state).toBe('open');
+  },
+);
+
 test('[SIG-43] a function may return an address relative to the page', async () => {
   admitted = 'wss://old.example/sync/?token=1';
   const { client } = behind(fails, () => '/sync/?token=1');

@@ -39,18 +39,20 @@ export interface Diagnosis {
 const refusing = (trouble?: SignalingError): Diagnosis =>
   trouble ? { trouble, isRefusal: true, server: trouble.server } : {};
 
-/** Also tells `address` whether its site has moved. */
+/** Also tells `address` whether its site has moved, and whether the hook refuses the tab. */
 export async function diagnose(failure: Failure, address: ServerAddress): Promise<Diagnosis> {
   const { given } = address;
   if (given === undefined) return { trouble: address.failure, server: await troubleOfPage() };
   if (failure.kind !== 'unopened') return refusing(refusalOf(failure, address.newSite ?? given));
-  const answer = await askHost(given);
+  const answer = await askHost(given, address.isRefusedByHook);
+  address.isRefusedByHook = answer === 'hook';
   if (answer === 'none') return { trouble: await blockedByBrowser(given) };
   if (answer === 'redirect') return ofRedirect(given, address);
   address.newSite = undefined;
   address.hasPageMoved = false;
   if (answer === 'down') return { server: 'down' };
-  if (answer === 'login') return { ...refusing(address.failure ?? loginAt(given)), server: 'login' };
+  if (answer === 'login' || answer === 'hook')
+    return { ...refusing(address.failure ?? loginAt(given)), server: 'login' };
   if (answer === 'server') return refusing(address.failure ?? errorAt(given, notOpened(given)));
   if (answer === 'busy') return refusing(errorAt(given, notOpened(given), 'down'));
   const server = answer === 'page' ? await troubleBehindPage(given) : 'refused';

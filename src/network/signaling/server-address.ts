@@ -19,6 +19,8 @@ export class ServerAddress {
   newSite: URL | undefined;
   /** False if only the server has moved. Its new host must then not get the page's invitation. */
   hasPageMoved = false;
+  /** Whether the server's hook has refused the last try. */
+  isRefusedByHook = false;
   readonly #renew: (() => Promise<URL>) | undefined;
 
   /** A function rejects only with a SignalingError. */
