@@ -2,14 +2,20 @@
  * Asks the application's hook about each socket, and knows the sockets of each owner ([KEEP-51], [KEEP-53]).
  * The invariant: a socket that an owner has or waits for at `disconnect` does not stay.
  */
+
 import type { IncomingMessage } from 'node:http';
 import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
+import { invitationIdIn, withoutInvitationId } from '../src/wire/signaling/invitation-id.ts';
 import { type AddressBounds, AddressLimiter } from './address-limiter.ts';
-import { type Account, type Admitted, askHook } from './admit.ts';
+import { type Admitted, askHook, type SocketAccount } from './admit.ts';
 import type { Proxies } from './proxies.ts';
 
-export type NodeAdmit = (request: Request, incoming: IncomingMessage) => Admitted | Promise<Admitted>;
+export type NodeAdmit = (
+  request: Request,
+  incoming: IncomingMessage,
+  invitationId?: string,
+) => Admitted | Promise<Admitted>;
 
 /** In HTTP. */
 export type RefusalStatus = 400 | 403 | 429 | 503;
@@ -22,7 +28,7 @@ export class Accounts {
   readonly #proxies: Proxies;
   /** Limits the calls of the hook, which may cost the application a query each. */
   readonly #calls: AddressLimiter;
-  readonly #sockets = new Map<Duplex, Account>();
+  readonly #sockets = new Map<Duplex, SocketAccount>();
   /** For each running call of the hook, the owners that were disconnected since it began. */
   readonly #running = new Set<Set<string>>();
 
@@ -44,7 +50,8 @@ export class Accounts {
     if (this.#calls.admit(address, performance.now()) !== undefined) return 429;
     const disconnected = new Set<string>();
     this.#running.add(disconnected);
-    const answer = await askHook(() => this.#admit(request, incoming), request);
+    const invitationId = invitationIdIn(incoming.url ?? '');
+    const answer = await askHook(() => this.#admit(request, incoming, invitationId), invitationId);
     this.#running.delete(disconnected);
     this.#calls.release(address);
     if (typeof answer === 'number') return answer;
@@ -57,7 +64,7 @@ export class Accounts {
     return undefined;
   }
 
-  of(socket: Duplex): Account | undefined {
+  of(socket: Duplex): SocketAccount | undefined {
     return this.#sockets.get(socket);
   }
 
@@ -73,7 +80,7 @@ export class Accounts {
     try {
       const { origin } = new URL(`${isSecure ? 'https' : 'http'}://${headers.host ?? headers[':authority'] ?? ''}`);
       const fields = Object.entries(headers).filter(([name]) => !name.startsWith(':'));
-      return new Request(origin + url, {
+      return new Request(withoutInvitationId(origin + url), {
         method,
         headers: fields.map(([name, value]): [string, string] => [name, String(value)]),
       });

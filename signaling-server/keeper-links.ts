@@ -2,6 +2,7 @@
  * Hands the sockets that ask for a link to the nodes of the keeper ([LINK-1]). Only a server with a keeper has this part. If there can be
  * no link, the socket is one of signaling, so no limit here keeps a tab out of its room.
  */
+
 import type { IncomingMessage } from 'node:http';
 import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
@@ -10,6 +11,7 @@ import { WebSocketServer } from 'ws';
 import { largestGroup } from '../src/wire/signaling/largest-group.ts';
 import { type LinkRequest, linkRequestIn } from '../src/wire/signaling/link-request.ts';
 import { AddressLimiter } from './address-limiter.ts';
+import { mayEnter, type SocketAccount } from './admit.ts';
 import type { Refusal } from './connection.ts';
 import { type ClientSocket, proofOf } from './dispatcher.ts';
 import type { KeeperPort } from './keeper-port.ts';
@@ -77,9 +79,15 @@ export class KeeperLinks {
   }
 
   /** Resolves with whether the socket is a link. If not, it is untouched. */
-  async upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, address: string): Promise<boolean> {
+  async upgrade(
+    request: IncomingMessage,
+    socket: Duplex,
+    head: Buffer,
+    address: string,
+    account?: SocketAccount,
+  ): Promise<boolean> {
     const asked = requestOf(request);
-    if (asked === undefined) return false;
+    if (asked === undefined || !mayEnter(account, asked.room)) return false;
     if (this.#addresses.admit(address, performance.now()) !== undefined) return false;
     const node = await this.#nodeFor(asked, address);
     const isFree = !this.#hasHalf && !this.#server.isFull();

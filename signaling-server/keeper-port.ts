@@ -23,7 +23,7 @@ export interface KeeperPort {
   /** A client of the room asks for a kept node. */
   keep(room: string, request: KeepRequest, address: string, account?: Account): KeepAnswer;
   /** `client` is the same object for all questions of one socket. */
-  ask(room: string, question: KeeperQuestion, address: string, client: object): KeepAnswer;
+  ask(room: string, question: KeeperQuestion, address: string, client: object, account?: Account): KeepAnswer;
   /** For the public health report: what keeps the keeper from storing, a line each. */
   problems?(): readonly string[];
   /** Prometheus text: counts only, no names. */

@@ -85,12 +85,13 @@ test.each<[string, () => unknown]>([
   ['hangs', () => new Promise(() => undefined)],
   ['returns a response', () => new Response(null, { status: 403 })],
   ['names no owner', () => ({ owner: undefined })],
+  ['gives an owner to an unnamed room', () => ({ owner: 'ben', roomOwner: 'ada' })],
   ['gives a wrong quota', () => ({ owner: 'ada', quota: { rooms: Number.NaN } })],
 ])('[KEEP-51] a hook that %s admits nobody, and is logged', async (_, hook) => {
   const logged = silenceErrors();
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const answer = askHook(Object(hook), new Request('https://shop.example'));
+  const answer = askHook(Object(hook), undefined);
   await vi.runAllTimersAsync();
   expect(await answer).toBe(503);
   expect(logged).toHaveBeenCalledOnce();

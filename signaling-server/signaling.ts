@@ -11,7 +11,7 @@ import type { ClientMessage } from '../src/wire/signaling/client-messages.ts';
 import { closeCodes } from '../src/wire/signaling/protocol.ts';
 import type { Accounts, RefusalStatus } from './accounts.ts';
 import { AddressLimiter } from './address-limiter.ts';
-import type { Account } from './admit.ts';
+import { mayEnter, otherRoom, type SocketAccount } from './admit.ts';
 import { Connection, type Refusal } from './connection.ts';
 import { type ClientSocket, Dispatcher, type HostFields } from './dispatcher.ts';
 import type { IceServer } from './ice-servers.ts';
@@ -30,7 +30,7 @@ type IceServersFor = (node: string, hostHeader: string | undefined) => readonly 
 interface Upgrade {
   readonly hostHeader: string | undefined;
   readonly address: string;
-  readonly account: Account | undefined;
+  readonly account: SocketAccount | undefined;
   /** Of the client's secret, as its join has named it. */
   handle?: string | undefined;
 }
@@ -79,7 +79,7 @@ export class Signaling {
       keep: (from, room, message) =>
         message.type === 'keep'
           ? keeper?.keep(room, message, this.#addressOf(from), this.#upgradeOf(from)?.account)
-          : keeper?.ask(room, message, this.#addressOf(from), from),
+          : keeper?.ask(room, message, this.#addressOf(from), from, this.#upgradeOf(from)?.account),
     });
     this.#links =
       keeper &&
@@ -147,7 +147,7 @@ export class Signaling {
   #take(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     const address = this.#proxies.clientOf(request);
     if (this.#links === undefined || this.#closing) return this.#admit(request, socket, head, address);
-    void this.#links.upgrade(request, socket, head, address).then((isLink) => {
+    void this.#links.upgrade(request, socket, head, address, this.#accounts?.of(socket)).then((isLink) => {
       if (!isLink && !socket.destroyed) this.#admit(request, socket, head, address);
     });
   }
@@ -202,6 +202,7 @@ export class Signaling {
   #message(from: Connection, message: ClientMessage): string | undefined {
     const upgrade = this.#connections.get(from);
     if (upgrade && message.type === 'join') {
+      if (!mayEnter(upgrade.account, message.room)) return otherRoom;
       upgrade.handle = message.handle;
       if (this.#keeper?.visit?.(message.room, upgrade.account) === false) {
         from.end('label', closeCodes.busy, 'the room is at another keeper');

@@ -6,7 +6,7 @@
 import { type ClientMessage, parseClientMessage } from '../../src/wire/signaling/client-messages.ts';
 import type { ServerMessage } from '../../src/wire/signaling/protocol.ts';
 import { TokenBucket } from '../../src/wire/signaling/token-bucket.ts';
-import type { Account } from '../admit.ts';
+import type { SocketAccount } from '../admit.ts';
 import type { ClientSocket, Join } from '../dispatcher.ts';
 import type { Limits } from '../limits.ts';
 import type { SavedClient } from '../rooms.ts';
@@ -16,7 +16,7 @@ import type { HibernatingSocket } from './platform.ts';
 export interface Attachment {
   /** As the limits count it. */
   readonly address: string;
-  readonly account?: Account | undefined;
+  readonly account?: SocketAccount | undefined;
   /** Of the client's secret, as its join has named it. */
   handle?: string | undefined;
   /** When the object itself last got a message of the client, in ms since 1970. */

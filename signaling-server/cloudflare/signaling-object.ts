@@ -2,8 +2,10 @@
  * The Durable Object: the host of the room logic for all rooms with one label ([SIG-6]). The runtime removes an idle
  * object from memory and keeps its sockets open. Invariant: the constructor finds all rooms again ([EDGE-2]).
  */
+
 import { signalingProtocol } from '../../src/wire/signaling/protocol.ts';
 import { AddressLimiter } from '../address-limiter.ts';
+import { mayEnter, otherRoom } from '../admit.ts';
 import { type ClientSocket, Dispatcher } from '../dispatcher.ts';
 import { iceServersFor } from '../ice-servers.ts';
 import type { Limits } from '../limits.ts';
@@ -113,6 +115,7 @@ export class SignalingObject<Keeper extends LabelKeeperPort | undefined> {
   #add(socket: HibernatingSocket, attachment: Attachment): Connection {
     const connection = new Connection(socket, attachment, this.#limits, {
       message: (from, message) => {
+        if (message.type === 'join' && !mayEnter(attachment.account, message.room)) return otherRoom;
         // Tabs of earlier builds would go on linking under a replaced secret ([KEEP-20]).
         const isDropped = message.type === 'signal' && this.keeper?.isReplaced(this.#rooms.roomOf(from) ?? '');
         return isDropped ? undefined : this.#dispatcher.message(from, message);

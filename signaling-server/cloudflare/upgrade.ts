@@ -1,6 +1,6 @@
 /** The upgrade of a tab, on its way from the Worker to an object. The invariant: only the Worker can name its account. */
 import { heartbeat } from '../../src/wire/signaling/protocol.ts';
-import type { Account } from '../admit.ts';
+import type { SocketAccount } from '../admit.ts';
 import { blockOf } from '../proxies.ts';
 import type { HibernatingSocket, ObjectState } from './platform.ts';
 
@@ -10,7 +10,7 @@ declare const WebSocketRequestResponsePair: new (request: string, response: stri
 const header = 'Tabring-Caller';
 
 interface Vouched {
-  readonly account?: Account | undefined;
+  readonly account?: SocketAccount | undefined;
   /** Of a link: the version of the room's record by which the Worker has found the object. */
   readonly version?: number | undefined;
 }

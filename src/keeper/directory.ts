@@ -3,10 +3,12 @@
  * It needs only the records of rooms. The host answers for their nodes.
  */
 
+import type { Account } from '../../signaling-server/admit.ts';
 import { handleOf, toTold } from '../room/revocation/lineage.ts';
 import { isSecret } from '../room/secret/keys.ts';
 import type { KeeperQuestion, KeepRequest } from '../wire/signaling/client-messages.ts';
 import type { KeepAnswer, KeeperWelcome } from '../wire/signaling/protocol.ts';
+import { mayChangeSecrets } from './ownership.ts';
 import type { ListedRoom } from './record.ts';
 import type { RoomIndex } from './room-index.ts';
 import { keyOf, lineageIn, nameAtServer } from './same-room.ts';
@@ -47,11 +49,17 @@ export class Directory<Room extends ListedRoom> {
   }
 
   /** `keep` answers a request that may have its room kept. It gets undefined if the room is new. */
-  keep<Answer>(name: string, request: KeepRequest, keep: (known: Room | undefined) => Answer): KeepAnswer | Answer {
+  keep<Answer>(
+    name: string,
+    request: KeepRequest,
+    keep: (known: Room | undefined) => Answer,
+    account?: Account,
+  ): KeepAnswer | Answer {
     // A client speaks only for the room that it is in. The name of a room with a secret is derived from that secret.
     const isSound = request.secret === undefined || isSecret(request.secret);
     if (!isSound || nameAtServer(request) !== name) return { refusal: 'other-room' };
-    if (request.successor !== undefined) return this.#successions.takePlain(request);
+    if (request.successor !== undefined)
+      return this.#successions.takePlain(request, (room) => mayChangeSecrets(account, name, room));
     const key = keyOf(request);
     if (this.#index.isReplaced(name, key && handleOf(key))) return { refusal: 'replaced' };
     return keep(this.#index.named(name).find(({ record }) => record.secret === request.secret));
@@ -63,9 +71,11 @@ export class Directory<Room extends ListedRoom> {
     { handles, sealed }: KeeperQuestion,
     client: object,
     stateOf: (room: Room) => Answer,
+    account?: Account,
   ): KeepAnswer | Answer {
     if (handles !== undefined) return this.#successions.begin(client, handles);
-    if (sealed !== undefined) return this.#successions.finish(client, sealed);
+    if (sealed !== undefined)
+      return this.#successions.finish(client, sealed, (room) => mayChangeSecrets(account, name, room));
     const [room] = this.#index.named(name);
     return room === undefined ? { refusal: this.#index.isReplaced(name) ? 'replaced' : 'unkept' } : stateOf(room);
   }

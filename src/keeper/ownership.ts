@@ -1,20 +1,32 @@
-/** Decides which account a room belongs to ([KEEP-52]). The invariant: only the owner changes a room's limit, and the owner never changes. */
+/** Decides which account a room belongs to ([KEEP-52]). The invariant: a room has its owner's limit, and only the hook's `roomOwner` replaces an owner. */
 import type { Account } from '../../signaling-server/admit.ts';
-import type { RoomRecord } from './record.ts';
+import type { ListedRoom, RoomRecord } from './record.ts';
 
 export interface OwnedRooms {
   roomsOf(owner: string): number;
 }
 
-export const hasPlace = ({ owner, quota }: Account, kept: OwnedRooms): boolean =>
-  quota?.rooms === undefined || kept.roomsOf(owner) < quota.rooms;
+/** The account that `quota` is about, and that gets a new room. */
+export const roomOwnerOf = ({ owner, roomOwner = owner }: Account): string => roomOwner;
+
+export const hasPlace = (account: Account, kept: OwnedRooms): boolean =>
+  account.quota?.rooms === undefined || kept.roomsOf(roomOwnerOf(account)) < account.quota.rooms;
 
 export const ownedBy = (record: RoomRecord, account: Account | undefined): RoomRecord =>
-  account ? { ...record, owner: account.owner, roomBytes: account.quota?.roomBytes } : record;
+  account ? { ...record, owner: roomOwnerOf(account), roomBytes: account.quota?.roomBytes } : record;
 
 /** The record after a tab of this account has joined the room; undefined if it stays as it is. */
 export function afterVisit(record: RoomRecord, account: Account, kept: OwnedRooms): RoomRecord | undefined {
-  const isAdopted = record.owner === undefined && hasPlace(account, kept);
-  const hasNewLimit = record.owner === account.owner && record.roomBytes !== account.quota?.roomBytes;
-  return isAdopted || hasNewLimit ? ownedBy(record, account) : undefined;
+  const changes =
+    record.owner === roomOwnerOf(account)
+      ? record.roomBytes !== account.quota?.roomBytes
+      : account.roomOwner !== undefined || (record.owner === undefined && hasPlace(account, kept));
+  return changes ? ownedBy(record, account) : undefined;
 }
+
+/**
+ * Whether a client in the room `name` may change the secrets of `room`. If the hook decides for each room, it has allowed only that
+ * one ([KEEP-83]). An owner also reaches its other rooms: after a restore, the keeper may have the room under an earlier secret.
+ */
+export const mayChangeSecrets = (account: Account | undefined, name: string, room: ListedRoom): boolean =>
+  account?.roomOwner === undefined || room.name === name || (room.record.owner ?? account.owner) === account.owner;

@@ -54,25 +54,25 @@ export class Successions<Room extends ListedRoom> {
     return {};
   }
 
-  finish(client: object, sealed: string): KeepAnswer {
+  finish(client: object, sealed: string, mayChange: (room: Room) => boolean): KeepAnswer {
     const session = this.#sessions.get(client);
     this.#sessions.delete(client);
-    return { sealed: session?.answer(sealed, (told) => this.#take(told)) };
+    return { sealed: session?.answer(sealed, (told) => this.#take(told, mayChange)) };
   }
 
   /** A tab of 1.2.0 sends both secrets as plain text. */
-  takePlain(request: KeepRequest): KeepAnswer {
+  takePlain(request: KeepRequest, mayChange: (room: Room) => boolean): KeepAnswer {
     const { app, room, successor } = request;
     const key = keyOf(request);
     if (key === undefined || !isSecret(successor)) return { refusal: 'other-room' };
     const lineage = toTold(withReplaced({}, key, Date.now()));
-    const outcome = this.#take({ app, room, secret: successor, ...lineage, isRepeated: false });
+    const outcome = this.#take({ app, room, secret: successor, ...lineage, isRepeated: false }, mayChange);
     const isUnkept = this.#index.keyWith(handleOf(key)) === undefined;
     return outcome === 'taken' || isUnkept ? { isRevoked: true } : { refusal: outcome };
   }
 
   /** Of two secrets that replace the same one, the first wins. Its client may tell it again. */
-  #take(told: Succession): Outcome {
+  #take(told: Succession, mayChange: (room: Room) => boolean): Outcome {
     const [key, earlier] = [lineageKeyOf(told), keysIn(fromTold(told))];
     // The room has taken this secret, and a later one since.
     if (this.#index.isReplaced(nameAtServer(told), handleOf(key))) return 'taken';
@@ -85,9 +85,12 @@ export class Successions<Room extends ListedRoom> {
     if (earlier.length === 0 && !told.isRepeated) return rooms.every((room) => room.rewrite()) ? 'taken' : 'failed';
     // A tab of 1.2.0 draws a secret with any label.
     if (this.#host.isElsewhere?.(nameAtServer(told))) return 'failed';
-    for (const room of rooms) {
+    const outdated = rooms.filter(
+      ({ record }) => record.secret !== told.secret || lacksOf(lineageIn(record), fromTold(told)),
+    );
+    if (!outdated.every(mayChange)) return 'replaced';
+    for (const room of outdated) {
       const { name, record } = room;
-      if (record.secret === told.secret && !lacksOf(lineageIn(record), fromTold(told))) continue;
       if (!room.succeed(recordAfter(record, told))) return 'failed';
       if (room.name !== name) this.#host.close(room);
       for (const each of new Set([name, room.name])) this.#host.rejoin(each);

@@ -7,12 +7,14 @@
  *
  * The server makes no difference to a room with a secret ([ID-20]). A node that began without a server belongs to none, so the same room at any server may open it ([SIG-31]).
  */
+
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { StoreOptions } from '../api/api.ts';
 import { jsonBytes } from '../core/utf8.ts';
 import { labelOf } from '../room/revocation/successor.ts';
 import { keysOf } from '../room/secret/keys.ts';
+import { invitationParameterFor } from '../wire/signaling/invitation-id.ts';
 
 export interface Namespace {
   /** The room's name at the signaling server. */
@@ -72,6 +74,6 @@ export function namespaceOf({
 export function addressOf({ signaling, room }: { readonly signaling: string | URL } & Pick<Namespace, 'room'>): URL {
   const address = new URL(signaling);
   // The query stays as it is written: it may be signed.
-  address.search += `${address.search ? '&' : '?'}room=${labelOf(room)}`;
+  address.search += `${address.search ? '&' : '?'}${invitationParameterFor(room)}&room=${labelOf(room)}`;
   return address;
 }

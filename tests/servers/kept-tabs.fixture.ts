@@ -40,8 +40,14 @@ export async function valuesIn(server: Server, place: Place): Promise<unknown[]>
 }
 
 /** Tells the keeper of a revocation at this wall time, as a device does that has made it while the keeper was away. */
-export async function repeatRevocation({ url }: Server, old: Required<Place>, secret: string, revokedAt: number) {
-  const [room, key] = [nameAtServer({ app: '', ...old }), lineageKeyOf(old)];
+export async function repeatRevocation(
+  { url }: Server,
+  old: Required<Place>,
+  secret: string,
+  revokedAt: number,
+  joined = old,
+) {
+  const [room, key] = [nameAtServer({ app: '', ...joined }), lineageKeyOf(old)];
   const client = await TestClient.join(addressOf({ signaling: url, room }).href, room, nodeIdOf(randomId()));
   await client.hear();
   const requests = new KeeperRequests((message) => client.say(message));

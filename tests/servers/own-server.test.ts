@@ -1,5 +1,5 @@
 /** `tabring/server` in the process of an application. Nodes in this process stand for tabs. */
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import fs from 'node:fs';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
@@ -13,12 +13,13 @@ import { attachKeeper } from '../../src/keeper/node/server.ts';
 import { openCollection, openStore } from '../../src/node/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
+import { expectHookForEachRoom } from './room-hook.contract.ts';
 
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-own-server', import.meta.url));
 const folder = join(built, 'rooms');
 const node = findNewerNode();
 
-/** A PUT of /USER sets that account's quota, or ends it by null. A DELETE deletes and returns its rooms. */
+/** A PUT of /USER sets that account's quota, or ends it by null. A DELETE deletes and returns its rooms, and a POST lists them. */
 const application = `
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
@@ -31,6 +32,8 @@ const server = createServer(async (request, response) => {
     for (const room of rooms) room.results = [await keeper.forget(room.id), await keeper.forget(room.id)];
     return response.end(JSON.stringify(rooms));
   }
+  if (request.method === 'POST')
+    return response.end(JSON.stringify(await Array.fromAsync(keeper.rooms(request.url.slice(1)))));
   if (request.method !== 'PUT') return response.end(keeper.metrics());
   quotas.set(request.url.slice(1), await json(request));
   keeper.disconnect(request.url.slice(1));
@@ -39,9 +42,12 @@ const server = createServer(async (request, response) => {
 const keeper = await attachKeeper(server, {
   folder: ${JSON.stringify(folder)},
   path: '/sync/',
-  admit(request) {
-    const owner = new URL(request.url).searchParams.get('user');
-    return quotas.get(owner) && { owner, quota: quotas.get(owner) };
+  admit(request, _, invitationId) {
+    const query = new URL(request.url).searchParams;
+    const [owner, roomOwner] = [query.get('user') ?? '', query.get('roomOwner') ?? undefined];
+    if (query.has('tabring-id') || (query.has('only') && query.get('only') !== invitationId)) return false;
+    const quota = quotas.get(roomOwner ?? owner);
+    return quota && { owner, roomOwner, quota };
   },
 });
 process.once('SIGTERM', () => server.close());
@@ -97,6 +103,14 @@ test("[KEEP-52] [KEEP-53] rooms have their owners' quotas, and an ended account 
     /^ok +keeper +accepts WebSocket connections/m,
   );
 });
+
+test('[KEEP-52] [KEEP-83] the hook decides for each room who enters and who owns it', async ({ skip }) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  await expectHookForEachRoom(server.url, '/sync/', async (owner) =>
+    (await fetch(`${server.url}/${owner}`, { method: 'POST' })).json(),
+  );
+}, 120_000);
 
 test("[KEEP-60] a backend deletes an account's room, whose place no device takes again", async ({ skip }) => {
   if (node === undefined) return skip(withoutNewerNode);
@@ -207,4 +221,11 @@ test('[KEEP-50] attachKeeper says which argument is wrong', async () => {
   await expect(attachKeeper(createServer(), { folder: '' })).rejects.toThrow('needs a folder');
   await expect(attachKeeper(createServer(), { folder, path: 'sync' })).rejects.toThrow('begin with a slash');
   await expect(attachKeeper(createServer(), Object({ folder, authorize: app }))).rejects.toThrow('no option');
+});
+
+test('[KEEP-50] a server need not extend net.Server, as in Bun, but an Express app is no server', async () => {
+  const { listen, close, address } = createServer();
+  const attach = (methods: object) => attachKeeper(Object(Object.assign(new EventEmitter(), methods)), { folder: '' });
+  await expect(attach({ listen })).rejects.toThrow('app.listen()');
+  await expect(attach({ listen, close, address })).rejects.toThrow('needs a folder');
 });

@@ -33,7 +33,7 @@ test.each([true, false])(
     await expect.poll(() => [room.keeper.log.at(-1), tab.log.at(-1)]).toEqual(['buy tea', 'stored']);
     expect(Buffer.concat(tab.first.sent).toString('latin1')).not.toMatch(/buy tea|token|tttt/);
     expect(tab.sockets.map(({ url }) => new URL(url).search)).toEqual([
-      expect.stringMatching(/^\?room=\w{3}$/),
+      expect.stringMatching(/^\?tabring-id=[\da-f]{32}&room=\w{3}$/),
       new URL(tab.first.url).search,
     ]);
   },

@@ -10,6 +10,7 @@ import { createSecret, openCollection, openSync, revokeInvitation, roomSpace } f
 import worker, { createWorker } from '../../src/keeper/cloudflare/index.ts';
 import { labelOf, successorOf } from '../../src/room/revocation/successor.ts';
 import { keepKeys, openTab, valuesIn } from './kept-tabs.fixture.ts';
+import { expectHookForEachRoom } from './room-hook.contract.ts';
 
 async function run(options: WorkerdOptions = {}): Promise<Workerd> {
   const workerd = await Workerd.start({ hasKeeper: true, ...options });
@@ -163,7 +164,7 @@ test('[KEEP-51] [KEEP-52] [KEEP-53] [KEEP-60] the hook gives rooms their owners 
   await ada.keep();
 
   const rooms = await setQuota('ada', null);
-  const figures = { bytes: expect.any(Number), usedAt: expect.any(Number) };
+  const figures = { invitationId: expect.any(String), bytes: expect.any(Number), usedAt: expect.any(Number) };
   expect(rooms).toEqual([{ ...figures, id: expect.any(String), app: '', room: 'kitchen', owner: 'ada' }]);
   expect(await ada.put('late', 'late')).not.toMatchObject({ kept: true });
   await expect(TestClient.open(as('ada').url)).rejects.toThrow('403');
@@ -184,6 +185,11 @@ test('[KEEP-51] [KEEP-52] [KEEP-53] [KEEP-60] the hook gives rooms their owners 
   await setQuota('ada', { rooms: 1 });
   await keepKeys(as('ada'), { room: 'attic' }, []);
 });
+
+test('[KEEP-52] [KEEP-83] the hook decides for each room who enters and who owns it', async () => {
+  const { url } = await run({ main: fileURLToPath(new URL('worker-with-hook.fixture.ts', import.meta.url)) });
+  await expectHookForEachRoom(url, '/', async (owner) => (await fetch(`${url}/${owner}`)).json());
+}, 120_000);
 
 test('[KEEP-51] a client cannot name its own account', async () => {
   const { url } = await run();

@@ -7,10 +7,12 @@ export { KeptRooms, SignalingRooms } from '../../src/keeper/cloudflare/index.ts'
 const quotas = new Map<string, Quota | null>();
 
 const worker = createWorker({
-  admit(request) {
-    const owner = new URL(request.url).searchParams.get('user') ?? '';
-    const quota = quotas.get(owner);
-    return quota && { owner, quota };
+  admit(request, _, invitationId) {
+    const query = new URL(request.url).searchParams;
+    const [owner, roomOwner] = [query.get('user') ?? '', query.get('roomOwner') ?? undefined];
+    if (query.has('tabring-id') || (query.has('only') && query.get('only') !== invitationId)) return false;
+    const quota = quotas.get(roomOwner ?? owner);
+    return quota && { owner, roomOwner, quota };
   },
 });
 

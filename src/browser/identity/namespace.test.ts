@@ -63,7 +63,7 @@ describe('[ID-1] the names of a room', () => {
 });
 
 describe('[SIG-6] the address by which a room calls its signaling server', () => {
-  const labelOf = (room: string) => addressOf({ signaling: 'ws://a.example', room }).search;
+  const labelOf = (room: string) => addressOf({ signaling: 'ws://a.example', room }).searchParams.get('room');
 
   test.each([
     ['ws://a.example', 'ws://a.example/?room='],
@@ -71,11 +71,11 @@ describe('[SIG-6] the address by which a room calls its signaling server', () =>
     ['ws://a.example/?token=a%20b+c&bare', 'ws://a.example/?token=a%20b+c&bare&room='],
     ['ws://a.example/?', 'ws://a.example/?room='],
     ['ws://a.example/?room=mine#x', 'ws://a.example/?room=mine&room='],
-  ])('%s ends with the label of the room, and is else as it was given', (signaling, begin) => {
+  ])('%s ends with the id and the label of the room, and is else as it was given', (signaling, begin) => {
     const address = addressOf({ signaling: new URL(signaling), room: 'kitchen' });
     address.hash = '';
-    expect(address.href).toMatch(/room=[\da-f]{3}$/);
-    expect(address.href.slice(0, -3)).toBe(begin);
+    expect(address.href).toMatch(/tabring-id=[\da-f]{32}&room=[\da-f]{3}$/);
+    expect(address.href.replace(/tabring-id=\w+&/, '').slice(0, -3)).toBe(begin);
   });
 
   test('the label is the same in every tab of a room, and many rooms share one', () => {

@@ -3,8 +3,14 @@ import type { Admitted, KeptRoom } from '../../../signaling-server/admit.ts';
 
 /** The options of `createWorker`. */
 export interface WorkerOptions<Bindings> {
-  /** Admits or refuses each socket of a tab. Default: all pages of allowed origins are admitted, and rooms have no owner. */
-  readonly admit?: ((request: Request, environment: Bindings) => Admitted | Promise<Admitted>) | undefined;
+  /**
+   * Admits or refuses each socket of a tab.
+   * `invitationId` names the only room that the socket can enter: see `invitationIdOf`. A client without one can enter any room.
+   * Default: all pages of allowed origins are admitted, and rooms have no owner.
+   */
+  readonly admit?:
+    | ((request: Request, environment: Bindings, invitationId?: string) => Admitted | Promise<Admitted>)
+    | undefined;
 }
 
 /** A Worker with routes of its own calls `fetch` for all other requests. */

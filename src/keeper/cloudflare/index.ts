@@ -17,8 +17,9 @@ import type { KeeperEnvironment } from './platform.ts';
 import { refuseProbe, route } from './routing.ts';
 
 export type { Account, Admitted, KeptRoom, Quota } from '../../../signaling-server/admit.ts';
+// biome-ignore lint/performance/noBarrelFile: this is an entry, among whose exports the runtime also finds the classes.
+export { invitationIdOf } from '../invitation-id.ts';
 export type { KeeperWorker, WorkerKeeper, WorkerOptions } from './api.ts';
-// biome-ignore lint/performance/noBarrelFile: the runtime finds the classes among the exports of the entry.
 export { KeptRooms, SignalingRooms } from './classes.ts';
 export type { KeeperEnvironment } from './platform.ts';
 
@@ -38,7 +39,7 @@ export function createWorker<Bindings extends KeeperEnvironment>(
     async fetch(request, environment) {
       const toOperator = await answerOperator(request, environment);
       if (toOperator !== undefined) return toOperator;
-      const hook = admit && ((asked: Request) => admit(asked, environment));
+      const hook = admit && ((asked: Request, invitationId?: string) => admit(asked, environment, invitationId));
       const configure = () => {
         const objects = new Objects(environment);
         return {

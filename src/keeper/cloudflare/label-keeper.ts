@@ -79,11 +79,17 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
 
   async answer(from: Connection, name: string, message: KeeperMessage): Promise<KeepAnswer> {
     if (!this.#isOwn(name)) return { refusal: 'other-room' };
+    const { account } = from.attachment;
     const open = ({ id }: LabelRoom) => this.#rooms.open(id);
     const answer =
       message.type === 'keep'
-        ? this.#directory.keep(name, message, (known) => (known ? open(known) : this.#keepNew(from, name, message)))
-        : this.#directory.ask(name, message, from, open);
+        ? this.#directory.keep(
+            name,
+            message,
+            (known) => (known ? open(known) : this.#keepNew(from, name, message)),
+            account,
+          )
+        : this.#directory.ask(name, message, from, open, account);
     const outdated = this.#outdated.splice(0);
     const isSuccession = (message.type === 'keep' ? message.successor : message.sealed) !== undefined;
     try {
@@ -122,7 +128,8 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
   }
 
   async #visit({ id, record: { owner } }: LabelRoom, account: Account): Promise<void> {
-    if (owner === undefined && !(await this.#objects.of('ledger').adopt({ id, account }))) return;
+    const mayGetOwner = owner === undefined || owner !== (account.roomOwner ?? owner);
+    if (mayGetOwner && !(await this.#objects.of('ledger').adopt({ id, account }))) return;
     const room = this.#rooms.get(id);
     // The ledger has counted the account's rooms.
     const record = room && afterVisit(room.record, account, { roomsOf: () => 0 });

@@ -1,11 +1,11 @@
 /**
  * The one object that counts all kept rooms, for the limits on new ones ([KEEP-5], [KEEP-6]). It has no secret of a room.
- * The invariant: no visit of a room with an owner, or without a hook, needs it. So it does not limit the keeper's traffic.
+ * The invariant: no visit of a room that keeps its owner, or without a hook, needs it. So it does not limit the keeper's traffic.
  */
 
 import type { Account, KeptRoom } from '../../../signaling-server/admit.ts';
 import { Admission, type KeptRooms } from '../admission.ts';
-import { hasPlace } from '../ownership.ts';
+import { hasPlace, roomOwnerOf } from '../ownership.ts';
 import { newRoomId } from '../record.ts';
 import type { LedgerCalls, LedgerRow, NewRoom } from './calls.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
@@ -54,7 +54,7 @@ export class Ledger implements LedgerCalls {
     if (this.#count('recent where address = ?', address) >= settings.roomsPerHour) return { refusal: 'rate' };
     const [id, token] = [newRoomId(), settings.secret === undefined ? undefined : request.token];
     sqlite.transact(() => {
-      this.#insert({ ...request, id, fingerprint, label, owner: account?.owner, token });
+      this.#insert({ ...request, id, fingerprint, label, owner: account && roomOwnerOf(account), token });
       sqlite.exec('insert into recent values (?, ?)', address, Date.now());
     });
     return { id };
@@ -95,9 +95,11 @@ export class Ledger implements LedgerCalls {
   }
 
   async adopt({ id, account }: { id: string; account: Account }): Promise<boolean> {
-    if (hasPlace(account, this.#kept()))
+    if (account.roomOwner !== undefined)
+      this.#sqlite.exec('update rooms set owner = ? where id = ?', account.roomOwner, id);
+    else if (hasPlace(account, this.#kept()))
       this.#sqlite.exec('update rooms set owner = ? where id = ? and owner is null', account.owner, id);
-    return this.#count('rooms where id = ? and owner = ?', id, account.owner) > 0;
+    return this.#count('rooms where id = ? and owner = ?', id, roomOwnerOf(account)) > 0;
   }
 
   async list({ owner, after }: { owner?: string | undefined; after: string }): Promise<KeptRoom[]> {

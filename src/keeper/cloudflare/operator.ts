@@ -3,6 +3,7 @@
 import type { KeptRoom } from '../../../signaling-server/admit.ts';
 import { labelOf } from '../../room/revocation/successor.ts';
 import * as v from '../../wire/validation/valibot.ts';
+import { invitationIdOf } from '../invitation-id.ts';
 import type { OperatorCalls } from '../operator-calls.ts';
 import { isRoomId, recordSchema } from '../record.ts';
 import { nameAtServer } from '../same-room.ts';
@@ -20,7 +21,9 @@ export async function* listRooms(objects: Objects, owner: string | undefined): A
     const rooms: KeptRoom[] = await objects.of('ledger').list({ owner, after });
     for (const room of rooms) {
       const found = count++ < roomsWithFigures && (await objects.of('room', room.id).describe().catch(logFailure));
-      yield found ? { ...room, bytes: found.bytes, usedAt: found.record.usedAt } : room;
+      yield found
+        ? { ...room, invitationId: invitationIdOf(found.record), bytes: found.bytes, usedAt: found.record.usedAt }
+        : room;
     }
     after = rooms.at(-1)?.id;
   }

@@ -3,13 +3,14 @@
  * The invariant: no socket passes through another object, which could then not hibernate.
  */
 
-import { type Account, type Admit, askHook } from '../../../signaling-server/admit.ts';
+import { type Admit, askHook, mayEnter, type SocketAccount } from '../../../signaling-server/admit.ts';
 import { corsHeadersFor, labelIn } from '../../../signaling-server/cloudflare/front.ts';
 import { answer } from '../../../signaling-server/cloudflare/page.ts';
 import type { Environment } from '../../../signaling-server/cloudflare/platform.ts';
 import { readSettings } from '../../../signaling-server/cloudflare/settings.ts';
 import { forObject } from '../../../signaling-server/cloudflare/upgrade.ts';
 import { labelOf } from '../../room/revocation/successor.ts';
+import { invitationIdIn, withoutInvitationId } from '../../wire/signaling/invitation-id.ts';
 import { linkRequestIn } from '../../wire/signaling/link-request.ts';
 import { probeHeaders } from '../../wire/signaling/probe.ts';
 import { isTrialRoom } from '../trial.ts';
@@ -24,21 +25,31 @@ const refusals = {
   503: 'The socket cannot be admitted now: try again later',
 };
 
+type Hook = (request: Request, invitationId?: string) => ReturnType<Admit>;
+
+function ask(admit: Hook, request: Request): ReturnType<typeof askHook> {
+  const invitationId = invitationIdIn(request.url);
+  const copy = new Request(withoutInvitationId(request.url), request);
+  // A router may have added fields, such as `request.user`.
+  for (const [name, value] of Object.entries(request)) Reflect.set(copy, name, value);
+  return askHook(() => admit(copy, invitationId), invitationId);
+}
+
 /** A browser hides the status of a refused socket, so the tab asks again by HEAD. Undefined for other requests, and if the hook admits it. */
 export async function refuseProbe(
   request: Request,
-  admit: Admit,
+  admit: Hook,
   environment: Environment,
 ): Promise<Response | undefined> {
-  const status = request.method === 'HEAD' && labelIn(request) !== 'none' && (await askHook(admit, request));
+  const status = request.method === 'HEAD' && labelIn(request) !== 'none' && (await ask(admit, request));
   if (typeof status !== 'number') return undefined;
   const cors = corsHeadersFor(request, readSettings(environment).originRule);
   return answer(request, status, '', { ...probeHeaders, ...cors });
 }
 
-export async function route(request: Request, objects: Objects, admit: Admit | undefined): Promise<Response> {
+export async function route(request: Request, objects: Objects, admit: Hook | undefined): Promise<Response> {
   const askedAt = Date.now();
-  const account = admit && (await askHook(admit, request));
+  const account = admit && (await ask(admit, request));
   if (typeof account === 'number') return answer(request, account, refusals[account]);
   // If there can be no link, the socket is one of signaling ([LINK-1]).
   const link = await toRoom(request, objects, account).catch(logFailure);
@@ -49,14 +60,18 @@ export async function route(request: Request, objects: Objects, admit: Admit | u
   return response;
 }
 
-async function toLabel(request: Request, objects: Objects, account: Account | undefined): Promise<Routed> {
+async function toLabel(request: Request, objects: Objects, account: SocketAccount | undefined): Promise<Routed> {
   const place: Place = ['label', labelIn(request)];
   return [place, await objects.stub(...place).fetch(forObject(request, { account }))];
 }
 
-async function toRoom(request: Request, objects: Objects, account: Account | undefined): Promise<Routed | undefined> {
+async function toRoom(
+  request: Request,
+  objects: Objects,
+  account: SocketAccount | undefined,
+): Promise<Routed | undefined> {
   const asked = linkRequestIn(request.headers.get('Sec-WebSocket-Protocol') ?? '');
-  if (asked === undefined) return undefined;
+  if (asked === undefined || !mayEnter(account, asked.room)) return undefined;
   const { room: name, node } = asked;
   const label = objects.of('label', labelOf(name));
   const ticket = isTrialRoom(name) ? { id: 'trials', version: 0 } : await label.locate({ name, node });

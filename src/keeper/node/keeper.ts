@@ -213,12 +213,12 @@ export class Keeper implements KeeperPort {
     if (!this.#labels.has(name)) return this.#sendAway(name);
     const keep = (known?: KeeperRoom): KeepAnswer =>
       known === undefined ? this.#keepNew(request, address, account) : this.#stateOf(known, address);
-    return this.#logged(this.#directory.keep(name, request, keep));
+    return this.#logged(this.#directory.keep(name, request, keep, account));
   }
 
-  ask(name: string, question: KeeperQuestion, address: string, client: object): KeepAnswer {
+  ask(name: string, question: KeeperQuestion, address: string, client: object, account?: Account): KeepAnswer {
     if (!this.#labels.has(name)) return this.#sendAway(name);
-    return this.#directory.ask(name, question, client, (room) => this.#logged(this.#stateOf(room, address)));
+    return this.#directory.ask(name, question, client, (room) => this.#logged(this.#stateOf(room, address)), account);
   }
 
   /** The clients have joined before their label moved. */

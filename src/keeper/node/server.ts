@@ -9,16 +9,20 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import { Server } from 'node:net';
+import type { Server } from 'node:net';
 import type { Admitted, KeptRoom } from '../../../signaling-server/admit.ts';
 import { optionsFromEnvironment } from '../../../signaling-server/service.ts';
 import { sharePort } from '../../../signaling-server/shared-port.ts';
+import { invitationIdFor } from '../../wire/signaling/invitation-id.ts';
+import { derivedOf } from '../same-room.ts';
 import { KeeperFolder } from './folder.ts';
 import { forgetRoom } from './forgetting.ts';
 import { loadKeeper } from './open-keeper.ts';
 import { Standby } from './standby.ts';
 
 export type { Account, Admit, Admitted, KeptRoom, Quota } from '../../../signaling-server/admit.ts';
+// biome-ignore lint/performance/noBarrelFile: this is an entry of the package.
+export { invitationIdOf } from '../invitation-id.ts';
 
 /** The options of `attachKeeper`. */
 export interface KeeperOptions {
@@ -28,9 +32,12 @@ export interface KeeperOptions {
   readonly path?: string | undefined;
   /**
    * Admits or refuses each socket of a tab. `incoming` is the same request, for libraries that need Node's own.
+   * `invitationId` names the only room that the socket can enter: see `invitationIdOf`. A client without one can enter any room.
    * Default: all pages of allowed origins are admitted, and rooms have no owner.
    */
-  readonly admit?: ((request: Request, incoming: IncomingMessage) => Admitted | Promise<Admitted>) | undefined;
+  readonly admit?:
+    | ((request: Request, incoming: IncomingMessage, invitationId?: string) => Admitted | Promise<Admitted>)
+    | undefined;
   /** Environment variables of `tabring serve`, such as `TABRING_HOSTS`. They take precedence over those of the process. */
   readonly environment?: Readonly<Record<string, string | undefined>> | undefined;
 }
@@ -79,7 +86,8 @@ export async function attachKeeper(server: Server, options: KeeperOptions): Prom
       for (const [id, record] of (closed ? undefined : standby.keeper?.records()) ?? files.records()) {
         if (record === undefined || (asked !== undefined && record.owner !== asked)) continue;
         const { app, room, owner, usedAt } = record;
-        yield { id, app, room, owner, bytes: files.bytesOf(id), usedAt };
+        const invitationId = invitationIdFor(derivedOf(record).name);
+        yield { id, invitationId, app, room, owner, bytes: files.bytesOf(id), usedAt };
       }
     },
     forget: (id) => forgetRoom(files, id),
@@ -114,9 +122,13 @@ function closeWith(server: Server, closeKeeper: () => Promise<void>): () => void
 
 const optionNames = ['folder', 'path', 'admit', 'environment'];
 
+/** Bun's HTTP server does not extend `net.Server`. */
+const isServer = (server: unknown): boolean =>
+  ['address', 'close', 'emit', 'listen'].every((method) => typeof Object(server)[method] === 'function');
+
 function checkArguments(server: unknown, options: Partial<KeeperOptions> = {}): void {
   const { folder, path = '/', admit } = options;
-  if (!(server instanceof Server))
+  if (!isServer(server))
     throw new TypeError('attachKeeper needs an HTTP server: pass the result of app.listen() or createServer(app)');
   if (typeof folder !== 'string' || folder.trim() === '')
     throw new TypeError("attachKeeper needs a folder for the rooms, as in { folder: 'rooms' }");

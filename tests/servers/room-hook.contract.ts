@@ -1,0 +1,76 @@
+/** A hook that decides for each room, on any host. */
+
+import { once } from 'node:events';
+import { expect } from 'vitest';
+import { WebSocket } from 'ws';
+import type { KeptRoom } from '../../signaling-server/admit.ts';
+import { ann } from '../../signaling-server/pair.fixture.ts';
+import { TestClient } from '../../signaling-server/test-client.ts';
+import { createInvitation, createSecret, revokeInvitation, roomSpace } from '../../src/index.ts';
+import { invitationIdOf } from '../../src/keeper/invitation-id.ts';
+import { nameAtServer } from '../../src/keeper/same-room.ts';
+import { addressOf } from '../../src/network/namespace.ts';
+import { successorOf } from '../../src/room/revocation/successor.ts';
+import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
+import { keepKeys, openTab, type Place, repeatRevocation } from './kept-tabs.fixture.ts';
+
+/** With `only=ID` in the URL, the server's hook admits to that room alone, and names the URL's `roomOwner`. */
+export async function expectHookForEachRoom(
+  url: string,
+  path: string,
+  roomsOf: (owner: string) => Promise<KeptRoom[]>,
+) {
+  const as = (user: string, place: Place, roomOwner: string) => ({
+    url: `${url}${path}?user=${user}&roomOwner=${roomOwner}&only=${invitationIdOf(place)}`,
+  });
+  await fetch(`${url}/host`, { method: 'PUT', body: '{"rooms":1,"roomBytes":200000}' });
+  await fetch(`${url}/guest`, { method: 'PUT', body: '{}' });
+
+  // The guest comes first, and the room is the host's all the same.
+  const list = { room: '~list', secret: createSecret() };
+  {
+    await using guest = await openTab(as('guest', list, 'host'), list);
+    await guest.put('tea', 'tea');
+    await guest.keep();
+    expect(await roomSpace(guest)).toMatchObject({ limitBytes: 200_000 });
+  }
+  expect([await roomsOf('guest'), await roomsOf('host')]).toMatchObject([[], [{ invitationId: invitationIdOf(list) }]]);
+  await expect(keepKeys(as('guest', { room: 'shed' }, 'host'), { room: 'shed' }, [])).rejects.toThrow('account');
+
+  // A client is admitted to another room of the same label, and has the list's invitation.
+  const other = { ...list, secret: await successorOf(list) };
+  const stranger = as('guest', other, 'guest');
+  const name = nameAtServer({ app: '', ...list });
+  const honest = addressOf({ signaling: stranger.url, room: name });
+  await expect(TestClient.open(honest.href)).rejects.toThrow('403');
+  const ofOther = addressOf({ signaling: stranger.url, room: nameAtServer({ app: '', ...other }) });
+  expect([await isRefused(honest), await isRefused(ofOther)]).toEqual([true, false]);
+  expect(await (await TestClient.join(ofOther.href, name, ann)).closed()).toBe(1008);
+  const ofMember = addressOf({ signaling: as('guest', list, 'host').url, room: name });
+  expect([await getsLink(ofMember, name), await getsLink(ofOther, name)]).toEqual([true, false]);
+  expect(await repeatRevocation(stranger, list, other.secret, Date.now(), other)).toBe('replaced');
+
+  // The backend gives the room to another account. Its node restarts with that account's limit.
+  await using former = await openTab(as('host', list, 'guest'), list);
+  await expect.poll(() => roomSpace(former)).toMatchObject({ limitBytes: 50_000_000 });
+  await expect.poll(async () => (await former.get('tea')).values).toEqual(['tea']);
+  await expect.poll(() => roomsOf('guest')).toHaveLength(1);
+  expect(await roomsOf('host')).toEqual([]);
+
+  // The keeper has only a part of a sealed secret, and finds the same id.
+  const sealed = createInvitation('list');
+  await using tab = await openTab(as('guest', sealed, 'host'), sealed);
+  await tab.keep();
+  const secret = await revokeInvitation(tab);
+  expect(await roomsOf('host')).toMatchObject([{ invitationId: invitationIdOf({ ...sealed, secret }) }]);
+}
+
+const isRefused = async (address: URL): Promise<boolean> => (await fetch(address, { method: 'HEAD' })).status === 403;
+
+async function getsLink({ href, origin }: URL, room: string): Promise<boolean> {
+  const protocols = protocolsOf({ room, nonce: 'one' });
+  const socket = new WebSocket(href, protocols, { origin });
+  await once(socket, 'open');
+  socket.close();
+  return socket.protocol === protocols[1];
+}
