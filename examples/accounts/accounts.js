@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { promisify } from 'node:util';
 import { createInvitation } from 'tabring/node';
+import { invitationIdOf } from 'tabring/server';
 
 export const sessionMs = 30 * 24 * 3600 * 1000;
 
@@ -14,6 +15,7 @@ database.exec(`
   pragma busy_timeout = 5000;
   create table if not exists users (name text primary key, salt text, hash blob, room text, secret text);
   create table if not exists guests (owner text, guest text, primary key (owner, guest));
+  create table if not exists invitations (id text primary key, owner text);
   create table if not exists sessions (token text primary key, name text, ends integer);
 `);
 
@@ -22,12 +24,37 @@ const hashOf = (password, salt) => promisify(scrypt)(password, salt, 32);
 const findUser = (name) => sql('select * from users where name = ?').get(name);
 const tokenIn = (cookies) => /(?:^|; )session=([\w-]+)/.exec(cookies ?? '')?.[1] ?? '';
 
+function transaction(work) {
+  database.exec('begin immediate');
+  try {
+    work();
+    database.exec('commit');
+  } catch (error) {
+    database.exec('rollback');
+    throw error;
+  }
+}
+
+/** The ids of earlier invitations stay, so that a member's tab can connect and learn that its invitation was replaced. */
+function setInvitation(owner, { room, secret }) {
+  sql('insert or ignore into invitations values (?, ?)').run(invitationIdOf({ room, secret }), owner);
+  sql('update users set room = ?, secret = ? where name = ?').run(room, secret, owner);
+}
+
+// Accounts may be older than the table of ids.
+for (const user of sql('select * from users where name not in (select owner from invitations)').all())
+  setInvitation(user.name, user);
+
 /** Creates an account, and the invitation of its list. Returns false if the name is taken. */
 export async function signUp(name, password) {
   const salt = randomUUID();
   const hash = await hashOf(password, salt);
-  const { room, secret } = createInvitation('list');
-  return sql('insert or ignore into users values (?, ?, ?, ?, ?)').run(name, salt, hash, room, secret).changes > 0;
+  if (findUser(name)) return false;
+  transaction(() => {
+    sql('insert into users (name, salt, hash) values (?, ?, ?)').run(name, salt, hash);
+    setInvitation(name, createInvitation('list'));
+  });
+  return true;
 }
 
 /** Returns the token of a new session, or undefined if the name or the password is wrong. */
@@ -50,15 +77,37 @@ export const listsOf = (name) =>
        where name = :name or name in (select owner from guests where guest = :name)
        order by name <> :name, name`).all({ name });
 
+export const ownerOf = (invitationId = '') =>
+  sql('select owner from invitations where id = ?').get(invitationId)?.owner;
+
+export const guestsOf = (owner) =>
+  sql('select guest from guests where owner = ? order by guest')
+    .all(owner)
+    .map(({ guest }) => guest);
+
 /** Replaces the invitation of a deleted room, unless another device has done so already. */
 export function renewList(name, oldSecret) {
-  const { room, secret } = createInvitation('list');
-  sql('update users set room = ?, secret = ? where name = ? and secret = ?').run(room, secret, name, oldSecret);
+  if (findUser(name)?.secret === oldSecret) setInvitation(name, createInvitation('list'));
 }
 
-/** Returns false if the guest has no account. */
+/** Returns false if the guest is no other account. */
 export function share(owner, guest) {
-  if (!findUser(guest)) return false;
+  if (guest === owner || !findUser(guest)) return false;
   sql('insert or ignore into guests values (?, ?)').run(owner, guest);
   return true;
 }
+
+/** One transaction, so that the guest never gets the new invitation. */
+export const removeGuest = (owner, guest, newInvitation) =>
+  transaction(() => {
+    sql('delete from guests where owner = ? and guest = ?').run(owner, guest);
+    setInvitation(owner, newInvitation);
+  });
+
+export const deleteUser = (name) =>
+  transaction(() => {
+    sql('delete from users where name = ?').run(name);
+    sql('delete from sessions where name = ?').run(name);
+    sql('delete from invitations where owner = ?').run(name);
+    sql('delete from guests where ? in (owner, guest)').run(name);
+  });

@@ -1,19 +1,43 @@
+import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import express from 'express';
 import { attachKeeper } from 'tabring/server';
-import { listsOf, logIn, logOut, renewList, sessionMs, share, signUp, userOf } from './accounts.js';
+import {
+  deleteUser,
+  guestsOf,
+  listsOf,
+  logIn,
+  logOut,
+  ownerOf,
+  renewList,
+  sessionMs,
+  share,
+  signUp,
+  userOf,
+} from './accounts.js';
+import { unshare } from './unshare.js';
 
 const app = express().set('trust proxy', 'loopback').use(express.static('dist'), express.json());
 const server = createServer(app);
 
+const quota = { rooms: 5, roomBytes: 50_000_000 };
+// The backend opens a list to revoke its invitation, and has no cookie.
+const backendKey = randomUUID();
+const backendSignaling = () => `ws://127.0.0.1:${server.address().port}/sync/?key=${backendKey}`;
+
 const keeper = await attachKeeper(server, {
   folder: '.data/rooms',
   path: '/sync/',
-  admit(request) {
+  admit(request, _incoming, invitationId) {
+    const query = new URL(request.url).searchParams;
+    const roomOwner = ownerOf(invitationId);
+    if (!roomOwner) return false;
+    if (query.get('key') === backendKey) return { owner: 'the backend', roomOwner, quota };
     const user = userOf(request.headers.get('Cookie'));
     // All tabs of a browser share its cookie. A tab of the previous user must not connect as the next one.
-    const isOwnTab = user === new URL(request.url).searchParams.get('user');
-    return isOwnTab && { owner: user, quota: { rooms: 5, roomBytes: 50_000_000 } };
+    const isOwnTab = user === query.get('user');
+    const isMember = user === roomOwner || guestsOf(roomOwner).includes(user);
+    return isOwnTab && isMember && { owner: user, roomOwner, quota };
   },
 });
 
@@ -33,11 +57,24 @@ app.use('/api', (request, response, next) => {
   else response.status(401).send('Your session has ended. Reload the page, and log in.');
 });
 
-app.get('/api/account', ({ user }, response) => response.json({ user, lists: listsOf(user) }));
+app.get('/api/account', ({ user }, response) => response.json({ user, lists: listsOf(user), guests: guestsOf(user) }));
 
 app.post('/api/share', ({ user, body }, response) => {
   if (share(user, String(body?.guest))) response.end();
-  else response.status(404).send('No account has this name.');
+  else response.status(404).send('No other account has this name.');
+});
+
+app.post('/api/unshare', async ({ user, body }, response) => {
+  await unshare(user, String(body?.guest), backendSignaling());
+  response.end();
+});
+
+app.post('/api/delete', async ({ user }, response) => {
+  for (const { owner } of listsOf(user).slice(1)) await unshare(owner, user, backendSignaling());
+  deleteUser(user);
+  keeper.disconnect(user);
+  for await (const { id } of keeper.rooms(user)) await keeper.forget(id);
+  response.clearCookie('session').end();
 });
 
 app.post('/api/renew', async ({ user, body }, response) => {

@@ -53,6 +53,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...specs('e2e/network', 'signaling', 'without-udp'),
     ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'split'),
     // The packed package.
+    ...specs('tests/package', 'accounts'),
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),
     ...specs('tests/package', 'restore-conflict'),
   ],
@@ -78,7 +79,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...specs('e2e/page', 'languages', 'lessons', 'links', 'log', 'not-started', 'outages', 'page', 'phone'),
     ...specs('e2e/page', 'picture', 'regressions', 'ring', 'room-counts', 'scenes', 'status'),
     // Bundlers, package managers, templates and hosts.
-    ...specs('tests/package', 'accounts', 'backend'),
+    ...specs('tests/package', 'backend'),
     ...specs('tests/package', 'application', 'automerge', 'board', 'cloudflare', 'elements', 'examples'),
     ...specs('tests/package', 'file-server', 'home-screen', 'hosts', 'inspector', 'install', 'keeper', 'node'),
     ...specs('tests/package', 'one-file', 'pages', 'releases', 'scripts', 'sealed'),

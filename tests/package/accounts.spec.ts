@@ -1,7 +1,8 @@
-/** examples/accounts in real tabs, used only through its page. */
+/** examples/accounts in real tabs, used only through its page and its routes. */
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { invitationIdOf } from '../../src/keeper/invitation-id.ts';
 import { build, copyTemplate } from './builds.ts';
 import { run } from './empty.ts';
 import { serving } from './serving.ts';
@@ -35,11 +36,15 @@ async function newDevice(browser: Browser, url: string): Promise<Page> {
   return page;
 }
 
-test('accounts keep their lists apart in one browser, lose no unsynced edit, and share', async ({ browser }) => {
-  if (node === undefined) return skip(withoutNewerNode);
+async function buildExample(node: string) {
   const folder = await copyTemplate('accounts');
   await build(folder);
-  const start = (port: string) => serving(folder, 'env', `PORT=${port}`, node, 'server.js');
+  return { folder, start: (port: string) => serving(folder, 'env', `PORT=${port}`, node, 'server.js') };
+}
+
+test('accounts keep their lists apart in one browser, lose no unsynced edit, and share', async ({ browser }) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  const { folder, start } = await buildExample(node);
   let laptop: Page;
   {
     using first = await start('0');
@@ -103,5 +108,75 @@ test('accounts keep their lists apart in one browser, lose no unsynced edit, and
     await Promise.all([laptop.waitForEvent('load'), button(laptop, 'start over').click()]);
     await add(laptop, 'rice');
     await expectSaved(laptop, ['rice']);
+  });
+});
+
+test('a shared list syncs off screen, and outlasts a removed guest and a deleted one', async ({ browser }) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  using server = await (await buildExample(node)).start('0');
+  const { origin } = new URL(server.url);
+  await using ada = await browser.newPage();
+  await using ben = await browser.newPage();
+  await using cleo = await browser.newPage();
+  const post = async (page: Page, route: string, data: object) =>
+    expect(await page.request.post(`${origin}/api/${route}`, { data })).toBeOK();
+  const notShared = (page: Page) => page.getByText('This list is not shared with you');
+
+  await test.step("Cleo opens Ada's list before Ada does", async () => {
+    for (const [name, page] of Object.entries({ ada, ben, cleo }))
+      await post(page, 'login', { name, password: `password of ${name}`, isNew: true });
+    for (const guest of ['ben', 'cleo']) await post(ada, 'share', { guest });
+    await cleo.goto(`${origin}/?list=ada`);
+    await add(cleo, 'tea');
+    await expectSaved(cleo, ['tea']);
+    for (const page of [ada, ben]) {
+      await page.goto(`${origin}/?list=ada`);
+      await expectSaved(page, ['tea']);
+    }
+  });
+
+  let isWeak = true;
+  const { lists } = await (await ada.request.get(`${origin}/api/account`)).json();
+  await cleo.context().route('**/api/**', (route) => isWeak || route.continue());
+  await cleo.routeWebSocket(new RegExp(invitationIdOf(lists[0])), (socket) =>
+    isWeak ? socket.close() : socket.connectToServer(),
+  );
+
+  await test.step('Cleo edits it without an answer from the backend, and her own list says so', async () => {
+    await cleo.reload();
+    await add(cleo, 'milk');
+    await expect(itemsOf(cleo)).toHaveText(['tea', 'milk']);
+    await expect(statusOf(cleo)).toContainText('this device');
+    await cleo.getByRole('link', { name: 'cleo’s list' }).click();
+    await expect(statusOf(cleo)).toHaveText('Still syncing ada’s list');
+  });
+
+  await test.step("Ada removes Ben, and Cleo's edit arrives under the new invitation", async () => {
+    await button(ada, 'Remove ben').click();
+    await expect(notShared(ben)).toBeVisible();
+    await add(ada, 'gift');
+    isWeak = false;
+    await cleo.reload();
+    await expectSaved(ada, ['tea', 'milk', 'gift']);
+    await expectSaved(cleo, []);
+    await expect(itemsOf(ben)).toHaveText([]);
+  });
+
+  const deleteAccount = async (page: Page) => {
+    page.once('dialog', (dialog) => dialog.accept());
+    await button(page, 'Delete account').click();
+    await expect(page.getByLabel('Password')).toBeVisible();
+  };
+
+  await test.step("The list outlasts Cleo's account, and ends with Ada's", async () => {
+    await deleteAccount(cleo);
+    await expect(button(ada, 'Remove cleo')).toBeHidden();
+    await add(ada, 'cake');
+    await expectSaved(ada, ['tea', 'milk', 'gift', 'cake']);
+    await post(ada, 'share', { guest: 'ben' });
+    await ben.reload();
+    await expectSaved(ben, ['tea', 'milk', 'gift', 'cake']);
+    await deleteAccount(ada);
+    await expect(notShared(ben)).toBeVisible();
   });
 });

@@ -107,7 +107,7 @@ test('[SIG-40] a backend at another origin asks for a login when the session end
   await expect.poll(() => page.evaluate('sync.snapshot().server')).toBe('login');
 });
 
-test('[LINK-8] workers open a kept room, and their edits reach another device', async ({ browser }) => {
+test('[LINK-8] workers open a kept room, and their edits reach another device', { tag: '@ci' }, async ({ browser }) => {
   using server = await serving(await folderWith(twoOrigins), node, 'server.js');
   await using writer = await browser.newPage();
   await using reader = await browser.newPage();

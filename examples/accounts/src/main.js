@@ -1,47 +1,107 @@
 import 'tabring/elements';
-import { openCollection, openStore, openSync } from 'tabring';
-import { currentAccount, logIn, logOut, onOtherUser, post } from './session.js';
-import { find, onSubmit, showAccount, showItems } from './view.js';
+import { eraseRoom, resolveSetAside } from 'tabring';
+import { List } from './list.js';
+import {
+  currentAccount,
+  forgetAccount,
+  logIn,
+  logOut,
+  onAccount,
+  post,
+  refreshAccount,
+  remembered,
+} from './session.js';
+import { find, onSubmit, showAccount, showList } from './view.js';
 
 navigator.serviceWorker?.register('/offline.js').catch(console.warn);
 
-let store;
+const user = (await currentAccount())?.user;
+/** The owner of the list on screen. It never changes, so that no edit goes to another list. */
+const shown = new URLSearchParams(location.search).get('list') ?? user;
+/** By owner. All lists of the account are open, since a closed one would not upload its edits. */
+const lists = new Map();
+let isLeaving = false;
 
-/** Closing the store first saves the last edits on this device. */
-async function leave() {
+/** Closing the stores first saves the last edits on this device. */
+async function leave(navigate = () => location.replace('/')) {
+  isLeaving = true;
   find('main').hidden = true;
-  await store?.close().catch(console.warn);
-  location.replace('/');
+  await Promise.allSettled([...lists.values()].map(({ store }) => store?.close()));
+  navigate();
 }
 
-async function openList(user, { owner, room, secret }) {
-  const options = { room, secret, signaling: `/sync/?user=${encodeURIComponent(user)}`, keep: true };
-  store = await openStore(options);
-  const texts = { roomDeleted: 'This list was deleted on the server. Copy what you need. Its owner can start over.' };
-  Object.assign(find('tabring-badge'), { store, options, texts });
-  openSync(store).subscribe(({ refusal }) => {
-    find('#renew').hidden = refusal !== 'deleted' || owner !== user;
-  });
-  onSubmit('#renew', () => post('renew', { secret }).then(leave));
-  const list = await openCollection(store, 'list/');
-  list.subscribe(({ items }) => showItems(items, list.delete));
-  onSubmit('#add', ({ title }) => void list.set(list.newId(), { title }));
-  globalThis.tabring = store; // for the browser's console, and for the tests
+function show() {
+  const list = lists.get(shown);
+  const unsaved = [...lists.keys()].find((owner) => owner !== shown && !lists.get(owner).isSaved);
+  showList(list, { isOwn: shown === user, unsaved });
+  if (list?.items) globalThis.tabring = list.store; // for the browser's console, and for the tests
 }
 
-const account = await currentAccount();
-onOtherUser(account?.user, leave);
+function followAccount() {
+  if (isLeaving) return;
+  const account = remembered();
+  if (account?.user !== user) return void leave();
+  if (!account) return;
+  for (const [owner, list] of lists) {
+    if (account.lists.some((each) => each.owner === owner)) continue;
+    lists.delete(owner);
+    void list.close();
+  }
+  for (const invitation of account.lists) {
+    const list = lists.get(invitation.owner);
+    if (list?.options.secret !== invitation.secret || list.hasFailed)
+      lists.set(invitation.owner, new List(user, invitation, show, list));
+  }
+  showAccount(account, shown);
+  show();
+}
 
-if (account) {
-  const wanted = new URLSearchParams(location.search).get('list');
-  const list = account.lists.find(({ owner }) => owner === wanted) ?? account.lists[0];
-  showAccount(account, list);
-  onSubmit('#share', ({ guest }) => post('share', { guest }).then(() => `${guest} can now open your list.`));
+/** Asks the backend now, and again whenever a list may be outdated, until the session ends. */
+async function keepAccountFresh() {
+  let session = await refreshAccount();
+  if (session === 'ended') {
+    forgetAccount();
+    return leave(() => location.reload());
+  }
+  for (let tries = 0; session !== 'ended'; ) {
+    await new Promise((resolve) => setTimeout(resolve, Math.min(500 * 2 ** tries, 15_000)));
+    const mustAsk = session === 'unknown' || [...lists.values()].some((list) => list.mayBeOutdated);
+    if (mustAsk) session = await refreshAccount();
+    tries = mustAsk ? tries + 1 : 0;
+  }
+  // The list on screen still takes edits, and its badge asks for a login.
+  for (const [owner, list] of lists) if (owner !== shown) void list.close();
+}
+
+async function deleteAccount() {
+  if (!confirm('Delete your account and your list, also for everyone you share it with?')) return;
+  await post('delete');
+  logOut();
+  await eraseRoom(lists.get(user).options, { force: true }).catch(console.warn);
+  await leave();
+}
+
+async function change(path, fields, message) {
+  await post(path, fields);
+  await refreshAccount();
+  return message;
+}
+
+onAccount(followAccount);
+
+if (user) {
+  onSubmit('#add', ({ title }) => lists.get(shown).add(title));
+  onSubmit('#share', ({ guest }) => change('share', { guest }, `${guest} can now open your list.`));
+  onSubmit('#unshare', ({ guest }) => change('unshare', { guest }, `${guest} can no longer open your list.`));
+  onSubmit('#renew', () => change('renew', { secret: lists.get(user).options.secret }).then(() => leave()));
+  onSubmit('#aside', ({ decision }) => resolveSetAside(lists.get(shown).store, decision));
+  onSubmit('#delete', deleteAccount);
   find('#logout').onclick = () => {
     logOut();
     void leave();
   };
-  await openList(account.user, list);
+  followAccount();
+  void keepAccountFresh();
 } else {
   find('#login').hidden = false;
   onSubmit('#login', (fields) => logIn(fields).then(() => location.reload()));

@@ -1,6 +1,8 @@
 // The browser remembers the current account with its invitations, so that the page opens offline.
 const loggedOut = 'null';
-const remembered = () => JSON.parse(localStorage.getItem('account'));
+
+/** `{ user, lists, guests }`, or null. */
+export const remembered = () => JSON.parse(localStorage.getItem('account'));
 
 /** Rejects with a message for the user. */
 export async function post(path, fields = {}) {
@@ -10,32 +12,44 @@ export async function post(path, fields = {}) {
   if (!response.ok) throw new Error(await response.text());
 }
 
-/** Resolves with `{ user, lists }`, or with null if the user must log in. */
+const changed = new EventTarget();
+
+/** Asks the backend for the account, and remembers it. Resolves with 'ok', 'ended' or 'unknown'. */
+export async function refreshAccount() {
+  const before = localStorage.getItem('account');
+  const response = await fetch('/api/account', { signal: AbortSignal.timeout(30_000) }).catch(() => undefined);
+  const account = response?.ok && (await response.json().catch(() => undefined));
+  // A tab may have logged out meanwhile, or have a newer answer.
+  if (before === loggedOut || localStorage.getItem('account') !== before) return 'unknown';
+  if (!account) return response?.status === 401 ? 'ended' : 'unknown';
+  localStorage.setItem('account', JSON.stringify(account));
+  changed.dispatchEvent(new Event('change'));
+  return 'ok';
+}
+
+/** Resolves with null if the user must log in. A remembered account does not wait for the network. */
 export async function currentAccount() {
   if (localStorage.getItem('account') === loggedOut) {
     // After a logout without a network, the next visit tries again.
     await fetch('/api/logout', { method: 'POST', signal: AbortSignal.timeout(5000) }).catch(() => undefined);
     return null;
   }
-  const signal = remembered() && AbortSignal.timeout(5000);
-  const response = await fetch('/api/account', { signal }).catch(() => undefined);
-  const account = response?.ok && (await response.json().catch(() => undefined));
-  // Another tab may have logged out meanwhile.
-  if (localStorage.getItem('account') === loggedOut) return null;
-  if (account) localStorage.setItem('account', JSON.stringify(account));
-  if (response?.status === 401) localStorage.removeItem('account');
+  if (!remembered()) await refreshAccount();
   return remembered();
 }
 
+export const forgetAccount = () => localStorage.removeItem('account');
+
 export async function logIn(fields) {
   await post('login', fields);
-  localStorage.removeItem('account');
+  forgetAccount();
 }
 
 /** Forgets the invitations. The rooms stay on this device, since they may have unsynced edits. */
 export const logOut = () => localStorage.setItem('account', loggedOut);
 
-/** Calls the listener when another tab has logged in or out, also if this page was in the back/forward cache. */
-export function onOtherUser(user, listener) {
-  for (const type of ['storage', 'pageshow']) addEventListener(type, () => remembered()?.user === user || listener());
+/** Calls the listener when any tab may have changed the account, also if this page was in the back/forward cache. */
+export function onAccount(listener) {
+  changed.addEventListener('change', listener);
+  for (const type of ['storage', 'pageshow']) addEventListener(type, listener);
 }

@@ -17,22 +17,39 @@ export function onSubmit(selector, action) {
   };
 }
 
-export function showAccount({ user, lists }, shown) {
+export function showAccount({ user, lists, guests = [] }, shown) {
   const linkTo = ({ owner }) =>
     element('a', {
       href: `?list=${encodeURIComponent(owner)}`,
       textContent: `${owner}’s list`,
-      ariaCurrent: owner === shown.owner,
+      ariaCurrent: owner === shown,
     });
   find('nav').replaceChildren(...lists.map(linkTo));
   find('#logout').textContent = `Log out ${user}`;
-  find('#share').hidden = shown.owner !== user;
+  const remove = (guest) => element('button', { name: 'guest', value: guest, textContent: `Remove ${guest}` });
+  find('#unshare').replaceChildren(...guests.map(remove));
+  find('#own').hidden = shown !== user;
   find('main').hidden = false;
+}
+
+/** `list` is undefined if the account does not have it. `unsaved` is the owner of another list that may have unsynced edits. */
+export function showList(list, { isOwn, unsaved }) {
+  const texts = {
+    roomDeleted: 'This list was deleted on the server. Copy what you need. Its owner can start over.',
+    linkReplaced: 'The members of this list have changed. Reconnecting …',
+  };
+  if (unsaved) texts.savedOnServer = `Still syncing ${unsaved}’s list`;
+  Object.assign(find('tabring-badge'), { store: list?.store, options: list?.options, texts, hidden: !list });
+  find('#missing').hidden = Boolean(list);
+  find('#add').inert = !list;
+  find('#renew').hidden = !isOwn || list?.sync?.refusal !== 'deleted';
+  find('#aside').hidden = !list?.sync?.setAside;
+  showItems(list?.items ?? [], list?.collection?.delete);
 }
 
 let shownItems;
 
-export function showItems(items, remove) {
+function showItems(items, remove) {
   if (items === shownItems) return;
   shownItems = items;
   const lines = [...items].map(([id, { title }]) => {

@@ -1,0 +1,47 @@
+import { openCollection, openStore, openSync } from 'tabring';
+
+/** A list under one invitation. `store`, `items` and `sync` are undefined until it has opened. */
+export class List {
+  /** `before` is the same list under its previous invitation. Tabring carries its unsynced edits over. */
+  constructor(user, { room, secret }, changed, before) {
+    this.options = { room, secret, signaling: `/sync/?user=${encodeURIComponent(user)}`, keep: true };
+    this.opened = this.#open(changed, before);
+    this.opened.catch((error) => {
+      console.warn(error);
+      this.hasFailed = true;
+    });
+  }
+
+  async #open(changed, before) {
+    await before?.close();
+    this.store = await openStore(this.options);
+    this.collection = await openCollection(this.store, 'list/');
+    this.collection.subscribe(({ items }) => {
+      this.items = items;
+      changed();
+    });
+    openSync(this.store).subscribe((sync) => {
+      this.sync = sync;
+      changed();
+    });
+  }
+
+  get isSaved() {
+    return this.sync?.saved === 'server' && !this.sync.saving;
+  }
+
+  /** The backend may have a new invitation, or may no longer share this list. */
+  get mayBeOutdated() {
+    return this.hasFailed || this.sync?.replaced || this.sync?.server === 'login';
+  }
+
+  async add(title) {
+    await this.opened;
+    void this.collection.set(this.collection.newId(), { title });
+  }
+
+  async close() {
+    await this.opened.catch(() => undefined);
+    await this.store?.close().catch(console.warn);
+  }
+}
