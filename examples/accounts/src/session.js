@@ -51,5 +51,6 @@ export const logOut = () => localStorage.setItem('account', loggedOut);
 /** Calls the listener when any tab may have changed the account, also if this page was in the back/forward cache. */
 export function onAccount(listener) {
   changed.addEventListener('change', listener);
-  for (const type of ['storage', 'pageshow']) addEventListener(type, listener);
+  addEventListener('pageshow', listener);
+  addEventListener('storage', ({ key }) => (key === 'account' || key === null) && listener());
 }

@@ -5,7 +5,6 @@ const element = (name, properties) => Object.assign(document.createElement(name)
 /** Passes the form's fields to `action`, and shows the text that it returns, or its error. */
 export function onSubmit(selector, action) {
   const form = find(selector);
-  form.inert = false;
   form.onsubmit = async (event) => {
     event.preventDefault();
     try {
@@ -41,7 +40,8 @@ export function showList(list, { isOwn, unsaved }) {
   if (unsaved) texts.savedOnServer = `Still syncing ${unsaved}’s list`;
   Object.assign(find('tabring-badge'), { store: list?.store, options: list?.options, texts, hidden: !list });
   find('#missing').hidden = Boolean(list);
-  find('#add').inert = !list;
+  // While a list reopens under a new invitation, the user can go on typing.
+  if (!list || list.items) find('#add').inert = !list;
   find('#renew').hidden = !isOwn || list?.sync?.refusal !== 'deleted';
   find('#aside').hidden = !list?.sync?.setAside;
   showItems(list?.items ?? [], list?.collection?.delete);
