@@ -11,7 +11,7 @@ import { ClosedError, KeyError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { Subscribers } from '../async/subscribers.ts';
-import type { OpenCollection } from '../store/extensions/open-collection.ts';
+import type { DeleteListener, OpenCollection } from '../store/extensions/open-collection.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
 import type { CollectionOptions, CollectionSnapshot, FullCollection, FullCollectionSnapshot } from './api.ts';
@@ -56,6 +56,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   readonly #markers: MarkerWriter;
   readonly #typed: TypedField<T>;
   readonly #unsynced: UnsyncedIds;
+  readonly #deleteListeners: Iterable<DeleteListener>;
   readonly #history = new History();
   readonly #log: (error: unknown) => void;
   readonly #subscribers = new Subscribers(() => this.snapshot());
@@ -95,6 +96,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   private constructor(store: CollectionStore, prefix: string, options: CollectionOptions<T>) {
     this.#prefix = prefix;
     this.#onError = options.onError;
+    this.#deleteListeners = attachmentsOf(store)?.deleteListeners() ?? [];
     this.#log = consoleReport(prefix);
     const bytes = attachmentsOf(store)?.borrowing(store.bytes) ?? store.bytes;
     this.#driver = new CollectionDriver(bytes, prefix, newEditorOf(store), {
@@ -139,8 +141,8 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       conflicts: (id) => this.#lens.conflicts(id),
       input: (id) => this.#lens.input(id),
       siblings: (id) => this.#driver.model.siblingsOf(id),
-      set: this.set,
-      patch: this.patch,
+      set: (id, item, arraysBefore) => this.#edit(id, () => ({ ...setOf(item), arraysBefore })),
+      patch: (id, fields, arraysBefore) => this.#edit(id, () => ({ ...patchOf(fields), arraysBefore })),
       delete: this.delete,
     };
     all?.add(open);
@@ -396,7 +398,13 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
         forget?.();
         ticket.fail(error);
       };
-      const change = this.#driver.edit(id, edit, { succeed: ticket.succeed, fail });
+      const succeed = (receipt: Receipt): void => {
+        ticket.succeed(receipt);
+        if (edit.kind !== 'delete') return;
+        for (const listener of this.#deleteListeners)
+          callListener(listener, { key: this.#prefix + id, siblings: change.saw });
+      };
+      const change = this.#driver.edit(id, edit, { succeed, fail });
       // While an asynchronous schema was at work, another tab may have changed the item.
       const shown = this.#driver.model.items.get(id);
       if (valid && isSameJson(shown, valid.fields)) this.#list.update(id, shown, { item: valid.item });

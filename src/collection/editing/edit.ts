@@ -7,7 +7,7 @@ import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, t
 import { readItem } from '../item/item-format.ts';
 import { impliedStamp, type Stamp, seededStamp, seedStamp, stampText, undoStamp } from '../item/stamp.ts';
 import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, patched } from '../json.ts';
-import { type Author, addElement, removeElement, writeField } from './field-writes.ts';
+import { type Author, addElement, removeElement, writeElements, writeField } from './field-writes.ts';
 
 type FieldsEdit =
   | {
@@ -40,6 +40,8 @@ export type Edit = (
   readonly saw?: readonly string[];
   /** Whether the application could not see the item. The values that a set or a patch replaces then stay as conflicts. */
   readonly isBlind?: boolean;
+  /** Arrays as they were before a set or a patch. Of these fields, it writes only the added and removed elements. */
+  readonly arraysBefore?: Fields;
   /** Whether the edit is an undo or a redo, whose writes are weak. */
   readonly isUndo?: boolean;
 };
@@ -146,19 +148,22 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
       break;
     }
     default:
-      writeChanges(draft, edit, edit.isUndo ? { ...author, stamp: undoStamp(author.stamp, item.seen) } : author);
+      writeChanges(draft, edit, author);
   }
   draft.exists = edit.kind !== 'delete';
 }
 
-function writeChanges(draft: Draft, edit: Edit & FieldsEdit, author: Author): void {
+function writeChanges(draft: Draft, edit: Edit & FieldsEdit, editor: Author): void {
   const { item, exists } = draft;
+  const author = edit.isUndo ? { ...editor, stamp: undoStamp(editor.stamp, item.seen) } : editor;
   const ofValues = edit.isBlind ? { ...author, saw: () => false } : author;
   const deleted = edit.isUndo && !exists ? readItem(edit.saw ?? []) : undefined;
   for (const [name, value] of changesOf(edit, exists ? [...item.fields.keys()] : undefined)) {
     if (deleted) restoreWrites(draft, deleted, name);
     const isRestored = deleted && isSameJson(valuesOf(item, name)[0], value);
-    if (!isRestored) writeField(item, name, value, value === undefined ? author : ofValues);
+    const before = exists ? fieldOf(edit.arraysBefore ?? {}, name) : undefined;
+    if (Array.isArray(before) && Array.isArray(value)) writeElements(item, name, before, value, editor);
+    else if (!isRestored) writeField(item, name, value, value === undefined ? author : ofValues);
   }
 }
 

@@ -36,6 +36,15 @@ export function removeElement(item: Item, name: string, array: unknown[], elemen
   writeSet(item, name, array, untagged(item, name, element, author), author.stamp);
 }
 
+/** Adds and removes elements in one write. The others keep their tags, so a concurrent removal of one stays. */
+export function writeElements(item: Item, name: string, before: unknown[], after: unknown[], author: Author): void {
+  const [had, has] = [new Set(before.map(canonicalOf)), new Set(after.map(canonicalOf))];
+  const kept = withoutTags(tagsOf(item, name), (stamp, element) => !has.has(element) && author.saw(stamp));
+  const added = after.filter((element) => !had.has(canonicalOf(element)));
+  const tags = unionOfTags([kept, ...added.map((element) => tagOf(element, setStamp(author.stamp)))]);
+  writeSet(item, name, [...after, ...valuesOf(item, name).flat()], tags, author.stamp);
+}
+
 /** Makes one write of the concurrent writes of each set, since a tab of 1.0.0 would take only the latest. */
 export function joinSets(item: Item, stamp: Stamp): void {
   for (const [name, writes] of item.fields) {

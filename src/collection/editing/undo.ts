@@ -8,7 +8,7 @@ import { emptyItem, type Item, seenStampsOf, tagsOf, valuesOf } from '../item/it
 import { readItem } from '../item/item-format.ts';
 import { isOfSet, type Stamp } from '../item/stamp.ts';
 import { stampsIn } from '../item/tagged-set.ts';
-import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson } from '../json.ts';
+import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, picked } from '../json.ts';
 import type { Edit, ElementEdit } from './edit.ts';
 import type { Change, CollectionModel } from './model.ts';
 
@@ -48,7 +48,7 @@ function inverseIn(present: Present, change: Change): Edit | undefined {
   return isReplaced || typeof fieldOf(fields, field) !== 'number' ? undefined : { kind: 'increment', field, by: -by };
 }
 
-function inverseOfFields({ fields, item, isNews }: Present, { before, after = {} }: Change): Edit | undefined {
+function inverseOfFields({ fields, item, isNews }: Present, { edit, before, after = {} }: Change): Edit | undefined {
   const restored = differingFields(before ?? {}, after).flatMap((name) => {
     const shown = fieldOf(fields, name);
     // A concurrent value that has lost against the change takes its place. A new item that another tab has edited keeps its fields.
@@ -56,7 +56,8 @@ function inverseOfFields({ fields, item, isNews }: Present, { before, after = {}
     const value = other >= 0 ? valuesOf(item, name)[other] : fieldOf(before ?? after, name);
     return isSameJson(shown, fieldOf(after, name)) && !isSameJson(shown, value) ? [[name, value] as const] : [];
   });
-  return restored.length > 0 ? { kind: 'patch', fields: Object.fromEntries(restored) } : undefined;
+  const arrays = edit.arraysBefore && { arraysBefore: picked(after, Object.keys(edit.arraysBefore)) };
+  return restored.length > 0 ? { kind: 'patch', fields: Object.fromEntries(restored), ...arrays } : undefined;
 }
 
 function inverseOfElement(

@@ -7,7 +7,7 @@ import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { borrowing } from '../watches/lent-values.ts';
 import type { DayPort } from './day-port.ts';
 import type { FilePort } from './file-port.ts';
-import type { OpenCollection } from './open-collection.ts';
+import type { DeleteListener, OpenCollection } from './open-collection.ts';
 import type { RoomIdentity } from './room-identity.ts';
 
 /** In ms. Edits that have no receipt by then are left to the nodes that have got them. */
@@ -39,6 +39,7 @@ export interface Attachments {
   beforeClose(flush: Flush): () => void;
   /** Each collection is in this set while it is open. */
   collections(): Set<OpenCollection>;
+  deleteListeners(): Set<DeleteListener>;
   /** Calls `end` after the flushes ([COLL-12]): at once if none has anything to wait for. */
   flushThen(end: () => Promise<void>): Promise<void>;
 }
@@ -53,6 +54,7 @@ export function createAttachments(
   const { closed, alarms } = driver;
   const flushes = new Set<Flush>();
   const collections = new Set<OpenCollection>();
+  const deleteListeners = new Set<DeleteListener>();
   const unsynced = new UnsyncedKeys();
   return {
     storeId: () => opened().storeId,
@@ -69,6 +71,7 @@ export function createAttachments(
       return () => void flushes.delete(flush);
     },
     collections: () => collections,
+    deleteListeners: () => deleteListeners,
     flushThen(end) {
       const waits = [...flushes].flatMap((flush) => flush() ?? []);
       if (waits.length === 0) return end();

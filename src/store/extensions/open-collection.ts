@@ -1,16 +1,26 @@
 type Fields = Readonly<Record<string, unknown>>;
 
+export interface InvalidItem {
+  readonly message: string;
+  readonly fields: Fields | undefined;
+  readonly issues: readonly { readonly message: string; readonly path: readonly PropertyKey[] }[];
+}
+
+/** Hears that a collection of the page has deleted an item. `siblings`: the stored values that the tab had. */
+export type DeleteListener = (deleted: { readonly key: string; readonly siblings: readonly string[] }) => void;
+
 /** A collection of the page, for the inspector. It reads and edits with the application's schema and `migrate` ([INSP-9]). */
 export interface OpenCollection {
   readonly prefix: string;
   snapshot(): { readonly items: ReadonlyMap<string, unknown>; readonly status: 'loading' | 'live' | 'offline' };
-  invalid(): ReadonlyMap<string, { readonly message: string; readonly fields: Fields | undefined }>;
+  invalid(): ReadonlyMap<string, InvalidItem>;
   conflicts(id: string): Readonly<Record<string, readonly unknown[]>>;
   /** The item after `migrate` and before the schema, which is the form that edits have. */
   input(id: string): Fields | undefined;
   /** The stored value of each version, with its metadata. */
   siblings(id: string): readonly string[];
-  set(id: string, item: Fields): Promise<unknown>;
-  patch(id: string, fields: Fields): Promise<unknown>;
+  /** Of the fields in `arraysBefore`, these two write only the added and removed elements. */
+  set(id: string, item: Fields, arraysBefore: Fields): Promise<unknown>;
+  patch(id: string, fields: Fields, arraysBefore: Fields): Promise<unknown>;
   delete(id: string): Promise<unknown>;
 }

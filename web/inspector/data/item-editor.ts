@@ -1,12 +1,14 @@
 /** Edits or deletes an item through the application's own collection ([INSP-9]). The slot is the item, which the form replaces. */
+
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import type { Fields } from '../../../src/collection/json.ts';
-import type { OpenCollection } from '../../../src/store/extensions/open-collection.ts';
+import type { InvalidItem, OpenCollection } from '../../../src/store/extensions/open-collection.ts';
 import { sentenceOf } from '../../errors.ts';
 import { announce } from '../../shell/announce.ts';
 import { icon } from '../../theme/icons.ts';
 import { dataStyles } from './data-styles.ts';
 import { Draft } from './draft.ts';
+import { rangeOfField } from './field-range.ts';
 
 type Mode = 'reading' | 'editing' | 'deleting';
 
@@ -25,11 +27,15 @@ class ItemEditor extends LitElement {
   declare mode: Mode;
   declare problem: string | undefined;
   #draft: Draft | undefined;
+  /** The schema's reasons for refusing the last save. */
+  #issues: InvalidItem['issues'] = [];
 
   static override styles = [
     dataStyles,
     css`
       textarea { inline-size: 100%; padding: 10px; border: 1px solid var(--line-strong); border-radius: 10px; background: var(--card); color: var(--ink); line-height: 1.5; resize: vertical; }
+      textarea[aria-invalid='true'] { border-color: var(--bad); outline-color: var(--bad); }
+      textarea[aria-invalid='true']::selection { background: var(--bad); color: var(--card); }
     `,
   ];
 
@@ -54,6 +60,7 @@ class ItemEditor extends LitElement {
     this.#draft = new Draft(this.collection, this.itemId);
     this.mode = mode;
     this.problem = undefined;
+    this.#issues = [];
   }
 
   async #save(replaceable?: Fields): Promise<void> {
@@ -67,17 +74,30 @@ class ItemEditor extends LitElement {
       this.#enter('reading');
       announce(this, `The item ${this.itemId} was ${outcome}.`);
     } catch (error) {
-      this.problem = `Not ${outcome}. ${sentenceOf(String(Object(error).message))}`;
+      this.#issues = Object(error).issues ?? [];
+      const reasons = this.#issues.map(({ path, message }) =>
+        path.length > 0 ? `the field “${path.map(String).join('.')}” is invalid: ${message}` : message,
+      );
+      this.problem = `Not ${outcome}. ${sentenceOf(reasons.join('; ') || String(Object(error).message))}`;
+      this.#selectInvalidField();
     }
+  }
+
+  #selectInvalidField(): void {
+    const box = this.renderRoot.querySelector('textarea');
+    const range = this.#issues.map(({ path }) => rangeOfField(box?.value ?? '', path[0])).find(Boolean);
+    if (!range) return;
+    box?.setSelectionRange(...range);
+    box?.focus();
   }
 
   protected override render() {
     const { mode, problem } = this;
     const text = JSON.stringify(this.#draft?.before ?? {}, undefined, 2);
     const form = html`<textarea class="mono first" aria-label="The item as JSON" spellcheck="false" autocapitalize="off"
-      rows=${Math.min(14, text.split('\n').length + 1)} .value=${text}></textarea>`;
+      aria-invalid=${this.#issues.length > 0} aria-describedby=${problem ? 'problem' : nothing} rows=${Math.min(14, text.split('\n').length + 1)} .value=${text}></textarea>`;
     return html`${mode === 'editing' ? form : html`<slot></slot>`}
-      ${problem ? html`<p class="notice bad" role="alert">${problem}</p>` : nothing}
+      ${problem ? html`<p id="problem" class="notice bad" role="alert">${problem}</p>` : nothing}
       <div class="row" ?hidden=${this.isGone && mode !== 'editing'}>${this.#buttons()}</div>`;
   }
 
