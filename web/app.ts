@@ -11,6 +11,7 @@ import { FocusKeeper } from './shell/focus-keeper.ts';
 import { HelperStart } from './shell/helper-start.ts';
 import './shell/invite.ts';
 import { NewerPage } from './shell/newer-page.ts';
+import { showInTabStrip } from './shell/tab-strip.ts';
 import { applyTheme, nextTheme, storedTheme, type Theme, themeIcon, themeLabel } from './shell/theme-choice.ts';
 import './shell/status-line.ts';
 import './shop/shop.ts';
@@ -23,6 +24,7 @@ import { cartKey } from './shop/cart-session.ts';
 import { outageSeconds } from './state/outages.ts';
 import { hasLeft } from './state/reachability.ts';
 import { type OpenClassroom, type OpenSession, type OpenStore, RoomController } from './state/room-controller.ts';
+import type { RoomModel } from './state/room-model.ts';
 import { hasRoom } from './stored-rooms.ts';
 import { icon } from './theme/icons.ts';
 import { base, controls } from './theme/shared.ts';
@@ -107,7 +109,7 @@ export class App extends LitElement {
       });
     }
     if (!this.#stores && this.open) {
-      this.#stores = new RoomController(this, this.open, openClassroom);
+      this.#stores = new RoomController(this, this.open, openClassroom, this.#label);
       this.#arrive();
     } else if (changed.has('hash')) this.#arrive();
     if (this.#stores?.session.state === 'open') this.#helpers.follow(this.#stores.session);
@@ -117,12 +119,16 @@ export class App extends LitElement {
     const { route } = this;
     const session = this.#stores?.session;
     if (session?.state === 'open') void this.#findSpelledCart(session);
+    this.toggleAttribute('data-large', route.page === 'ring' && route.large === true);
+    this.#label(session?.state === 'open' ? session.model : undefined);
+  }
+
+  readonly #label = (model: RoomModel | undefined): void => {
+    const { route } = this;
     const room = 'room' in route ? [nameOfRoom(route.room)] : [];
     const title = route.page === 'home' ? 'Tabring' : [titleOf(route.page), ...room, 'Tabring'].join(' · ');
-    // This runs with each view, and the browser repaints whatever is set, even to the same value.
-    this.toggleAttribute('data-large', route.page === 'ring' && route.large === true);
-    if (document.title !== title) document.title = title;
-  }
+    showInTabStrip(title, 'room' in route ? model : undefined, this.theme);
+  };
 
   /** Follows the address; if it names no room, makes one. */
   readonly #arrive = (): void => {

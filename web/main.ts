@@ -7,11 +7,13 @@ import { showLanguage, wantedLanguage } from './language.ts';
 import { weightIn } from './own-weight.ts';
 import { replaceSecret, secretOf } from './room-secrets.ts';
 import { parseRoute } from './router.ts';
+import { forgetSide, takeSideFromUrl } from './shell/other-side.ts';
 import { allowOwnScripts } from './shell/trusted-types.ts';
 import { cartPrefix } from './shop/cart-session.ts';
 import type { OpenStore } from './state/room-controller.ts';
 
 allowOwnScripts();
+takeSideFromUrl();
 
 /** The signaling server is at the folder that the page came from. */
 const signaling = new URL('.', location.href);
@@ -40,6 +42,7 @@ const open: OpenStore = async (room, signal, onWaiting) => {
   const closed = secret === undefined ? {} : { secret, onSecret };
   const weight = weightIn(room);
   const store = await openStore({ room, ...closed, weight, signaling, codec: json<unknown>(), signal, onWaiting });
+  forgetSide();
   // A customer who returns alone then sees the cart. If the disk refuses the hold, the store raises an alarm.
   holdPrefix(store, cartPrefix).catch(() => undefined);
   opened();

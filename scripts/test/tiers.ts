@@ -51,11 +51,12 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...['e2e/compatibility/', 'e2e/faults/', 'e2e/store/'],
     ...specs('e2e', 'cuts'),
     ...specs('e2e/network', 'signaling', 'without-udp'),
-    ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'split'),
+    ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'sides', 'split'),
     // The packed package.
     ...specs('tests/package', 'accounts'),
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),
     ...specs('tests/package', 'restore-conflict'),
+    ...specs('tests/package', 'inspector-edits'),
   ],
 
   // Matrices, further cases of a feature, and tests of the measuring tools.

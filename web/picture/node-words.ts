@@ -12,7 +12,7 @@ const stateWords: Readonly<Record<NodeState, () => string>> = {
   closed: () => msg('tab closed'),
   cut: () => msg('cut'),
   visitor: () => msg('visitor'),
-  out: () => msg('replaced'),
+  out: () => msg('away'),
   left: () => msg('left'),
 };
 

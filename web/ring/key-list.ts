@@ -148,11 +148,12 @@ class KeyList extends LitElement {
   #row(key: string, state: SyncState) {
     const row = this.#read.get(key);
     const type = key === documentIn(key) && !this.session.embedded ? 'choose-prefix' : 'choose-key';
+    const isInBrowserOnly = !this.session.embedded && state.keeper === 'none';
     const choose = () => this.dispatchEvent(new CustomEvent(type, { detail: key }));
     return html`<li><button @click=${choose}>
       <span class="what ${this.session.embedded ? 'whole' : ''}"><bdi class="key mono">${shortened(row?.name ?? key, 100)}</bdi> <bdi class="value mono soft">${row?.text}</bdi></span>
       <span class="where nodes" data-testid="holders">
-        ${this.#unsynced.has(key) ? html`<span class="unsynced">${msg('not synced')}</span>` : nothing}
+        ${this.#unsynced.has(key) ? html`<span class="unsynced">${isInBrowserOnly ? msg('in this browser only') : msg('not synced')}</span>` : nothing}
         ${row ? this.#holders(key, row, state) : nothing}
       </span>
     </button></li>`;

@@ -20,7 +20,7 @@ const words = (): Readonly<Record<Reach, Status>> => ({
   cut: { word: msg('cut off here'), icon: 'cut', tone: 'warn' },
   away: { word: msg('unreachable'), icon: 'unreachable', tone: 'bad' },
   closed: { word: msg('tab closed'), icon: 'left', tone: 'warn' },
-  out: { word: msg('replaced'), icon: 'left', tone: 'soft' },
+  out: { word: msg('away'), icon: 'left', tone: 'soft' },
   left: { word: msg('left'), icon: 'left', tone: 'soft' },
 });
 

@@ -42,4 +42,11 @@ export const statusStyles = css`
     /* The button needs the room of the name. */
     .status:has(.line > button) .who { display: none; }
   }
+  /* The name shrinks before a word of the sentence breaks. */
+  @media (max-width: 380px) {
+    .who { flex: 0 1 auto; min-inline-size: 0; }
+    .who .field { min-inline-size: 0; }
+    .line:not(:has(> button)) { min-inline-size: auto; max-inline-size: calc(100% - 138px); }
+    .said { overflow-wrap: break-word; }
+  }
 `;

@@ -40,6 +40,19 @@ async function openCart(scene: Partial<Scene> = {}) {
 const settled = () => vi.advanceTimersByTimeAsync(0);
 
 describe('a cart', () => {
+  test.each([
+    [{}, true],
+    [{ lags: emptyMap() }, undefined],
+  ])('is synced after a cut only if no owner lags: %j', async (scene, isSynced) => {
+    const { cart, store } = await openCart({ values: { [key]: [lemons] }, ...scene });
+    store.faults.cut(['fixturebbbbb']);
+    await settled();
+    store.faults.heal();
+    await settled();
+    await cart.compare();
+    expect([cart.state.cut?.isOver, cart.state.cut?.isSynced]).toEqual([true, isSynced]);
+  });
+
   test('shows an edit at once, also while nothing can be written', async () => {
     const { cart } = await openCart({ write: 'pending' });
     cart.add('lemon');

@@ -63,6 +63,8 @@ interface CartCut {
   /** The cart that both sides had when the cut began; undefined if this tab was not there to see it. */
   readonly before: AddWinsMap | undefined;
   readonly isOver: boolean;
+  /** Set once the replicas were seen to agree with this tab after the cut. */
+  readonly isSynced?: true;
 }
 
 export interface Line {
@@ -107,6 +109,7 @@ export class CartSession {
   /** Until when, on the clock of `performance.now()`, versions may come from tabs that were out of reach. */
   #apartUntil = 0;
   #saving = false;
+  #isComparing = false;
   #writeBack: ReturnType<typeof setTimeout> | undefined;
   #inspection: ReturnType<typeof setTimeout> | undefined;
 
@@ -152,6 +155,17 @@ export class CartSession {
 
   dismissMerge(): void {
     this.#set({ merged: undefined });
+  }
+
+  /** After a cut, asks the replicas whether they agree with this tab. Call it with each view. */
+  async compare(): Promise<void> {
+    const { cut } = this.state;
+    if (!cut?.isOver || cut.isSynced || this.#isComparing || hasSilentMember(this.#store.view())) return;
+    this.#isComparing = true;
+    const states = await this.#store.inspect(this.key, { values: true }).catch(() => undefined);
+    this.#isComparing = false;
+    if (this.state.cut === cut && states?.every((state) => agrees(state, this.#local)))
+      this.#set({ cut: { ...cut, isSynced: true } });
   }
 
   dispose(): void {
@@ -280,8 +294,7 @@ export class CartSession {
   /** Notes when other tabs are out of reach, and asks the replicas. */
   readonly #notice = (): void => {
     const view = this.#store.view();
-    const isSilent = view.members.some(({ status }) => status === 'suspect' || status === 'unreachable');
-    const isApart = isSilent || cutPeers(view).length > 0;
+    const isApart = hasSilentMember(view) || cutPeers(view).length > 0;
     this.#noticeCut(view);
     if (isApart) this.#apartUntil = Number.POSITIVE_INFINITY;
     else if (this.#apartUntil === Number.POSITIVE_INFINITY) this.#apartUntil = performance.now() + meetingMs;
@@ -357,6 +370,16 @@ function holdsCart(versions: ReplicaState['versions'], cart: AddWinsMap): boolea
   const includes = JSON.stringify(merge(held, cart)) === JSON.stringify(held);
   return includes || !values.includes(undefined) ? includes : undefined;
 }
+
+/** Whether the replica has nothing that the cart lacks. An owner must also have all of the cart. */
+function agrees({ role, reachable, versions }: ReplicaState, cart: AddWinsMap): boolean {
+  const values = versions.map(({ value }) => value).filter(isAddWinsMap);
+  const hasNews = changedLines(entries(cart), entries(values.reduce(merge, cart))).length > 0;
+  return !hasNews && (role !== 'primary' || (reachable && holdsCart(versions, cart) === true));
+}
+
+const hasSilentMember = ({ members }: NodeView): boolean =>
+  members.some(({ status }) => status === 'suspect' || status === 'unreachable');
 
 const cutPeers = ({ links }: NodeView): NodeId[] =>
   links.filter(({ state }) => state === 'cut').map(({ peer }) => peer);

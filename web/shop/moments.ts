@@ -11,6 +11,7 @@ export type Moment =
   | 'changed there'
   | 'two versions'
   | 'healed'
+  | 'synced'
   | 'merged';
 
 export interface Standing {
@@ -19,20 +20,20 @@ export interface Standing {
   /** Whether each side of a cut is known to have changed the cart. */
   readonly isChangedHere: boolean;
   readonly isChangedThere: boolean;
-  /** Whether a cut has ended since this tab's last edit. */
-  readonly isHealed: boolean;
+  /** Set if a cut has ended since this tab's last edit. `unanswered`: the sync waits for a tab that does not answer. */
+  readonly afterCut: 'healed' | 'unanswered' | 'synced' | undefined;
   /** Whether the cart shows a merge of versions that were written apart. */
   readonly isMerged: boolean;
 }
 
-export function momentOf({ company, isChangedHere, isChangedThere, isHealed, isMerged }: Standing): Moment {
+export function momentOf({ company, isChangedHere, isChangedThere, afterCut, isMerged }: Standing): Moment {
   if (company === 'cut') {
     if (isChangedHere) return isChangedThere ? 'two versions' : 'changed here';
     return isChangedThere ? 'changed there' : 'cut';
   }
   if (company !== 'together') return company;
   if (isMerged) return 'merged';
-  return isHealed ? 'healed' : 'together';
+  return afterCut ?? 'together';
 }
 
 export const sentences: Readonly<Record<Moment, () => string>> = {
@@ -45,5 +46,6 @@ export const sentences: Readonly<Record<Moment, () => string>> = {
   'changed there': () => msg('The other side keeps shopping, but your cart cannot see it. Add something, too.'),
   'two versions': () => msg('Both sides have changed the cart, so it has two versions. Now heal the network.'),
   healed: () => msg('The network is back, and the tabs are syncing what they missed.'),
+  synced: () => msg('The network is back, and the tabs have the same cart again.'),
   merged: () => msg('The two carts are one again, with the changes from both sides. Nothing was lost.'),
 };

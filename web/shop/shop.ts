@@ -42,6 +42,7 @@ export class Shop extends LitElement {
     if (this.session && (isOther || !this.#cart)) this.#open(this.session);
     // The controller follows another cart from this update on.
     if (!isOther) this.#cart?.hear(this.#versions);
+    if (changed.has('session')) void this.#cart?.compare();
   }
 
   #open({ store, real, helpers }: OpenSession): void {

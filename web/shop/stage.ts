@@ -1,8 +1,11 @@
 /** The live ring with each side's cart, one sentence about what happens, and the page's main button: cut the network, then heal it. */
+
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { addWinsMap } from '../../src/index.ts';
 import { explained } from '../errors.ts';
+import { openOtherSide } from '../shell/other-side.ts';
+import { sideLetter } from '../state/network-partition.ts';
 import '../picture/picture.ts';
 import type { Picture } from '../picture/picture.ts';
 import { announce } from '../shell/announce.ts';
@@ -62,7 +65,9 @@ export class Stage extends LitElement {
       .legend { inline-size: 9em; color: var(--ink-soft); font-size: 0.8125rem; line-height: 1.3; }
       .told { display: grid; place-content: center; min-block-size: 2.7em; font-size: 1.25rem; line-height: 1.35; text-align: center; text-wrap: balance; }
       .told[data-failed] { color: var(--bad); }
-      button { justify-self: center; min-inline-size: min(17rem, 100%); min-block-size: 48px; font-size: 1.0625rem; }
+      .buttons { display: flex; justify-content: center; gap: 8px; }
+      button:only-child { min-inline-size: min(17rem, 100%); }
+      button { min-block-size: 48px; font-size: 1.0625rem; }
       button[aria-disabled='true'] { opacity: 0.5; cursor: default; }
       @media (max-width: 820px), (max-height: 740px) { .legend { display: none; } }
       @media (max-width: 700px) {
@@ -70,6 +75,7 @@ export class Stage extends LitElement {
         .simulated { inset-block-start: 6px; inset-inline-start: 6px; padding-inline: 8px; font-size: 0.6875rem; }
         .told { min-block-size: 3.75em; font-size: 0.9375rem; line-height: 1.25; }
         button { inline-size: 100%; min-block-size: 44px; font-size: 1rem; }
+        button:not(:only-child) { padding: 0 8px; font-size: 0.875rem; line-height: 1.15; }
       }
     `,
   ];
@@ -100,7 +106,7 @@ export class Stage extends LitElement {
       company: companyOf(model),
       isChangedHere: newsIn(cart.lines, before).size > 0,
       isChangedThere: newsIn(this.farLines, before).size > 0,
-      isHealed: cart.cut?.isOver === true,
+      afterCut: afterCut(model, cart),
       isMerged: cart.merged?.apart === true,
     };
   }
@@ -138,8 +144,13 @@ export class Stage extends LitElement {
     const before = cartBefore(model, cart);
     const { farLines } = this;
     const isLive = this.session?.helpers !== undefined;
+    const side = isLive ? undefined : model.cut?.side;
     return baskets(
-      { title: msg('This side'), lines, news: newsIn(lines, before) },
+      {
+        title: side === undefined ? msg('This side') : `${msg('This side')} (${sideLetter(side)})`,
+        lines,
+        news: newsIn(lines, before),
+      },
       {
         title: isLive || !before ? msg('The other side') : msg('Other side, last seen'),
         lines: farLines ?? before,
@@ -167,9 +178,19 @@ export class Stage extends LitElement {
       </tb-picture>
       ${this.#baskets(model, cart)}
       <p class="told" data-testid="moment" ?data-failed=${hasFailed}>${hasFailed ? explained(failure) : sentences[moment]()}</p>
-      <button class="primary" data-testid="main-button" aria-disabled=${press ? 'false' : 'true'} @click=${press}>${icon(sign)} ${label}</button>
+      <div class="buttons">
+        <button class="primary" data-testid="main-button" aria-disabled=${press ? 'false' : 'true'} @click=${press}>${icon(sign)} ${label}</button>
+        ${otherSideButton(session)}
+      </div>
     </section>`;
   }
+}
+
+/** Helpers would leave if a real tab came, and their side's cart is live anyway. */
+function otherSideButton({ model: { cut }, helpers }: OpenSession) {
+  const side = cut?.side;
+  if (helpers || side === undefined || cut?.there.tabs.length === 0) return nothing;
+  return html`<button @click=${() => openOtherSide(side)}>${icon('tab')} ${msg('Open the other side')}</button>`;
 }
 
 const isWell = (state: string): boolean => state === 'up' || state === 'cut';
@@ -179,6 +200,12 @@ function companyOf({ view, cut, reached }: RoomModel): Standing['company'] {
   if (cut) return 'cut';
   if (reached.tabs.length > 1) return 'together';
   return isAlone(view) ? 'alone' : 'unanswered';
+}
+
+function afterCut({ missing }: RoomModel, { cut }: CartState): Standing['afterCut'] {
+  if (!cut?.isOver) return undefined;
+  if (cut.isSynced) return 'synced';
+  return missing.tabs.length > 0 ? 'unanswered' : 'healed';
 }
 
 /** The cart that both sides had when the cut began; undefined if this tab has not seen that. */

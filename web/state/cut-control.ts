@@ -3,7 +3,7 @@
  *
  * A cut drops this tab's frames in both directions, which is enough for every pair that includes this tab. To split the whole room,
  * every tab has to cut its own side. The command travels through the store itself, and each tab waits a moment before it follows, so
- * that the command has reached all tabs before the first link goes silent. A tab that joins a split room is on the first side.
+ * that the command has reached all tabs before the first link goes silent. A tab that joins a split room is on the first side, unless it chooses one.
  * Healing opens this tab's links at both ends, and the command that heals the other tabs goes through them.
  */
 import type { CutRule } from '../../src/api/fault-port.ts';

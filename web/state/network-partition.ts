@@ -76,9 +76,19 @@ export function sideOf([first, second]: SplitCommand['halves'], node: NodeId): 0
   return drawn % (first.length + second.length) < first.length ? 0 : 1;
 }
 
+/** A new node chooses its side by beginning its id with one of these. No message could tell both sides of its choice. */
+export const sideMarks = ['sidea', 'sideb'] as const;
+
+export const sideLetter = (side: number): string => (side === 0 ? 'A' : 'B');
+
 /** The side of any node in a split. */
-export const sideIn = ({ halves, restFirst }: SplitCommand, node: NodeId): number =>
-  restFirst ? Number(halves[1].includes(node)) : sideOf(halves, node);
+export function sideIn({ halves, restFirst }: SplitCommand, node: NodeId): number {
+  const named = halves.findIndex((half) => half.includes(node));
+  if (named >= 0) return named;
+  const chosen = sideMarks.findIndex((mark) => node.startsWith(mark));
+  if (chosen >= 0) return chosen;
+  return restFirst ? 0 : sideOf(halves, node);
+}
 
 export const areApart = (split: SplitCommand, one: NodeId, other: NodeId): boolean =>
   sideIn(split, one) !== sideIn(split, other);

@@ -3,7 +3,7 @@
  * which is replaced as a whole and never mutated.
  *
  * The controller takes a new view when the store reports a change, and once a second for the ages that the page shows; at most four
- * times a second, and not at all while the page is hidden.
+ * times a second. A hidden page gets no session: only its label in the tab strip follows the room's changes.
  */
 import { LOCALE_STATUS_EVENT } from '@lit/localize';
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
@@ -80,6 +80,9 @@ export interface OpenSession {
 
 /** The parts of a session that last as long as the room is open. */
 type Entered = Pick<OpenSession, 'room' | 'real' | 'people' | 'classroom'>;
+/** The parts that follow from one view, and the others. */
+type Look = Pick<OpenSession, 'view' | 'model' | 'names' | 'cuts'>;
+type Attached = Omit<OpenSession, 'state' | keyof Look>;
 
 const leastGapMs = 250;
 const refreshMs = 1000;
@@ -94,6 +97,7 @@ export class RoomController implements ReactiveController {
   readonly #host: ReactiveControllerHost;
   readonly #open: OpenStore;
   readonly #openClassroom: OpenClassroom;
+  readonly #changedWhileHidden: (model: RoomModel) => void;
   #closing = new AbortController();
   /** The next view and the next attempt to open have a timer each, because a hidden page must still try to open. */
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -105,7 +109,13 @@ export class RoomController implements ReactiveController {
   /** Ids of the outages that this page has followed. */
   readonly #followed = new Set<string>();
 
-  constructor(host: ReactiveControllerHost, open: OpenStore, openClassroom: OpenClassroom) {
+  constructor(
+    host: ReactiveControllerHost,
+    open: OpenStore,
+    openClassroom: OpenClassroom,
+    changedWhileHidden: (model: RoomModel) => void,
+  ) {
+    this.#changedWhileHidden = changedWhileHidden;
     this.#host = host;
     this.#open = open;
     this.#openClassroom = openClassroom;
@@ -243,23 +253,28 @@ export class RoomController implements ReactiveController {
 
   /** Takes the view again as soon as the least gap allows. */
   readonly #refresh = (): void => {
-    if (this.#isViewDue && !document.hidden) return;
+    if (this.#isViewDue) return;
     this.#schedule(Math.max(0, this.#takenAt + leastGapMs - performance.now()));
-    this.#isViewDue = !document.hidden;
+    this.#isViewDue = true;
   };
 
   #schedule(inMs: number): void {
     clearTimeout(this.#timer);
     this.#isViewDue = false;
-    if (document.hidden) return;
     this.#timer = setTimeout(() => {
       this.#isViewDue = false;
       if (this.session.state !== 'open') return;
-      this.#take(this.session);
+      if (document.hidden) this.#changedWhileHidden(this.#look(this.session).model);
+      else this.#take(this.session);
     }, inMs);
   }
 
-  #take(open: Omit<OpenSession, 'state' | 'view' | 'model' | 'names' | 'cuts'>): void {
+  #take(open: Attached): void {
+    this.#set({ ...open, state: 'open', ...this.#look(open) });
+    this.#schedule(refreshMs);
+  }
+
+  #look(open: Attached): Look {
     const { store, cutControl, people, helpers, outages, eventLog } = open;
     const view = store.view();
     this.#takenAt = performance.now();
@@ -275,8 +290,7 @@ export class RoomController implements ReactiveController {
       writerOf: (actor) => people.writerOf(actor) ?? eventLog.writers.get(actor),
       now: this.#takenAt,
     });
-    this.#set({ ...open, state: 'open', view, model, names: model.names, cuts });
-    this.#schedule(refreshMs);
+    return { view, model, names: model.names, cuts };
   }
 
   #set(session: RoomSession): void {

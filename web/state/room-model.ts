@@ -3,9 +3,11 @@
  *
  * The model is a pure function of a store's view. The demo adds what it knows besides: names, presence, and the commands of its room.
  */
+
 import type { NodeId, NodeView } from '../../src/index.ts';
 import type { Names } from '../animals.ts';
 import { type CutState, linkCuts } from './cut-control.ts';
+import { sideIn } from './network-partition.ts';
 import type { OutageKind, OutageState } from './outages.ts';
 import { isOpen, isReached, type Tab, type TabFacts, tabsOf } from './room-tabs.ts';
 
@@ -45,6 +47,8 @@ export interface Group {
 export interface Cut {
   /** Whether all tabs follow a command to split. Otherwise only this tab has cut its links. */
   readonly isSplit: boolean;
+  /** In a split, the number of this tab's side, on which all tabs agree. */
+  readonly side: number | undefined;
   /** The side of this tab, with this tab. */
   readonly here: Group;
   /** The other side as it was when the cut began: no news crosses a cut. It is empty if all tabs there were closed by then. */
@@ -86,6 +90,7 @@ export function roomModel(view: NodeView, facts: RoomFacts = {}): RoomModel {
   const onSide = (side: Tab['side']) => tabs.filter((tab) => tab.side === side);
   const cut: Cut = {
     isSplit: cuts.split !== undefined,
+    side: cuts.split && sideIn(cuts.split, you.id),
     here: groupOf(onSide('here'), unnamed),
     there: groupOf(onSide('there'), 0, isWhole),
     end: endOf(cuts, now),

@@ -76,6 +76,8 @@ const newProfileMs = 10_000;
 /** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
 export const zoneName = 'tabring/zone';
 const secretName = 'tabring/secret';
+/** A note in sessionStorage: a tab that has no node yet makes one with this id, even if another is free. The demo writes it ([CUT-4]). */
+export const newNodeNote = 'tabring/new-node';
 export const nodePattern = /^[a-z2-7]{12}$/;
 const secretPattern = /^[a-z2-7]{24}$/;
 
@@ -140,9 +142,10 @@ async function claimFree(
   const existing = nodesAmong(databaseNames, prefixes).filter((database) => !isCopied(database, apis));
   // Before a reload, the page may have opened the room without a server.
   const [last] = prefixes.flatMap((each) => recall(apis.session, each, nodePattern) ?? []);
+  const wanted = last === undefined ? recall(apis.session, newNodeNote, nodePattern) : undefined;
   const isLast = (database: string): boolean => nodeOf(database) === last;
   const free = await freeOf(
-    existing.filter((database) => !isLast(database)),
+    existing.filter((database) => wanted === undefined && !isLast(database)),
     apis,
   );
   /** The first one with a history, else the first one with any data. */
@@ -164,7 +167,7 @@ async function claimFree(
     if (best?.contents === 'history') break;
   }
   if (best !== undefined) return { database: best.database, ...best.held, fresh: false, databaseNames };
-  const made = prefix + randomId();
+  const made = prefix + (wanted ?? randomId());
   // No other tab can know of this lock: it will be granted, however long that takes.
   const held = await hold(apis.locks, made, {});
   return { database: made, ...(held ?? unheld), fresh: true, databaseNames };
