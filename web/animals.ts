@@ -3,7 +3,9 @@
  * earlier member has that animal. All tabs know the members in the same order, so they agree on the names, and a newcomer renames no member.
  * In another language the animal has another name, and the code stays. In each language, all animals differ in their first two letters.
  */
+
 import { msg, str } from '@lit/localize';
+import { isKeptZone, keeperZone } from '../src/core/ring/kept.ts';
 import type { NodeId } from '../src/index.ts';
 import { clipped, initialsOf } from './graphemes.ts';
 import { translate } from './language.ts';
@@ -131,6 +133,30 @@ export function nameNodes(ids: readonly NodeId[], { typed, simulated, kept, keep
     if (name === undefined) return animal;
     const unique = (bearers.get(name) ?? 0) > 1 ? `${name} (${animal.name})` : name;
     return { ...renamed(animal, unique), initials: initialsOf(name), isTyped: true };
+  };
+}
+
+export interface Devices {
+  /** The zone of each node. Earlier nodes choose their animals and colours first. */
+  readonly zones: ReadonlyMap<NodeId, string>;
+  /** By zone. */
+  readonly userNames: ReadonlyMap<string, string>;
+}
+
+/** For the inspector of an application: each node has the name and the colour of its device. Further tabs of a device are numbered. */
+export function nameByDevice({ zones, userNames }: Devices): Names {
+  const ids = [...zones.keys()];
+  const kept = ids.filter((id) => isKeptZone(zones.get(id) ?? ''));
+  const keepers = kept.filter((id) => zones.get(id) === keeperZone);
+  const deviceOf = (id: NodeId): string => (kept.includes(id) ? id : (zones.get(id) ?? id));
+  const names = nameNodes([...new Set(ids.map(deviceOf))], { typed: userNames, simulated: [], kept, keepers });
+  return (id) => {
+    const device = names(deviceOf(id));
+    const code = device.isTyped || device.isKept ? clipped(device.name, 4) : device.code;
+    const tab = ids.filter((other) => deviceOf(other) === device.id).indexOf(id) + 1;
+    if (tab <= 1) return { ...device, id, code };
+    const initials = `${clipped(device.name, 1)}${tab}`;
+    return { ...device, id, code: `${code}·${tab}`, name: `${device.name} (tab ${tab})`, initials };
   };
 }
 

@@ -7,9 +7,9 @@ import { showLanguage, wantedLanguage } from './language.ts';
 import { weightIn } from './own-weight.ts';
 import { replaceSecret, secretOf } from './room-secrets.ts';
 import { parseRoute } from './router.ts';
-import { forgetSide, takeSideFromUrl } from './shell/other-side.ts';
 import { allowOwnScripts } from './shell/trusted-types.ts';
 import { cartPrefix } from './shop/cart-session.ts';
+import { forgetSide, takeSideFromUrl } from './state/other-side.ts';
 import type { OpenStore } from './state/room-controller.ts';
 
 allowOwnScripts();

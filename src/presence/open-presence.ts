@@ -4,7 +4,7 @@ import { checkedCopyOf } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
-import { isState } from './states.ts';
+import { encodeStates, isState } from './states.ts';
 import { type Participant, TabPresence } from './tab-presence.ts';
 
 /** The options of `openPresence`. */
@@ -80,7 +80,7 @@ class OpenPresence<T extends object> implements Presence<T> {
     this.#tab = TabPresence.of(store);
     this.self = this.#tab.self;
     this.#accepts = accepts;
-    this.#participant = { name, changed: () => this.#update() };
+    this.#participant = { name, encode: encodeStates, changed: () => this.#update() };
     this.#tab.add(this.#participant);
     this.#update();
     this.#ignoreStore = onAbort([store.closed], this.close);

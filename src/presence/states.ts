@@ -9,6 +9,9 @@ import { limits } from '../core/limits.ts';
 /** By name. */
 export type States = ReadonlyMap<string, unknown>;
 
+/** The inspector's state is left out if the application's states need its space. */
+export const inspectorPresence = 'tabring/inspector';
+
 const codec = json<unknown>();
 
 /** Undefined if there is no state. Throws a ValueTooLargeError above the limit ([PRES-6]). */
@@ -16,6 +19,8 @@ export function encodeStates(states: States): Uint8Array | undefined {
   if (states.size === 0) return undefined;
   const bytes = codec.encode([...states]);
   if (bytes.length <= limits.presenceBytes) return bytes;
+  if (states.has(inspectorPresence))
+    return encodeStates(new Map([...states].filter(([name]) => name !== inspectorPresence)));
   throw new ValueTooLargeError(
     `the presence of this tab would have ${bytes.length} bytes as JSON, and the limit is ${limits.presenceBytes}: ` +
       'keep large values in the store, and put their keys into the state',

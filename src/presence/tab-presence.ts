@@ -12,11 +12,11 @@ import { decodeStates, encodeStates, type States } from './states.ts';
 /** An open presence. */
 export interface Participant {
   readonly name: string;
+  /** That of the participant's own bundle, so that its errors pass `instanceof`. */
+  readonly encode: typeof encodeStates;
   /** The state of some tab may have changed. */
   changed(): void;
 }
-
-const byPort = new WeakMap<PresencePort, TabPresence>();
 
 export class TabPresence {
   readonly self: NodeId;
@@ -32,9 +32,8 @@ export class TabPresence {
   /** A made-up store, as in a test, has no port. Its tab is alone. */
   static of(store: Pick<Store<unknown>, 'view'>): TabPresence {
     const port = internalsOf(store).presence?.() ?? new PresencePort(plain, () => undefined);
-    const tab = byPort.get(port) ?? new TabPresence(selfOf(store), port);
-    byPort.set(port, tab);
-    return tab;
+    port.user ??= new TabPresence(selfOf(store), port);
+    return port.user as TabPresence;
   }
 
   private constructor(self: NodeId, port: PresencePort) {
@@ -57,7 +56,7 @@ export class TabPresence {
 
   /** Throws a ValueTooLargeError or a TypeError, and changes nothing then. */
   set(participant: Participant, state: unknown): void {
-    this.#take(this.#without(participant).set(participant, state));
+    this.#take(this.#without(participant).set(participant, state), participant.encode);
   }
 
   remove(participant: Participant): void {
@@ -75,10 +74,10 @@ export class TabPresence {
     return new Map([...this.#participants].filter(([other]) => other !== participant));
   }
 
-  #take(participants: Map<Participant, unknown>): void {
+  #take(participants: Map<Participant, unknown>, encode = encodeStates): void {
     const withState = [...participants].filter(([, state]) => state !== undefined);
     const own = new Map(withState.map(([{ name }, state]) => [name, state]));
-    const bytes = encodeStates(own);
+    const bytes = encode(own);
     // A component may set the same state at each render.
     if (participants.size === 0 || String(bytes) !== String(this.#ownBytes)) {
       this.#ownSealed = bytes && this.#port.seal(this.self, bytes);

@@ -6,6 +6,8 @@ import type { Cipher } from '../room/sealed/sealing.ts';
 export class PresencePort {
   /** Called with the states of all other nodes, whenever one has changed. */
   heard: (states: ReadonlyMap<NodeId, Uint8Array>) => void = () => undefined;
+  /** The one user of this port. It is noted here, since the inspector's bundle has its own copy of each module. */
+  user: object | undefined;
   readonly #cipher: Cipher;
   readonly #feed: (own: OwnPresence | undefined) => void;
   /** The plaintext of each state, which stays the same object while the state does. Undefined if it does not decrypt. */

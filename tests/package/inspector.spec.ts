@@ -1,8 +1,7 @@
 /** `tabring/inspector` in pages of other applications. */
-import { copyFile, mkdtemp } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { build } from 'esbuild';
 import { problemsOf } from '../../e2e/support/accessibility.ts';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
@@ -10,6 +9,7 @@ import { type Collection, createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
 import { packedCommand } from './board.ts';
 import { run } from './empty.ts';
+import { bundled } from './inspected-page.ts';
 import { project, root } from './pack.ts';
 import { asPhone } from './phone.ts';
 import { serveFolder } from './serve.ts';
@@ -39,15 +39,6 @@ const cutLinksOf = ({ store }: RingTab): Promise<number> =>
 
 const putText = ({ store }: RingTab, key: string, text: string) =>
   store.evaluate((store, { key, text }) => store.put(key, new TextEncoder().encode(text)), { key, text });
-
-/** Returns the folder of a page with this script. */
-async function bundled(script: string, alias: Record<string, string> = {}): Promise<string> {
-  const outdir = await mkdtemp(join(project(), 'inspector-'));
-  await copyFile(join(project(), 'index.html'), join(outdir, 'index.html'));
-  const entryPoints = { main: join(project(), script) };
-  await build({ entryPoints, alias, outdir, bundle: true, splitting: true, format: 'esm', jsx: 'automatic' });
-  return outdir;
-}
 
 /** Everything of the page that the inspector must leave alone. */
 const surroundingsOf = (page: Page) =>
@@ -357,7 +348,7 @@ test('[INSP-9] [INSP-10] [INSP-11] in a kept room, the inspector explains an off
     ]);
     await button(page, 'Go online').click();
     await expect(fields).toContainText(
-      /won\s+"black tea"\s+another tab.*lost\s+"green tea"\s+this tab.*later timestamp/s,
+      /won\s+"black tea"\s+\w+ \d+.*lost\s+"green tea"\s+\w+ \d+ \(you\).*later timestamp/s,
     );
     await expect(page.getByTestId('clock')).toContainText('#');
     expect(await problemsOf(page)).toEqual([]);

@@ -3,9 +3,11 @@
  * unless the panel is open and docked, or the button stands below the page.
  * The inspector is loaded only when the panel first opens, has to follow faults of the room, or keeps the tab offline.
  */
+
 import { isNotedOffline } from '../../src/browser/offline-note.ts';
 import type { Store } from '../../src/index.ts';
 import { selfOf } from '../../src/store/internals.ts';
+import { Introductions } from '../state/introductions.ts';
 import type { InspectorOptions } from './api.ts';
 import { dock, makeRoom } from './dock.ts';
 import { adoptStyles } from './element.ts';
@@ -144,7 +146,10 @@ export function addFloatingPanel(store: Store<unknown>, options: InspectorOption
   // A script in the head runs before there is a body.
   (document.body ?? document.documentElement).append(host);
   avoidControls();
+  const mounted = new AbortController();
+  Introductions.of(store, mounted.signal);
   return () => {
+    mounted.abort();
     clearInterval(looking);
     show(false);
     host.remove();

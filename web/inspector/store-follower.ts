@@ -2,10 +2,12 @@
  * Follows an application's store for the inspector, as the demo's controller follows its own. Invariant: it takes at most four views a
  * second, and while the inspector is not shown it neither takes views nor traces.
  */
+
 import type { Store } from '../../src/index.ts';
 import type { Inspected } from '../ring/inspected.ts';
 import { CutControl } from '../state/cut-control.ts';
 import { EventLog } from '../state/event-log.ts';
+import { KnownDevices } from '../state/known-devices.ts';
 import { Outages } from '../state/outages.ts';
 import { roomModel } from '../state/room-model.ts';
 import { commandStoreOf } from './command-store.ts';
@@ -29,6 +31,7 @@ export class StoreFollower {
   readonly ownCuts: OwnCuts;
   readonly #host: FollowerHost;
   readonly #parts: Omit<Inspected, 'view' | 'model' | 'names' | 'cuts' | 'embedded'>;
+  readonly #devices: KnownDevices;
   readonly #roomFaults: boolean;
   /** Set while the inspector is shown. */
   #showing: AbortController | undefined;
@@ -58,6 +61,7 @@ export class StoreFollower {
       eventLog: new EventLog(store, this.refresh),
     };
     const { signal } = this.#closing;
+    this.#devices = new KnownDevices(store, signal);
     for (const type of ['membership', 'alarm']) store.addEventListener(type, this.refresh, { signal });
     store.closed.addEventListener('abort', () => this.#end(), { signal });
     this.ownCuts.resume();
@@ -106,14 +110,17 @@ export class StoreFollower {
     this.#showing ??= new AbortController();
     const embedded = { roomFaults: this.#roomFaults, hidden: this.#showing.signal };
     const view = store.view();
+    const devices = this.#devices;
+    devices.note(view, eventLog.writers);
     const cuts = cutControl.state(view);
     const model = roomModel(view, {
       cuts,
       outage: outages.latest,
-      writerOf: (actor) => eventLog.writers.get(actor),
+      writerOf: (actor) => devices.writerOf(actor),
+      devices,
       now: this.#takenAt,
     });
-    this.session = { ...this.#parts, embedded, view, model, names: model.names, cuts };
+    this.session = { ...this.#parts, embedded, devices, view, model, names: model.names, cuts };
     this.#host.sessionChanged();
     this.#takeIn(refreshMs);
   }

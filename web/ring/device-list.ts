@@ -40,8 +40,8 @@ class DeviceList extends LitElement {
   }
 
   protected override render() {
-    const { store, view } = this.session;
-    const others = openSync(store).devices().toSorted(byNearness);
+    const { store, view, devices } = this.session;
+    const others = (devices?.others ?? openSync(store).devices()).toSorted(byNearness);
     const shown = this.isWhole || others.length <= firstRows + 1 ? others : others.slice(0, firstRows);
     const own = view.members
       .filter(({ zone }) => zone === view.self.zone)
@@ -70,7 +70,7 @@ class DeviceList extends LitElement {
 }
 
 /** The keeper, then the connected devices in a steady order, then those that were seen last. */
-const byNearness = (a: SyncDevice, b: SyncDevice): number =>
+export const byNearness = (a: SyncDevice, b: SyncDevice): number =>
   Number(b.isKeeper) - Number(a.isKeeper) ||
   Number(b.isReached) - Number(a.isReached) ||
   (a.isReached ? 0 : (b.seenAt ?? 0) - (a.seenAt ?? 0)) ||
@@ -87,7 +87,7 @@ function pathTo({ nodes, isKeeper }: SyncDevice, { view, tabs, reached, names }:
     : msg(str`connected through ${names(relay).name}`);
 }
 
-function lastSeen({ seenAt }: SyncDevice) {
+export function lastSeen({ seenAt }: SyncDevice) {
   if (seenAt === undefined) return html`<span class="soft">${msg('not met yet')}</span>`;
   return html`<span class="soft" title=${dateAndTime(seenAt)}>${msg(str`last seen ${roughlyAgo(Date.now() - seenAt)}`)}</span>`;
 }

@@ -1,5 +1,7 @@
 /** The inputs of the ring view: a room, and the reader's choice in it. */
+
 import type { Beside, RingRoute } from '../router.ts';
+import type { KnownDevices } from '../state/known-devices.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 
 /** The demo's session is one. For the store of an application, the inspector makes its own. */
@@ -18,6 +20,8 @@ export interface Inspected
     | 'authority'
     | 'classroom'
   > {
+  /** Set with `embedded`. */
+  readonly devices?: KnownDevices;
   /** Set in an application's page. The application opens and closes its store, so the view offers nothing that ends the node. */
   readonly embedded?: {
     readonly roomFaults: boolean;

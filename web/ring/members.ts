@@ -199,7 +199,7 @@ export class Members extends LitElement {
       <dt>${msg('Last heard')}</dt><dd>${self || member.heardMsAgo === undefined ? '–' : ago(member.heardMsAgo)}</dd>
       <dt>${msg('Round trip')}</dt><dd>${current && member.rttMs !== undefined ? milliseconds(member.rttMs) : '–'}</dd>
       ${isOwn ? nothing : html`<dt>${msg('Weight')}</dt><dd>${member.weight}</dd>`}
-      <dt>${msg('Node')}</dt><dd class="mono">${code} · ${member.id}</dd>
+      ${embedded ? nothing : html`<dt>${msg('Node')}</dt><dd class="mono">${code} · ${member.id}</dd>`}
     </dl>${canBeStopped ? html`<button class="compact" @click=${() => this.#cutOff(member.id)}>${icon('cut')} ${msg(str`Cut off for ${cutOffSeconds} s`)}</button><tb-outage .session=${this.session} .node=${member.id}></tb-outage>` : nothing}${isOwn ? html`<tb-own-node .session=${this.session}></tb-own-node>` : nothing}</td></tr>`;
   }
 

@@ -23,12 +23,14 @@ export function nameActors(
   };
 }
 
-/** For developers: the beginning of the actor's own name, as dots have it, after that of its node if this is known. */
+/** For developers: the beginning of the actor's own name, as dots have it, after that of its node. */
 export const labelActors =
   ({ names, writerOf }: Pick<RoomModel, 'names' | 'writerOf'>): ActorNames =>
   (actor) => {
     const node = writerOf(actor);
-    return node === undefined ? actor.slice(0, 4) : `${names(node).name} (${actor.slice(0, 4)})`;
+    return node === undefined
+      ? `An unknown device (${actor.slice(0, 4)})`
+      : `${names(node).name} (${actor.slice(0, 4)})`;
   };
 
 /** The last write of each actor that any replica has seen. */

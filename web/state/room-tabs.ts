@@ -1,7 +1,7 @@
 /** Each node of a room once, with its name, role and state. Invariant: a node is `isReached` only if it answers this tab. */
 import { isKeptZone, keeperZone } from '../../src/core/ring/kept.ts';
 import type { NodeId, NodeView } from '../../src/index.ts';
-import { type Names, type NodeName, nameNodes } from '../animals.ts';
+import { type Devices, type Names, type NodeName, nameByDevice, nameNodes } from '../animals.ts';
 import type { CutState } from './cut-control.ts';
 import { type Reach, reachOf } from './reachability.ts';
 import { others } from './roll-call.ts';
@@ -35,6 +35,8 @@ export interface TabFacts {
   readonly company?: Company | undefined;
   /** The names that people have typed. */
   readonly typed?: ReadonlyMap<NodeId, string> | undefined;
+  /** If set, a tab has the name and the colour of its device. */
+  readonly devices?: Devices | undefined;
   /** The members that run in this page. */
   readonly simulated?: readonly NodeId[] | undefined;
   /** Among simulated members, a twin stands for this tab's real node, and has its name. */
@@ -63,7 +65,7 @@ export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readon
   const visitors = visitorsOf(view, far, facts).filter((id) => !members.has(id));
   const kept = view.members.filter(({ id, zone }) => isKeptZone(zone) || company?.kept.has(id)).map(({ id }) => id);
   const ids = [...members.keys(), ...visitors];
-  const names = namesOf(ids, kept, view, facts);
+  const names = facts.devices ? nameByDevice(facts.devices) : namesOf(ids, kept, view, facts);
   const isVisitor = (id: NodeId): boolean => {
     const member = members.get(id);
     return (

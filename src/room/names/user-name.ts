@@ -9,7 +9,7 @@ let opened: LiveName | undefined;
 
 /**
  * Follows the name of this browser's user, which `localStorage` keeps for all tabs and rooms of the site. Other devices learn it only if the
- * application puts it into an item or a presence. If the browser refuses to store it, it lasts until the page closes.
+ * application puts it into an item or a presence, or mounts the inspector. If the browser refuses to store it, it lasts until the page closes.
  */
 export function openUserName(): LiveName {
   opened ??= followName();
@@ -20,7 +20,8 @@ function followName(): LiveName {
   let unstored: string | undefined;
   const snapshot = (): string => unstored ?? storedName();
   const subscribers = new Subscribers(snapshot);
-  globalThis.addEventListener?.('storage', () => subscribers.announceSoon());
+  // The second event is for another copy of this module in the page, such as the inspector's.
+  for (const type of ['storage', entry]) globalThis.addEventListener?.(type, () => subscribers.announceSoon());
   return {
     snapshot,
     subscribe: (listener) => subscribers.add(listener),
@@ -33,6 +34,7 @@ function followName(): LiveName {
         unstored = name;
       }
       subscribers.announceNow();
+      globalThis.dispatchEvent?.(new Event(entry));
     },
   };
 }

@@ -1,18 +1,19 @@
 /** The fields of one row as the application sees them, each with its last writer and the values that it has beaten ([INSP-9]). */
 import { css, html, LitElement, nothing } from 'lit';
 import type { Item } from '../../../src/collection/item/item.ts';
-import { deviceOf } from '../../../src/collection/item/stamp.ts';
-import { newEditorOf } from '../../../src/collection/surroundings.ts';
 import { recordKey } from '../../../src/files/keys.ts';
 import { allDocuments } from '../../../src/store/extensions/document-tools.ts';
 import { clipped } from '../../graphemes.ts';
 import type { Inspected } from '../../ring/inspected.ts';
+import { nodeListStyles } from '../../ring/node-list.ts';
 import { valueText } from '../../ring/value-text.ts';
+import { nodeLabel } from '../../theme/node-label.ts';
+import { nodes } from '../../theme/shared.ts';
 import { bytes } from '../../words.ts';
 import { isFile } from './arrange.ts';
 import { dataStyles } from './data-styles.ts';
 import './holders.ts';
-import { type FieldHistory, historyOf } from './reasons.ts';
+import { type Authors, type FieldHistory, type FieldWrite, historyOf, whyBack } from './reasons.ts';
 import type { Row, Source } from './source.ts';
 import './thumbnail.ts';
 
@@ -34,6 +35,8 @@ class FieldList extends LitElement {
 
   static override styles = [
     dataStyles,
+    nodes,
+    nodeListStyles,
     css`
       dl { display: grid; grid-template-columns: fit-content(30%) minmax(0, 1fr); border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
       dt, dd { padding: 7px 10px; overflow-wrap: anywhere; }
@@ -43,7 +46,7 @@ class FieldList extends LitElement {
       .file { flex: 1 0 100%; justify-items: start; }
       .write { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 8px; }
       .value { max-inline-size: 100%; white-space: pre-wrap; overflow: clip; }
-      small { color: var(--ink-soft); font-size: 0.75rem; }
+      small, small.nodes { color: var(--ink-soft); font-size: 0.75rem; }
       @container (width > 26rem) { .write small { margin-inline-start: auto; } }
       .tag.lost { background: var(--sunken); }
     `,
@@ -58,24 +61,44 @@ class FieldList extends LitElement {
     const { source, row } = this;
     const item = source.itemOf(row);
     const conflicts = new Map(Object.entries(source.collection?.conflicts(row.id) ?? {}));
-    return html`<dl data-testid="fields">${Object.entries(row.fields).map(
+    const revival = item && whyBack(row.key, item, this.session.devices?.introductions.values() ?? [], this.#authors);
+    const invalid = source.collection
+      ?.invalid()
+      .get(row.id)
+      ?.issues.map(({ path }) => path[0]);
+    return html`${revival ? html`<p class="notice" data-testid="why-back">${revival}</p>` : nothing}<dl data-testid="fields">${Object.entries(
+      row.fields,
+    ).map(
       ([name, value]) =>
-        html`<dt><bdi>${name}</bdi></dt><dd>${this.#field(value, this.#history(item, name, conflicts.get(name) ?? []))}</dd>`,
+        html`<dt><bdi>${name}</bdi>${invalid?.includes(name) ? html` <span class="tag bad">invalid</span>` : nothing}</dt><dd>${this.#field(value, this.#history(item, name, conflicts.get(name) ?? []))}</dd>`,
     )}</dl>`;
+  }
+
+  readonly #authors: Authors = (storage) => {
+    const node = this.session.devices?.nodeWith(storage);
+    return node === undefined ? undefined : this.session.names(node);
+  };
+
+  #origin({ author, origin }: FieldWrite) {
+    const note = author?.id === this.session.model.you.id ? '(you)' : '';
+    return html`<small class="nodes">${author ? nodeLabel(author, note) : nothing} <span>${origin}</span></small>`;
   }
 
   /** The stored item has no stamps for a conflict that `migrate` has renamed. */
   #history(item: Item | undefined, name: string, conflicts: readonly unknown[]): FieldHistory {
-    const history = item ? historyOf(item, name, deviceOf(newEditorOf(this.session.store))) : { writes: [], rule: '' };
+    const history = item ? historyOf(item, name, this.#authors) : { writes: [], rule: '' };
     if (history.writes.length > 1 || conflicts.length === 0) return history;
     const writes = [undefined, ...conflicts].map((value) => ({ value, origin: '' }));
-    return { writes, rule: 'Written concurrently, in a form that migrate changes. The stored versions are below.' };
+    return {
+      writes,
+      rule: 'Written concurrently, in a form that migrate changes, so the authors are not known. The stored versions are below.',
+    };
   }
 
   #field(value: unknown, { writes: [winner, ...losers], rule }: FieldHistory) {
     const hasRivals = losers.length > 0;
-    return html`<div class="write">${hasRivals ? html`<span class="tag">won</span>` : nothing} ${this.#value(value)} <small>${winner?.origin ?? rule}</small></div>
-      ${losers.map((loser) => html`<div class="write"><span class="tag lost">lost</span> ${this.#value(loser.value)} <small>${loser.origin}</small></div>`)}
+    return html`<div class="write">${hasRivals ? html`<span class="tag">won</span>` : nothing} ${this.#value(value)} ${this.#origin(winner ?? { value, origin: rule })}</div>
+      ${losers.map((loser) => html`<div class="write"><span class="tag lost">lost</span> ${this.#value(loser.value)} ${this.#origin(loser)}</div>`)}
       ${hasRivals ? html`<small>${rule}</small>` : nothing}`;
   }
 

@@ -1,8 +1,20 @@
 /** Says why a write is not synced ([INSP-4]), and why the value of a field has won ([INSP-9]). */
+
 import { type Item, isSet, valuesOf } from '../../../src/collection/item/item.ts';
-import { deviceOf, isSeedEditor, isWeak, type Stamp } from '../../../src/collection/item/stamp.ts';
+import {
+  deviceOf,
+  isAutomatic,
+  isSeedEditor,
+  isWeak,
+  plainEditorOf,
+  type Stamp,
+} from '../../../src/collection/item/stamp.ts';
 import { isSameJson } from '../../../src/collection/json.ts';
 import type { SyncState } from '../../../src/index.ts';
+import type { NodeName } from '../../animals.ts';
+import { sentenceOf } from '../../errors.ts';
+import { reviversOf } from '../../state/deletions.ts';
+import type { Introduction } from '../../state/introductions.ts';
 
 const ofKeeper: Partial<Record<SyncState['keeper'], string>> = {
   connecting: 'This tab is still connecting to the keeper.',
@@ -27,9 +39,15 @@ export function whyUnsynced(state: SyncState, cut: 'offline' | 'partial' | undef
     : 'No other device has confirmed the write yet.';
 }
 
+/** The name of the node that has a storage; undefined if this tab does not know the node. */
+export type Authors = (storage: string) => NodeName | undefined;
+
+const unknown = 'an unknown device';
+
 export interface FieldWrite {
   readonly value: unknown;
-  /** The tab that wrote the value, and the time of the write. */
+  readonly author?: NodeName | undefined;
+  /** The time or the kind of the write. It follows the author's name. */
   readonly origin: string;
 }
 
@@ -50,27 +68,50 @@ const clock = new Intl.DateTimeFormat('en', {
   hourCycle: 'h23',
 });
 
-function originOf(stamp: Stamp, ownDevice: string | undefined): string {
-  if (isSeedEditor(stamp.editor)) return 'initial data';
-  if (isWeak(stamp)) return 'an undo, a default or a migration';
-  if (stamp.editor.startsWith('~')) return 'a plain put';
-  const device = deviceOf(stamp.editor);
-  return `${device === ownDevice ? 'this tab' : `another tab (${stamp.editor.slice(0, 4)})`}, ${clock.format(stamp.time)}`;
+function authorOf(stamp: Stamp, authors: Authors): NodeName | undefined {
+  const storage = deviceOf(plainEditorOf(stamp));
+  return storage === undefined ? undefined : authors(storage);
 }
 
-function ruleOf(winner: Stamp, loser: Stamp): string {
-  if (isWeak(loser)) return 'Written concurrently. An edit wins over initial data, defaults and undos.';
-  if (winner.time === loser.time) return 'Written concurrently, with equal timestamps. The greater editor id wins.';
-  return 'Written concurrently: neither tab had seen the other’s edit. The later timestamp wins.';
+/** "the edit by Ann" */
+function describe(stamp: Stamp, authors: Authors): string {
+  if (isAutomatic(stamp)) return isSeedEditor(stamp.editor) ? 'initial data' : 'a default or a migration';
+  if (stamp.editor.startsWith('~')) return `a plain put by ${unknown}`;
+  return `the ${isWeak(stamp) ? 'undo or default' : 'edit'} by ${authorOf(stamp, authors)?.name ?? unknown}`;
 }
 
-/** `ownDevice`: the name of this node's storage in stamps. */
-export function historyOf(item: Item, name: string, ownDevice: string | undefined): FieldHistory {
+function originOf(stamp: Stamp, authors: Authors): Omit<FieldWrite, 'value'> {
+  if (isWeak(stamp) || stamp.editor.startsWith('~')) return { origin: describe(stamp, authors) };
+  const [author, time] = [authorOf(stamp, authors), clock.format(stamp.time)];
+  return { author, origin: author ? time : `${unknown}, ${time}` };
+}
+
+function reasonOf(winner: Stamp, loser: Stamp): string {
+  if (isWeak(loser) && !isWeak(winner)) return 'an edit wins over initial data, defaults and undos';
+  return winner.time === loser.time ? 'with equal timestamps, the greater editor id wins' : 'the later timestamp wins';
+}
+
+/** Undefined unless a tab has told of a deletion that the item has survived ([INSP-13]). */
+export function whyBack(key: string, item: Item, tabs: Iterable<Introduction>, authors: Authors): string | undefined {
+  const nameOf = (storage: string): string => authors(storage)?.name ?? unknown;
+  for (const deleter of tabs) {
+    const editors = [...new Set(reviversOf(key, item, deleter).map(nameOf))].join(' or ');
+    if (editors)
+      return `${nameOf(deleter.storage)} deleted this item, and an edit by ${editors} brought it back: neither had seen the other, and an edit wins over a deletion.`;
+  }
+  return undefined;
+}
+
+export function historyOf(item: Item, name: string, authors: Authors): FieldHistory {
   const [stored, values] = [item.fields.get(name) ?? [], valuesOf(item, name)];
-  const all = stored.map(({ stamp }, at) => ({ stamp, value: values[at], origin: originOf(stamp, ownDevice) }));
+  const all = stored.map(({ stamp }, at) => ({ stamp, value: values[at], ...originOf(stamp, authors) }));
   const writes = all.filter(({ value }, at) => at === 0 || !isSameJson(value, values[0]));
   const [winner, loser] = writes;
-  if (winner && loser) return { writes, rule: ruleOf(winner.stamp, loser.stamp) };
+  if (winner && loser) {
+    const [won, ...lost] = writes.map(({ stamp }) => describe(stamp, authors));
+    const reason = reasonOf(winner.stamp, loser.stamp);
+    return { writes, rule: sentenceOf(`${won} won over ${lost.join(' and ')}: they were concurrent, and ${reason}`) };
+  }
   if (isSet(stored)) return { writes: [], rule: 'A set: it has the additions and removals of all tabs.' };
   if (item.counters.has(name) && typeof values[0] === 'number')
     return { writes: [], rule: 'A counter: the increments of all tabs add up.' };

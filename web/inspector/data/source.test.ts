@@ -53,9 +53,9 @@ test('[INSP-9] a row is the merged output of the schema, and names the value tha
   await until(() => cards.get('1')?.title === 'black');
   const [row = nobody()] = source.rows();
   expect(row.fields).toEqual({ title: 'black', note: 'hot', price: 3 });
-  expect(historyOf(source.itemOf(row) ?? nobody(), 'title', undefined)).toMatchObject({
+  expect(historyOf(source.itemOf(row) ?? nobody(), 'title', () => undefined)).toMatchObject({
     writes: [{ value: 'black' }, { value: 'green' }],
-    rule: expect.stringContaining('later timestamp'),
+    rule: expect.stringMatching(/an unknown device.*later timestamp/),
   });
 });
 

@@ -5,7 +5,7 @@
 import { newNodeNote } from '../../src/browser/identity/identity.ts';
 import { remember } from '../../src/browser/identity/web-storage.ts';
 import { randomId } from '../../src/runtime/random-id.ts';
-import { sideMarks } from '../state/network-partition.ts';
+import { sideMarks } from './network-partition.ts';
 
 /** In px. */
 const width = 480;

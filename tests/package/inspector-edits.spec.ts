@@ -1,0 +1,74 @@
+/** Edits in the inspector, beside those of a device that is offline. */
+import { expect } from '@playwright/test';
+import { createSealedSecret, type FullCollection } from '../../src/index.ts';
+import { test } from '../../src/testing/playwright.ts';
+import { bundled } from './inspected-page.ts';
+import { serveFolder } from './serve.ts';
+
+declare global {
+  /** Of app/inspector-of-tasks.js. */
+  var inspectedTasks: FullCollection<{ title: string; tags: string[] }>;
+}
+
+test('[INSP-9] [INSP-12] [INSP-13] an edit in the inspector keeps the changes of an offline device, and both are named', async ({
+  ring,
+}) => {
+  await using served = await serveFolder(await bundled('inspector-of-tasks.js'));
+  const [ann, ben] = await ring.open(2, { url: `${served.url}/#${createSealedSecret()}` });
+  await ring.agreed();
+  const { page } = ann;
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const [box, fields] = [page.getByLabel('The item as JSON'), page.getByTestId('fields')];
+  const taskOf = ({ page }: typeof ann) => page.evaluate(() => inspectedTasks.get('1'));
+  await page.evaluate(`user.set('Ann')`);
+  await ben.page.evaluate(`user.set('Ben')`);
+  await page.evaluate(() => inspectedTasks.set('1', { title: 'tea', tags: [] }));
+  await page.evaluate(() => inspectedTasks.add('1', 'tags', 'urgent'));
+  await expect.poll(() => taskOf(ben)).toEqual({ title: 'tea', tags: ['urgent'] });
+  await expect.poll(() => page.evaluate('people.snapshot().size')).toBe(2);
+  await ring.cut([ann], [ben]);
+  await ben.page.evaluate(() => inspectedTasks.remove('1', 'tags', 'urgent'));
+  await ben.page.evaluate(() => inspectedTasks.patch('1', { title: 'black tea' }));
+  await press('Tabring inspector');
+  await page.getByRole('row').getByText('tea').click();
+  await press('Edit');
+
+  await test.step('an invalid edit writes nothing, and its field is marked', async () => {
+    await box.fill('{"title": 42, "tags": ["urgent", "hot"]}');
+    await press('Save');
+    await expect(page.getByRole('alert')).toContainText('The field “title” is invalid');
+    const selected = (box: HTMLTextAreaElement) => box.value.slice(box.selectionStart, box.selectionEnd);
+    expect(await box.evaluate(selected)).toBe('42');
+    expect(await taskOf(ann)).toEqual({ title: 'tea', tags: ['urgent'] });
+  });
+
+  await test.step('the removed tag stays removed, and the conflict names both devices', async () => {
+    await page.keyboard.insertText('"green tea"');
+    await press('Save');
+    await expect(box).toBeHidden();
+    await ring.heal();
+    for (const tab of [ann, ben]) await expect.poll(() => taskOf(tab)).toEqual({ title: 'green tea', tags: ['hot'] });
+    await expect(fields).toContainText('The edit by Ann won over the edit by Ben');
+  });
+
+  const revival = page.getByText('Ann deleted this item, and an edit by Ben brought it back');
+  await test.step('an offline edit survives a deletion', async () => {
+    await ring.cut([ann], [ben]);
+    await ben.page.evaluate(() => inspectedTasks.patch('1', { title: 'mint tea' }));
+    for (const name of ['Delete', 'Yes, delete']) await press(name);
+    await expect(fields).toBeHidden();
+    await ring.heal();
+    await expect(revival).toBeVisible();
+  });
+
+  await test.step('a closed device keeps its name and colour over a reload', async () => {
+    const slot = await fields.locator('.node', { hasText: 'Ben' }).getAttribute('data-slot');
+    await ben.page.close();
+    await page.reload();
+    const holders = page.getByTestId('holders');
+    await expect(holders).toContainText(/Out of reach\s+Ben\s+last seen/);
+    await expect(holders.locator('.node', { hasText: 'Ben' })).toHaveAttribute('data-slot', String(slot));
+    await expect(page.getByTestId('clock')).toContainText(/Ann.*Ben|Ben.*Ann/);
+    await expect(revival).toBeVisible();
+  });
+});

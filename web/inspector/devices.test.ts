@@ -1,0 +1,96 @@
+import { expect, test, vi } from 'vitest';
+import { readItem } from '../../src/collection/item/item-format.ts';
+import { openCollection, openPresence, type Store } from '../../src/index.ts';
+import { attachmentsOf } from '../../src/store/internals.ts';
+import { heal, idOf, isolate, newDisk, nobody, open, ring, until, within } from '../../src/store/store.fixture.ts';
+import { nameByDevice } from '../animals.ts';
+import { KnownDevices } from '../state/known-devices.ts';
+import { whyBack } from './data/reasons.ts';
+
+async function inspect<T>(store: Store<T>) {
+  const cards = await within(openCollection<{ title: string }>(store, 'card/'));
+  const [collection = nobody()] = attachmentsOf(store)?.collections() ?? [];
+  const devices = new KnownDevices(store, store.closed);
+  const look = () => {
+    devices.note(store.view(), new Map());
+    return nameByDevice(devices);
+  };
+  const why = () => {
+    const [item, names] = [readItem(collection.siblings('1')), look()];
+    return (
+      item &&
+      whyBack('card/1', item, devices.introductions.values(), (storage) => names(devices.nodeWith(storage) ?? nobody()))
+    );
+  };
+  return { store, cards, devices, look, why };
+}
+
+async function annAndBen(creator: 'ann' | 'ben') {
+  const { opened } = await ring(2);
+  const both = { ann: await inspect(opened[0] ?? nobody()), ben: await inspect(opened[1] ?? nobody()) };
+  await within(both[creator].cards.set('1', { title: 'tea' }));
+  await vi.advanceTimersByTimeAsync(1000);
+  return { ...both, opened };
+}
+
+test.each(['ann', 'ben'] as const)(
+  '[INSP-13] both devices say whose edit has brought back an item of %s',
+  async (creator) => {
+    const { ann, ben, opened } = await annAndBen(creator);
+    isolate(opened, ben.store);
+    await within(ann.cards.delete('1'));
+    await within(ben.cards.patch('1', { title: 'green' }));
+    heal(opened);
+    for (const { why, look } of [ann, ben]) {
+      await until(() => why() !== undefined);
+      const [deleter, editor] = [ann, ben].map(({ store }) => look()(idOf(store)).name);
+      expect(why()).toContain(`${deleter} deleted this item, and an edit by ${editor} brought it back`);
+    }
+  },
+);
+
+test.each(['undo', 'set'])('[INSP-13] an item that is back by %s is not blamed on an edit', async (way) => {
+  const { ann, ben } = await annAndBen('ben');
+  await within(ann.cards.delete('1'));
+  await until(() => !ben.cards.get('1'));
+  await within<unknown>(way === 'undo' ? ann.cards.undo() : ben.cards.set('1', { title: 'tea' }));
+  await until(() => ben.cards.get('1') !== undefined);
+  await within(ben.cards.patch('1', { title: 'green' }));
+  await until(() => ann.cards.get('1')?.title === 'green');
+  expect([ann.why(), ben.why()]).toEqual([undefined, undefined]);
+});
+
+test.each(['now', 'visit'] as const)(
+  '[INSP-12] a closed device keeps its name and when it was seen (join: %s)',
+  async (join) => {
+    const { hub, a } = await ring(1);
+    const { devices, look } = await inspect(a);
+    const phone = await open(hub, newDisk(), { join, zone: 'phone' });
+    const id = idOf(phone);
+    await vi.advanceTimersByTimeAsync(3000);
+    const [name, closedAt] = [look()(id), Date.now()];
+    await within(phone.close());
+    await vi.advanceTimersByTimeAsync(120_000);
+    expect(look()(id)).toEqual(name);
+    expect(devices.others).toMatchObject([{ nodes: [id], isReached: false, seenAt: expect.closeTo(closedAt, -4) }]);
+  },
+);
+
+test('[INSP-12] the tabs of a device share its name and colour', () => {
+  const zones = new Map(Object.entries({ a: 'desk', b: 'phone', c: 'desk' }));
+  const names = nameByDevice({ zones, userNames: new Map([['desk', 'Ann']]) });
+  expect(['a', 'b', 'c'].map((id) => names(id).name)).toEqual([
+    'Ann',
+    expect.stringMatching(/^\w+ \d+$/),
+    'Ann (tab 2)',
+  ]);
+  expect(names('c').slot).toBe(names('a').slot);
+  expect(names('b').slot).not.toBe(names('a').slot);
+});
+
+test('[INSP-12] an introduction takes no space from the presence of the application', async () => {
+  const { ann, ben } = await annAndBen('ann');
+  const [own, other] = [openPresence(ann.store), openPresence(ben.store)];
+  own.set({ text: 'x'.repeat(4070) });
+  await until(() => other.snapshot().has(own.self));
+});
