@@ -26,11 +26,12 @@ test('[INSP-9] [INSP-12] [INSP-13] an edit in the inspector keeps the changes of
   await page.evaluate(() => inspectedTasks.add('1', 'tags', 'urgent'));
   await expect.poll(() => taskOf(ben)).toEqual({ title: 'tea', tags: ['urgent'] });
   await expect.poll(() => page.evaluate('people.snapshot().size')).toBe(2);
+  await press('Tabring inspector');
+  await page.getByRole('row').getByText('tea').click();
+  await expect(page.getByTestId('holders')).toContainText('Ben');
   await ring.cut([ann], [ben]);
   await ben.page.evaluate(() => inspectedTasks.remove('1', 'tags', 'urgent'));
   await ben.page.evaluate(() => inspectedTasks.patch('1', { title: 'black tea' }));
-  await press('Tabring inspector');
-  await page.getByRole('row').getByText('tea').click();
   await press('Edit');
 
   await test.step('an invalid edit writes nothing, and its field is marked', async () => {

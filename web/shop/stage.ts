@@ -66,6 +66,7 @@ export class Stage extends LitElement {
       .told { display: grid; place-content: center; min-block-size: 2.7em; font-size: 1.25rem; line-height: 1.35; text-align: center; text-wrap: balance; }
       .told[data-failed] { color: var(--bad); }
       .buttons { display: flex; justify-content: center; gap: 8px; }
+      button:not(:only-child) { padding-block: 0; line-height: 1.15; }
       button:only-child { min-inline-size: min(17rem, 100%); }
       button { min-block-size: 48px; font-size: 1.0625rem; }
       button[aria-disabled='true'] { opacity: 0.5; cursor: default; }
@@ -75,7 +76,7 @@ export class Stage extends LitElement {
         .simulated { inset-block-start: 6px; inset-inline-start: 6px; padding-inline: 8px; font-size: 0.6875rem; }
         .told { min-block-size: 3.75em; font-size: 0.9375rem; line-height: 1.25; }
         button { inline-size: 100%; min-block-size: 44px; font-size: 1rem; }
-        button:not(:only-child) { padding: 0 8px; font-size: 0.875rem; line-height: 1.15; }
+        button:not(:only-child) { padding-inline: 8px; font-size: 0.875rem; }
       }
     `,
   ];

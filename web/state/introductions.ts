@@ -83,7 +83,8 @@ export class Introductions {
     const presence = openPresence<object>(store, { name: inspectorPresence });
     onAbort([signal], presence.close);
     presence.subscribe((present) => this.#hear(present));
-    globalThis.addEventListener?.('pagehide', () => this.#hear(this.#present), { signal });
+    if (typeof addEventListener === 'function')
+      addEventListener('pagehide', () => this.#hear(this.#present), { signal });
     this.#introduce(store, presence);
   }
 

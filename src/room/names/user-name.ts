@@ -21,7 +21,8 @@ function followName(): LiveName {
   const snapshot = (): string => unstored ?? storedName();
   const subscribers = new Subscribers(snapshot);
   // The second event is for another copy of this module in the page, such as the inspector's.
-  for (const type of ['storage', entry]) globalThis.addEventListener?.(type, () => subscribers.announceSoon());
+  if (typeof addEventListener === 'function')
+    for (const type of ['storage', entry]) addEventListener(type, () => subscribers.announceSoon());
   return {
     snapshot,
     subscribe: (listener) => subscribers.add(listener),
@@ -34,7 +35,7 @@ function followName(): LiveName {
         unstored = name;
       }
       subscribers.announceNow();
-      globalThis.dispatchEvent?.(new Event(entry));
+      if (typeof dispatchEvent === 'function') dispatchEvent(new Event(entry));
     },
   };
 }
