@@ -78,7 +78,7 @@ export interface RestoreReport {
   problems: RestoreProblem[];
   /** The room of the backup. `isOther` is undefined if that is not known, as for a file of 1.3.0. */
   room: { name: string | undefined; isOther: boolean | undefined };
-  /** Whether the file is known to have only a part of its room: it lacks its end, or its export lacked keys. Warn the user. */
+  /** Whether the file is known to have only a part of its room: it lacks lines, or its export lacked keys. Warn the user. */
   isIncomplete: boolean;
   /** The number of the backup's keys. That of a dry run is the total for `onProgress`. */
   keys: number;

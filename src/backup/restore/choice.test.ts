@@ -150,11 +150,18 @@ test('[BACK-21] nothing counts as added only because a backup is partial, or fro
   const { added: remove } = await ada.preview(ofPrefix);
   expect(namesOf(remove)).toEqual(['a2']);
   expect((await ada.preview(whole.with(1, '{"key":"note/b","error":"away"}\n'))).added).toEqual(remove);
+  const uncounted = whole.map((line) => line.replace(/,"keys":\d+/, ''));
+  for (const lines of [uncounted, whole.toReversed(), [...whole, ...whole], [...whole, '{"key":"new","value":1}\n']])
+    expect((await ada.preview(lines)).added).toEqual(remove);
   for (const lines of [
     [],
     whole.slice(0, 1),
     whole.slice(1, 2),
     whole.slice(1),
+    whole.toSpliced(1, 1),
+    whole.with(1, whole[2] ?? ''),
+    [...ofPrefix, ...whole.toSpliced(1, 1)],
+    [...whole.toSpliced(1, 1), ...whole.toSpliced(1, 1)],
     whole.with(1, '{"ke\n'),
     await other.backup(),
   ]) {

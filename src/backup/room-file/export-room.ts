@@ -108,7 +108,7 @@ export function exportRoom<T>(
       const name = latestName(stored?.values ?? [])[0] || identity.room.replace(/^~/, '');
       held = withMembers(line, { room: { name, id: identity.id, ...(prefix && { prefix }) } });
     }
-    const end = lacksKeys(exported) ? { incomplete: true } : { last: true };
+    const end = lacksKeys(exported) ? { incomplete: true } : { keys: count, last: true };
     if (held !== undefined) yield identity ? withMembers(held, end) : held;
   }
 

@@ -177,7 +177,7 @@ describe('a file of an earlier build', () => {
     expect(withoutQuestionMarks(await fileOf(room))).toEqual([
       { ...lines[0], room: { name: expect.any(String), id: expect.any(String) } },
       ...lines.slice(1, -1),
-      { ...lines.at(-1), last: true },
+      { ...lines.at(-1), keys: lines.length, last: true },
     ]);
   });
 

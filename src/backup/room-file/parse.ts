@@ -20,6 +20,8 @@ export type ParsedLine = {
   /** Set on the first and on the last line of an export ([BACK-9]). */
   readonly room?: { readonly name?: unknown; readonly id?: unknown; readonly prefix?: unknown };
   readonly isLast?: true;
+  /** Beside `isLast`: how many keys the export had. Files up to 1.4.0 do not say. */
+  readonly keys?: number;
   /** Takes the place of `isLast` if the export lacks keys. */
   readonly isIncomplete?: true;
   /** How many keys with updates the line's document had. Files up to 1.4.0 do not say. */
@@ -60,12 +62,18 @@ export async function* parseBackup(source: FileSource, onIncomplete: () => void)
   // A tool may have sorted the lines, or joined several exports.
   let unended = 0;
   let lacksKeys = false;
+  let exportedKeys = 0;
+  const found = new Set<string | number>();
   let last: ParsedLine | undefined;
   for await (last of parseFile(source)) {
     unended += Number(last.room !== undefined) - Number(last.isLast === true);
     lacksKeys ||= last.isIncomplete === true;
+    exportedKeys = Math.max(exportedKeys, last.keys ?? 0);
+    // A damaged line is reported by itself.
+    found.add(last.key ?? last.line);
     yield last;
   }
+  lacksKeys ||= found.size < exportedKeys;
   // The file of an earlier version shows a cut only by its broken last line.
   if (lacksKeys || unended > 0 || last === undefined || last.likelyKey !== undefined) onIncomplete();
   if (last !== undefined) return;
@@ -110,12 +118,13 @@ function parseRecords(line: number, text: string): ParsedLine[] {
   const records: unknown[] = Array.isArray(data) ? data : [data];
   return records.map((record) => {
     const key = isRecord(record) && typeof record.key === 'string' ? record.key : undefined;
-    const { room, last, incomplete, parts } = Object(record);
+    const { room, last, keys, incomplete, parts } = Object(record);
     const place = {
       line,
       key,
       ...(typeof room?.id === 'string' && { room }),
       ...(last === true && { isLast: last }),
+      ...(last === true && keys > 0 && { keys: Number(keys) }),
       ...(incomplete === true && { isIncomplete: incomplete }),
       ...(parts > 0 && { parts: Number(parts) }),
     };

@@ -6,7 +6,7 @@
  *   {"key":"list","siblings":[{"value":["tea"]},{"text":"no JSON"},{"base64":"AP8="}],"history":"…"}
  *   {"key":"gone","deleted":true,"history":"…"}
  *
- * The first line of an export also has `"room":{"name":"Flat","id":"…"}`, and the last one `"last":true`, or `"incomplete":true`
+ * The first line of an export also has `"room":{"name":"Flat","id":"…"}`, and the last one `"keys":12,"last":true`, or `"incomplete":true`
  * if the export lacks keys. The lines of a document have the number of its keys with updates, as in `"parts":3` ([BACK-9]).
  *
  * A history has up to three parts, with dots between them: the context of the key, a checksum of the values, and, if the line has
