@@ -13,8 +13,8 @@ export const help = `Usage: tabring export LINK [FILE] [--prefix TEXT]
 Exports the room of the invitation LINK as editable JSON, one key per line, for "tabring import".
 A tab or a kept node must be online in the room.
 
-FILE is replaced only when the export is complete. Otherwise an existing FILE stays, the export goes
-to FILE.incomplete, and the command exits with code 1.
+FILE is replaced only when the export is complete and not empty. Otherwise an existing FILE stays,
+the export goes to FILE.incomplete, and the command exits with code 1.
 
 Without FILE, the command writes to standard output and escapes non-ASCII characters,
 because some shells would corrupt them.
@@ -31,8 +31,8 @@ export async function run(args: readonly string[]): Promise<void> {
   if (file !== undefined) await checkWritable(file);
   await visit(link ?? (await linkOfStandardInput()), values, async (store) => {
     const lines = exportRoom(store, { prefix: values.prefix ?? '' });
-    // A room without any key, not even a deleted one, is new or has lost its data.
-    const isComplete = () => !lacksKeys(lines) && (lines.keys > 0 || Boolean(values.prefix));
+    // Without any key, not even a deleted one, the room may have lost its data, or the prefix may be wrong.
+    const isComplete = () => !lacksKeys(lines) && lines.keys > 0;
     let written = file;
     try {
       if (file === undefined) await pipeline(withProgress(lines), forShells, process.stdout, { end: false });

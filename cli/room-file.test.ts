@@ -99,6 +99,7 @@ test('[FILE-10] an incomplete or empty export leaves the last backup as it is', 
   await writeFile(join(folder, 'attic.jsonl'), 'the last backup');
   await using attic = await openRoom('attic');
   expect(await exportTo('attic.jsonl')).toMatchObject(refused);
+  expect(await tabring(['export', linkTo('attic'), 'attic.jsonl', '--prefix', 'cart/'])).toMatchObject(refused);
 
   const chunks = [{ sha256: 'of a device that is away', context: '' }];
   await attic.put('tabring.files/about/1', { state: 'whole', name: 'a.jpg', type: '', size: 1, time: 1, chunks });
