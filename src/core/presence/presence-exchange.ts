@@ -89,7 +89,10 @@ export class PresenceExchange {
   keeperWoke(keeper: NodeId): void {
     this.#hubLearnsUntil = this.#env.now + this.#env.times.suspectAfter;
     this.#subscriptions.delete(keeper);
-    if (this.#subscribers.delete(keeper)) this.receive(keeper, { type: 'presence', has: 0 });
+    // Unanswered updates may have caused this wake. A new lease for them would cause the next one.
+    const wasListening = this.#subscribers.get(keeper)?.hasConfirmed;
+    this.#subscribers.delete(keeper);
+    if (wasListening) this.receive(keeper, { type: 'presence', has: 0 });
     this.check();
   }
 

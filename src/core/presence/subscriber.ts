@@ -43,6 +43,10 @@ export class Subscriber {
     this.#peer = peer;
   }
 
+  get hasConfirmed(): boolean {
+    return this.#has !== 0;
+  }
+
   get hasExpired(): boolean {
     const { now, rest, times } = this.#env;
     // Each repeat wakes the keeper, whose next sleep would extend the lease again.
