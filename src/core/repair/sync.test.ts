@@ -34,7 +34,7 @@ function comparing() {
   step({ type: 'peer-up', peer });
   step({ type: 'wake' }, 1000);
 
-  return { hear, last, history, id: last('compare').id };
+  return { step, hear, last, history, id: last('compare').id };
 }
 
 test('[AE-1] a peer that is due when a comparison ends is compared with again', () => {
@@ -59,4 +59,29 @@ test('[AE-1] a comparison that waits for a copy in vain ends, though other keys 
     hear({ type: 'load', id: 1, key: 'other', dots: [] }, 1000);
   }
   expect(last('compare').id).not.toBe(id);
+});
+
+test('[AE-5] a former owner that has handed over its keys waits quietly for an absent owner', () => {
+  const { step, hear, last, history, id: first } = comparing();
+  hear({ type: 'compared', id: first, differ: [], foreign: [] });
+  const state = { seen: [['x', 0, [1, 1]]], live: [] } as const;
+  hear({ type: 'store', id: 1, key: 'cart', reason: 'sync', strict: true, hintFor: [], ...state });
+  const absent = 'cccccccccccc';
+  const news: RingEvent[] = [
+    { stamp: [4, absent], kind: 'join', node: absent, weight: 1, zone: absent },
+    { stamp: [5, self], kind: 'leave', node: self },
+  ];
+  hear({ type: 'history', events: [...history, ...news] });
+  const { id } = last('compare');
+  hear({ type: 'compared', id, differ: [{ partition: 0, branches: [] }], foreign: [] });
+  hear({ type: 'leaves', id, partition: 0, leaves: [] });
+  hear({ type: 'listed', id, partition: 0, entries: [], more: false });
+  hear({ type: 'stored', id: last('store').id, strict: true });
+  expect(last('synced').partitions).toEqual([0]);
+
+  for (let i = 0; i < 4; i++) {
+    hear({ type: 'load', id: 1, key: 'other', dots: [] });
+    step({ type: 'wake' }, 500);
+  }
+  expect(last('compare').id).toBe(id);
 });

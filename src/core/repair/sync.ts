@@ -372,7 +372,8 @@ export class Sync {
     const theirs = new Map(entries.map((entry) => [entry.key, entry]));
     const { push, exchange } = this.#exchange(partition, stage, theirs, upTo);
     session.stages.set(partition, exchange);
-    session.moved ||= push.length > 0 || exchange.want.length > 0;
+    // A hand-over ends with the peer's acks. A further round would push again each writer that the peer has forgotten ([VER-5]).
+    session.moved ||= (push.length > 0 && !this.#handsOver(partition)) || exchange.want.length > 0;
     // While the disk refuses writes, nothing is asked for: it would be the same keys again and again.
     const isRefusing = this.#replica.isRefusing || session.lacked.size > 0 || this.#refusing.isPaused(this.#env.self);
     if (isRefusing && exchange.want.splice(0).length > 0) session.lacked.add(partition);
