@@ -86,6 +86,11 @@ export class ReapedSet {
     return this.#shards.every((shard, index) => shard.isEmpty || shard.digest === digests[index]);
   }
 
+  /** Whether the other set has writes that this one lacks, and has room for. */
+  wantsAnyOf(other: ReapedSet): boolean {
+    return other.oldestFirst.some((record) => this.#shards[shardOf(record[0])]?.wants(record));
+  }
+
   get oldestFirst(): Seen {
     this.#oldestFirst ??= this.#shards.flatMap(({ records }) => records).sort(byAge);
     return this.#oldestFirst;

@@ -3,7 +3,7 @@ import { limits } from '../../core/limits.ts';
 import { ReapedSet } from '../../core/replica/reaped-set.ts';
 import { joinSeen } from '../../core/version/seen.ts';
 import { lacks, nothing } from '../../core/version/state.ts';
-import { entryIn, mergedEntry } from '../../sqlite/arrivals.ts';
+import { entryIn, lastUseIn, mergedEntry } from '../../sqlite/arrivals.ts';
 import { dayMs, hasDays, salvagedMark } from '../../sqlite/days.ts';
 import { shardsIn } from '../../sqlite/shards.ts';
 import { keyIn, type Sqlite } from '../../sqlite/sqlite.ts';
@@ -39,12 +39,8 @@ export function hasNews(copy: Sqlite, room: Sqlite, now: number, until = Infinit
     if (lacks({ seen: joinSeen(seen, ownReaped.storedBeside(key, { seen, live }, entry.seen)), live }, entry))
       return true;
   }
-  for (const [key, entry] of own)
-    if (
-      theirReaped.applyTo(key, entry, entry.live, 0).live.length <
-      ownReaped.applyTo(key, entry, entry.live, 0).live.length
-    )
-      return true;
+  // A device may still have a deleted value that the room never had. A merge takes no records of a copy that was used after `until`.
+  if (lastUseIn(copy) < until && ownReaped.wantsAnyOf(theirReaped)) return true;
   const days = new Set(daysOf(room, 0));
   return daysOf(copy, now).some((id) => !days.has(id) && !days.has(id.replace(salvagedMark, '')));
 }

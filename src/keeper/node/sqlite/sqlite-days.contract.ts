@@ -310,8 +310,8 @@ export function dayTests(): void {
 
   test('[KEEP-31] [KEEP-35] a delete that only the reaped set remembers holds against an old backup', async () => {
     const [backup, empty] = [newPath(), newPath()];
-    const isNews = (copy: string, room: string) =>
-      withSqlite(copy, {}, (a) => withSqlite(room, {}, (b) => hasNews(a, b, Date.now())));
+    const isNews = (copy: string, room: string, until?: number) =>
+      withSqlite(copy, {}, (a) => withSqlite(room, {}, (b) => hasNews(a, b, Date.now(), until)));
     await write(backup, [writeOf('a', 1, 'tea')], 0);
     for (const file of [path, empty]) await write(file, [], 0);
     withSqlite(path, {}, (sqlite) => {
@@ -320,6 +320,8 @@ export function dayTests(): void {
       reaped.save(true);
     });
     expect([isNews(backup, path), isNews(path, backup), isNews(backup, empty)]).toEqual([false, true, true]);
+    // A room that never had the value needs the delete too, unless it may be a revoked device's.
+    expect([isNews(path, empty), isNews(path, empty, 0), isNews(path, path)]).toEqual([true, false, false]);
     for (const paths of [
       [path, backup],
       [backup, path],
