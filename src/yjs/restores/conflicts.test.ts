@@ -51,6 +51,16 @@ test('[BACK-10] the restores in the backup of another room are no conflict', asy
   expect([other.text(), ...other.conflicts()]).toEqual(['Give 15 mg']);
 });
 
+test('[BACK-10] a conflict stays if a device gets its restore from a backup first', async () => {
+  const { ada, ben } = await restoredApart((doc) => doc.getMap('cards').set('tea', new Text()));
+  const cleo = await ben.reopened();
+  await ada.meet(await ben.edit((doc) => doc.getMap<Text>('cards').get('tea')?.insert(0, 'green')));
+  await cleo.restore(ada.backup());
+  await ada.meet(cleo);
+  for (const device of [ada, cleo, await ada.reopened()])
+    expect(device.conflicts()).toEqual([expect.stringContaining('green')]);
+});
+
 test('[BACK-10] a sweep frees later content, and leaves the version without the restore whole', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const [removed, later] = ['rum '.repeat(500), 'gin '.repeat(500)];

@@ -7,7 +7,7 @@ import { jsonOf } from '../shown-content.ts';
 import { docOf } from '../stored-document.ts';
 import type { UpdateLog } from '../update-log.ts';
 import { changesSettledBy, type Restore, restoresIn, type Unseen } from './notes.ts';
-import { authorsOf, groupedByStamps, isRestore, knownTo, knowsOnly, withoutStamps } from './stamps.ts';
+import { authorsOf, groupedByStamps, hasStamps, isRestore, knownTo, knowsOnly, withoutStamps } from './stamps.ts';
 
 /** The changes of all authors who knew the same restores, and have missed `restores`. */
 export interface Conflict extends Unseen {
@@ -22,9 +22,13 @@ export interface Conflict extends Unseen {
 /** Leaves out the restores of another room, and those before a deletion. */
 function presentRestores(doc: Doc, log: UpdateLog): Restore[] {
   const all = restoresIn(doc);
-  return all.filter(
-    ({ client, generation }) => generation >= log.generation && !all.some(({ brought }) => brought.includes(client)),
-  );
+  // A backup may also bring a restore of this room to a device that is behind. Then the log has an earlier update with it.
+  const isOfThisRoom = (client: number): boolean => {
+    const bringers = all.filter(({ brought }) => brought.includes(client));
+    const isEarlier = (update: Uint8Array): boolean => !bringers.some((each) => hasStamps(update, [each.client]));
+    return bringers.length === 0 || log.updates().some((each) => authorsOf(each).includes(client) && isEarlier(each));
+  };
+  return all.filter(({ client, generation }) => generation >= log.generation && isOfThisRoom(client));
 }
 
 /** `doc` has the updates of the log. */
