@@ -2,14 +2,15 @@
 import { type Doc, type Transaction, transact } from 'yjs';
 import type { Batches } from './batches.ts';
 import { excerptOf } from './excerpt.ts';
-import { type Extent, extentOf, isEmpty, without } from './extent.ts';
+import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { applyAll } from './merge.ts';
 import { migrationOf } from './migration/on-demand.ts';
-import { deleteInsertions } from './restores/deletions.ts';
+import { deleteInsertions, deletionsBefore } from './restores/deletions.ts';
 import { insertionsUpTo, restoresIn } from './restores/notes.ts';
 import { dropBeatenCopies } from './restores/rivals.ts';
-import { restoresOf, stamped } from './restores/stamps.ts';
+import { authorsOf, restoresOf, stamped, withoutStamps } from './restores/stamps.ts';
 import { seedUpdate } from './seed.ts';
+import { docOf } from './stored-document.ts';
 import type { News, UpdateLog } from './update-log.ts';
 
 export class Incoming {
@@ -35,7 +36,7 @@ export class Incoming {
     const apply = (transaction: Transaction): void => {
       if (added.length > 0) this.#apply(added);
       this.#migrate(added.map(({ update }) => update));
-      this.#dropBeatenCopies(transaction);
+      this.#storeExcerpt(dropBeatenCopies(transaction));
       this.#dropDeletedContent(transaction, unkept.length > 0);
     };
     try {
@@ -60,13 +61,12 @@ export class Incoming {
     }
   }
 
-  #dropBeatenCopies(transaction: Transaction): void {
-    const deletions = dropBeatenCopies(transaction);
-    const update = isEmpty(deletions) ? undefined : excerptOf(this.#doc, deletions);
-    if (update) this.#store(stamped(update, restoresOf(this.#doc)));
+  #storeExcerpt(changes: Extent, known?: readonly number[]): void {
+    const update = isEmpty(changes) ? undefined : excerptOf(this.#doc, changes);
+    if (update) this.#store(stamped(update, known ?? restoresOf(this.#doc)));
   }
 
-  /** Each reader can make this change by itself, so it is no error if the write fails, as a viewer's does. The next edit then stores it. */
+  /** It is no error if the write fails, as a viewer's does. The next edit then stores it. */
   #store(update: Uint8Array): void {
     this.#batches.unkept([extentOf(update)]);
     this.#log.append(update).catch(() => undefined);
@@ -79,7 +79,19 @@ export class Incoming {
     if (hasArrived) this.#beforeRestore = insertionsUpTo(beforeState);
     if (!(hasArrived || hasLostMore) || isEmpty(this.#beforeRestore)) return;
     const lost = this.#batches.lost();
-    this.#batches.unkept([deleteInsertions(transaction, without(lost, without(lost, this.#beforeRestore)))]);
+    const deletions = deleteInsertions(transaction, without(lost, without(lost, this.#beforeRestore)));
+    this.#batches.unkept([deletions]);
+    if (isEmpty(lost) || !this.#hasUnreadableEdits()) return;
+    // These edits have missed the deletion. Others need the content on which they build, to see them and their conflict.
+    const known = restoresOf(this.#doc).filter((client) => `+${client}` in this.#beforeRestore);
+    this.#storeExcerpt(deletions);
+    this.#storeExcerpt(withoutStamps(unionOf([lost, deletionsBefore(transaction)])), known);
+  }
+
+  /** Whether the log has insertions of this editor, but lacks what they build on. */
+  #hasUnreadableEdits(): boolean {
+    const waiting = docOf(this.#log.updates()).store.pendingStructs;
+    return waiting !== null && authorsOf(waiting.update).includes(this.#doc.clientID);
   }
 
   #apply(added: News['added']): void {

@@ -124,6 +124,17 @@ const stories: Record<string, Story> = {
     await expectAgreement(ada, ben);
     expect([shownBy(ben), ...ben.conflicts()]).toEqual([edited]);
   },
+  async '[BACK-14] the words of an editor that has missed a deletion and its restore stay'(history, ada, ben) {
+    if (history.random.below(2)) await history.restore(ada);
+    await ben.meet(ada);
+    await ada.delete();
+    await history.restore(ada);
+    history.owed.clear();
+    await history.edit(ben);
+    await expectAgreement(ada, ben);
+    const all = [ada.text(), ...ada.conflicts()].join();
+    expect([...history.owed].filter((word) => !all.includes(word))).toEqual([]);
+  },
   async '[BACK-10] after any history, devices agree, and each word is in the text or in a conflict'(history, ada, ben) {
     const devices: [Device, Device, Device] = [ada, ben, await ada.reopened()];
     for (let step = 0; step < 24; step++) {

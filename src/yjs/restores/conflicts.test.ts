@@ -129,3 +129,26 @@ test('[BACK-14] a document comes back after each of several deletions, beside an
       expect([device.text(), ...device.conflicts()]).toEqual(['Give 2 mg']);
   }
 });
+
+test('[BACK-14] an offline edit of deleted text that the backup lacks is a conflict', async () => {
+  const ada = await new Device().edit(correct('', 'Give 15 mg'));
+  const backup = ada.backup();
+  const ben = await (await ada.edit(correct('mg', 'ml daily'))).reopened();
+  await ada.delete();
+  await ada.restore(backup);
+  await ada.meet(await ben.edit(correct('daily', 'weekly')));
+  expect(ben.text().replace('weekly', '')).toBe('Give 15 mg');
+  for (const device of [ada, ben, await ben.reopened()])
+    expect([device.text(), ...device.conflicts()]).toEqual([ben.text(), 'Give 15 ml weekly']);
+});
+
+test('[BACK-14] a restore that arrives before the deletion leaves no conflict', async () => {
+  const ada = await new Device().edit(correct('', 'Give 15 mg'));
+  const backup = ada.backup();
+  const ben = await (await ada.edit(correct('mg', 'ml'))).reopened();
+  await ada.delete();
+  await ada.restore(backup);
+  await ben.take(ada.versions().filter(({ value }) => value));
+  await ben.meet(ada);
+  expect([ben.text(), ...ben.conflicts()]).toEqual(['Give 15 mg']);
+});

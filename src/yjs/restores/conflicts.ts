@@ -55,7 +55,10 @@ export function conflictsIn(doc: Doc, log: UpdateLog): Conflict[] {
       restores: missed.map(({ client }) => client),
       changes: unionOf(missed.map(({ unseen }) => unseen)),
       version,
-      isHarmless: () => jsonOf(version()) === jsonOf(completed(docOf(all.filter(isInMerge)), all)),
+      // The restore of a deleted document removes more than its own update shows (incoming.ts).
+      isHarmless: () =>
+        !missed.some(({ isAnew }) => isAnew) &&
+        jsonOf(version()) === jsonOf(completed(docOf(all.filter(isInMerge)), all)),
     };
   });
 }

@@ -1,7 +1,7 @@
 /** The deletions that follow from a restore, and that no user makes. */
-import { createID, type Doc, getItemCleanStart, getState, Item, type Transaction } from 'yjs';
-import { deletionsOf, type Extent, includes, rangesOf } from '../extent.ts';
-import { restoresName } from './notes.ts';
+import { createID, type Doc, getItemCleanStart, getState, Item, snapshot, type Transaction } from 'yjs';
+import { deletionsOf, type Extent, includes, rangesOf, without } from '../extent.ts';
+import { deletionsIn, restoresName } from './notes.ts';
 
 export const shownItemsBy = (doc: Doc, client: number): Item[] =>
   (doc.store.clients.get(client) ?? []).filter(
@@ -23,6 +23,9 @@ export function deleteInsertions(transaction: Transaction, extent: Extent): Exte
   });
   return deleteItems(transaction, items);
 }
+
+export const deletionsBefore = ({ doc, deleteSet }: Transaction): Extent =>
+  without(deletionsIn(snapshot(doc).ds), deletionsIn(deleteSet));
 
 /** Yjs deletes each edit that arrives in a deleted type. If a tab stored these deletions, they would look like a user's. */
 export const impliedDeletions = (doc: Doc): Extent =>

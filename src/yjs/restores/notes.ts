@@ -1,5 +1,5 @@
 /** Each restore notes itself in a map of the document, under its client. The map also has the conflicts that users have dismissed. */
-import { type Doc, decodeSnapshotV2, getState } from 'yjs';
+import { type Doc, decodeSnapshotV2, getState, type Snapshot } from 'yjs';
 import { type Extent, unionOf } from '../extent.ts';
 
 export const restoresName = '$tabring.restores';
@@ -49,15 +49,19 @@ export function noteDismissal(doc: Doc, { restores, changes }: Unseen): void {
 export const insertionsUpTo = (clocks: ReadonlyMap<number, number>): Extent =>
   Object.fromEntries(Array.from(clocks, ([client, clock]) => [`+${client}`, [[0, clock]]]));
 
+export const deletionsIn = ({ clients }: Snapshot['ds']): Extent =>
+  unionOf(
+    Array.from(
+      clients,
+      ([author, ranges]): Extent => ({ [`-${author}`]: ranges.map(({ clock, len }) => [clock, clock + len]) }),
+    ),
+  );
+
 /** The changes that the restore has seen, or whose conflict with it a user has dismissed. */
 export function changesSettledBy(doc: Doc, { client, seen }: Restore): Extent {
   const { sv, ds } = decodeSnapshotV2(seen);
-  const deletions = Array.from(
-    ds.clients,
-    ([author, ranges]): Extent => ({ [`-${author}`]: ranges.map(({ clock, len }) => [clock, clock + len]) }),
-  );
   const dismissed = entriesIn<Unseen>(doc).flatMap(([, note]) =>
     note?.restores?.includes(client) ? [note.changes] : [],
   );
-  return unionOf([insertionsUpTo(sv), ...deletions, ...dismissed]);
+  return unionOf([insertionsUpTo(sv), deletionsIn(ds), ...dismissed]);
 }

@@ -40,12 +40,13 @@ export class OpenConflicts {
   }
 
   /** Call it when the document has these updates of the log. An edit that follows all restores causes no search. */
-  took({ added, isDeleted }: News): void {
+  took({ added, unkept, isDeleted }: News): void {
     const { doc } = this.#editor;
     if (countNotes(doc) === 0) return;
     const restores = restoresOf(doc);
     const follows = (update: Uint8Array): boolean => hasStamps(update, restores) && !authorsOf(update).some(isRestore);
-    if (isDeleted || this.#notes !== countNotes(doc) || !added.every(({ update }) => follows(update))) this.#search();
+    const hasLost = isDeleted || unkept.length > 0;
+    if (hasLost || this.#notes !== countNotes(doc) || !added.every(({ update }) => follows(update))) this.#search();
   }
 
   #search(): void {
