@@ -15,7 +15,7 @@ import { exportRoom, openStore, restoreRoom } from 'tabring';
 import 'tabring/elements';
 import { TabringProvider } from 'tabring/yjs';
 import { Doc } from 'yjs';
-const store = await openStore({ room: 'kitchen', signaling: '' });
+const store = await openStore({ room: 'kitchen', signaling: false });
 for (const element of document.querySelectorAll('tabring-badge, tabring-room-menu')) element.store = store;
 const editor = new TabringProvider(store, 'Medicine', new Doc());
 const text = editor.doc.getText();
@@ -23,7 +23,8 @@ text.observe(() => (document.querySelector('blockquote').textContent = text));
 await editor.whenSynced;
 const write = ({ doc, flush }, ...delta) => (doc.getText().applyDelta(delta), flush());
 globalThis.collide = async () => {
-  await write(editor, { delete: text.length }, { insert: 'Give 15 <b>mg' });
+  text.delete(0, text.length);
+  await write(editor, { insert: 'Give 15 <b>mg' });
   const backup = await Array.fromAsync(exportRoom(store));
   await write(editor, { retain: 6 }, { delete: 1 }, { insert: '3' });
   const other = new TabringProvider(store, 'Medicine', new Doc());
@@ -48,7 +49,7 @@ test('[BACK-11] the badge reports an edit that has met a restore, and the user p
   const [notice, text] = [badgeOf(page).getByText('A text was restored'), page.locator('blockquote')];
   const mixed = /^Give (25|52) <b>mg$/;
   const collide = async (): Promise<void> => {
-    await page.waitForFunction('globalThis.collide');
+    await page.waitForFunction(() => 'collide' in globalThis);
     await page.evaluate('collide()');
     await expect(notice).toBeVisible();
   };
