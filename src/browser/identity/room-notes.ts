@@ -1,6 +1,7 @@
 /** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
 import { isDangling, tabFolder } from '../../room/invitations/keyring.ts';
 import { isSecret, keysOf } from '../../room/secret/keys.ts';
+import { nodeOf, nodePattern } from './identity.ts';
 
 /** A room on this device. Earlier builds have not stored the names of rooms with a secret. */
 export interface RoomHere {
@@ -20,6 +21,7 @@ export function forgetRoom(here: RoomHere): void {
         leadsTo(here, storage.getItem(key) ?? '') ||
         (key.startsWith(tabFolder) && isDangling(storage.getItem(key) ?? ''));
       for (const key of keys.filter(isOfRoom)) storage.removeItem(key);
+      forgetInspected(storage, keys);
     } catch {
       // A storage that is switched off has nothing.
     }
@@ -27,6 +29,18 @@ export function forgetRoom(here: RoomHere): void {
   // With its link in the address, a tab that the browser restores would enter the room again.
   if (globalThis.history !== undefined && (leadsTo(here, location.hash) || isDangling(location.hash)))
     history.replaceState(history.state, '', location.pathname + location.search);
+}
+
+/**
+ * The inspector notes names and searches by node. Only those of the tab's nodes in other rooms stay: a tab may have had several nodes in
+ * this room, as a duplicated one has.
+ */
+function forgetInspected(storage: Storage, keys: readonly string[]): void {
+  const nodes = new Set(keys.filter((key) => /^tabring.+\/$/s.test(key)).map((prefix) => storage.getItem(prefix)));
+  for (const key of keys) {
+    const node = nodeOf(key);
+    if (key.startsWith('tabring-inspector/') && nodePattern.test(node) && !nodes.has(node)) storage.removeItem(key);
+  }
 }
 
 /** In characters. Longer values are not looked at. */
