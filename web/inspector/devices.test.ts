@@ -60,6 +60,20 @@ test.each(['undo', 'set'])('[INSP-13] an item that is back by %s is not blamed o
   expect([ann.why(), ben.why()]).toEqual([undefined, undefined]);
 });
 
+test('[INSP-13] if both devices delete an item and one undoes that, no edit is blamed', async () => {
+  const { ann, ben, opened } = await annAndBen('ann');
+  isolate(opened, ben.store);
+  for (const { cards } of [ann, ben]) await within(cards.delete('1'));
+  heal(opened);
+  await vi.advanceTimersByTimeAsync(30_000);
+  await within(ben.cards.undo());
+  await until(() => ann.cards.get('1') !== undefined);
+  expect([ann.why(), ben.why()]).toEqual([undefined, undefined]);
+  await within(ben.cards.patch('1', { title: 'green' }));
+  await until(() => ann.cards.get('1')?.title === 'green');
+  expect([ann.why(), ben.why()]).toEqual([undefined, undefined]);
+});
+
 test.each(['now', 'visit'] as const)(
   '[INSP-12] a closed device keeps its name and when it was seen (join: %s)',
   async (join) => {

@@ -17,22 +17,33 @@ export const deletionOf = (key: string, siblings: readonly string[]): Deletion =
   seenStampsOf(readItem(siblings) ?? emptyItem()).map(stampText),
 ];
 
-/**
- * The storages with edits that the deleter had not seen; one of these edits has brought the item back. None if the item was created anew,
- * or if the deleter has written it since, as an undo does.
- */
-export function reviversOf(
-  key: string,
-  item: Item,
-  deleter: { storage: string; deletions: readonly Deletion[] },
-): string[] {
-  const [, stamps = []] = deleter.deletions.findLast(([checksum]) => checksum === checksumText(key)) ?? [];
+interface Deleter {
+  readonly storage: string;
+  readonly deletions: readonly Deletion[];
+}
+
+/** What the tab had seen when it last deleted the item; nothing if it has not. */
+function deletedBy({ deletions }: Deleter, key: string): Item {
+  const [, stamps = []] = deletions.findLast(([checksum]) => checksum === checksumText(key)) ?? [];
   const deleted = emptyItem();
   for (const stamp of stamps) noteSeen(deleted, stampIn(stamp));
+  return deleted;
+}
+
+/**
+ * The storages with edits that the deleter had not seen; one of these edits has brought the item back. None if the item was created anew,
+ * or if one of `tabs` has deleted the same writes and has written the item since, as an undo does. The deleter is among `tabs`.
+ */
+export function reviversOf(key: string, item: Item, deleter: Deleter, tabs: readonly Deleter[]): string[] {
+  const deleted = deletedBy(deleter, key);
   const isSameItem = [...deleted.seen.keys()].some(
     (editor) => editor !== seededStamp.editor && !editor.startsWith('==') && item.seen.has(editor),
   );
   const unseen = seenStampsOf(item).filter((stamp) => !hasSeen(deleted, stamp));
   const storages = new Set(unseen.flatMap(({ editor }) => deviceOf(editor) ?? []));
-  return isSameItem && !storages.has(deleter.storage) ? [...storages] : [];
+  const isUndone = tabs
+    .filter(({ storage }) => storages.has(storage))
+    .map((tab) => deletedBy(tab, key))
+    .some((theirs) => seenStampsOf(deleted).every((stamp) => hasSeen(theirs, stamp)));
+  return isSameItem && !isUndone ? [...storages] : [];
 }

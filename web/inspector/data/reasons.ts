@@ -94,8 +94,9 @@ function reasonOf(winner: Stamp, loser: Stamp): string {
 /** Undefined unless a tab has told of a deletion that the item has survived ([INSP-13]). */
 export function whyBack(key: string, item: Item, tabs: Iterable<Introduction>, authors: Authors): string | undefined {
   const nameOf = (storage: string): string => authors(storage)?.name ?? unknown;
-  for (const deleter of tabs) {
-    const editors = [...new Set(reviversOf(key, item, deleter).map(nameOf))].join(' or ');
+  const all = [...tabs];
+  for (const deleter of all) {
+    const editors = [...new Set(reviversOf(key, item, deleter, all).map(nameOf))].join(' or ');
     if (editors)
       return `${nameOf(deleter.storage)} deleted this item, and an edit by ${editors} brought it back: neither had seen the other, and an edit wins over a deletion.`;
   }
