@@ -7,10 +7,10 @@ import { nameByDevice } from '../animals.ts';
 import { KnownDevices } from '../state/known-devices.ts';
 import { whyBack } from './data/reasons.ts';
 
-async function inspect<T>(store: Store<T>) {
+async function inspect<T>(store: Store<T>, signal = store.closed) {
   const cards = await within(openCollection<{ title: string }>(store, 'card/'));
   const [collection = nobody()] = attachmentsOf(store)?.collections() ?? [];
-  const devices = new KnownDevices(store, store.closed);
+  const devices = new KnownDevices(store, signal);
   const look = () => {
     devices.note(store.view(), new Map());
     return nameByDevice(devices);
@@ -72,6 +72,23 @@ test('[INSP-13] if both devices delete an item and one undoes that, no edit is b
   await within(ben.cards.patch('1', { title: 'green' }));
   await until(() => ann.cards.get('1')?.title === 'green');
   expect([ann.why(), ben.why()]).toEqual([undefined, undefined]);
+});
+
+test('[INSP-13] the explanation stays when the deleter starts again without its notes, as a new tab does', async () => {
+  const { opened } = await ring(2);
+  const firstTab = new AbortController();
+  const [ann, ben] = [await inspect(opened[0] ?? nobody(), firstTab.signal), await inspect(opened[1] ?? nobody())];
+  await within(ann.cards.set('1', { title: 'tea' }));
+  await until(() => ben.cards.get('1') !== undefined);
+  isolate(opened, ben.store);
+  await within(ann.cards.delete('1'));
+  await within(ben.cards.patch('1', { title: 'green' }));
+  heal(opened);
+  await until(() => ben.why() !== undefined);
+  firstTab.abort();
+  await inspect(ann.store);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(ben.why()).toContain('brought it back');
 });
 
 test.each(['now', 'visit'] as const)(

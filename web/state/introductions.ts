@@ -36,6 +36,13 @@ const mostActors = 16;
 /** In characters of JSON. A presence is small. */
 const deletionsLength = 2000;
 
+/** The last deletion of each item, for as many of the latest items as fit. */
+function latestOf(deletions: readonly Deletion[]): Deletion[] {
+  const latest = deletions.filter(([item], at) => at === deletions.findLastIndex(([other]) => other === item));
+  while (JSON.stringify(latest).length > deletionsLength) latest.shift();
+  return latest;
+}
+
 /** By the signal `closed`, which all copies of a store share. */
 const byStore = new WeakMap<AbortSignal, Introductions>();
 
@@ -94,7 +101,7 @@ export class Introductions {
     const actors = [...new Set([...(earlier?.actors ?? []), actor])].slice(-mostActors);
     const storage = deviceOf(newEditorOf(store)) ?? '';
     const user = openUserName();
-    const deletions: Deletion[] = [...(earlier?.deletions ?? [])];
+    let deletions = earlier?.deletions ?? [];
     const tell = (): void => {
       try {
         presence.set({ name: user.snapshot(), zone, storage, actors, deletions });
@@ -103,8 +110,7 @@ export class Introductions {
       }
     };
     const deleted: DeleteListener = ({ key, siblings }) => {
-      deletions.push(deletionOf(key, siblings));
-      while (JSON.stringify(deletions).length > deletionsLength) deletions.shift();
+      deletions = latestOf([...deletions, deletionOf(key, siblings)]);
       tell();
     };
     const listeners = attachmentsOf(store)?.deleteListeners().add(deleted);
@@ -119,7 +125,12 @@ export class Introductions {
   #hear(present: ReadonlyMap<NodeId, object>): void {
     const heard = [...new Map([...this.#present, ...present])].flatMap(([node, state]) => {
       const told = parse(toldSchema, state);
-      return told ? [[node, { ...told, seenAt: Date.now() }] as const] : [];
+      if (!told) return [];
+      // A node that has opened in a new tab no longer knows what it told before.
+      const earlier = this.all.get(node);
+      const actors = [...new Set([...(earlier?.actors ?? []), ...told.actors])].slice(-mostActors);
+      const deletions = latestOf([...(earlier?.deletions ?? []), ...told.deletions]);
+      return [[node, { ...told, actors, deletions, seenAt: Date.now() }] as const];
     });
     this.#present = present;
     for (const [node, introduction] of heard) this.all.set(node, introduction);
