@@ -113,7 +113,11 @@ export function historyOf(item: Item, name: string, authors: Authors): FieldHist
     const reason = reasonOf(winner.stamp, loser.stamp);
     return { writes, rule: sentenceOf(`${won} won over ${lost.join(' and ')}: they were concurrent, and ${reason}`) };
   }
-  if (isSet(stored)) return { writes: [], rule: 'A set: it has the additions and removals of all tabs.' };
+  if (isSet(stored))
+    return {
+      writes: [],
+      rule: 'A set: it has the additions and removals of all tabs. A write of the whole array can bring a removed element back.',
+    };
   if (item.counters.has(name) && typeof values[0] === 'number')
     return { writes: [], rule: 'A counter: the increments of all tabs add up.' };
   return { writes, rule: '' };
