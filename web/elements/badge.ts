@@ -135,6 +135,7 @@ export class Badge extends RoomElement implements BadgeElement {
       hasNewVersion: this.#newVersion.isThere,
       hasOtherRooms: this.#hasOtherRooms,
       hasConflict: report?.hasConflict,
+      isCopied: this.store ? forElementsOf(this.store).copied?.aborted : false,
       options: this.storeOptions,
     });
     const failure = this.#failure ? failureNotice(this.#failure) : undefined;

@@ -40,6 +40,7 @@ export const english = {
   needsLogin: 'You may need to log in again. Your changes stay on this device and will sync afterwards.',
   loginOrMove: 'If you are redirected to a new URL, come back for the invitation and a backup, then open both there.',
   logIn: 'Log in',
+  copiedProfile: 'Another device has a copy of this browser’s data. Finish your input, then reload to sync again.',
   notLetIn: 'The server denied this device access. You can keep working. If this continues, contact the operator.',
   tryAgain: 'Try again',
   serverDown: 'The server is not working right now. You can keep working.',

@@ -45,6 +45,8 @@ export const german: Record<TextName, string> = {
     'Der Server verlangt wohl eine neue Anmeldung. Deine Änderungen bleiben auf diesem Gerät und werden danach gesendet.',
   loginOrMove: 'Landest du bei einer neuen Adresse, hole hier die Einladung und eine Sicherung und öffne beide dort.',
   logIn: 'Anmelden',
+  copiedProfile:
+    'Ein anderes Gerät hat eine Kopie dieser Browserdaten. Beende deine Eingabe und lade neu, um wieder zu synchronisieren.',
   notLetIn:
     'Der Server weist dieses Gerät ab. Du kannst weiterarbeiten. Wenn es so bleibt, wende dich an den Betreiber.',
   tryAgain: 'Erneut versuchen',

@@ -30,6 +30,13 @@ test('[APP-7] the notice of a move leads to the other rooms of the device', () =
   ]);
 });
 
+test('[ID-21] a copied profile is asked to reload, and not to contact the operator', () => {
+  const state = { server: 'refused' } as SyncState;
+  const situation = { state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined };
+  expect(noticesOf(situation)).toMatchObject([{ text: 'notLetIn' }]);
+  expect(noticesOf({ ...situation, isCopied: true })).toMatchObject([{ text: 'copiedProfile', remedies: ['reload'] }]);
+});
+
 test.each([
   [new StorageError('', { reason: 'full' }), 'openNoSpace', 'reload'],
   [new SignalingError('refused', '', 'login'), 'needsLogin', 'logIn'],

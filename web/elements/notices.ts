@@ -48,12 +48,14 @@ export interface Situation {
   readonly hasNewVersion: boolean;
   readonly hasOtherRooms?: boolean | undefined;
   readonly hasConflict?: boolean | undefined;
+  /** Whether the browser profile has turned out to be a copy ([ID-21]). */
+  readonly isCopied?: boolean | undefined;
   readonly options: Pick<StoreOptions<unknown>, 'readOnly' | 'secret'> | undefined;
 }
 
 /** In the order in which they get a place. */
 export function noticesOf(situation: Situation): Notice[] {
-  const { state, alarms, isClosed, hasNewVersion, hasOtherRooms, hasConflict, options } = situation;
+  const { state, alarms, isClosed, hasNewVersion, hasConflict, options } = situation;
   const notices = hasNewVersion ? [notice('newVersion', 'line', 'reload')] : [];
   const problem = state && problemOf(state, alarms);
   // A closed store is offline too, but nobody can go on working with it. Neither can a viewer.
@@ -61,13 +63,14 @@ export function noticesOf(situation: Situation): Notice[] {
     ? problem !== 'stopped'
     : options?.readOnly && (problem === 'offline' || problem === 'serverDown');
   if (options?.readOnly && !options.secret?.startsWith('sealed.')) notices.push(notice('readOnly', 'card', 'rooms'));
-  if (problem && !isMoot) notices.push(problemNotice(problem, state, hasOtherRooms));
+  if (problem && !isMoot) notices.push(problemNotice(problem, state, situation));
   if (hasConflict) notices.push(notice('conflictNotice', 'card', 'compareTexts'));
   if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));
   return notices;
 }
 
-function problemNotice(problem: Problem, state: SyncState, hasOtherRooms = false): Notice {
+function problemNotice(problem: Problem, state: SyncState, { hasOtherRooms, isCopied }: Situation): Notice {
+  if (problem === 'notLetIn' && isCopied) return notice('copiedProfile', 'card', 'reload');
   // A page cannot tell each move from a login.
   if (problem === 'needsLogin')
     return { ...notice(problem, 'serious', 'logIn', 'invite', 'backup'), additions: ['loginOrMove'] };
