@@ -35,6 +35,8 @@ export interface RoomHost extends DayHost, NodeHost {
   troubled?(room: KeeperRoom): void;
   /** The room has another secret or lineage. */
   renamed(room: KeeperRoom): void;
+  /** Asked before the room follows a rotation. A host that refuses closes the node. */
+  refusesRotation?(room: KeeperRoom, secret: string): boolean;
   twinsOf(room: KeeperRoom): readonly KeeperRoom[];
   forget(id: string): void;
   log(id: string, line: string): void;
@@ -379,7 +381,9 @@ export class KeeperRoom {
     this.#outage = undefined;
     const onSecret = (successor: string): void => {
       // A node that closes after a revocation may still hear the peers of the old secret.
-      if (!run.isRevoked) this.#follow(successor);
+      if (run.isRevoked) return;
+      if (this.#host.refusesRotation?.(this, successor)) run.isRevoked = true;
+      else this.#follow(successor);
     };
     return this.#requireNode().open({ record: this.record, storage, token, signal: stop.signal, onSecret, joined });
   }

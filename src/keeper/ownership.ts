@@ -13,13 +13,20 @@ export const hasPlace = (account: Account, kept: OwnedRooms): boolean =>
   account.quota?.rooms === undefined || kept.roomsOf(roomOwnerOf(account)) < account.quota.rooms;
 
 export const ownedBy = (record: RoomRecord, account: Account | undefined): RoomRecord =>
-  account ? { ...record, owner: roomOwnerOf(account), roomBytes: account.quota?.roomBytes } : record;
+  account
+    ? {
+        ...record,
+        owner: roomOwnerOf(account),
+        roomBytes: account.quota?.roomBytes,
+        ...(account.roomOwner !== undefined && { isOwnerNamed: true }),
+      }
+    : record;
 
 /** The record after a tab of this account has joined the room; undefined if it stays as it is. */
 export function afterVisit(record: RoomRecord, account: Account, kept: OwnedRooms): RoomRecord | undefined {
   const changes =
     record.owner === roomOwnerOf(account)
-      ? record.roomBytes !== account.quota?.roomBytes
+      ? record.roomBytes !== account.quota?.roomBytes || (account.roomOwner !== undefined && !record.isOwnerNamed)
       : account.roomOwner !== undefined || (record.owner === undefined && hasPlace(account, kept));
   return changes ? ownedBy(record, account) : undefined;
 }

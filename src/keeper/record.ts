@@ -19,6 +19,8 @@ export const recordSchema = v.object({
   /** The account that the room belongs to, and that account's limit for it ([KEEP-52]). */
   owner: v.optional(v.string()),
   roomBytes: v.optional(v.number()),
+  /** Set once the hook has named the owner as `roomOwner`, and so decides who enters this room ([KEEP-83]). */
+  isOwnerNamed: v.optional(v.boolean()),
   /** Wall time in ms at which a tab was last there, to within an hour. */
   usedAt: v.pipe(v.number(), v.minValue(0), v.maxValue(8.64e15)),
   /** How many keys the node had then. */

@@ -3,8 +3,8 @@
  * that secret before the keeper knew which room it continues. The invariant: only one of them opens, and it takes over the others.
  */
 import { handleOf, keysIn } from '../room/revocation/lineage.ts';
-import type { ListedRoom } from './record.ts';
-import { derivedOf, keyOf, lineageIn } from './same-room.ts';
+import type { ListedRoom, RoomRecord } from './record.ts';
+import { derivedOf, keyOf, lineageIn, nameAtServer } from './same-room.ts';
 
 /** 'replaced' has the names and the handles of earlier secrets. */
 type Term = `${'name' | 'handle' | 'replaced' | 'token' | 'owner'} ${string}`;
@@ -59,6 +59,14 @@ export class RoomIndex<Room extends ListedRoom> {
   twinsOf(room: Room): Room[] {
     return this.#find(`name ${room.name}`).filter(
       (other) => other !== room && other.record.secret === room.record.secret,
+    );
+  }
+
+  /** Whether the record has a present or earlier secret of a room that the hook has given to another account ([KEEP-83]). */
+  intrudes(record: RoomRecord): boolean {
+    const name = nameAtServer(record);
+    return [...this.#find(`name ${name}`), ...this.#find(`replaced ${name}`)].some(
+      ({ record: { isOwnerNamed, owner } }) => isOwnerNamed && owner !== record.owner,
     );
   }
 

@@ -1,7 +1,7 @@
 /** A hook that decides for each room, on any host. */
 
 import { once } from 'node:events';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { KeptRoom } from '../../signaling-server/admit.ts';
 import { ann } from '../../signaling-server/pair.fixture.ts';
@@ -10,9 +10,10 @@ import { createInvitation, createSecret, revokeInvitation, roomSpace } from '../
 import { invitationIdOf } from '../../src/keeper/invitation-id.ts';
 import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { addressOf } from '../../src/network/namespace.ts';
+import { RevokingTransport } from '../../src/room/revocation/revoking-transport.ts';
 import { successorOf } from '../../src/room/revocation/successor.ts';
 import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
-import { keepKeys, openTab, type Place, repeatRevocation } from './kept-tabs.fixture.ts';
+import { keepKeys, openTab, type Place, repeatRevocation, valuesIn } from './kept-tabs.fixture.ts';
 
 /** With `only=ID` in the URL, the server's hook admits to that room alone, and names the URL's `roomOwner`. */
 export async function expectHookForEachRoom(
@@ -49,6 +50,18 @@ export async function expectHookForEachRoom(
   const ofMember = addressOf({ signaling: as('guest', list, 'host').url, room: name });
   expect([await getsLink(ofMember, name), await getsLink(ofOther, name)]).toEqual([true, false]);
   expect(await repeatRevocation(stranger, list, other.secret, Date.now(), other)).toBe('replaced');
+
+  // A client rotates a room of its own to the list's secret, from the same label and from another.
+  await fetch(`${url}/barred`, { method: 'PUT', body: '{}' });
+  for (const own of [other, { ...list, secret: createSecret() }]) {
+    await using tab = await openTab(as('barred', own, 'barred'), own);
+    await tab.put('rum', 'rum');
+    await tab.keep();
+    using _successor = vi.spyOn(RevokingTransport.prototype, 'successor').mockResolvedValue(list.secret);
+    await tab.rotate().catch(() => undefined);
+    expect(await valuesIn(as('guest', list, 'host'), list)).toEqual(['tea']);
+  }
+  expect(await valuesIn(as('barred', other, 'barred'), other)).toEqual(['rum']);
 
   // The backend gives the room to another account. Its node restarts with that account's limit.
   await using former = await openTab(as('host', list, 'guest'), list);

@@ -158,6 +158,11 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
   }
 
   async take(listing: Listing): Promise<void> {
+    if (
+      this.#rooms.get(listing.id)?.record.secret !== listing.record.secret &&
+      this.#rooms.index.intrudes(listing.record)
+    )
+      throw new Error(`room ${listing.id} has got the secret of another account's room, and stays closed`);
     this.#rooms.add(listing);
     await this.#rooms.open(listing.id);
   }

@@ -132,6 +132,10 @@ export class LabelRooms {
     const { answer, ...report } = await this.#objects.of('room', room.id).open(asked);
     if (this.get(room.id) !== room) return answer;
     const record = { ...report.record, usedAt: room.record.usedAt, keys: 0 };
+    if (record.secret !== room.record.secret && this.index.intrudes(record)) {
+      // The newer listing takes the node back to its own secret.
+      return this.#succeed(room.id, room.record) ? this.#send(room.id) : { refusal: 'failed' };
+    }
     // During a transfer, the JSON of a report may lack `node`. The known one then stays, so tabs keep trying to link.
     const row = { ...room, ...report, record, isSent: this.#host.isOwn(nameAtServer(record)) };
     if (textOf(row) !== textOf(room)) this.#store(row);

@@ -126,6 +126,7 @@ export class Keeper implements KeeperPort {
       quiet: (room) => this.#open.sleep(room),
       troubled: (room) => void this.#troubled.add(room),
       renamed: (room) => this.#renamed(room),
+      refusesRotation: (room, secret) => this.#refusesRotation(room, secret),
       twinsOf: (room) => this.#index.twinsOf(room),
       forget: (id) => this.#forget(id),
       log,
@@ -286,6 +287,13 @@ export class Keeper implements KeeperPort {
     this.#rooms.set(id, room);
     this.#index.add(room);
     return room;
+  }
+
+  #refusesRotation(room: KeeperRoom, secret: string): boolean {
+    if (!this.#index.intrudes({ ...room.record, secret })) return false;
+    void this.#open.close(room);
+    this.#rejoin(room.name);
+    return true;
   }
 
   /** Twins close, and their tabs then open the one that merges them. */
