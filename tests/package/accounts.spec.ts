@@ -93,7 +93,14 @@ test('accounts keep their lists apart in one browser, lose no unsynced edit, and
   });
 
   await test.step('an ended session asks for a login, and keeps its edit', async () => {
-    await phone.request.post(`${origin}/api/logout`);
+    await expectSaved(phone, ['gift']);
+    // The page checks its session without waiting for each list to find out why the hook refuses it.
+    await phone.context().route(/\/sync\//, (route) => route.abort());
+    await Promise.all([
+      phone.waitForResponse((response) => response.status() === 401),
+      phone.request.post(`${origin}/api/logout`),
+    ]);
+    await phone.context().unrouteAll();
     await add(phone, 'cake');
     await button(phone, 'Log in').click();
     await logIn(phone, 'ada');

@@ -3,16 +3,16 @@ import { openCollection, openStore, openSync } from 'tabring';
 /** A list under one invitation. `store`, `items` and `sync` are undefined until it has opened. */
 export class List {
   /** `before` is the same list under its previous invitation. Tabring carries its unsynced edits over. */
-  constructor(user, { room, secret }, changed, before) {
+  constructor(user, { room, secret }, listeners, before) {
     this.options = { room, secret, signaling: `/sync/?user=${encodeURIComponent(user)}`, keep: true };
-    this.opened = this.#open(changed, before);
+    this.opened = this.#open(listeners, before);
     this.opened.catch((error) => {
       console.warn(error);
       this.hasFailed = true;
     });
   }
 
-  async #open(changed, before) {
+  async #open({ changed, disconnected }, before) {
     await before?.close();
     this.store = await openStore(this.options);
     this.collection = await openCollection(this.store, 'list/');
@@ -21,6 +21,7 @@ export class List {
       changed();
     });
     openSync(this.store).subscribe((sync) => {
+      if (this.sync?.keeper === 'connected' && sync.keeper !== 'connected') disconnected();
       this.sync = sync;
       changed();
     });

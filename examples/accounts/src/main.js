@@ -21,6 +21,8 @@ const shown = new URLSearchParams(location.search).get('list') ?? user;
 /** By owner. All lists of the account are open, since a closed one would not upload its edits. */
 const lists = new Map();
 let isLeaving = false;
+/** A list that loses the server checks the session at once. If that has ended, every open list would keep calling the hook. */
+let askNow;
 
 /** Closing the stores first saves the last edits on this device. */
 async function leave(navigate = () => location.replace('/')) {
@@ -50,7 +52,7 @@ function followAccount() {
   for (const invitation of account.lists) {
     const list = lists.get(invitation.owner);
     if (list?.options.secret !== invitation.secret || list.hasFailed)
-      lists.set(invitation.owner, new List(user, invitation, show, list));
+      lists.set(invitation.owner, new List(user, invitation, { changed: show, disconnected: () => askNow?.() }, list));
   }
   showAccount(account, shown);
   show();
@@ -64,8 +66,11 @@ async function keepAccountFresh() {
     return leave(() => location.reload());
   }
   for (let tries = 0; session !== 'ended'; ) {
-    await new Promise((resolve) => setTimeout(resolve, Math.min(500 * 2 ** tries, 15_000)));
-    const mustAsk = session === 'unknown' || [...lists.values()].some((list) => list.mayBeOutdated);
+    const isUrgent = await new Promise((resolve) => {
+      askNow = () => resolve(true);
+      setTimeout(resolve, Math.min(500 * 2 ** tries, 15_000));
+    });
+    const mustAsk = isUrgent || session === 'unknown' || [...lists.values()].some((list) => list.mayBeOutdated);
     if (mustAsk) session = await refreshAccount();
     tries = mustAsk ? tries + 1 : 0;
   }
