@@ -145,6 +145,16 @@ test.describe('without a keeper', () => {
     await expect(ring.adopt(page)).rejects.toThrow('exposes no store. Set `globalThis.tabring = store`');
   });
 
+  test('[FIX-9] the hint has the error of openStore, even if a timeout closes the page', async ({ ring }) => {
+    const page = await (await ring.newContext()).newPage();
+    await page.evaluate(() => Reflect.set(globalThis, Symbol.for('tabring.failed-opening'), new Error('no secret')));
+    await page.evaluate('var polls = 0; void Object.defineProperty(globalThis, "tabring", { get() { polls++ } })');
+    const message = ring.adopt(page).catch(String);
+    await page.waitForFunction('polls > 40');
+    await page.close();
+    expect(await message).toContain('openStore has failed with Error: no secret');
+  });
+
   test('[FIX-2] a cached app that goes offline while it is closed reaches no server', async ({ ring, url }) => {
     const [ada] = await ring.open(1, { url: new URL('/', url).href, contextOptions: { serviceWorkers: 'allow' } });
     await ada.page.evaluate(async () => void (await navigator.serviceWorker.ready));

@@ -1,7 +1,6 @@
 /** A page with its store. */
 import type { JSHandle, Page } from '@playwright/test';
 import type { NodeId, Store } from '../../api/api.ts';
-import { withTimeout } from '../../async/timeout.ts';
 import { unlisted } from './steps.ts';
 
 /** A tab of a ring. It stays valid when its page is loaded again. After `reopen`, read `page` and `store` from the tab again. */
@@ -25,18 +24,25 @@ export async function tabOf(page: Page): Promise<RingTab> {
 
 const callsIntoPage: readonly unknown[] = ['evaluate', 'evaluateHandle', 'getProperties', 'getProperty', 'jsonValue'];
 
-/** In ms. How long a page without a store gets to say why. */
-const reasonMs = 1000;
+/** Runs in a page. Undefined until it has exposed a store, or has failed to open one. */
+function openingOutcome(): { readonly failure: string } | undefined {
+  const failure: unknown = Reflect.get(globalThis, Symbol.for('tabring.failed-opening'));
+  return failure || Reflect.get(globalThis, 'tabring') ? { failure: String(failure ?? '') } : undefined;
+}
 
 async function exposedStore(page: Page): Promise<RingTab['store']> {
   const exposed = (): Store<unknown> => Reflect.get(globalThis, 'tabring');
   const wasClosed = page.isClosed();
+  // If the test times out, the page is closed before it can be asked.
+  const outcome = page
+    .waitForFunction(openingOutcome, undefined, { polling: 50 })
+    .then((handle) => handle.jsonValue())
+    .catch(() => undefined);
   try {
     return await page.waitForFunction(exposed, undefined, { polling: 50 });
   } catch (error) {
     if (wasClosed || !(error instanceof Error)) throw error;
-    const asked = page.evaluate(() => String(Reflect.get(globalThis, Symbol.for('tabring.failed-opening')) ?? ''));
-    const failure = await withTimeout(reasonMs, asked, () => '').catch(() => '');
+    const failure = (await outcome)?.failure;
     const advice = failure
       ? `openStore has failed with ${failure}`
       : 'Set `globalThis.tabring = store` in the page. If it does so, check the URL, the login and the console';
