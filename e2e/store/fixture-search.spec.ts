@@ -32,7 +32,8 @@ test.describe.configure({ mode: 'parallel' });
 test("the guide's search finds a planted merge bug", { tag: '@all' }, async ({ browser, server }) => {
   const failure = await search(browser, `${server.url}/merging.html?bug`).catch((error) => error);
   expect(failure?.message).toMatch(/seed: 1,.*Counterexample: .*"(cut|offline)"/s);
-  expect(failure.cause.message).toContain('toHaveText');
+  // The bug hides an item either at once, or after the heal.
+  expect(failure.cause.message).toMatch(/to(Have|Contain)Text.*"item \d"/s);
   figure(failure.message);
 });
 
