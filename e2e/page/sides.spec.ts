@@ -65,6 +65,8 @@ test('if only one side has shopped, the page says when the sync is done, and whe
   await press(page, 'Cut the network');
   await expect(page).toHaveTitle(/^Side .: Wilhelmina Meyer/);
   await expect(other).toHaveTitle(/^Side/);
+  const title = page.getByTestId('side-there').getByRole('paragraph').first();
+  expect(await title.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
   await press(page, 'Add Honey');
   await expect(page.getByTestId('receipt')).toContainText('Saved');
   await press(page, 'Heal the network');

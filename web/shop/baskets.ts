@@ -45,7 +45,7 @@ export const basketStyles = css`
   .basket { display: grid; grid-template-columns: minmax(0, 1fr); gap: 2px; padding: 6px 12px 10px; border-radius: var(--radius); background: var(--paper); text-align: center; transition: translate 900ms, margin 900ms, opacity 500ms; }
   .baskets:not([data-apart]) .here { margin-inline: 40% calc(-60% - var(--gap)); }
   .baskets:not([data-apart]) .there { translate: calc(-50% - var(--gap) / 2); opacity: 0; pointer-events: none; }
-  .basket .title { color: var(--ink-soft); font-size: 0.8125rem; font-weight: 600; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+  .basket .title { color: var(--ink-soft); font-size: 0.8125rem; font-weight: 600; }
   .basket ul, .basket .none { display: flex; justify-content: center; align-items: center; block-size: var(--thumbnail); }
   .basket .none { color: var(--ink-soft); font-size: 0.8125rem; line-height: 1; }
   .basket li { position: relative; flex: 0 1 calc(var(--thumbnail) + 6px); min-inline-size: 0; animation: arrive 400ms; }
@@ -60,6 +60,6 @@ export const basketStyles = css`
   @media (max-width: 700px) {
     .baskets { --gap: 12px; --thumbnail: 28px; }
     .basket { gap: 0; padding: 2px 6px 6px; }
-    .basket .title { font-size: 0.75rem; }
+    .basket .title { margin-inline: -4px; font-size: 0.75rem; }
   }
 `;
