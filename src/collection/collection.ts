@@ -16,7 +16,15 @@ import { attachmentsOf } from '../store/internals.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
 import type { CollectionOptions, CollectionSnapshot, FullCollection, FullCollectionSnapshot } from './api.ts';
 import { type Edit, needsItem } from './editing/edit.ts';
-import { elementEditOf, incrementOf, patchOf, seedOf, setOf, unsetOf } from './editing/given-edits.ts';
+import {
+  elementEditOf,
+  incrementOf,
+  inspectorPatchOf,
+  patchOf,
+  seedOf,
+  setOf,
+  unsetOf,
+} from './editing/given-edits.ts';
 import { type Direction, History, type Step } from './editing/history.ts';
 import { type Change, checkPending } from './editing/model.ts';
 import { laterId, newIdAfter } from './editing/new-id.ts';
@@ -141,8 +149,8 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       conflicts: (id) => this.#lens.conflicts(id),
       input: (id) => this.#lens.input(id),
       siblings: (id) => this.#driver.model.siblingsOf(id),
-      set: (id, item, arraysBefore) => this.#edit(id, () => ({ ...setOf(item), arraysBefore })),
-      patch: (id, fields, arraysBefore) => this.#edit(id, () => ({ ...patchOf(fields), arraysBefore })),
+      set: (id, item) => this.#edit(id, () => setOf(item)),
+      patch: (id, fields, arraysBefore) => this.#edit(id, () => inspectorPatchOf(fields, arraysBefore)),
       delete: this.delete,
     };
     all?.add(open);

@@ -40,7 +40,7 @@ export type Edit = (
   readonly saw?: readonly string[];
   /** Whether the application could not see the item. The values that a set or a patch replaces then stay as conflicts. */
   readonly isBlind?: boolean;
-  /** Arrays as they were before a set or a patch. Of these fields, it writes only the added and removed elements. */
+  /** Arrays as they were before a patch. Of these fields, it writes only the added and removed elements. */
   readonly arraysBefore?: Fields;
   /** Whether the edit is an undo or a redo, whose writes are weak. */
   readonly isUndo?: boolean;

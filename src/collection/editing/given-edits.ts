@@ -1,7 +1,7 @@
 /** Checks the arguments of a collection's edits, and copies them: the caller may go on changing its objects. */
 import { checkedCopyOf } from '../../api/codec.ts';
 import { describeValue } from '../../store/validation.ts';
-import { type Fields, isRecord } from '../json.ts';
+import { type Fields, isRecord, patched } from '../json.ts';
 import type { Edit } from './edit.ts';
 import { checkDepth } from './model.ts';
 
@@ -35,6 +35,13 @@ export function elementEditOf(kind: 'add' | 'remove', field: unknown, value: unk
 }
 
 export const patchOf = (fields: unknown): Edit => ({ kind: 'patch', fields: givenFields('patch', fields) });
+
+/** Unlike an application's patch, it removes the fields that are undefined. */
+export const inspectorPatchOf = (changes: Fields, arraysBefore: Fields): Edit => ({
+  kind: 'patch',
+  fields: { ...changes, ...givenFields('patch', patched({}, changes)) },
+  arraysBefore,
+});
 
 export const unsetOf = (field: unknown): Edit => ({ kind: 'unset', field: givenName('unset', field) });
 

@@ -19,8 +19,8 @@ export interface OpenCollection {
   input(id: string): Fields | undefined;
   /** The stored value of each version, with its metadata. */
   siblings(id: string): readonly string[];
-  /** Of the fields in `arraysBefore`, these two write only the added and removed elements. */
-  set(id: string, item: Fields, arraysBefore: Fields): Promise<unknown>;
+  set(id: string, item: Fields): Promise<unknown>;
+  /** An undefined value removes its field. Of the fields in `arraysBefore`, it writes only the added and removed elements. */
   patch(id: string, fields: Fields, arraysBefore: Fields): Promise<unknown>;
   delete(id: string): Promise<unknown>;
 }

@@ -70,8 +70,9 @@ class ItemEditor extends LitElement {
 
   async #finish(outcome: 'saved' | 'deleted', edit: Promise<unknown>): Promise<void> {
     try {
-      await edit;
+      const differences = await edit;
       this.#enter('reading');
+      if (outcome === 'saved' && differences) this.problem = `Saved, but not as you typed it: ${differences}.`;
       announce(this, `The item ${this.itemId} was ${outcome}.`);
     } catch (error) {
       this.#issues = Object(error).issues ?? [];
