@@ -6,7 +6,8 @@ export interface Account {
   /** The application's id of the account, of 1 to 256 characters. */
   readonly owner: string;
   /**
-   * The account that owns the room with the hook's `invitationId`, even if the room had another owner before.
+   * The account that owns the room with the hook's `invitationId`, even if the room had another owner before. If it is set, other
+   * accounts cannot call `rotate()` or `revokeInvitation` there.
    * Default: the first account that has the room kept.
    */
   readonly roomOwner?: string | undefined;

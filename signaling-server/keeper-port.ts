@@ -19,7 +19,7 @@ export interface KeeperPort {
   /** Whether the room has another secret by now ([KEEP-20]). */
   isReplaced(room: string): boolean;
   /** The keeper's news for each client of the room. `handle`: as in its join. */
-  welcome(room: string, handle?: string): KeeperWelcome;
+  welcome(room: string, handle?: string, account?: Account): KeeperWelcome;
   /** A client of the room asks for a kept node. */
   keep(room: string, request: KeepRequest, address: string, account?: Account): KeepAnswer;
   /** `client` is the same object for all questions of one socket. */

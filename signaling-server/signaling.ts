@@ -114,7 +114,9 @@ export class Signaling {
     const room = this.#rooms.roomOf(to) ?? '';
     return {
       ...(iceServers.length > 0 && { iceServers }),
-      ...(this.#keeper && { keeper: this.#keeper.welcome(room, this.#upgradeOf(to)?.handle) }),
+      ...(this.#keeper && {
+        keeper: this.#keeper.welcome(room, this.#upgradeOf(to)?.handle, this.#upgradeOf(to)?.account),
+      }),
     };
   }
 

@@ -32,7 +32,8 @@ const keeper = await attachKeeper(server, {
     const query = new URL(request.url).searchParams;
     const roomOwner = ownerOf(invitationId);
     if (!roomOwner) return false;
-    if (query.get('key') === backendKey) return { owner: 'the backend', roomOwner, quota };
+    // Only a list's owner may revoke its invitation, so the backend connects as that account.
+    if (query.get('key') === backendKey) return { owner: roomOwner, roomOwner, quota };
     const user = userOf(request.headers.get('Cookie'));
     // All tabs of a browser share its cookie. A tab of the previous user must not connect as the next one.
     const isOwnTab = user === query.get('user');

@@ -1,5 +1,6 @@
 /** The interface between signaling and the keeper within the object of a label. `room` is a room's name at the server. */
 import type { KeepAnswer, KeeperWelcome } from '../../src/wire/signaling/protocol.ts';
+import type { Account } from '../admit.ts';
 import type { ClientSocket, KeeperMessage } from '../dispatcher.ts';
 import type { SavedClient } from '../rooms.ts';
 import type { Connection } from './connection.ts';
@@ -8,7 +9,7 @@ import type { Connection } from './connection.ts';
 export interface LabelKeeperPort {
   /** The client's join waits for this. */
   prepare(from: Connection, room: string): Promise<boolean>;
-  welcome(room: string, handle: string | undefined): KeeperWelcome;
+  welcome(room: string, handle: string | undefined, account?: Account): KeeperWelcome;
   isReplaced(room: string): boolean;
   answer(from: Connection, room: string, message: KeeperMessage): Promise<KeepAnswer>;
 }

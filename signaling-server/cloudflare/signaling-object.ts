@@ -50,7 +50,8 @@ export class SignalingObject<Keeper extends LabelKeeperPort | undefined> {
       welcomeFields: (to, node) => {
         const iceServers = iceServersFor(ice, node, undefined);
         const keeper =
-          to instanceof Connection && this.keeper?.welcome(this.#rooms.roomOf(to) ?? '', to.attachment.handle);
+          to instanceof Connection &&
+          this.keeper?.welcome(this.#rooms.roomOf(to) ?? '', to.attachment.handle, to.attachment.account);
         return { renewalMs, ...(iceServers.length > 0 && { iceServers }), ...(keeper && { keeper }) };
       },
       prepare: (from, room) => (from instanceof Connection ? this.keeper?.prepare(from, room) : undefined),

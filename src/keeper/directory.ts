@@ -8,7 +8,7 @@ import { handleOf, toTold } from '../room/revocation/lineage.ts';
 import { isSecret } from '../room/secret/keys.ts';
 import type { KeeperQuestion, KeepRequest } from '../wire/signaling/client-messages.ts';
 import type { KeepAnswer, KeeperWelcome } from '../wire/signaling/protocol.ts';
-import { mayChangeSecrets } from './ownership.ts';
+import { isGuest, mayChangeSecrets } from './ownership.ts';
 import type { ListedRoom } from './record.ts';
 import type { RoomIndex } from './room-index.ts';
 import { keyOf, lineageIn, nameAtServer } from './same-room.ts';
@@ -31,9 +31,13 @@ export class Directory<Room extends ListedRoom> {
     this.#successions = new Successions(index, host);
   }
 
-  welcome(name: string, handle?: string): KeeperWelcome {
+  welcome(name: string, handle?: string, account?: Account): KeeperWelcome {
     const keepsDays = this.#host.keepsDays() || this.#index.named(name).some(({ offersDays }) => offersDays);
-    return { ...this.#welcome(name, handle), ...(keepsDays && { keepsDays }) };
+    return {
+      ...this.#welcome(name, handle),
+      ...(keepsDays && { keepsDays }),
+      ...(isGuest(account) && { isGuest: true }),
+    };
   }
 
   #welcome(name: string, handle?: string): KeeperWelcome {
@@ -59,7 +63,7 @@ export class Directory<Room extends ListedRoom> {
     const isSound = request.secret === undefined || isSecret(request.secret);
     if (!isSound || nameAtServer(request) !== name) return { refusal: 'other-room' };
     if (request.successor !== undefined)
-      return this.#successions.takePlain(request, (room) => mayChangeSecrets(account, name, room));
+      return this.#successions.takePlain(request, (room, secret) => mayChangeSecrets(account, name, room, secret));
     const key = keyOf(request);
     if (this.#index.isReplaced(name, key && handleOf(key))) return { refusal: 'replaced' };
     return keep(this.#index.named(name).find(({ record }) => record.secret === request.secret));
@@ -75,7 +79,7 @@ export class Directory<Room extends ListedRoom> {
   ): KeepAnswer | Answer {
     if (handles !== undefined) return this.#successions.begin(client, handles);
     if (sealed !== undefined)
-      return this.#successions.finish(client, sealed, (room) => mayChangeSecrets(account, name, room));
+      return this.#successions.finish(client, sealed, (room, secret) => mayChangeSecrets(account, name, room, secret));
     const [room] = this.#index.named(name);
     return room === undefined ? { refusal: this.#index.isReplaced(name) ? 'replaced' : 'unkept' } : stateOf(room);
   }

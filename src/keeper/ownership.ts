@@ -31,9 +31,22 @@ export function afterVisit(record: RoomRecord, account: Account, kept: OwnedRoom
   return changes ? ownedBy(record, account) : undefined;
 }
 
+/** Whether the hook has named another account as the owner of this client's room. */
+export const isGuest = (account: Account | undefined): boolean =>
+  account !== undefined && roomOwnerOf(account) !== account.owner;
+
 /**
- * Whether a client in the room `name` may change the secrets of `room`. If the hook decides for each room, it has allowed only that
- * one ([KEEP-83]). An owner also reaches its other rooms: after a restore, the keeper may have the room under an earlier secret.
+ * Whether a client in the room `name` may give `room` this secret and a lineage. If the hook decides for each room, it has allowed only that
+ * one, and a guest only adds to its lineage ([KEEP-83]). An owner also reaches its other rooms: after a restore, the keeper may have the room
+ * under an earlier secret.
  */
-export const mayChangeSecrets = (account: Account | undefined, name: string, room: ListedRoom): boolean =>
-  account?.roomOwner === undefined || room.name === name || (room.record.owner ?? account.owner) === account.owner;
+export function mayChangeSecrets(
+  account: Account | undefined,
+  name: string,
+  room: ListedRoom,
+  secret: string,
+): boolean {
+  if (account?.roomOwner === undefined) return true;
+  if (room.name === name) return !isGuest(account) || secret === room.record.secret;
+  return (room.record.owner ?? account.owner) === account.owner;
+}

@@ -33,6 +33,8 @@ export interface SuccessionHost<Room> {
   rejoin(name: string): void;
 }
 
+type MayChange<Room> = (room: Room, secret: string) => boolean;
+
 export class Successions<Room extends ListedRoom> {
   readonly #index: RoomIndex<Room>;
   readonly #host: SuccessionHost<Room>;
@@ -54,14 +56,14 @@ export class Successions<Room extends ListedRoom> {
     return {};
   }
 
-  finish(client: object, sealed: string, mayChange: (room: Room) => boolean): KeepAnswer {
+  finish(client: object, sealed: string, mayChange: MayChange<Room>): KeepAnswer {
     const session = this.#sessions.get(client);
     this.#sessions.delete(client);
     return { sealed: session?.answer(sealed, (told) => this.#take(told, mayChange)) };
   }
 
   /** A tab of 1.2.0 sends both secrets as plain text. */
-  takePlain(request: KeepRequest, mayChange: (room: Room) => boolean): KeepAnswer {
+  takePlain(request: KeepRequest, mayChange: MayChange<Room>): KeepAnswer {
     const { app, room, successor } = request;
     const key = keyOf(request);
     if (key === undefined || !isSecret(successor)) return { refusal: 'other-room' };
@@ -72,7 +74,7 @@ export class Successions<Room extends ListedRoom> {
   }
 
   /** Of two secrets that replace the same one, the first wins. Its client may tell it again. */
-  #take(told: Succession, mayChange: (room: Room) => boolean): Outcome {
+  #take(told: Succession, mayChange: MayChange<Room>): Outcome {
     const [key, earlier] = [lineageKeyOf(told), keysIn(fromTold(told))];
     // The room has taken this secret, and a later one since.
     if (this.#index.isReplaced(nameAtServer(told), handleOf(key))) return 'taken';
@@ -88,7 +90,7 @@ export class Successions<Room extends ListedRoom> {
     const outdated = rooms.filter(
       ({ record }) => record.secret !== told.secret || lacksOf(lineageIn(record), fromTold(told)),
     );
-    if (!outdated.every(mayChange)) return 'replaced';
+    if (!outdated.every((room) => mayChange(room, told.secret))) return 'replaced';
     for (const room of outdated) {
       const { name, record } = room;
       if (!room.succeed(recordAfter(record, told))) return 'failed';

@@ -6,7 +6,14 @@ import { WebSocket } from 'ws';
 import type { KeptRoom } from '../../signaling-server/admit.ts';
 import { ann } from '../../signaling-server/pair.fixture.ts';
 import { TestClient } from '../../signaling-server/test-client.ts';
-import { createInvitation, createSecret, revokeInvitation, roomSpace } from '../../src/index.ts';
+import {
+  createInvitation,
+  createSecret,
+  revocationOf,
+  revokeInvitation,
+  roomSpace,
+  type Store,
+} from '../../src/index.ts';
 import { invitationIdOf } from '../../src/keeper/invitation-id.ts';
 import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { addressOf } from '../../src/network/namespace.ts';
@@ -32,9 +39,13 @@ export async function expectHookForEachRoom(
   {
     await using guest = await openTab(as('guest', list, 'host'), list);
     await guest.put('tea', 'tea');
+    await expectNoNewSecret(guest);
     await guest.keep();
+    await expectNoNewSecret(guest);
     expect(await roomSpace(guest)).toMatchObject({ limitBytes: 200_000 });
   }
+  // The keeper also refuses a guest that ignores its welcome.
+  expect(await repeatRevocation(as('guest', list, 'host'), list, await successorOf(list), Date.now())).toBe('replaced');
   expect([await roomsOf('guest'), await roomsOf('host')]).toMatchObject([[], [{ invitationId: invitationIdOf(list) }]]);
   await expect(keepKeys(as('guest', { room: 'shed' }, 'host'), { room: 'shed' }, [])).rejects.toThrow('account');
 
@@ -72,10 +83,16 @@ export async function expectHookForEachRoom(
 
   // The keeper has only a part of a sealed secret, and finds the same id.
   const sealed = createInvitation('list');
-  await using tab = await openTab(as('guest', sealed, 'host'), sealed);
+  await using tab = await openTab(as('host', sealed, 'host'), sealed);
   await tab.keep();
   const secret = await revokeInvitation(tab);
   expect(await roomsOf('host')).toMatchObject([{ invitationId: invitationIdOf({ ...sealed, secret }) }]);
+}
+
+async function expectNoNewSecret(guest: Store<unknown>): Promise<void> {
+  await expect(revokeInvitation(guest)).rejects.toThrow("only the room's owner");
+  await expect(guest.rotate()).rejects.toThrow("only the room's owner");
+  expect(revocationOf(guest)).toBeUndefined();
 }
 
 const isRefused = async (address: URL): Promise<boolean> => (await fetch(address, { method: 'HEAD' })).status === 403;

@@ -69,8 +69,8 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
     return true;
   }
 
-  welcome(name: string, handle: string | undefined): KeeperWelcome {
-    return this.#directory.welcome(name, handle);
+  welcome(name: string, handle: string | undefined, account?: Account): KeeperWelcome {
+    return this.#directory.welcome(name, handle, account);
   }
 
   isReplaced(name: string): boolean {

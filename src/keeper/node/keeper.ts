@@ -202,8 +202,8 @@ export class Keeper implements KeeperPort {
     return joining.length === 0 ? undefined : Promise.all(joining).then(() => true);
   }
 
-  welcome(name: string, handle?: string): KeeperWelcome {
-    return this.#directory.welcome(name, handle);
+  welcome(name: string, handle?: string, account?: Account): KeeperWelcome {
+    return this.#directory.welcome(name, handle, account);
   }
 
   isReplaced(name: string): boolean {

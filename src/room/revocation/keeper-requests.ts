@@ -20,6 +20,8 @@ export class KeeperRequests {
   /** Whether the keeper could not store the latest succession on this socket. The old secret is then still valid ([RETRY-8]). */
   hasRefusedSecret = false;
   keepsDays = false;
+  /** Whether the server has said that only another account may replace the secret ([KEEP-83]). */
+  isGuest = false;
   /** The room's lineage at the keeper. It is another object after each welcome, and when the keeper has taken the room. */
   lineage: Lineage = {};
   readonly #send: (message: ClientMessage) => void;
@@ -37,6 +39,7 @@ export class KeeperRequests {
     this.isReplaced = keeper?.isReplaced === true;
     this.hasRoom = keeper?.hasRoom;
     this.keepsDays = keeper?.keepsDays === true;
+    this.isGuest = keeper?.isGuest === true;
     this.lineage = fromTold(keeper ?? {});
     this.#mayAsk = keeper !== undefined;
     if (keeper === undefined) this.state = 'none';
@@ -57,7 +60,7 @@ export class KeeperRequests {
       this.hasRoom ? { type: 'ask-keeper', id } : { type: 'keep', id, ...request },
     );
     if (answer?.refusal === 'unkept') {
-      this.welcomed({ isKept: false, hasRoom: false, keepsDays: this.keepsDays });
+      this.welcomed({ isKept: false, hasRoom: false, keepsDays: this.keepsDays, isGuest: this.isGuest });
       return undefined;
     }
     if (answer !== undefined && answer.refusal === undefined) this.kept();

@@ -26,8 +26,8 @@ import { successorOf } from './successor.ts';
 /** In ms. */
 const wait = { server: 10_000, again: 100, look: 1000, links: 2000 };
 
-/** 'outdated': the server cannot revoke. Undefined: it has not answered. */
-type Result = Outcome | 'outdated' | undefined;
+/** 'outdated': the server cannot revoke. 'guest': this account may not. Undefined: it has not answered. */
+type Result = Outcome | 'outdated' | 'guest' | undefined;
 
 /** The transport of one secret, as a revocation needs it. `LinkTransport` (src/network/transport.ts) implements it. */
 export interface RevocableTransport extends SecretTransport {
@@ -114,6 +114,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
       const result = await this.#confirmSecret();
       if (result !== 'taken') throw errorOf(result, false);
     }
+    if (this.current.keeperRequests?.isGuest) throw errorOf('guest', false);
     await super.rotate(secret);
   }
 
@@ -332,6 +333,8 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
     const secrets = this.#secrets;
     const keeper = this.current.keeperRequests;
     if (keeper === undefined || keeper.state === 'none') return 'taken';
+    // The keeper may have taken a pending secret while this account was the owner.
+    if (keeper.isGuest && this.#pending === undefined) return 'guest';
     const intend = async (): Promise<string> => admissionOf(await this.#intend(proposed));
     if (keeper.hasRoom === undefined) return this.#askEarlierKeeper(intend);
     const outcome = await keeper.tell([secrets.keyOf()], async () => ({
@@ -367,6 +370,7 @@ const whileRevoking =
 const causes = {
   outdated: "the room's server is of an earlier version: ask its operator to update it",
   failed: 'the keeper could not store the new one: its operator finds the cause in its log',
+  guest: "only the room's owner may replace it: ask the owner",
   silent: 'the server does not answer: try again when this device is online',
 };
 

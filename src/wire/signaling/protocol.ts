@@ -85,6 +85,8 @@ const keeperWelcome = v.object({
   isReplaced: v.optional(v.boolean()),
   /** The keeper's nodes answer questions about earlier days ([DAY-4]). */
   keepsDays: v.optional(v.boolean()),
+  /** The room is another account's, so this client must not replace its secret ([KEEP-83]). */
+  isGuest: v.optional(v.boolean()),
   ...toldLineage.entries,
 });
 
