@@ -70,13 +70,11 @@ export function versionsOf(store: PageStore, keys: readonly string[]): Promise<s
 
 /** The text of each version of a key, by its name. An item is shown without its metadata. */
 export async function valuesOf(store: PageStore, key: string): Promise<[dot: string, text: string][]> {
-  const longest = 200;
   const { dots, values } = await store.getCopy(key, { r: 1 });
   return values.map((bytes, at) => {
     const text = new TextDecoder().decode(bytes).replace(/,?"\$tabring":\{.*/s, '}');
-    const shown = text.length > longest ? `${text.slice(0, longest)}…` : text;
-    const isBinary = /[\p{Cc}\uFFFD]/u.test(shown.replaceAll(/\s/g, ''));
-    return [dots[at] ?? '', isBinary ? `${bytes.length} bytes` : shown.replaceAll('\n', '\\n')];
+    const isBinary = /[\p{Cc}\uFFFD]/u.test(text.replaceAll(/\s/g, ''));
+    return [dots[at] ?? '', isBinary ? `${bytes.length} bytes` : text];
   });
 }
 

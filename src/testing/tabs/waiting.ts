@@ -1,5 +1,6 @@
 /** Waits for the data of tabs, and says what is missing if the time runs out ([FIX-3]). */
 import { withTimeout } from '../../async/timeout.ts';
+import { excerptOf } from './excerpts.ts';
 import { roomMismatch, roomsOf, syncedStoresOf } from './open-stores.ts';
 import {
   isCutFromWitnesses,
@@ -123,16 +124,21 @@ function versionLine({ key, parties }: Difference): string {
   return `${JSON.stringify(key)}: ${parts.join('; ')}`;
 }
 
-function valueLines({ key, parties }: Difference): Promise<string[]> {
-  const lines = parties
+async function valueLines({ key, parties }: Difference): Promise<string[]> {
+  const reads = parties
     .filter(({ dots }) => dots !== '')
     .map(async ({ dots, tabs }) => {
       const asked = Promise.any(tabs.map(({ store }) => store.evaluate(valuesOf, key)));
       const values = new Map(await withTimeout(answerMs, asked, () => []).catch(() => []));
       const texts = dots.split(', ').map((dot) => values.get(dot) ?? `(${dot} could not be read)`);
-      return `${JSON.stringify(key)} in ${namesOf(tabs)}: ${texts.join(' and ')}`;
+      return { tabs, texts };
     });
-  return Promise.all(lines);
+  const found = await Promise.all(reads);
+  const all = found.flatMap(({ texts }) => texts);
+  return found.map(
+    ({ tabs, texts }) =>
+      `${JSON.stringify(key)} in ${namesOf(tabs)}: ${texts.map((text) => excerptOf(text, all)).join(' and ')}`,
+  );
 }
 
 async function workOf({ store, name }: NamedTab): Promise<string[]> {
