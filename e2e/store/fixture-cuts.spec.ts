@@ -145,6 +145,13 @@ test.describe('without a keeper', () => {
     await expect(ring.adopt(page)).rejects.toThrow('exposes no store. Set `globalThis.tabring = store`');
   });
 
+  test('[FIX-9] the hint has the error that has stopped the page', async ({ ring }) => {
+    const page = await (await ring.newContext()).newPage();
+    await Promise.all([page.waitForEvent('pageerror'), page.setContent('<script>start()</script>')]);
+    page.setDefaultTimeout(100);
+    await expect(ring.adopt(page)).rejects.toThrow('Its last uncaught error: start is not defined');
+  });
+
   test('[FIX-9] the hint has the error of openStore, even if a timeout closes the page', async ({ ring }) => {
     const page = await (await ring.newContext()).newPage();
     await page.evaluate(() => Reflect.set(globalThis, Symbol.for('tabring.failed-opening'), new Error('no secret')));
