@@ -1,4 +1,4 @@
-/** Finds the edits that are concurrent with a restore, and the version of the document that their authors had ([BACK-10]). */
+/** Finds the edits that are concurrent with a restore, and the version of the document without it ([BACK-10]). */
 import { Doc, decodeUpdateV2, getState, ID, Item } from 'yjs';
 import { excerptOf } from '../excerpt.ts';
 import { type Extent, extentOf, isEmpty, unionOf, without } from '../extent.ts';
