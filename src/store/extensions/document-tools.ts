@@ -29,12 +29,15 @@ interface DocumentTools {
   delete(store: Store<unknown>, name: string): Promise<void>;
 }
 
-/** It is global, since the inspector has its own copy of the package. */
-const key = Symbol.for('tabring.documents');
-const page: typeof globalThis & { [key]?: DocumentTools } = globalThis;
+/** It is global, since the inspector has its own copy of the package. Tools with other methods need another key. */
+const key = Symbol.for('tabring.documents.2');
+/** A copy of 1.4.0 in the page reads this key, and overwrites it with tools that lack `prepare` and `delete`. */
+const olderKey = Symbol.for('tabring.documents');
+const page: typeof globalThis & { [key]?: DocumentTools; [olderKey]?: unknown } = globalThis;
 
 export function provideDocumentTools(tools: DocumentTools): void {
   page[key] = tools;
+  page[olderKey] ??= tools;
 }
 
 export const documentTools = (): DocumentTools | undefined => page[key];
