@@ -3,6 +3,7 @@
 import { Awareness } from 'y-protocols/awareness';
 import { type Doc, encodeStateAsUpdateV2, type Transaction } from 'yjs';
 import type { PrefixChanges, Store } from '../index.ts';
+import { announceRestore } from '../store/extensions/announce-restore.ts';
 import { documentNameOf } from '../store/extensions/document-tools.ts';
 import { conflictsOf, selfOf } from '../store/internals.ts';
 import { SharedAwareness } from './awareness.ts';
@@ -137,6 +138,7 @@ export class TabringProvider {
     this.#conflicts = new OpenConflicts(this.#log, {
       doc,
       flush: this.flush,
+      announceRestore: () => announceRestore(store, signal),
       assertConnected: () => {
         signal.throwIfAborted();
         if (!this.#shared) throw new Error('the provider is disconnected: call `connect()` before you end a conflict');

@@ -2,17 +2,16 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import type { Store } from '../../api/api.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
-import { abortable } from '../../async/abortable.ts';
 import { isChunk } from '../../core/file-keys.ts';
 import { nothing } from '../../core/version/state.ts';
 import type { DayPort } from '../../store/extensions/day-port.ts';
+import { DayReader } from '../../store/extensions/day-reader.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { fromBase64Url } from '../../wire/base64-url.ts';
 import type { DayPiece } from '../../wire/day-messages.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
 import type { EarlierDay, FetchDayOptions, FetchedDay } from './api.ts';
 import { type DayContent, dayContent } from './day-content.ts';
-import { DayReader } from './day-reader.ts';
 
 /** For the progress: about so many bytes travel with each value. */
 const nameBytes = 50;
@@ -39,19 +38,6 @@ export async function listDays(
   const days = new Map<string, EarlierDay>();
   for await (const page of reader.pages({}, signal)) for (const day of page.days ?? []) days.set(day.id, day);
   return [...days.values()];
-}
-
-/** In ms. */
-const announceMs = 5000;
-
-/** Has the keeper take a snapshot before the room's next change ([DAY-1]). Never rejects: a restore also works without a keeper. */
-export async function announceRestore(store: Pick<Store<unknown>, 'closed'>, signal?: AbortSignal): Promise<void> {
-  const attachments = attachmentsOf(Object(store));
-  // In a script that has just started, either the server's welcome or the keeper's link may still be missing.
-  const keeper = attachments?.files().keeper();
-  if (!attachments || !keeper?.nodeWithDays || (keeper.state !== 'kept' && !keeper.nodeWithDays())) return;
-  const answers = new DayReader(attachments, store.closed).pages({ restores: true }, AbortSignal.timeout(announceMs));
-  await abortable(answers.next(), signal).catch(() => undefined);
 }
 
 /**

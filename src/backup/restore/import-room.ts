@@ -6,6 +6,7 @@
 import type { Receipt, Store } from '../../api/api.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
 import { nothing } from '../../core/version/state.ts';
+import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { type BulkRequest, outcomesOf } from '../../store/requests/bulk-requests.ts';
 import { KeyedQueue } from '../../store/requests/keyed-queue.ts';
@@ -17,7 +18,6 @@ import type { FileSource } from '../room-file/lines.ts';
 import { type ParsedLine, parseBackup, parseFile } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
 import { isClosedError, isHalfReadError } from '../room-file/store-errors.ts';
-import { announceRestore } from './days.ts';
 import { RestoredLines } from './restored-lines.ts';
 
 /** The options of `importRoom`. */

@@ -5,6 +5,7 @@
 import type { Store } from '../../api/api.ts';
 import { allFiles, isChunk } from '../../core/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
+import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';
 import { isUpToDate } from '../../store/extensions/up-to-date.ts';
 import { attachmentsOf } from '../../store/internals.ts';
@@ -15,7 +16,6 @@ import type { KeyLine } from '../room-file/record.ts';
 import { AddedThings } from './added.ts';
 import type { AddedEntry, FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
 import { contentOf } from './day-content.ts';
-import { announceRestore } from './days.ts';
 import { SavedDocuments } from './documents.ts';
 import { RestoredFiles } from './files.ts';
 import { restoreItem } from './items.ts';

@@ -13,7 +13,10 @@ export interface RestoreConflict {
   text(): string;
   /** That version in a new `Doc`, for a preview. Edits of it are not stored. */
   doc(): Doc;
-  /** Makes the document show that version, and ends the conflict for all members. It replaces later edits too. Rejects like `put`. */
+  /**
+   * Makes the document show that version, and ends the conflict for all members. It replaces later edits too, so it first asks the keeper
+   * for a snapshot, as `restoreRoom` does. Rejects like `put`.
+   */
   restore(): Promise<void>;
   /** Leaves the document as it is, and ends the conflict for all members. Rejects like `put`. */
   dismiss(): Promise<void>;
@@ -24,6 +27,7 @@ interface Editor {
   /** Throws unless the log follows the store. */
   assertConnected(): void;
   flush(): Promise<void>;
+  announceRestore(): Promise<void>;
   changed(): void;
 }
 
@@ -61,7 +65,7 @@ export class OpenConflicts {
   }
 
   #offer(conflict: Conflict): RestoreConflict {
-    const { doc, assertConnected, flush } = this.#editor;
+    const { doc, assertConnected, flush, announceRestore } = this.#editor;
     const dismiss = async (): Promise<void> => {
       assertConnected();
       noteDismissal(doc, conflict);
@@ -74,6 +78,9 @@ export class OpenConflicts {
       restore: async () => {
         assertConnected();
         await flush();
+        await announceRestore();
+        // The keeper may have taken seconds to answer.
+        assertConnected();
         await writeRestore(this.#log, conflict.version(), conflict);
       },
       dismiss,

@@ -4,8 +4,8 @@ import { abortable } from '../../async/abortable.ts';
 import { sleep } from '../../async/sleep.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
-import type { Attachments } from '../../store/extensions/attachments.ts';
 import { answerBytes, type DayAnswer, type DayQuestion, parseDayAnswer } from '../../wire/day-messages.ts';
+import type { Attachments } from './attachments.ts';
 
 /** In ms. Waits count by their looks, so the time of a frozen tab does not. */
 const lookMs = 250;
