@@ -1,7 +1,7 @@
 /** Previews a text with and without a restore that has met a concurrent edit, and lets the user choose ([BACK-11]). */
 
 import { html } from 'lit';
-import { openSync, restoreRoom, type Store } from '../../src/index.ts';
+import { openSync, type Store } from '../../src/index.ts';
 import { offersDays } from '../../src/store/extensions/day-offer.ts';
 import { conflictsOf } from '../../src/store/internals.ts';
 import type { TextName } from './english.ts';
@@ -24,7 +24,7 @@ export function showConflict(menu: Menu, store: Store<unknown>): void {
     // The present text must outlast this: in a backup ([BACK-12]), or in the snapshot that the keeper takes for any restore ([DAY-1]).
     const { saved, saving } = openSync(store).snapshot();
     if (saving || saved !== 'server' || !offersDays(store)) await saveBackup(menu, store, signal);
-    await restoreRoom(store, [], { only: [], signal });
+    signal.throwIfAborted();
     await conflict.restore();
     menu.show(ended('conflictUndone'));
   };
