@@ -5,7 +5,8 @@ import { Random } from '../core/random.ts';
 import { limits } from './limits.ts';
 import { applyAll } from './merge.ts';
 import { closeDevices, Device, settled } from './restore.fixture.ts';
-import { type Editor, editors, wordOf } from './restores/editors.fixture.ts';
+import { type Editor, editors, wordOf, xmlTextsOf } from './restores/editors.fixture.ts';
+import { restoresOf } from './restores/stamps.ts';
 import { jsonOf } from './shown-content.ts';
 
 const [firstSeed, seeds] = [Number(process.env.SEEDS_FROM || 1), Number(process.env.SEEDS || 10)];
@@ -17,12 +18,21 @@ afterAll(() => void Object.assign(limits, usual));
 const shownBy = ({ doc }: Device): string => jsonOf(doc);
 const versionsOn = ({ provider }: Device): string[] => provider.conflicts.map((each) => jsonOf(each.doc())).sort();
 
+/** What a user's edit has done to a nested text, and the restores that the user knew. */
+interface TextEdit {
+  readonly id: string;
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+  readonly known: readonly number[];
+}
+
 class History {
   readonly random: Random;
   readonly #editor: Editor;
   readonly #backups: { file: ReturnType<Device['backup']>; shown: string }[] = [];
   /** The words that no user has seen and removed. */
   readonly owed = new Set<string>();
+  readonly #textEdits: TextEdit[] = [];
   #words = 0;
 
   constructor(editor: Editor, seed: number) {
@@ -33,10 +43,31 @@ class History {
   async edit(device: Device, times = 1 + this.random.below(3)): Promise<Device> {
     for (let left = times; left > 0; left--) {
       const word = wordOf(this.#words++);
-      await this.#knowingly(device, () => device.edit((doc) => this.#editor(doc, word, this.random)));
+      await this.#knowingly(device, () => device.edit((doc) => this.#type(doc, word)));
       this.owed.add(word);
     }
     return device;
+  }
+
+  #type(doc: Doc, word: string): void {
+    const before = xmlTextsOf(doc);
+    this.#editor(doc, word, this.random);
+    const after = xmlTextsOf(doc);
+    for (const id of new Set([...before.keys(), ...after.keys()]))
+      this.#textEdits.push({ id, before: before.get(id), after: after.get(id), known: restoresOf(doc) });
+  }
+
+  /**
+   * Whether the word was typed into a text that another user deleted concurrently (restores/deleted-blocks.test.ts). If that deletion
+   * followed a restore that the typist had missed, a conflict must still have the word.
+   */
+  isLostInPlainYjs(word: string): boolean {
+    const unaware = this.#textEdits.filter(({ before }) => !before?.includes(word));
+    const typed = unaware.find(({ after }) => after?.includes(word));
+    return unaware.some(
+      ({ id, after, known }) =>
+        id === typed?.id && after === undefined && known.every((each) => typed.known.includes(each)),
+    );
   }
 
   save(device: Device): void {
@@ -150,7 +181,7 @@ const stories: Record<string, Story> = {
     for (const device of [devices[0], await devices[0].reopened()]) {
       const all = [device.text(), ...device.conflicts()].join();
       expect(
-        [...history.owed].filter((word) => !all.includes(word)),
+        [...history.owed].filter((word) => !all.includes(word) && !history.isLostInPlainYjs(word)),
         'no word is lost',
       ).toEqual([]);
     }

@@ -1,14 +1,14 @@
 /** Editors that write lines of words into a document, each in its own way. */
 import { Schema } from 'prosemirror-model';
 import { updateYFragment } from 'y-prosemirror';
-import { type Doc, Text } from 'yjs';
+import { type Doc, Text, XmlText } from 'yjs';
 import type { Random } from '../../core/random.ts';
 import { plainTextOf } from '../plain-text.ts';
 
-/** Adds the word, and may delete or format others. It deletes no nested type, since plain Yjs loses the concurrent edits in one. */
+/** Adds the word, and may delete or format others. Only y-prosemirror deletes a nested type, and only if a paragraph has two texts. */
 export type Editor = (doc: Doc, word: string, random: Random) => void;
 
-const schema = new Schema({
+export const schema = new Schema({
   nodes: { doc: { content: 'paragraph*' }, paragraph: { content: 'text*' }, text: {} },
   marks: { strong: {} },
 });
@@ -55,6 +55,12 @@ export const editors: Record<string, Editor> = {
     });
   },
 };
+
+/** The texts in y-prosemirror's paragraphs, by their Yjs id. */
+export function xmlTextsOf(doc: Doc): Map<string, string> {
+  const texts = doc.getXmlFragment('xml').createTreeWalker((type) => type instanceof XmlText);
+  return new Map(Array.from(texts, (text) => [JSON.stringify(text._item?.id), `${text}`]));
+}
 
 /** No two words begin or end alike, so no editor reuses a part of one. */
 export const wordOf = (number: number): string => String.fromCharCode(0x100 + number).replace(/./, `$&${number}$&`);
