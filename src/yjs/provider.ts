@@ -4,7 +4,6 @@ import { Awareness } from 'y-protocols/awareness';
 import { type Doc, encodeStateAsUpdateV2, type Transaction } from 'yjs';
 import type { PrefixChanges, Store } from '../index.ts';
 import { announceRestore } from '../store/extensions/announce-restore.ts';
-import { documentNameOf } from '../store/extensions/document-tools.ts';
 import { conflictsOf, selfOf } from '../store/internals.ts';
 import { SharedAwareness } from './awareness.ts';
 import { Batches } from './batches.ts';
@@ -354,8 +353,8 @@ export class TabringProvider {
 
   /** The badge shows the conflicts of connected providers. */
   #listConflicts(): void {
-    const [name, conflicts] = [documentNameOf(this.prefix), this.#shared ? this.conflicts : []];
-    conflictsOf(this.#store).set(this, { name, conflicts, text: () => plainTextOf(this.doc) });
+    const conflicts = this.#shared ? this.conflicts : [];
+    conflictsOf(this.#store).set(this, { conflicts, text: () => plainTextOf(this.doc) });
   }
 
   #showStatus(): void {

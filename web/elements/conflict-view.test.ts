@@ -10,7 +10,7 @@ test('[BACK-12] without snapshots, the menu downloads a backup before it goes ba
   const { store } = await device(new MemoryHub());
   await within(store.bytes.put('note', Uint8Array.of(1)));
   const [click, restore] = [vi.fn(), vi.fn()];
-  conflictsOf(store).set({}, { name: 'note', text: String, conflicts: [{ text: String, restore, dismiss: vi.fn() }] });
+  conflictsOf(store).set({}, { text: String, conflicts: [{ text: String, restore, dismiss: vi.fn() }] });
   vi.stubGlobal('document', { createElement: () => ({ click }) });
   onTestFinished(() => void vi.unstubAllGlobals());
   const buttons = new Map<string, Press>();

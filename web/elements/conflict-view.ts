@@ -30,7 +30,6 @@ export function showConflict(menu: Menu, store: Store<unknown>): void {
   };
   menu.show({
     title: 'compareTexts',
-    subtitle: () => document.name,
     content({ words: { say }, button }) {
       const version = (label: TextName, text: string) =>
         html`<p class="label" aria-hidden="true">${say(label)}</p>

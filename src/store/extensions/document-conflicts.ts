@@ -7,7 +7,6 @@ interface DocumentConflict {
 }
 
 interface ConflictedDocument {
-  readonly name: string;
   readonly conflicts: readonly DocumentConflict[];
   /** What the document shows now. */
   text(): string;
