@@ -33,8 +33,13 @@ export const canonicalOf = (value: unknown): string =>
     isRecord(member) ? Object.fromEntries(Object.entries(member).sort(([a], [b]) => compareTexts(a, b))) : member,
   );
 
-export const isSameJson = (one: unknown, other: unknown): boolean =>
-  one === other || (typeof one === 'object' && typeof other === 'object' && canonicalOf(one) === canonicalOf(other));
+export function isSameJson(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (typeof one !== 'object' || typeof other !== 'object') return false;
+  // Sorting the members is slow, and rarely needed.
+  const [text, otherText] = [JSON.stringify(one), JSON.stringify(other)];
+  return text === otherText || (text.length === otherText.length && canonicalOf(one) === canonicalOf(other));
+}
 
 /** The names of the fields that only one of both has, or that have different values. */
 export const differingFields = (one: Fields, other: Fields): string[] =>

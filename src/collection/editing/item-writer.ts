@@ -77,7 +77,7 @@ export class ItemWriter {
     const [first] = edits;
     if (first?.kind === 'seed' && areSeeds(edits)) return { text: seedTextOf(first.fields), errors: new Map() };
     const found = readItem(siblings);
-    const item = found ?? readItem([this.#deleted ?? '']) ?? emptyItem();
+    const item = found ?? readItem(this.remains) ?? emptyItem();
     const isCurrent = ({ saw = siblings }: Edit): boolean =>
       saw.length === siblings.length && saw.every((text, at) => text === siblings[at]);
     // A write that stands beside an unseen one must be the later, because the tab shows it already.

@@ -5,7 +5,8 @@ const letters = 'abcdefghijklmnopqrstuvwxyz234567';
 const nameLength = 10;
 
 /** One letter of a name for each byte. */
-export const lettersOf = (bytes: Uint8Array): string => Array.from(bytes, (byte) => letters.charAt(byte & 31)).join('');
+export const lettersOf = (bytes: Uint8Array): string =>
+  bytes.reduce((name, byte) => name + letters.charAt(byte & 31), '');
 
 /** The name of a writer, derived from a text. */
 export const actorOf = (text: string): Actor => lettersOf(md5Of(text).subarray(0, nameLength));
