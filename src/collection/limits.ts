@@ -14,6 +14,8 @@ export const collectionLimits = {
   pendingEdits: 50_000,
   /** [COLL-3] The time between two puts of one item. Edits that are made meanwhile share the next put. */
   paceMs: 150,
+  /** [COLL-3] If more items are edited at once, their puts leave as earlier ones are saved. */
+  putsAtOnce: 256,
   /** [COLL-2] How long an opening waits for a failing disk, and an edit for an item that is on its way. */
   diskMs: 5000,
   /** [COLL-16] The steps that undo can take back. */

@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { Store, StoreOptions } from '../api/api.ts';
 import { signaling } from '../browser/page.fixture.ts';
 import { createSecret, openCollection, openStore } from '../index.ts';
+import { collectionLimits } from './limits.ts';
 
 const stores: Store<Uint8Array>[] = [];
 afterEach(async () => {
@@ -74,6 +75,17 @@ test('[STO-7] a collection opens without a read for each small item', async () =
   await again.get('plain');
   const keys = get.mock.calls.map(([key]) => key).filter((key) => /^(todo\/\w+|plain)$/.test(String(key)));
   expect(new Set(keys)).toEqual(new Set(['todo/large', 'plain']));
+});
+
+test('[COLL-3] [COLL-12] a long import begins with few puts, and closing the store saves all of it', async () => {
+  const store = await open({ room: 'import' });
+  const todos = await openCollection(store, 'todo/');
+  const put = vi.spyOn(store.bytes, 'put');
+  const edits = Array.from({ length: 600 }, (_, at) => todos.set(`${at}`, { at }));
+  await Promise.resolve();
+  expect(put).toHaveBeenCalledTimes(collectionLimits.putsAtOnce);
+  await Promise.all([store.close(), ...edits]);
+  expect(await idsAtOpening(await open({ room: 'import' }))).toHaveLength(600);
 });
 
 const pageEvents = ['visibilitychange', 'beforeunload', 'pagehide'];

@@ -1,6 +1,10 @@
-/** The bytes of a collection's items as JSON ([COLL-13]). An item is measured only when an edit needs its size, so loading costs nothing. */
+/** The bytes of a collection's items as JSON ([COLL-13]). Items are measured only once the limit may be near, so most lists never are. */
 import { borrowedUtf8Of } from '../../core/utf8.ts';
 import type { Fields } from '../json.ts';
+import { collectionLimits as limits } from '../limits.ts';
+
+/** The most bytes of JSON for a character of a stored value: `1e20` has 21 digits. */
+const bytesOfCharacter = 6;
 
 export const bytesOf = (fields: Fields | undefined): number =>
   fields ? borrowedUtf8Of(JSON.stringify(fields)).length : 0;
@@ -11,6 +15,8 @@ export class ItemSizes {
   /** The ids whose items have changed since they were measured. Undefined until the first measurement. */
   #stale: Set<string> | undefined;
   #total = 0;
+  /** An upper bound of the total: all that was ever loaded or admitted. */
+  #bound = 0;
 
   constructor(items: ReadonlyMap<string, Fields>) {
     this.#items = items;
@@ -20,14 +26,17 @@ export class ItemSizes {
     this.#stale?.add(id);
   }
 
-  of(id: string): number {
-    this.#measure();
-    return this.#measured.get(id) ?? 0;
+  loaded(siblings: readonly string[]): void {
+    for (const { length } of siblings) this.#bound += bytesOfCharacter * length;
   }
 
-  total(): number {
+  /** Whether an edit may give the item this size. An item may always shrink. */
+  admit(id: string, bytes: number): boolean {
+    this.#bound += bytes;
+    if (this.#bound <= limits.bytes) return true;
     this.#measure();
-    return this.#total;
+    const growth = bytes - (this.#measured.get(id) ?? 0);
+    return growth <= 0 || this.#total + growth <= limits.bytes;
   }
 
   #measure(): void {

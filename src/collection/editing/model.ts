@@ -18,6 +18,7 @@ import { isMarker } from '../item/markers.ts';
 import type { Stamp } from '../item/stamp.ts';
 import { differingFields, type Fields, frozen, isDeeperThan, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
+import { Backlog } from './backlog.ts';
 import { type Edit, editedFields } from './edit.ts';
 import { bytesOf, ItemSizes } from './item-sizes.ts';
 import { areSeeds, ItemWriter } from './item-writer.ts';
@@ -86,13 +87,14 @@ export class CollectionModel<Ticket> {
   readonly #editor: string;
   readonly #stored = new Map<string, StoredItem>();
   readonly #editing = new Map<string, Editing<Ticket>>();
-  /** Items with queued edits. */
+  /** Items with queued edits, except those in the backlog. */
   readonly #queued = new Set<string>();
+  readonly #backlog = new Backlog((id) => unsavedOf(this.#editing.get(id)).length > 0);
   readonly #items = new Map<string, Fields>();
   readonly #sizes = new ItemSizes(this.#items);
   readonly #unreadable = new Set<string>();
   #changed = new Set<string>();
-  #retries: ItemPut[] = [];
+  readonly #retries: ItemPut[] = [];
   #pending = 0;
 
   /** `editor`: a name that no other model has, ever. */
@@ -143,6 +145,7 @@ export class CollectionModel<Ticket> {
   watched(key: string, versions: KeyVersions): void {
     const id = key.slice(this.#prefix.length);
     const stored = storedItemOf(key, versions);
+    this.#sizes.loaded(stored.texts);
     if (isForgotten(key, stored)) this.#stored.delete(id);
     else this.#stored.set(id, stored);
     for (const flight of unsavedOf(this.#editing.get(id))) if (isSavedIn(stored, flight)) flight.stage = 'saved';
@@ -157,8 +160,7 @@ export class CollectionModel<Ticket> {
     if (fields === undefined) return undefined;
     if (before === undefined && this.#items.size >= limits.items)
       throw new OverloadedError(`a collection has at most ${limits.items} items: delete some, or use several prefixes`);
-    const growth = checkedSizeOf(fields) - this.#sizes.of(id);
-    if (growth > 0 && this.#sizes.total() + growth > limits.bytes)
+    if (!this.#sizes.admit(id, checkedSizeOf(fields)))
       throw new OverloadedError(
         `a collection has at most ${limits.bytes} bytes of JSON: delete items, or keep large values in plain keys`,
       );
@@ -178,6 +180,7 @@ export class CollectionModel<Ticket> {
     const editing = this.#editingOf(id);
     editing.queue.push({ edit, ticket });
     if (!isPaced) editing.pause.skip();
+    this.#backlog.ids.delete(id);
     this.#queued.add(id);
     this.#pending += 1;
     if (before === undefined) return { id, edit, saw: [...saw, ...editing.writer.remains], before, after };
@@ -202,16 +205,19 @@ export class CollectionModel<Ticket> {
 
   /** Call it after each input. `now`: wall time in ms. A flush sends all that can be sent, because the tab is about to close. */
   ready(now: number, isFlush = false): CollectionReady<Ticket> {
-    const puts = this.#retries;
-    this.#retries = [];
+    const due: string[] = [];
     const refused: { ticket: Ticket; error: unknown }[] = [];
     let wakeAt = Number.POSITIVE_INFINITY;
     for (const id of this.#queued) {
       const editing = this.#editingOf(id);
       if (isFlush ? !canOvertake(editing) : unsavedOf(editing).length > 0) continue;
       if (!isFlush && editing.pause.isOn(now)) wakeAt = Math.min(wakeAt, editing.pause.endsAt);
-      else puts.push(...this.#send(id, editing, now, refused));
+      else due.push(id);
     }
+    for (const id of due) this.#queued.delete(id);
+    if (due.length > limits.putsAtOnce) for (const id of due.splice(0)) this.#backlog.ids.add(id);
+    const send = (id: string): ItemPut[] => this.#send(id, now, refused);
+    const puts = [...this.#retries.splice(0), ...due.flatMap(send), ...this.#backlog.release(isFlush, send)];
     return { puts, refused, wakeAt };
   }
 
@@ -234,13 +240,16 @@ export class CollectionModel<Ticket> {
     flight.stage = 'sent';
     flight.attempts += 1;
     this.#retries.push(put);
+    // Later edits of the item wait for the repeat.
+    if (this.#backlog.ids.delete(put.id)) this.#queued.add(put.id);
     return [];
   }
 
   /** Takes back the edits of these items that have not been sent, and returns them. */
-  dropQueued(ids = [...this.#queued]): Ticket[] {
+  dropQueued(ids = [...this.#backlog.ids, ...this.#queued]): Ticket[] {
     const tickets = ids.flatMap((id) => {
       this.#queued.delete(id);
+      this.#backlog.ids.delete(id);
       const queue = this.#editingOf(id).queue.splice(0);
       this.#show(id);
       return queue.map(({ ticket }) => ticket);
@@ -249,9 +258,9 @@ export class CollectionModel<Ticket> {
     return tickets;
   }
 
-  #send(id: string, editing: Editing<Ticket>, now: number, refused: { ticket: Ticket; error: unknown }[]): ItemPut[] {
+  #send(id: string, now: number, refused: { ticket: Ticket; error: unknown }[]): ItemPut[] {
+    const editing = this.#editingOf(id);
     const queue = editing.queue.splice(0);
-    this.#queued.delete(id);
     const edits = queue.map(({ edit }) => edit);
     const { text, errors } = editing.writer.write(this.siblingsOf(id), edits, now);
     const tickets: Ticket[] = [];

@@ -1,0 +1,31 @@
+/**
+ * The items whose puts are due, and wait because too many were due at once ([COLL-3]). They leave as the disk saves the puts before them.
+ * So the page stays responsive, no timer is needed, and a later edit finds few puts ahead of it.
+ */
+import { collectionLimits as limits } from '../limits.ts';
+
+export class Backlog {
+  /** Oldest first. */
+  readonly ids = new Set<string>();
+  readonly #isUnsaved: (id: string) => boolean;
+  /** The items that have left, and may not be saved yet. */
+  #underWay: string[] = [];
+
+  constructor(isUnsaved: (id: string) => boolean) {
+    this.#isUnsaved = isUnsaved;
+  }
+
+  /** Removes as many items as there is room for, or all in a flush, and returns the puts that `send` makes of them. */
+  release<Put>(isFlush: boolean, send: (id: string) => Put[]): Put[] {
+    this.#underWay = this.ids.size === 0 ? [] : this.#underWay.filter(this.#isUnsaved);
+    const room = limits.putsAtOnce - this.#underWay.length;
+    const puts: Put[] = [];
+    for (const id of this.ids) {
+      if (!isFlush && puts.length >= room) break;
+      this.ids.delete(id);
+      this.#underWay.push(id);
+      puts.push(...send(id));
+    }
+    return puts;
+  }
+}
