@@ -34,22 +34,17 @@ async function packsIn(name: string): Promise<IDBValidKey[]> {
   return database.getAllKeys('meta', IDBKeyRange.lowerBound([])).finally(() => database.close());
 }
 
-/** A list in two packs and a short rest, whose timer has yet to ring. */
-async function filled(name: string): Promise<IdbStorage> {
+/** By default a list in two packs and a short rest, whose timer has yet to ring. */
+async function filled(name: string, length = 1010): Promise<IdbStorage> {
   const storage = new IdbStorage(name);
   await storage.open(() => undefined);
   const alive: Alive = { uptime: 0, at: 0, holds: ['todo/'] };
-  await write(
-    storage,
-    { kind: 'alive', alive },
-    put('other'),
-    ...Array.from({ length: 1010 }, (_, at) => put(keyAt(at))),
-  );
+  await write(storage, { kind: 'alive', alive }, put('other'), ...Array.from({ length }, (_, at) => put(keyAt(at))));
   return storage;
 }
 
-async function untilPacked(name: string): Promise<void> {
-  await vi.waitFor(async () => expect(await packsIn(name)).toHaveLength(2), { timeout: 20_000 });
+async function untilPacked(name: string, packs = 2): Promise<void> {
+  await vi.waitFor(async () => expect(await packsIn(name)).toHaveLength(packs), { timeout: 20_000 });
 }
 
 /** Opens the database again, and holds its packed list against its records. */
@@ -73,6 +68,20 @@ test('[STO-41] a packed list equals its records after a change, a new key and a 
   await expectCurrent(storage);
   vi.runOnlyPendingTimers();
   await untilPacked('changed');
+  await expectCurrent(storage);
+  await storage.close();
+});
+
+test('[STO-41] single edits read and pack nothing until over a quarter of the packs are gone', async () => {
+  const storage = await filled('edited', 1900);
+  await untilPacked('edited', 4);
+  await write(storage, put(keyAt(0), 2));
+  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  await vi.runOnlyPendingTimersAsync();
+  expect(transactions).not.toHaveBeenCalled();
+  await write(storage, put(keyAt(700), 2));
+  vi.runOnlyPendingTimers();
+  await untilPacked('edited', 4);
   await expectCurrent(storage);
   await storage.close();
 });

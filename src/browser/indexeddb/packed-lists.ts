@@ -19,6 +19,9 @@ const leastKeys = { list: 1000, pack: 100 };
 /** In ms without a write: after many writes, and after a few. */
 const restMs = { afterMany: 300, afterFew: 2000 };
 
+/** A pack costs more than an edit. So after a few writes, packing waits for the next opening, or until this share of the packs is gone. */
+const outdatedShare = 1 / 4;
+
 /** A part of a prefix, with its pack if it has one. */
 interface Span {
   readonly from: string;
@@ -39,6 +42,8 @@ export class PackedLists {
   /** Counts the keys that were written: all, and those before the last packing. */
   #written = 0;
   #writtenBefore = 0;
+  /** The number of packs after the last packing. Infinite before the first of this opening. */
+  #packsBefore = Number.POSITIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isOn = true;
 
@@ -135,23 +140,30 @@ export class PackedLists {
     this.#packLater();
   }
 
+  get #hasManyWrites(): boolean {
+    return this.#written - this.#writtenBefore >= pageLength;
+  }
+
   #packLater(): void {
     if (!this.#isOn || !this.#mayHaveLongList || this.#prefixes.length === 0) return;
     clearTimeout(this.#timer);
-    const ms = this.#written - this.#writtenBefore >= pageLength ? restMs.afterMany : restMs.afterFew;
+    const ms = this.#hasManyWrites ? restMs.afterMany : restMs.afterFew;
     // If the disk is full or a record is damaged, the lists come from their records.
     this.#timer = setTimeout(() => this.#packAll().catch(() => this.stop()), ms);
   }
 
   /** Ends at the next write of a key, which sets the timer again. */
   async #packAll(): Promise<void> {
+    if (!this.#hasManyWrites && this.#packs.size >= (1 - outdatedShare) * this.#packsBefore) return;
     const written = this.#written;
     const isCurrent = (): boolean => this.#isOn && this.#written === written;
     for (const prefix of this.#prefixes) {
       if (!(await this.#isLong(prefix))) continue;
       for (const span of this.#spansOf(prefix)) if (!span.pack) await this.#packSpan(span, isCurrent);
     }
-    if (isCurrent()) this.#writtenBefore = written;
+    if (!isCurrent()) return;
+    this.#writtenBefore = written;
+    this.#packsBefore = this.#packs.size;
   }
 
   async #isLong(prefix: string): Promise<boolean> {
