@@ -15,7 +15,7 @@ import { Devices } from './devices.ts';
 import { listWorks } from './list-works.ts';
 import { loadWorks } from './load-works.ts';
 import { openingWorks } from './opening-works.ts';
-import { servePages, serveTopics } from './servers.ts';
+import { serveDocuments, servePages, serveTopics } from './servers.ts';
 import { textWorks } from './text-works.ts';
 import { type Work, works } from './works.ts';
 
@@ -62,7 +62,7 @@ function tabringIn(name: string, checkout: string): Store {
   const scripts = {
     keys,
     load,
-    ...(hasCollections && tabringScripts),
+    ...(hasCollections && { ...tabringScripts, 'long-list': tabringScripts.list }),
     ...(hasProvider && { text: 'tabring-text.ts' }),
   };
   return { name, scripts, checkout, keys: 1000 };
@@ -72,6 +72,7 @@ const storesOf = (beside: string | undefined): Store[] => [
   { name: 'floor', scripts: { keys: 'floor.ts', list: 'floor-list.ts' }, keys: 1000 },
   // It sends a newcomer all keys in one message, and 1,000 of them are more than a channel takes.
   { name: 'y-webrtc', scripts: { keys: 'y-webrtc.ts', list: 'y-webrtc-list.ts', text: 'y-webrtc-text.ts' }, keys: 500 },
+  { name: 'y-websocket', scripts: { 'long-list': 'y-websocket-list.ts' }, keys: 1000 },
   { name: '1.0.0', scripts: tabringScripts, release: 'tabring-1.0.0', keys: 1000 },
   tabringIn('tabring', resolve(here, '../..')),
   ...(beside === undefined ? [] : [tabringIn('beside', resolve(beside))]),
@@ -123,6 +124,7 @@ export async function contest(folder: string, options: ContestOptions): Promise<
     if (checkout && !isBuilt) execFileSync(process.execPath, ['scripts/build-lib.mjs'], { cwd: checkout });
   using pages = await servePages(new Map((await Promise.all(stores.map(filesOf))).flat()));
   using topics = await serveTopics();
+  using documents = await serveDocuments();
   const origin = `http://127.0.0.1:${pages.port}`;
   const signaling = await startServer({ origins: [origin] });
   const results: Contest = {};
@@ -132,7 +134,8 @@ export async function contest(folder: string, options: ContestOptions): Promise<
       const round = stores.filter((store) => takesPart(store, work));
       for (const { name, checkout, release, keys } of Array.from({ length: times ?? work.times }, () => round).flat()) {
         await using devices = new Devices(folder, `${origin}/${name}/${work.page}/`);
-        const rows = await work.run({ devices, port: (checkout || release ? signaling : topics).port, keys });
+        const ofPeer = name === 'y-websocket' ? documents : topics;
+        const rows = await work.run({ devices, port: (checkout || release ? signaling : ofPeer).port, keys });
         for (const [title, figure] of Object.entries(rows)) {
           results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), figure] };
           measured(`${name}: ${title}: ${cellOf(figure)}`);

@@ -6,7 +6,7 @@ import { launchOptionsWithout } from '../../e2e/support/launch.ts';
 import type { Arrival, Visit } from './contender.ts';
 import { watchLinks } from './cuts.ts';
 
-const arrivalMs = 20_000;
+const arrivalMs = 60_000;
 
 /** In ms. A browser that has just started is busy with itself. */
 const settleMs = 500;

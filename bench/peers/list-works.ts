@@ -126,6 +126,29 @@ async function add({ devices, port }: Entrant): Promise<Rows> {
   return rows;
 }
 
+/** A lone tab adds a long list at once, adds single items, and reloads. Then a new tab gets the list, which y-webrtc cannot send. */
+async function longList({ devices, port }: Entrant): Promise<Rows> {
+  const room = newRoom(port);
+  const count = 20_000;
+  const { page } = await devices.open(room);
+  const { loop, all, task } = await page.evaluate((count) => todos.fillAtOnce(count), count);
+  await sleep(2 * restMs);
+  const editMs = await additionMs(page, count, true);
+  await page.goto('about:blank');
+  const returned = await devices.load(page, { ...room, keys: count });
+  await sleep(2 * restMs);
+  const { arrival } = await devices.open({ ...room, keys: count });
+  const of = `${count.toLocaleString('en')} items`;
+  return {
+    [`${of}: adding them at once, ms`]: all,
+    [`${of}: the caller's loop, ms`]: loop,
+    [`${of}: the longest task without that loop, ms`]: task,
+    [`${of}: one addition and a look at the list, ms`]: editMs,
+    [`${of}: a returning tab shows them, ms`]: msOf(returned),
+    [`${of}: a new tab has them, ms`]: msOf(arrival),
+  };
+}
+
 /** tabring-visit.ts does the work. */
 async function visit({ devices, port }: Entrant): Promise<Rows> {
   const { arrival } = await devices.open(newRoom(port));
@@ -140,6 +163,7 @@ export const listWorks: Readonly<Record<string, Work>> = {
   'items-500': { page: 'list', run: items(500), times: 3, without },
   'items-1000': { page: 'list', run: items(1000), times: 3, without },
   'items-10000': { page: 'list', run: items(10_000), times: 1, without },
+  'long-list': { page: 'long-list', run: longList, times: 1 },
   add: { page: 'list', run: add, times: 1, without },
   visit: { page: 'visit', run: visit, times: 1 },
 };

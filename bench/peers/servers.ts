@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { type AddressInfo, connect, createServer as createLine, type Server, type Socket } from 'node:net';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { dropDocuments, syncDocument } from './yjs-documents.ts';
 
 export interface Listening extends Disposable {
   readonly port: number;
@@ -50,6 +51,13 @@ export function serveTopics(port = 0): Promise<Listening> {
     });
   });
   return listening(server, port);
+}
+
+/** The server of y-websocket. */
+export function serveDocuments(): Promise<Listening> {
+  const server = createServer().on('close', dropDocuments);
+  new WebSocketServer({ server }).on('connection', syncDocument);
+  return listening(server);
 }
 
 /** Passes connections on to a port. While the line is cut, each connection is ended at once. */

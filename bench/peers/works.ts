@@ -19,7 +19,7 @@ export type Rows = Readonly<Record<string, number>>;
 
 export interface Work {
   /** The kind of page that a store needs for it. */
-  readonly page: 'keys' | 'list' | 'load' | 'visit' | 'text';
+  readonly page: 'keys' | 'list' | 'long-list' | 'load' | 'visit' | 'text';
   readonly run: (entrant: Entrant) => Promise<Rows>;
   /** How often each store does the work. */
   readonly times: number;

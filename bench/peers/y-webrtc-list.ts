@@ -1,27 +1,13 @@
-/** Yjs: a map with a map for each item, so that fields merge one by one. y-webrtc between tabs, y-indexeddb on disk. */
-import { IndexeddbPersistence } from 'y-indexeddb';
+/** A list of Yjs, with y-webrtc between tabs. */
 import { WebrtcProvider } from 'y-webrtc';
-import { Doc, Map as SharedMap } from 'yjs';
 import { measureList } from './list-page.ts';
+import { openYjsList } from './yjs-list.ts';
 
-await measureList(async ({ room, signaling }, changed) => {
-  const doc = new Doc();
-  const map = doc.getMap<SharedMap<unknown>>('todos');
-  map.observeDeep(changed);
-  // Both start at once, as in the guide of Yjs. Without both lists, the provider would call public servers.
-  const disk = new IndexeddbPersistence(room, doc);
-  new WebrtcProvider(room, doc, { signaling: [signaling], peerOpts: { config: { iceServers: [] } } });
-  await disk.whenSynced;
-  return {
-    async add(items) {
-      doc.transact(() => items.map(([id, item]) => map.set(id, new SharedMap(Object.entries(item)))));
-      // An edit is done in memory. The page gets a turn, in which it sends and stores the edit.
-      await new Promise((resolve) => setTimeout(resolve));
-    },
-    remove: async (ids) => doc.transact(() => ids.map((id) => map.delete(id))),
-    rename: async (id, title) => map.get(id)?.set('title', title),
-    titleOf: (id) => map.get(id)?.get('title'),
-    size: () => map.size,
-    items: () => Object.values(map.toJSON()),
-  };
-});
+// Without both lists, the provider would call public servers.
+await measureList(({ room, signaling }, changed) =>
+  openYjsList(
+    room,
+    changed,
+    (doc) => new WebrtcProvider(room, doc, { signaling: [signaling], peerOpts: { config: { iceServers: [] } } }),
+  ),
+);

@@ -1,57 +1,18 @@
 /**
  * The servers of the peers: documents in memory for y-websocket, signaling for y-webrtc, and HTTP that takes any body and answers `/N`
- * with N bytes. Like y-websocket's own server, it sends each update and each awareness state to all clients, their sender included.
+ * with N bytes.
  */
 import { createServer } from 'node:http';
-import { createDecoder, readVarUint, readVarUint8Array } from 'lib0/decoding';
-import { createEncoder, type Encoder, length, toUint8Array, writeVarUint, writeVarUint8Array } from 'lib0/encoding';
-import { type WebSocket, WebSocketServer } from 'ws';
-import { Awareness, applyAwarenessUpdate, encodeAwarenessUpdate } from 'y-protocols/awareness';
-import { readSyncMessage, writeSyncStep1, writeUpdate } from 'y-protocols/sync';
-import { Doc } from 'yjs';
+import { WebSocketServer } from 'ws';
 import { serveTopics } from '../peers/servers.ts';
-
-const syncMessage = 0;
-const awarenessMessage = 1;
-const rooms = new Map<string, Awareness>();
-
-function send(socket: WebSocket, type: number, write: (encoder: Encoder) => void): void {
-  const encoder = createEncoder();
-  writeVarUint(encoder, type);
-  write(encoder);
-  if (length(encoder) > 1) socket.send(toUint8Array(encoder));
-}
+import { syncDocument } from '../peers/yjs-documents.ts';
 
 const server = createServer((request, response) => {
   response.setHeader('Access-Control-Allow-Origin', '*');
   request.resume().once('end', () => response.end(Buffer.alloc(Number(request.url?.slice(1)))));
 });
 
-new WebSocketServer({ server }).on('connection', (socket, { url = '' }) => {
-  const awareness = rooms.get(url) ?? new Awareness(new Doc());
-  const { doc } = awareness;
-  if (!rooms.has(url)) awareness.setLocalState(null);
-  rooms.set(url, awareness);
-  const sendUpdate = (update: Uint8Array): void => send(socket, syncMessage, (encoder) => writeUpdate(encoder, update));
-  const sendStates = (changes: Record<string, number[]>): void => {
-    const update = encodeAwarenessUpdate(awareness, Object.values(changes).flat());
-    send(socket, awarenessMessage, (encoder) => writeVarUint8Array(encoder, update));
-  };
-  doc.on('update', sendUpdate);
-  awareness.on('update', sendStates);
-  socket.on('close', () => {
-    doc.off('update', sendUpdate);
-    awareness.off('update', sendStates);
-  });
-  socket.on('message', (message: Buffer) => {
-    const decoder = createDecoder(new Uint8Array(message));
-    const type = readVarUint(decoder);
-    if (type === syncMessage) send(socket, syncMessage, (encoder) => readSyncMessage(decoder, encoder, doc, socket));
-    if (type === awarenessMessage) applyAwarenessUpdate(awareness, readVarUint8Array(decoder), socket);
-  });
-  send(socket, syncMessage, (encoder) => writeSyncStep1(encoder, doc));
-  if (awareness.states.size > 0) sendStates({ added: [...awareness.states.keys()] });
-});
+new WebSocketServer({ server }).on('connection', syncDocument);
 
 await serveTopics(Number(process.env.TOPICS_PORT));
 server.listen(Number(process.env.PORT), () => console.log('the peers are served'));
