@@ -34,7 +34,7 @@ const summaries = (sentence: string): Readonly<Record<string, string>> => ({
   QuorumError: msg('Too few tabs saved it in time.'),
   StorageError: msg('This browser could not save it.'),
   UnreachableError: msg('Nothing was deleted: the tabs that may have it cannot be reached.'),
-  SignalingError: msg(str`The server denied this tab access. The message in English: “${sentence}”`),
+  SignalingError: msg(str`This tab’s connection to the server was refused. The message in English: “${sentence}”`),
   ClosedError: msg('This tab is no longer in the ring.'),
   KeyError: msg('That is not a valid key.'),
   ValueTooLargeError: msg('That is too large.'),

@@ -41,7 +41,8 @@ export const english = {
   loginOrMove: 'If you are redirected to a new URL, come back for the invitation and a backup, then open both there.',
   logIn: 'Log in',
   copiedProfile: 'Another device has a copy of this browser’s data. Finish your input, then reload to sync again.',
-  notLetIn: 'The server denied this device access. You can keep working. If this continues, contact the operator.',
+  notLetIn:
+    'The server or your network refuses the connection. You can keep working. If this continues, try another network or contact the operator.',
   tryAgain: 'Try again',
   serverDown: 'The server is not working right now. You can keep working.',
   moved: 'This app has moved to {host}.',
@@ -61,7 +62,8 @@ export const english = {
   openNewer: 'Your data needs a newer version of this app. Go online and reload.',
   openStorage: 'The data on this device could not be opened. Close the app’s other tabs, or restart the browser.',
   openCrowded: 'The room or the server is full. Try again later.',
-  openRefused: 'The server denied this device access. If this continues, contact the operator.',
+  openRefused:
+    'The server or your network refuses the connection. If this continues, try another network or contact the operator.',
   openUnsupported: 'This browser cannot run the app. Update it, or use another one.',
   openFailed: 'The app could not start. Reload it. If that does not help, contact the operator.',
   details: 'Details',

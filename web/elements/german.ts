@@ -48,7 +48,7 @@ export const german: Record<TextName, string> = {
   copiedProfile:
     'Ein anderes Gerät hat eine Kopie dieser Browserdaten. Beende deine Eingabe und lade neu, um wieder zu synchronisieren.',
   notLetIn:
-    'Der Server weist dieses Gerät ab. Du kannst weiterarbeiten. Wenn es so bleibt, wende dich an den Betreiber.',
+    'Der Server oder dein Netzwerk lehnt die Verbindung ab. Du kannst weiterarbeiten. Wenn es so bleibt, wechsle das Netzwerk oder wende dich an den Betreiber.',
   tryAgain: 'Erneut versuchen',
   serverDown: 'Der Server ist gerade gestört. Du kannst weiterarbeiten.',
   moved: 'Diese App ist nach {host} umgezogen.',
@@ -69,7 +69,8 @@ export const german: Record<TextName, string> = {
   openStorage:
     'Die Daten auf diesem Gerät lassen sich nicht öffnen. Schließe die anderen Tabs der App oder starte den Browser neu.',
   openCrowded: 'Der Raum oder der Server ist voll. Versuche es später noch einmal.',
-  openRefused: 'Der Server weist dieses Gerät ab. Wenn es so bleibt, wende dich an den Betreiber.',
+  openRefused:
+    'Der Server oder dein Netzwerk lehnt die Verbindung ab. Wenn es so bleibt, wechsle das Netzwerk oder wende dich an den Betreiber.',
   openUnsupported: 'In diesem Browser läuft die App nicht. Aktualisiere ihn oder nimm einen anderen.',
   openFailed: 'Die App konnte nicht starten. Lade sie neu. Wenn das nicht hilft, wende dich an den Betreiber.',
   details: 'Details',

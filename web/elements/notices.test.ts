@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { createInvitation, formatInvitation, SignalingError, StorageError, type SyncState } from '../../src/index.ts';
+import { english } from './english.ts';
 import { failureNotice, noticesOf } from './notices.ts';
 import { labelOf, nicknameOf } from './room-labels.ts';
 
@@ -28,6 +29,13 @@ test('[APP-7] the notice of a move leads to the other rooms of the device', () =
   expect(noticesOf({ ...situation, hasOtherRooms: true })).toMatchObject([
     { additions: ['movedOtherRooms'], remedies: ['openMoved', 'rooms'] },
   ]);
+});
+
+test('[SIG-40] a refusal also names the network, since a page cannot tell who has blocked its socket', () => {
+  const state = { server: 'refused' } as SyncState;
+  const notices = noticesOf({ state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined });
+  for (const { text } of [...notices, failureNotice(new SignalingError('refused', ''))])
+    expect(english[text]).toContain('try another network');
 });
 
 test('[ID-21] a copied profile is asked to reload, and not to contact the operator', () => {

@@ -25,7 +25,7 @@ const titles = (): Readonly<Record<Alarm['code'], string>> => ({
   'history-long': msg('The list of joins and departures is filling up'),
   'history-unsound': msg('A tab reports invalid members'),
   'message-unsent': msg('A bug in Tabring'),
-  signaling: msg('The server denied this tab access'),
+  signaling: msg('This tab’s connection to the server was refused'),
   keeper: msg('The server is not saving this room'),
   'no-web-locks': msg('This page is served over plain http'),
   slow: msg('Requests are slow'),
@@ -97,7 +97,7 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
     'This tab produced messages that other tabs reject. That is a bug in Tabring: reload this tab and report it.',
   ),
   signaling: msg(
-    'The server is running but denied this tab access, so new tabs cannot find it. Reload the page; if that does not help, restart the server. An iPhone can connect only if it trusts the server’s certificate.',
+    'The server is running but this tab cannot connect, so new tabs cannot find it. Reload the page; if that does not help, try another network or restart the server. An iPhone can connect only if it trusts the server’s certificate.',
   ),
   'no-links': msg(
     'Other tabs are there, but this tab cannot connect to them directly. The cause is often a firewall or a VPN. Try another network, or set up a TURN server.',

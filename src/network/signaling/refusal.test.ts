@@ -27,7 +27,8 @@ test.each(['192.168.1.20:7420', '[fd00::1]:7420', 'localhost:7420'])(
 test('a page at a name, or from elsewhere, is told of all causes', async () => {
   for (const page of ['https://shop.example/', 'https://elsewhere.example/']) {
     const message = await told('wss://shop.example/', page);
-    for (const cause of ['TABRING_HOSTS', 'TABRING_ORIGINS', 'certificate']) expect(message).toContain(cause);
+    for (const cause of ['TABRING_HOSTS', 'TABRING_ORIGINS', 'certificate', 'blocks WebSockets'])
+      expect(message).toContain(cause);
   }
   expect(await told('ws://192.168.1.20:7420/', 'http://192.168.1.20:7420/')).not.toContain('certificate');
 });

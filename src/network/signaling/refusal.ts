@@ -156,7 +156,7 @@ function notOpened({ protocol, host, hostname }: URL): string {
   const origin = page.protocol === 'file:' ? 'null' : (page.origin ?? 'this one');
   return (
     `answers, but takes no socket of this page. Either it does not know pages from ${origin} (its TABRING_HOSTS and ` +
-    'TABRING_ORIGINS say which it takes), or it has as many connections as it takes, ' +
+    'TABRING_ORIGINS say which it takes), or it has as many connections as it takes, or a proxy or firewall blocks WebSockets, ' +
     `${isSecure ? 'or this browser does not trust its certificate, ' : ''}or it is no signaling server: check the address`
   );
 }
