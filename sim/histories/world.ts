@@ -9,6 +9,7 @@ import { clock, sleep, within } from './platform/clock.ts';
 import { Device } from './platform/device.ts';
 import type { Speed } from './platform/line.ts';
 import { Tab } from './platform/tab.ts';
+import { endDeadSockets } from './platform/web-socket.ts';
 import { pageOrigin, Server } from './server.ts';
 import type { Wiretap } from './wiretap.ts';
 
@@ -143,6 +144,7 @@ export class World {
     for (const tab of this.#tabs.keys()) tab.kill();
     for (const { line } of this.devices) line.state = 'up';
     await this.server.start();
+    endDeadSockets();
     await sleep(keeperIdleMs);
     clock.skip(days * dayMs - (clock.now % dayMs));
     await sleep(keeperIdleMs);

@@ -15,6 +15,13 @@ interface Listener {
 /** The servers that run, by host name. */
 export const listening = new Map<string, Listener>();
 
+const serverEnds = new Set<ServerEnd>();
+
+/** A server finds a dead socket after several unanswered pings, but `clock.skip` rings its timer only once. */
+export function endDeadSockets(): void {
+  for (const end of serverEnds) if (end.up.isBroken) end.terminate();
+}
+
 const [connecting, open, closing, closed] = [0, 1, 2, 3];
 const abnormal = 1006;
 
@@ -50,6 +57,7 @@ class ServerEnd extends EventEmitter {
     this.#client = client;
     this.up = new Pipe(client.program.machine.line, program.machine.line);
     this.#down = new Pipe(program.machine.line, client.program.machine.line);
+    serverEnds.add(this);
     program.atEnd(this.terminate);
   }
 
@@ -100,6 +108,7 @@ class ServerEnd extends EventEmitter {
     if (this.destroyed) return;
     this.#toTab(2, () => this.#client.ended(code, reason));
     this.readyState = closed;
+    serverEnds.delete(this);
     this.#program.after(0, () => this.emit('close'));
   }
 
