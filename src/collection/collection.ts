@@ -152,6 +152,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       set: (id, item) => this.#edit(id, () => setOf(item)),
       patch: (id, fields, arraysBefore) => this.#edit(id, () => inspectorPatchOf(fields, arraysBefore)),
       delete: this.delete,
+      beforeRead: (prefix) => this.#driver.beforeRead(prefix),
     };
     all?.add(open);
     onAbort([this.#ender.signal], () => all?.delete(open));

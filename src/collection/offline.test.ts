@@ -88,6 +88,20 @@ test('[COLL-3] [COLL-12] a long import begins with few puts, and closing the sto
   expect(await idsAtOpening(await open({ room: 'import' }))).toHaveLength(600);
 });
 
+test('[COLL-3] a get and a list of keys do not overtake a long import', async () => {
+  const store = await open({ room: 'read' });
+  const todos = await openCollection(store, 'todo/');
+  const add = async (name: string) => {
+    for (let at = 0; at < 600; at++) void todos.set(`${name}${at}`, { at });
+  };
+  await add('a');
+  expect((await store.get('todo/a599')).values).toHaveLength(1);
+  await add('b');
+  const keys = [];
+  for await (const key of store.keys({ prefix: 'todo/b' })) keys.push(key);
+  expect(keys).toHaveLength(600);
+});
+
 const pageEvents = ['visibilitychange', 'beforeunload', 'pagehide'];
 
 test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (type) => {

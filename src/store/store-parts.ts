@@ -114,6 +114,7 @@ export class StoreParts {
         this.node.expectsKeeper(host.ports.transport.server?.().isConnecting === true) &&
         globalThis.navigator?.onLine !== false,
       holds: (key) => this.node.env.holds.covers(key),
+      beforeRead: (key) => this.beforeRead(key),
       copying: (fetchesChunk) => {
         this.driver.startNow();
         return fetchesChunk ? this.otherTabs?.borrowing : this.otherTabs?.copying;
@@ -167,6 +168,11 @@ export class StoreParts {
   #emit(emit: () => unknown): void {
     if (this.#holdsEventsBack) queueMicrotask(emit);
     else emit();
+  }
+
+  /** Lets collections send the edits that a read of this key or prefix must see ([COLL-3]). */
+  beforeRead(prefix: string): void {
+    for (const collection of this.attachments.collections()) collection.beforeRead?.(prefix);
   }
 
   isUnsyncedOnDisk(entry: Pick<Entry, 'serial'>): boolean {

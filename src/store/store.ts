@@ -177,6 +177,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const given = this.#checkOptions(options);
     const ask = async (page: KeysRequest) => {
       await this.#parts.requests.waitForFirstLinks(given.signal);
+      this.#parts.beforeRead(page.prefix);
       return expectReply(await this.#parts.driver.request(page, given.signal), 'keys');
     };
     return keysOf(ask, given, options[withRoomKeys]);

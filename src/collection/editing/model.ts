@@ -203,6 +203,12 @@ export class CollectionModel<Ticket> {
     return this.#editingOf(id).writer.sightOf(siblings);
   }
 
+  /** Whether an item whose id begins like this waits in the backlog. */
+  hasBacklog(idPrefix: string): boolean {
+    for (const id of this.#backlog.ids) if (id.startsWith(idPrefix)) return true;
+    return false;
+  }
+
   /** Call it after each input. `now`: wall time in ms. A flush sends all that can be sent, because the tab is about to close. */
   ready(now: number, isFlush = false): CollectionReady<Ticket> {
     const due: string[] = [];

@@ -116,6 +116,12 @@ export class CollectionDriver {
     this.#send(true);
   }
 
+  /** Flushes if the backlog has a key with this prefix. */
+  beforeRead(prefix: string): void {
+    const overlaps = this.#prefix.startsWith(prefix) || prefix.startsWith(this.#prefix);
+    if (overlaps && this.model.hasBacklog(prefix.slice(this.#prefix.length))) this.flush();
+  }
+
   /** Ends the watch, and fails the edits that were not sent. */
   stop(reason: unknown): void {
     this.#stopper.abort(reason);

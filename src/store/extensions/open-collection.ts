@@ -9,7 +9,7 @@ export interface InvalidItem {
 /** Hears that a collection of the page has deleted an item. `siblings`: the stored values that the tab had. */
 export type DeleteListener = (deleted: { readonly key: string; readonly siblings: readonly string[] }) => void;
 
-/** A collection of the page, for the inspector. It reads and edits with the application's schema and `migrate` ([INSP-9]). */
+/** A collection of the page, for the store and the inspector. It reads and edits with the application's schema and `migrate` ([INSP-9]). */
 export interface OpenCollection {
   readonly prefix: string;
   snapshot(): { readonly items: ReadonlyMap<string, unknown>; readonly status: 'loading' | 'live' | 'offline' };
@@ -23,4 +23,6 @@ export interface OpenCollection {
   /** An undefined value removes its field. Of the fields in `arraysBefore`, it writes only the added and removed elements. */
   patch(id: string, fields: Fields, arraysBefore: Fields): Promise<unknown>;
   delete(id: string): Promise<unknown>;
+  /** The store is about to read keys with this prefix, and must not overtake the backlog ([COLL-3]). A copy of 1.4.0 has none. */
+  beforeRead?(prefix: string): void;
 }

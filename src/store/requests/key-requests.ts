@@ -42,6 +42,7 @@ interface Parts {
   /** Whether the link to the keeper may be on its way. The node expects it only for a moment. */
   expectsKeeper(): boolean;
   holds(key: string): boolean;
+  beforeRead(key: string): void;
   /** Set while the node takes keys from the database of a frozen tab ([ID-11]). `fetchesChunk`: the get may bring a second copy ([ID-13]). */
   copying(fetchesChunk?: boolean): Promise<unknown> | undefined;
 }
@@ -56,10 +57,12 @@ export class KeyRequests {
   readonly #copying: Parts['copying'];
   readonly #expectsKeeper: Parts['expectsKeeper'];
   readonly #holds: Parts['holds'];
+  readonly #beforeRead: Parts['beforeRead'];
   /** Set while requests wait for the link to the keeper. */
   #linking: Promise<void> | undefined;
 
-  constructor({ driver, cipher, times, unsynced, isReadOnly, copying, expectsKeeper, holds }: Parts) {
+  constructor({ driver, cipher, times, unsynced, isReadOnly, copying, expectsKeeper, holds, beforeRead }: Parts) {
+    this.#beforeRead = beforeRead;
     this.#expectsKeeper = expectsKeeper;
     this.#holds = holds;
     this.#copying = copying;
@@ -109,6 +112,7 @@ export class KeyRequests {
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
   async read(key: string, options: Options): Promise<GetOutcome> {
     const { r = 0, signal, isBulk, search } = options;
+    this.#beforeRead(key);
     const copying = this.#copying(isChunk(key) && search !== 'here');
     if (copying !== undefined) await abortable(copying, signal, this.#driver.closed);
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
