@@ -13,7 +13,7 @@ export const rescues: readonly Mutant[] = [
   },
   {
     name: 'rescues: no device repeats a revocation',
-    file: '../room/revocation/revoking-transport.ts',
+    file: '../room/revocation/secret-at-keeper.ts',
     find: '!isAnswered && hasSpace',
     replace: 'false',
     inHistories: { check: 'error', story: restored },
@@ -53,7 +53,7 @@ export const rescues: readonly Mutant[] = [
   },
   {
     name: 'rescues: in a history, a revocation waits for a keeper that the server lacks',
-    file: '../room/revocation/revoking-transport.ts',
+    file: '../room/revocation/secret-at-keeper.ts',
     find: "keeper === undefined || keeper.state === 'none') return 'taken'",
     replace: "keeper === undefined || keeper.state === 'none') return undefined",
     seed: 3036,

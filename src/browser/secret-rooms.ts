@@ -9,7 +9,7 @@ import { joinLineages, keysIn, type Lineage, lineageKeyOf } from '../room/revoca
 import { RoomSecrets, type SecretDisk } from '../room/revocation/room-secrets.ts';
 import { hasEarlierEpoch } from '../room/secret/sealed-secret.ts';
 import { evict } from './evictions.ts';
-import { contactNotesOf, noteRetired } from './identity/contact-notes.ts';
+import { contactNotesOf, noteRetired, watchNotes } from './identity/contact-notes.ts';
 import {
   announceNamespace,
   changeRecord,
@@ -145,6 +145,7 @@ class SecretRoom implements Room {
         const record = await recordOf(prefixOf(secret));
         return record?.successor === undefined || record.successor === record.intended ? record : undefined;
       },
+      watch: watchNotes,
       announce: (secret) => announceNamespace(this.#namespaceWith(secret), secret, this.revoked),
       moved: (secret, { isOwn }) => {
         if (isOwn) this.#lostWitnesses += 1;

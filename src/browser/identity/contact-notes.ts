@@ -32,6 +32,17 @@ export const contactNotesOf = (prefix: string): ContactNotes => ({
   noteRevoking: (isRevoking) => write('revoking', prefix, String(isRevoking)),
 });
 
+/** Calls the listener when another tab writes a note `retired` or `revoking`, and when this page may have slept through that. */
+export function watchNotes(listener: () => void, signal: AbortSignal): void {
+  const written = ({ key }: StorageEvent): void => {
+    if (/^tabring\/(retired|revoking)\//.test(key ?? '')) listener();
+  };
+  globalThis.addEventListener?.('storage', written, { signal });
+  // `capture` also catches the events of the document.
+  for (const type of ['pageshow', 'resume', 'visibilitychange'])
+    globalThis.addEventListener?.(type, listener, { signal, capture: true });
+}
+
 export function noteRetired(prefix: string, voucher?: Voucher): void {
   if (voucher !== undefined) write('retired', prefix, `${voucher.node} ${voucher.text}`);
   else if (read('retired', prefix) === undefined) write('retired', prefix, 'retired');

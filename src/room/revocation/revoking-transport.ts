@@ -1,43 +1,35 @@
 /**
- * Replaces the room's secret without telling it to any peer ([SEC-21]), and repeats the lineage to a keeper that lacks it ([SEC-25]).
+ * The links of a tab that can revoke the room's invitation: it replaces the secret, and tells the new one only to the keeper ([SEC-21]).
+ * secret-life.ts has the states. This file reports their events, and does their work.
  *
- *   the keeper proves itself ─► the device stores the new secret ─► the keeper takes it ─► peers hear that the old one is over ─► the tab moves
- *
- * The invariant: once the new secret has left this device, the device asks again until the keeper has answered, also in later visits.
- * secret-state.ts has the states.
+ *   the keeper proves itself ─► the device stores the new secret ─► the keeper takes it ─► members hear that the old one is over ─► the tab moves
  */
 import { ClosedError, KeepError } from '../../api/errors.ts';
 import { isReplaced, linkReplaced } from '../../api/link-replaced.ts';
 import { type KeeperLink, type Revocation, reachesRoom, type TransportHandlers } from '../../api/ports.ts';
 import { sleep } from '../../async/sleep.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { retryDelay } from '../../core/retry-policy.ts';
-import { lineageMax } from '../../wire/signaling/protocol.ts';
-import { admissionOf } from '../secret/sealed-secret.ts';
 import type { KeeperRequests } from './keeper-requests.ts';
-import { keysIn, type Lineage, lacksOf, toTold, voucherOf, withReplaced } from './lineage.ts';
+import { voucherOf } from './lineage.ts';
 import type { ContactNotes, RoomSecrets } from './room-secrets.ts';
 import { type MakeSecretTransport, RotatingTransport, type SecretTransport } from './rotating-transport.ts';
-import { type SecretEvent, type SecretState, stateOf } from './secret-state.ts';
+import { type Result, SecretAtKeeper } from './secret-at-keeper.ts';
+import { type Due, SecretLife } from './secret-life.ts';
 import { serverClock } from './server-clock.ts';
-import type { Outcome } from './succession.ts';
 import { successorOf } from './successor.ts';
 
-/** In ms. */
-const wait = { server: 10_000, again: 100, look: 1000, links: 2000 };
-
-/** 'outdated': the server cannot revoke. 'guest': this account may not. Undefined: it has not answered. */
-type Result = Outcome | 'outdated' | 'guest' | undefined;
+/** In ms. A user's call waits so long for the `server` and for `links`. It tries `again` after no answer, or after the answer `unkept`. */
+const wait = { server: 10_000, links: 2000, again: 100, unkept: 1000 };
 
 /** The transport of one secret, as a revocation needs it. `LinkTransport` (src/network/transport.ts) implements it. */
 export interface RevocableTransport extends SecretTransport {
   readonly keeperRequests: KeeperRequests | undefined;
   readonly contactNotes: ContactNotes | undefined;
   readonly hasKeeperLink: boolean;
-  /** Makes the links that a group does without. Returns whether all are open. */
+  /** Links directly with the members that the tab reaches only through others. Returns whether all are open. */
   linkGroup(): boolean;
   tellLineage(): void;
-  /** Tells each linked peer that the secret is over, and gives it a voucher. */
+  /** Tells each linked peer that the secret is over, and gives it a voucher: the proof that it was told in time ([SEC-22]). */
   announceRevocation(voucherFor: (peer: NodeId) => string): void;
   /** Whether this device knows that the secret is replaced. */
   checkRetired(): boolean;
@@ -45,49 +37,63 @@ export interface RevocableTransport extends SecretTransport {
 
 export class RevokingTransport extends RotatingTransport<RevocableTransport> {
   readonly #secrets: RoomSecrets;
-  readonly #wantsKeeper: boolean;
-  #timer: ReturnType<typeof setInterval> | undefined;
-  /** The keeper has one session for each socket, so requests run one after the other. */
-  #lastRequest: Promise<unknown> = Promise.resolve();
-  #isLooking = false;
-  /** The keeper's lineage and this device's at the last repetition that the keeper has answered. */
-  #repeated: { readonly to: Lineage; readonly own: Lineage } | undefined;
-  /** How often in a row the keeper has failed to store a secret, and when it may be asked again, by `performance.now()`. */
-  #refused = { times: 0, until: 0 };
+  readonly #atKeeper: SecretAtKeeper;
+  readonly #life = new SecretLife({
+    readNews: () => this.#readNews(),
+    correctKeeper: () => this.#whenKeeperIsReady(() => this.#correctKeeper()),
+    revoke: (secret) => this.#whenKeeperIsReady(() => this.#resume(secret)),
+    verify: (secret) => this.#resume(secret),
+    findNewSecret: () => this.#findNewSecret(),
+  });
+  readonly #stopped = new AbortController();
   #changed = (): void => undefined;
 
   constructor(secrets: RoomSecrets, make: MakeSecretTransport<RevocableTransport>, wantsKeeper: boolean) {
     super(secrets.named.secret, make, {
       announce: async (secret) => {
-        if (this.#pending !== undefined) throw new KeepError('unreachable', whileRevoking);
+        if (this.#life.pending !== undefined) throw new KeepError('unreachable', whileRevoking);
         await secrets.disk.announce?.(secret);
         if (this.current.checkRetired()) throw errorOf('replaced', false);
       },
       // The lost device could lead this one away from its revocation.
-      mayMove: () => this.#pending === undefined && !this.#isAnyTabRevoking,
-      moved: (secret) => secrets.move(secret),
+      mayMove: () => this.#life.pending === undefined && !this.#isAnyTabRevoking,
+      moved: (secret) => {
+        this.#life.on({ kind: 'rotated' });
+        return secrets.move(secret);
+      },
+      relinked: () => {
+        this.#life.on({ kind: 'relinked' });
+        this.#life.wake();
+      },
     });
     this.#secrets = secrets;
-    this.#wantsKeeper = wantsKeeper;
+    this.#atKeeper = new SecretAtKeeper(secrets, () => this.current.keeperRequests, wantsKeeper);
     secrets.onGrown = () => this.current.tellLineage();
   }
 
   override start(self: NodeId, handlers: TransportHandlers): void {
+    const wake = (): void => this.#life.wake();
     this.#changed = () => {
       if (!this.isStopped) handlers.changed();
     };
     const changed = (): void => {
       handlers.changed();
-      this.#look();
+      wake();
     };
+    this.#secrets.onLearned = wake;
+    this.#secrets.disk.watch?.(wake, this.#stopped.signal);
+    this.#reportBegun();
     super.start(self, { ...handlers, changed });
-    if (!this.isStopped) this.#timer = setInterval(() => this.#look(), wait.look);
+    wake();
   }
 
   override stop(isDeath?: boolean): void {
-    clearInterval(this.#timer);
+    this.#life.stop();
+    this.#stopped.abort();
     super.stop(isDeath);
   }
+
+  // The calls of the store.
 
   successor(): Promise<string> {
     return successorOf(this.#secrets.named);
@@ -97,11 +103,12 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
   override keeper(): KeeperLink | undefined {
     const keeper = super.keeper();
     if (keeper?.state === 'offered' && this.#isKeeperBehind) return { state: 'unknown', ask: async () => undefined };
-    return keeper && { ...keeper, ask: (token) => keeper.ask(token).finally(() => this.#look()) };
+    return keeper && { ...keeper, ask: (token) => keeper.ask(token).finally(() => this.#life.wake()) };
   }
 
   revocation(): Revocation | undefined {
-    if (this.#pending !== undefined) return { secret: this.#pending, isConfirmed: false };
+    const { pending } = this.#life;
+    if (pending !== undefined) return { secret: pending, isConfirmed: false };
     return this.#secrets.record.isOwn ? { secret: this.secret(), isConfirmed: true } : undefined;
   }
 
@@ -110,7 +117,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
    * rejection afterwards would keep the new secret from the caller.
    */
   override async rotate(secret: string): Promise<void> {
-    if (this.#mayBeKept && this.#pending === undefined) {
+    if (this.#mayBeKept && this.#life.pending === undefined) {
       const result = await this.#confirmSecret();
       if (result !== 'taken') throw errorOf(result, false);
     }
@@ -120,7 +127,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
 
   get #mayBeKept(): boolean {
     const { hasKeeperLink, keeperRequests: keeper } = this.current;
-    // The keeper's link may open before the server's welcome. Just after a rotation, both may be missing.
+    // The keeper's link may open before the server has answered. Just after a rotation, both may be missing.
     if (hasKeeperLink || keeper?.hasRoom) return true;
     return keeper?.state === 'unknown' && this.#secrets.record.wasKept === true;
   }
@@ -129,17 +136,10 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
   async #confirmSecret(): Promise<Result> {
     for (const until = performance.now() + wait.server; performance.now() < until; ) {
       if (this.isStopped) throw new ClosedError('the store was closed before the keeper confirmed a new secret');
-      const outcome = await this.#inTurn(async () => {
-        const keeper = this.current.keeperRequests;
-        // A server of 1.2.0 or earlier cannot be asked.
-        if (keeper?.hasRoom === undefined && (keeper?.state === 'kept' || keeper?.state === 'offered')) return 'taken';
-        const { named } = this.#secrets;
-        const told = { ...named, secret: admissionOf(named.secret), isRepeated: false };
-        return keeper?.tell([this.#secrets.keyOf()], async () => told);
-      });
+      const outcome = await this.#life.inTurn(() => this.#atKeeper.tryDisk());
       if (outcome !== undefined && outcome !== 'unkept') return outcome;
       if (!this.#mayBeKept) return 'taken';
-      await sleep(outcome === undefined ? wait.again : wait.look);
+      await sleep(outcome === undefined ? wait.again : wait.unkept);
     }
     return undefined;
   }
@@ -150,214 +150,131 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
     // A device gets its voucher only by a direct link: the lost one must not carry it ([SEC-22]).
     for (const until = performance.now() + wait.links; !this.current.linkGroup() && performance.now() < until; )
       await sleep(wait.again);
+    // If the outcome is still unknown when the call ends, the state's work goes on asking.
+    const result = await this.#revokeInTime(of, proposed, hasKeeper).finally(() => this.#life.wake());
+    if (result !== 'taken') throw errorOf(result, this.#life.pending !== undefined);
+    return this.secret();
+  }
+
+  async #revokeInTime(of: string, proposed: string, hasKeeper: boolean): Promise<Result> {
     let result: Result;
     for (const until = performance.now() + wait.server; result === undefined && performance.now() < until; ) {
       if (this.isStopped) throw new ClosedError('the store was closed before the invitation was revoked');
       if (hasKeeper && this.keeper()?.state === 'none') throw new KeepError('no-keeper', withoutKeeper);
-      result = await this.#inTurn(() => this.#complete(of, proposed));
+      result = await this.#life.inTurn(() => this.#tryRevoking(of, proposed));
       if (result === undefined) await sleep(wait.again);
     }
-    if (result !== 'taken') throw errorOf(result, this.#pending !== undefined);
-    return this.secret();
+    return result;
   }
 
-  /** The secret of a revocation whose outcome is unknown. 1.2.0 has reported its own as failed, unless the keeper has taken it. */
-  get #pending(): string | undefined {
+  // The events that come from outside this tab.
+
+  async #readNews(): Promise<void> {
+    const secrets = this.#secrets;
+    // Any server can say that it has the room, but only a keeper can link.
+    if (this.current.hasKeeperLink) secrets.noteKept();
+    const isRetired = this.#reportRetired();
+    if (isRetired || this.#isAnyTabRevoking) {
+      await secrets.readIntent();
+      this.#reportBegun();
+    }
+    // The keeper still has the present secret, so an interrupted `rotate()` has not reached it.
+    if (!isRetired && this.current.keeperRequests?.hasRoom && secrets.announced) await secrets.dropAnnounced();
+  }
+
+  /** Returns whether the invitation no longer works. */
+  #reportRetired(): boolean {
+    if (!this.current.checkRetired()) return false;
+    this.#life.on({ kind: 'retired' });
+    this.#reportBegun();
+    return true;
+  }
+
+  /** Version 1.2.0 stored no time, and told the user that its revocation had failed. That one counts only if the keeper may have taken it. */
+  #reportBegun(): void {
     const { intended, record } = this.#secrets;
-    return intended !== undefined && (record.intendedAt !== undefined || isReplaced(this)) ? intended : undefined;
+    if (intended !== undefined && (record.intendedAt !== undefined || isReplaced(this)))
+      this.#life.on({ kind: 'began', secret: intended });
   }
 
   get #isAnyTabRevoking(): boolean {
     return this.current.contactNotes?.isRevoking?.() ?? false;
   }
 
-  #inTurn<T>(request: () => Promise<T>): Promise<T> {
-    const result = this.#lastRequest.then(request);
-    this.#lastRequest = result.catch(() => undefined);
-    return result;
-  }
+  // The work of the states.
 
-  #look(): void {
-    if (this.isStopped || this.#isLooking) return;
-    this.#isLooking = true;
-    // If the disk does not answer, the next look asks again.
-    void this.#inTurn(() => this.#catchUp())
-      .catch(() => undefined)
-      .finally(() => {
-        this.#isLooking = false;
-      });
-  }
-
-  /** Finds the state and advances it. Another tab may have begun a revocation, or one was cut short. */
-  async #catchUp(): Promise<void> {
-    if (this.isStopped) return;
-    const { current } = this;
-    // Any server can say that it has the room, but only a keeper can link.
-    if (current.hasKeeperLink) this.#secrets.noteKept();
-    const isRetired = current.checkRetired();
-    if (isRetired || this.#isAnyTabRevoking) await this.#secrets.readIntent();
-    if (!isRetired && current.keeperRequests?.state === 'none' && this.#secrets.record.wasKept) return;
-    if (!isRetired && current.keeperRequests?.hasRoom && this.#secrets.announced)
-      await this.#transition({ kind: 'rotation-refused' });
-    if (!isRetired && performance.now() < this.#refused.until) return;
-    const state = stateOf({
-      pending: this.#pending,
-      announced: this.#secrets.announced,
-      isRetired,
-      isRotating: this.isRotating,
-      isKeeperBehind: this.#isKeeperBehind,
-    });
-    await this.#advance(state);
-  }
-
-  /** Does the work that a state waits for. */
-  #advance(state: SecretState): Promise<unknown> | undefined {
-    switch (state.kind) {
-      case 'revoking':
-        return this.#complete(this.secret(), state.secret);
-      case 'rotation-interrupted':
-        return this.#completeRotation(state.secret);
-      case 'keeper-behind':
-        return this.#repeat();
-      case 'replaced':
-        return this.#secrets.disk.stranded?.();
-      case 'rotating':
-      case 'valid':
-        return undefined;
-    }
-  }
-
-  /** Resolves when the disk has the change. Each event but `intended` takes effect at once. */
-  #transition(event: SecretEvent): Promise<unknown> {
-    const secrets = this.#secrets;
-    switch (event.kind) {
-      case 'intended':
-        return secrets.intend(event.proposed);
-      case 'revoked': {
-        const key = secrets.keyOf(event.secret);
-        if (!event.wasRetired) this.current.announceRevocation((peer) => voucherOf(key, peer));
-        return this.#move(event.secret, event.wasRetired ? (secrets.record.intendedAt ?? 0) : serverClock.now());
-      }
-      case 'refused':
-        return secrets.dropIntent();
-      case 'rotated':
-        return this.#move(event.secret);
-      case 'rotation-refused':
-        return secrets.dropAnnounced();
-      case 'repeated':
-        this.#repeated = event;
-        return Promise.resolve();
-    }
-  }
-
-  #move(secret: string, revokedAt?: number): Promise<void> {
-    const stored = this.#secrets.move(secret, revokedAt);
-    this.moveAlone(secret);
-    return stored;
-  }
-
-  /** Resolves with the secret that a tab of this device has proposed first. */
-  async #intend(proposed: string): Promise<string> {
-    await this.#transition({ kind: 'intended', proposed });
-    return this.#secrets.intended ?? proposed;
-  }
-
-  async #completeRotation(secret: string): Promise<void> {
-    const secrets = this.#secrets;
-    const keeper = this.current.keeperRequests;
-    if (!keeper?.isReplaced || keeper.hasRoom === undefined) return secrets.disk.stranded?.();
-    const told = { ...secrets.named, secret: admissionOf(secret), isRepeated: true };
-    const outcome = await keeper.tell([secrets.keyOf()], async () => told);
-    if (outcome === 'replaced') await this.#transition({ kind: 'rotation-refused' });
-    if (outcome === 'taken') void this.#transition({ kind: 'rotated', secret });
+  /** A server that runs without the room's keeper must not pass for one that confirms a revocation. */
+  async #whenKeeperIsReady(ask: () => Promise<Due>): Promise<Due> {
+    if (this.current.keeperRequests?.state === 'none' && this.#secrets.record.wasKept) return 'on-wake';
+    if (this.#atKeeper.pauseMs > 0) return this.#atKeeper.pauseMs;
+    const due = await ask();
+    return this.#atKeeper.pauseMs || due;
   }
 
   get #isKeeperBehind(): boolean {
-    const keeper = this.current.keeperRequests;
-    const { record } = this.#secrets;
-    if (keeper?.hasRoom === undefined || !lacksOf(keeper.lineage, record) || isReplaced(this)) return false;
-    const isAnswered = this.#repeated?.to === keeper.lineage && !lacksOf(this.#repeated.own, record);
-    const hasSpace = keysIn(keeper.lineage).length < lineageMax;
-    return !isAnswered && hasSpace && (keeper.hasRoom || record.wasKept || this.#wantsKeeper);
+    return this.#atKeeper.isBehind && !isReplaced(this);
   }
 
-  async #repeat(): Promise<void> {
-    const keeper = this.current.keeperRequests;
-    if (keeper === undefined || !this.#isKeeperBehind) return;
-    const { record, named } = this.#secrets;
-    const repeated = { to: keeper.lineage, own: record };
-    const outcome = await keeper.tell([this.#secrets.keyOf(), ...(keeper.hasRoom ? [] : keysIn(record))], async () => ({
-      ...named,
-      secret: admissionOf(named.secret),
-      ...toTold(record),
-      isRepeated: true,
-    }));
-    this.#noteOutcome(outcome);
-    if (outcome === undefined || outcome === 'failed') return;
-    void this.#transition({ kind: 'repeated', ...repeated });
-    if (outcome === 'taken') keeper.kept();
+  async #correctKeeper(): Promise<Due> {
+    if (!this.#isKeeperBehind) return 'on-wake';
+    await this.#atKeeper.correct();
+    if (this.#isKeeperBehind) return 'retry';
     this.#changed();
+    return 'on-wake';
   }
 
-  /** The old secret works until the keeper has the new one, so these retries never wait for minutes. */
-  #noteOutcome(outcome: Outcome | 'unkept' | undefined): void {
-    const { times } = this.#refused;
-    this.#refused =
-      outcome === 'failed'
-        ? { times: times + 1, until: performance.now() + retryDelay(times) }
-        : { times: 0, until: 0 };
+  async #resume(secret: string): Promise<Due> {
+    return (await this.#tryRevoking(this.secret(), secret)) === 'taken' ? 'on-wake' : 'retry';
   }
 
-  /** It can be repeated. */
-  async #complete(of: string, proposed: string): Promise<Result> {
+  /** One attempt to replace the secret `of`. If a tab of this device has proposed a new secret before, that one counts. */
+  async #tryRevoking(of: string, proposed: string): Promise<Result> {
     const secrets = this.#secrets;
     const hasMoved = (): boolean => this.secret() !== of;
     if (hasMoved()) return secrets.record.isOwn ? 'taken' : 'replaced';
-    const wasRetired = this.current.checkRetired();
-    if (wasRetired && this.#pending === undefined) return 'replaced';
+    const wasRetired = this.#reportRetired();
+    if (this.#life.state === 'replaced') return 'replaced';
     // Only the server can say whether the room has a keeper, perhaps under an earlier secret.
-    await this.#repeat();
+    await this.#correctKeeper();
     if (!reachesRoom(this) || this.#isKeeperBehind) return undefined;
-    const result = await this.#askKeeper(proposed);
-    if (result === 'replaced' || result === 'outdated') await this.#transition({ kind: 'refused' });
+    const begin = (): Promise<string> => secrets.intend(proposed).finally(() => this.#reportBegun());
+    const result = await this.#atKeeper.revoke(begin, this.#life.pending !== undefined);
+    if (result === 'replaced' || result === 'outdated') {
+      this.#life.on({ kind: 'refused' });
+      await secrets.dropIntent();
+    }
     this.#changed();
     if (result !== 'taken') return result;
-    const secret = secrets.intended ?? (await this.#intend(proposed));
+    const secret = secrets.intended ?? (await begin());
     if (hasMoved()) return 'replaced';
-    await this.#transition({ kind: 'revoked', secret, wasRetired });
+    const key = secrets.keyOf(secret);
+    if (!wasRetired) this.current.announceRevocation((peer) => voucherOf(key, peer));
+    // If an earlier request has revoked the invitation, the earliest possible time counts.
+    await this.#accept(secret, wasRetired ? (secrets.record.intendedAt ?? 0) : serverClock.now());
     return 'taken';
   }
 
-  /** 'taken' also if no keeper has the room. */
-  async #askKeeper(proposed: string): Promise<Result> {
-    const secrets = this.#secrets;
+  async #findNewSecret(): Promise<Due> {
+    const { announced, disk } = this.#secrets;
     const keeper = this.current.keeperRequests;
-    if (keeper === undefined || keeper.state === 'none') return 'taken';
-    // The keeper may have taken a pending secret while this account was the owner.
-    if (keeper.isGuest && this.#pending === undefined) return 'guest';
-    const intend = async (): Promise<string> => admissionOf(await this.#intend(proposed));
-    if (keeper.hasRoom === undefined) return this.#askEarlierKeeper(intend);
-    const outcome = await keeper.tell([secrets.keyOf()], async () => ({
-      ...secrets.named,
-      secret: await intend(),
-      ...toTold(withReplaced(secrets.record, secrets.keyOf(), serverClock.now())),
-      isRepeated: false,
-    }));
-    this.#noteOutcome(outcome);
-    if (outcome === 'taken') secrets.noteKept();
-    return outcome === 'unkept' ? 'taken' : outcome;
+    if (announced && keeper?.isReplaced && keeper.hasRoom !== undefined) {
+      const outcome = await this.#atKeeper.verifyRotation(announced);
+      if (outcome === 'replaced') await this.#secrets.dropAnnounced();
+      if (outcome === 'taken') void this.#accept(announced);
+      return outcome === 'taken' ? 'on-wake' : 'retry';
+    }
+    if (disk.stranded === undefined) return 'on-wake';
+    await disk.stranded();
+    // No event reports that another tab has stored the secret of a `rotate()`.
+    return 'retry';
   }
 
-  /** A server of 1.2.0 takes the secret only as plain text, and one before that not at all. */
-  async #askEarlierKeeper(intend: () => Promise<string>): Promise<Result> {
-    const keeper = this.current.keeperRequests;
-    if (keeper?.state === 'unknown') return undefined;
-    if (!keeper || !(keeper.state === 'kept' || keeper.isReplaced || this.#secrets.record.wasKept)) return 'taken';
-    const { app, room, secret } = this.#secrets.named;
-    const answer = await keeper.ask({ app, room, secret: admissionOf(secret), successor: await intend() });
-    if (answer === undefined) return undefined;
-    if (answer.refusal === undefined) return answer.isRevoked ? 'taken' : 'outdated';
-    return answer.refusal === 'replaced' ? 'replaced' : 'failed';
+  /** The tab moves to the new secret at once. Resolves when the disk and the application have it. */
+  #accept(secret: string, revokedAt?: number): Promise<void> {
+    this.#life.on({ kind: 'accepted' });
+    const stored = this.#secrets.move(secret, revokedAt);
+    this.moveAlone(secret);
+    return stored;
   }
 }
 

@@ -48,6 +48,8 @@ export interface SecretDisk {
   change?(secret: string, change: RecordChange): Promise<SecretRecord>;
   /** Only where other tabs change the record too. */
   read?(secret: string): Promise<SecretRecord | undefined>;
+  /** Calls the listener when another tab may have begun a revocation or heard of one, until the signal aborts. */
+  watch?(listener: () => void, signal: AbortSignal): void;
   /** Runs before any peer is told a secret that this tab has made. If it rejects, the room keeps its secret. */
   announce?(secret: string): Promise<void>;
   /** Stores the new secret, and then tells the application. Never rejects. */
@@ -65,6 +67,8 @@ export class RoomSecrets {
   #record: SecretRecord;
   /** Called when the lineage is longer. */
   onGrown = (): void => undefined;
+  /** Called when the lineage or `wasKept` has changed. */
+  onLearned = (): void => undefined;
 
   constructor({ app = '', room, secret }: Named, record: SecretRecord, disk: SecretDisk) {
     this.#named = { app, room, secret };
@@ -105,13 +109,13 @@ export class RoomSecrets {
     const joined = joinLineages(this.#record, lineage);
     const hasGrown = joined.earlier.length > keysIn(this.#record).length || timesIn(joined) > timesIn(this.#record);
     if (hasGrown || lacksOf(this.#record, lineage))
-      void this.#note((record) => ({ ...record, ...joinLineages(record, lineage) }));
+      this.#learn((record) => ({ ...record, ...joinLineages(record, lineage) }));
     if (hasGrown) this.onGrown();
     this.disk.heard?.();
   }
 
   noteKept(): void {
-    if (!this.#record.wasKept) void this.#note((record) => ({ ...record, wasKept: true }));
+    if (!this.#record.wasKept) this.#learn((record) => ({ ...record, wasKept: true }));
   }
 
   /** Resolves, once it is durable, with the secret that a tab of this device has proposed first. */
@@ -155,6 +159,11 @@ export class RoomSecrets {
   #takeIntent(of: string, { intended, intendedAt }: SecretRecord): void {
     if (of !== this.#named.secret || intended === undefined) return;
     this.#record = { ...this.#record, intended, ...(intendedAt !== undefined && { intendedAt }) };
+  }
+
+  #learn(change: RecordChange): void {
+    void this.#note(change);
+    this.onLearned();
   }
 
   /** If the disk refuses, the next visit learns the same again. */

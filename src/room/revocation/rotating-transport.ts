@@ -41,6 +41,8 @@ interface RotationHooks {
   mayMove?(): boolean;
   /** This secret has replaced the one before. */
   moved(secret: string): Promise<void>;
+  /** After `moved`: the links of all earlier secrets have ended. */
+  relinked?(): void;
 }
 
 /** The transport of one secret, and the secret that has replaced that one. */
@@ -97,10 +99,10 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
   async rotate(secret: string): Promise<void> {
     if (this.#hooks.announce) await this.#hooks.announce(secret);
     // A peer that has no link with the last secret yet would not be told.
-    while (this.isRotating) await this.#rotationDone();
+    while (this.#isRotating) await this.#rotationDone();
     if (this.isStopped) throw new ClosedError('the store was closed before the secret was replaced');
     this.#replaceSecret(this.#newest, secret);
-    if (this.isRotating) await this.#rotationDone();
+    if (this.#isRotating) await this.#rotationDone();
     await this.#stored;
   }
 
@@ -125,7 +127,7 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
     return this.#newest.secret;
   }
 
-  protected get isRotating(): boolean {
+  get #isRotating(): boolean {
     return this.#stages.length > 1 && !this.isStopped;
   }
 
@@ -304,6 +306,7 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
     if (old.length === 0 || !(isLate || old.every(isMoved))) return;
     clearTimeout(this.#graceTimer);
     this.#end(old);
+    this.#hooks.relinked?.();
     this.#wakeWaiters();
   }
 

@@ -1,0 +1,30 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { sleep } from '../async/sleep.ts';
+import { openStore, revocationOf } from '../index.ts';
+import { namespaceOf } from '../network/namespace.ts';
+import { createSecret } from '../room/secret/keys.ts';
+import { contactNotesOf } from './identity/contact-notes.ts';
+import { changeRecord } from './identity/former-namespaces.ts';
+import { signaling } from './page.fixture.ts';
+
+test.each(['storage', 'pageshow', 'resume', 'visibilitychange'])(
+  '[SEC-21] at the event %s, a tab completes the revocation of a tab that has died',
+  async (type) => {
+    const page = new EventTarget();
+    vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+    const options = { room: type, signaling, secret: createSecret() };
+    const store = await openStore(options);
+    onTestFinished(() => store.close());
+    const { prefix } = namespaceOf(options);
+    const intended = createSecret();
+    await changeRecord(prefix, (record) => ({ ...record, intended, intendedAt: Date.now() }));
+    contactNotesOf(prefix).noteRevoking?.(true);
+    const emit = (name: string, key: string) => page.dispatchEvent(Object.assign(new Event(name), { key }));
+
+    emit('storage', `tabring/met/${prefix}`);
+    await sleep(50);
+    expect(revocationOf(store)).toBeUndefined();
+    emit(type, `tabring/revoking/${prefix}`);
+    await expect.poll(() => revocationOf(store)).toEqual({ secret: intended, isConfirmed: true });
+  },
+);
