@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { dependencies, version } from '../package.json';
 import { buildCli } from '../scripts/build-cli.mjs';
-import { TestClient } from '../signaling-server/test-client.ts';
+import { TestClient } from '../src/server/test-client.ts';
 
 let folder: string;
 const ends: (() => unknown)[] = [];

@@ -39,11 +39,7 @@ await buildOneFile('lib/tabring.min.js');
 
 // Of the server's modules, those stay that the Worker or `tabring/node` imports.
 const { metafile } = buildSync({
-  entryPoints: [
-    'lib/signaling-server/cloudflare/index.js',
-    'lib/src/keeper/cloudflare/index.js',
-    'lib/src/node/index.js',
-  ],
+  entryPoints: ['lib/src/server/cloudflare/index.js', 'lib/src/keeper/cloudflare/index.js', 'lib/src/node/index.js'],
   outdir: 'lib',
   format: 'esm',
   absWorkingDir: process.cwd(),
@@ -52,10 +48,10 @@ const { metafile } = buildSync({
   metafile: true,
   write: false,
 });
-for (const name of readdirSync('lib/signaling-server', { recursive: true, encoding: 'utf8' })) {
-  const path = `lib/signaling-server/${name.replaceAll('\\', '/')}`;
+for (const name of readdirSync('lib/src/server', { recursive: true, encoding: 'utf8' })) {
+  const path = `lib/src/server/${name.replaceAll('\\', '/')}`;
   const module = path.replace(/\.(d\.ts|js\.map)$/, '.js');
-  const isUsed = module in metafile.inputs || /^lib\/signaling-server\/(cloudflare\/|admit\.)/.test(path);
+  const isUsed = module in metafile.inputs || /^lib\/src\/server\/(cloudflare\/|admit\.)/.test(path);
   if (module.endsWith('.js') && !isUsed) rmSync(path);
 }
 // This code is in the bundles of lib/cli, so only its public types stay.
@@ -69,6 +65,8 @@ await buildWebEntries();
 for (const [file, module] of Object.entries({
   'lib/cli/server.d.ts': '../src/keeper/node/server.js',
   'lib/cli/vite.d.ts': '../src/vite/vite.js',
+  'lib/signaling-server/cloudflare/index.d.ts': '../../src/server/cloudflare/index.js',
+  'lib/signaling-server/cloudflare/index.js': '../../src/server/cloudflare/index.js',
   'lib/signaling-server/cloudflare/keeper/index.d.ts': '../../../src/keeper/cloudflare/index.js',
   'lib/signaling-server/cloudflare/keeper/index.js': '../../../src/keeper/cloudflare/index.js',
 })) {

@@ -5,11 +5,11 @@ import { connect, type Socket } from 'node:net';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { AddressLimiter } from './address-limiter.ts';
-import { withinDescriptors } from './descriptors.ts';
-import { blockOf, Proxies } from './proxies.ts';
+import { AddressLimiter } from '../src/server/address-limiter.ts';
+import { withinDescriptors } from '../src/server/descriptors.ts';
+import { blockOf, Proxies } from '../src/server/proxies.ts';
+import { closed, metric, TestClient } from '../src/server/test-client.ts';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
-import { closed, metric, TestClient } from './test-client.ts';
 
 let server: RunningServer | undefined;
 let sockets: Socket[] = [];

@@ -1,8 +1,9 @@
 /** The code that `tabring serve` and `npm start` share: it reads the environment and `--https`, and serves. */
+
+import { optionsFromEnvironment } from '../src/server/service.ts';
 import { certificateIfAsked } from './certificate.ts';
 import { certificateNote, filesNote, portNote, stunNote } from './notes.ts';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
-import { optionsFromEnvironment } from './service.ts';
 
 const standardPort = 7420;
 const portsTried = 20;

@@ -1,7 +1,7 @@
 /** [SIG-13] Who hears of whom in a room with many clients, on every host. */
 import { expect, test } from 'vitest';
+import { TestClient } from '../src/server/test-client.ts';
 import type { ServerMessage } from '../src/wire/signaling/protocol.ts';
-import { TestClient } from './test-client.ts';
 
 const idOf = (at: number): string =>
   `${'abcdefghijklmnopqrstuvwxyz'[Math.floor(at / 26)]}`.repeat(11) + String.fromCharCode(97 + (at % 26));

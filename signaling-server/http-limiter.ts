@@ -10,9 +10,9 @@
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { Refusal } from './connection.ts';
-import { closingSocketsMax } from './descriptors.ts';
-import { blockOf, type Proxies } from './proxies.ts';
+import type { Refusal } from '../src/server/connection.ts';
+import { closingSocketsMax } from '../src/server/descriptors.ts';
+import { blockOf, type Proxies } from '../src/server/proxies.ts';
 
 export interface HttpBounds {
   readonly requests: number;

@@ -8,8 +8,8 @@ import { text } from 'node:stream/consumers';
 import { connect as connectSecurely } from 'node:tls';
 import { getCertificate } from '@vitejs/plugin-basic-ssl';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { closed, TestClient } from '../src/server/test-client.ts';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
-import { closed, TestClient } from './test-client.ts';
 
 let folder: string;
 let pem: string;

@@ -1,8 +1,8 @@
 /** [SIG-10] Which origins people can list, how they write them, and which pages may then connect. */
 import { afterEach, describe, expect, it } from 'vitest';
-import { originsFromEnvironment } from './origins.ts';
+import { originsFromEnvironment } from '../src/server/origins.ts';
+import { TestClient } from '../src/server/test-client.ts';
 import { type RunningServer, startServer } from './server.ts';
-import { TestClient } from './test-client.ts';
 
 let server: RunningServer | undefined;
 afterEach(() => server?.close());

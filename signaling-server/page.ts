@@ -3,8 +3,8 @@
  * of a server without a page. Any other page may load what it needs from anywhere, and have its own router.
  */
 import { type IncomingMessage, type RequestListener, type ServerResponse, STATUS_CODES } from 'node:http';
+import { decodeFragment } from '../src/server/encoded-fragment.ts';
 import { probeHeaders, probeType } from '../src/wire/signaling/probe.ts';
-import { decodeFragment } from './encoded-fragment.ts';
 import type { StaticFiles } from './static-files.ts';
 
 /** Nothing leaves the origin, nothing is inline, and no string becomes code. */

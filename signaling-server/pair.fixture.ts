@@ -1,7 +1,7 @@
 /** Two clients in one room, for the tests of each host. */
 import { expect } from 'vitest';
+import { TestClient } from '../src/server/test-client.ts';
 import type { Signal } from '../src/wire/signaling/protocol.ts';
-import { TestClient } from './test-client.ts';
 
 export const ann = 'aaaaaaaaaaaa';
 export const bob = 'bbbbbbbbbbbb';

@@ -1,11 +1,11 @@
 /** The Node server over real sockets: the contract of all hosts, and what only this host does. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { Limits } from '../src/server/limits.ts';
+import { metric, TestClient } from '../src/server/test-client.ts';
 import { crowdContract } from './crowd.contract.ts';
-import type { Limits } from './limits.ts';
 import { ann, bob, cat, expectUnharmed, pair, payload } from './pair.fixture.ts';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
 import { signalingContract } from './signaling.contract.ts';
-import { metric, TestClient } from './test-client.ts';
 
 /** The server that was started last. */
 let server: RunningServer | undefined;

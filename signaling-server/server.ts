@@ -2,14 +2,14 @@
 import { createServer, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { isIPv6, type ListenOptions } from 'node:net';
+import { Service, type ServiceOptions } from '../src/server/service.ts';
+import { stunPlace } from '../src/server/stun/settings.ts';
+import { StunServer } from '../src/server/stun/stun-server.ts';
+import { onWebSocket } from '../src/server/upgrades.ts';
 import type { Certificate } from './certificate.ts';
 import { HttpLimiter } from './http-limiter.ts';
 import { pageHandler } from './page.ts';
-import { Service, type ServiceOptions } from './service.ts';
 import { StaticFiles } from './static-files.ts';
-import { stunPlace } from './stun/settings.ts';
-import { StunServer } from './stun/stun-server.ts';
-import { onWebSocket } from './upgrades.ts';
 
 /** How late the server may notice that a connection has exceeded its time. */
 const timeoutCheckMs = 500;

@@ -1,10 +1,10 @@
 /** The behaviour of every host of signaling, over real sockets: the Node server and the Worker run these tests ([EDGE-1]). */
 import { createHmac } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import type { Limits } from './limits.ts';
+import type { Limits } from '../src/server/limits.ts';
+import { TestClient } from '../src/server/test-client.ts';
 import { ann, bob, cat, expectUnharmed, pair, payload } from './pair.fixture.ts';
 import type { ServerOptions } from './server.ts';
-import { TestClient } from './test-client.ts';
 
 export type HostOptions = Pick<ServerOptions, 'limits' | 'origins' | 'allowNoOrigin' | 'stun' | 'turn'>;
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
+import { TestClient } from '../src/server/test-client.ts';
+import { credentialsOf, turnFromEnvironment } from '../src/server/turn.ts';
 import { type RunningServer, startServer } from './server.ts';
-import { TestClient } from './test-client.ts';
-import { credentialsOf, turnFromEnvironment } from './turn.ts';
 
 const urls = ['turn:turn.shop.example:3478', 'turns:turn.shop.example:5349?transport=tcp'];
 const node = 'aaaaaaaaaaaa';

@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { getCertificate } from '@vitejs/plugin-basic-ssl';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { closed, metric, TestClient } from '../src/server/test-client.ts';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
-import { closed, metric, TestClient } from './test-client.ts';
 
 const h2c = { Connection: 'Upgrade, HTTP2-Settings', Upgrade: 'h2c', 'HTTP2-Settings': 'AAMAAABkAAQAoAAAAAIAAAAA' };
 

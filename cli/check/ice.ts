@@ -1,6 +1,7 @@
 /** Asks each STUN and TURN server that the signaling server names, as a browser does when it gathers candidates. */
 import { createHash, randomBytes } from 'node:crypto';
-import { isLoopback } from '../../signaling-server/loopback.ts';
+import { isPrivate } from '../../src/node/addresses.ts';
+import { isLoopback } from '../../src/server/loopback.ts';
 import {
   type Attribute,
   attributeOf,
@@ -10,8 +11,7 @@ import {
   messageTypes,
   serialize,
   withIntegrity,
-} from '../../signaling-server/stun/message.ts';
-import { isPrivate } from '../../src/node/addresses.ts';
+} from '../../src/server/stun/message.ts';
 import { type IceUrl, parseIceUrl } from '../../src/wire/signaling/ice-url.ts';
 import { explainConnectionError, type Finding } from './finding.ts';
 import { StunClient } from './stun-client.ts';

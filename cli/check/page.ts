@@ -1,5 +1,5 @@
 /** Checks that the page is served. */
-import { isLoopback } from '../../signaling-server/loopback.ts';
+import { isLoopback } from '../../src/server/loopback.ts';
 import { answerTimeoutMs, explainConnectionError, type Finding } from './finding.ts';
 
 /** `page` is the address after all redirects, which is the origin that a browser would name. */

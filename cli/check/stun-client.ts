@@ -4,7 +4,7 @@ import { lookup } from 'node:dns/promises';
 import { EventEmitter, on, once } from 'node:events';
 import { connect, isIP } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
-import { headerBytes, parse, type StunMessage } from '../../signaling-server/stun/message.ts';
+import { headerBytes, parse, type StunMessage } from '../../src/server/stun/message.ts';
 import type { IceUrl } from '../../src/wire/signaling/ice-url.ts';
 import { answerTimeoutMs } from './finding.ts';
 

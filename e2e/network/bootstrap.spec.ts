@@ -3,8 +3,8 @@
  * nothing behind.
  */
 import { expect } from '@playwright/test';
-import { TestClient } from '../../signaling-server/test-client.ts';
 import { createSecret } from '../../src/room/secret/keys.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 import { figure, test } from '../support/fixtures.ts';
 import type { Tab } from '../support/tab.ts';
 

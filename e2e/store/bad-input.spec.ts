@@ -4,8 +4,8 @@
  */
 import { encode } from '@msgpack/msgpack';
 import { expect } from '@playwright/test';
-import { TestClient } from '../../signaling-server/test-client.ts';
 import { limits } from '../../src/core/limits.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 import { type Cluster, nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { keepLinks } from '../support/page-scripts.ts';

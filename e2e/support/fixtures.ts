@@ -4,9 +4,9 @@
  */
 import { basename, dirname } from 'node:path';
 import { test as base } from '@playwright/test';
-import type { Limits } from '../../signaling-server/limits.ts';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
 import { StaticFiles } from '../../signaling-server/static-files.ts';
+import type { Limits } from '../../src/server/limits.ts';
 import { Cluster, type TabPage } from './cluster.ts';
 
 /** The environment variable that names the folder of the built page. */

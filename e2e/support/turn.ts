@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { getCertificate } from '@vitejs/plugin-basic-ssl';
-import { credentialsOf, type TurnWithSecret } from '../../signaling-server/turn.ts';
+import { credentialsOf, type TurnWithSecret } from '../../src/server/turn.ts';
 import { fileInManual, withChanges } from './documented-configs.ts';
 import { freePort } from './free-port.ts';
 

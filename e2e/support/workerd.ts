@@ -241,7 +241,7 @@ export class Workerd {
   /** Replaces the Worker at once. The port and the storage stay. */
   async deploy(options: WorkerdOptions): Promise<void> {
     const [folder, classes] = [this.#folder, classesOf(options)];
-    const { main = sourceOf(options.hasKeeper ? 'src/keeper/cloudflare' : 'signaling-server/cloudflare') } = options;
+    const { main = sourceOf(options.hasKeeper ? 'src/keeper/cloudflare' : 'src/server/cloudflare') } = options;
     await this.kill();
     for (const binding of Object.keys(classes)) await mkdir(join(folder, binding), { recursive: true });
     await writeFile(join(folder, 'worker.js'), (options.prelude ?? '') + (await bundle(main, folder)));

@@ -33,6 +33,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
       'src/browser/',
       'src/network/',
       'src/node/',
+      'src/server/',
       'src/vite/',
       'src/keeper/node/',
       'src/keeper/cloudflare/',

@@ -1,14 +1,14 @@
 /** `tabring serve`: the product's signaling server and keeper, with SQLite in a temporary folder. */
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { limitsWith } from '../../signaling-server/limits.ts';
-import { Proxies } from '../../signaling-server/proxies.ts';
-import { Signaling } from '../../signaling-server/signaling.ts';
 import { Replica } from '../../src/core/replica/replica.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { Keeper } from '../../src/keeper/node/keeper.ts';
 import { keeperSettings } from '../../src/keeper/node/settings.ts';
 import { OpenRooms } from '../../src/keeper/open-rooms.ts';
+import { limitsWith } from '../../src/server/limits.ts';
+import { Proxies } from '../../src/server/proxies.ts';
+import { Signaling } from '../../src/server/signaling.ts';
 import { numberOf, type Sqlite } from '../../src/sqlite/sqlite.ts';
 import { Line } from './platform/line.ts';
 import { callingProgram, type Machine, Program, runningProgram } from './platform/program.ts';

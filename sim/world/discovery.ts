@@ -6,7 +6,7 @@ import type { NodeId } from '../../src/core/ids.ts';
 import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 
-/** As in signaling-server/rooms.ts. */
+/** As in src/server/rooms.ts. */
 const namedAtOnce = 2;
 /** A node without any link asks for other names after so many ms, as in src/network/rendezvous.ts. */
 const askAgainMs = 8000;

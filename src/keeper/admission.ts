@@ -1,6 +1,6 @@
 /** Decides whether the keeper takes a new room ([KEEP-5], [KEEP-6]). The invariant: a refused request costs its address nothing. */
 
-import type { Account } from '../../signaling-server/admit.ts';
+import type { Account } from '../server/admit.ts';
 import type { KeepRequest } from '../wire/signaling/client-messages.ts';
 import { TokenBucket } from '../wire/signaling/token-bucket.ts';
 import { hasPlace, type OwnedRooms } from './ownership.ts';

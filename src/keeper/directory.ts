@@ -3,9 +3,9 @@
  * It needs only the records of rooms. The host answers for their nodes.
  */
 
-import type { Account } from '../../signaling-server/admit.ts';
 import { handleOf, toTold } from '../room/revocation/lineage.ts';
 import { isSecret } from '../room/secret/keys.ts';
+import type { Account } from '../server/admit.ts';
 import type { KeeperQuestion, KeepRequest } from '../wire/signaling/client-messages.ts';
 import type { KeepAnswer, KeeperWelcome } from '../wire/signaling/protocol.ts';
 import { isGuest, mayChangeSecrets } from './ownership.ts';

@@ -2,11 +2,12 @@
  * The keeper's end of one socket link while its node is open. It stands between the socket and the node's connection, so it sees the
  * traffic, and can end the connection without the socket. The invariant: after `suspend`, its ciphers encrypt nothing ([SLEEP-4]).
  */
-import type { IncomingLink } from '../../signaling-server/keeper-port.ts';
+
 import type { ConnectionEvents } from '../network/links/connection.ts';
 import { sleeping } from '../network/links/link-payloads.ts';
 import type { Hello } from '../network/socket/hello.ts';
 import { SocketConnection } from '../network/socket/socket-connection.ts';
+import type { IncomingLink } from '../server/keeper-port.ts';
 import { decodeGreeting, encodeGreeting } from '../wire/greeting.ts';
 import type { LinkSocket, SocketListener } from '../wire/signaling/link-request.ts';
 import { type LinkSession, textOfSession } from './link-session.ts';

@@ -1,7 +1,8 @@
 /** Connects a node of the keeper to the server of its own host. */
-import type { KeeperServer, LocalLine } from '../../signaling-server/keeper-port.ts';
+
 import type { Callee, Natives } from '../network/webrtc/connection.ts';
 import type { KeyPair } from '../room/secret/noise.ts';
+import type { KeeperServer, LocalLine } from '../server/keeper-port.ts';
 import { RoomLinks } from './room-links.ts';
 
 export interface HostNatives extends Natives {

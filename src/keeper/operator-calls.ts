@@ -2,7 +2,7 @@
  * The calls of the command `tabring` to a Worker ([EDGE-20], [EDGE-21]). Each is a POST of its argument as JSON to
  * `/tabring-operator/METHOD`, with `?id=` for a room. The two ends may be different builds, so fields may only be added.
  */
-import type { KeptRoom } from '../../signaling-server/admit.ts';
+import type { KeptRoom } from '../server/admit.ts';
 import type { RoomRecord } from './record.ts';
 import type { Page } from './sqlite/pages.ts';
 

@@ -1,5 +1,5 @@
 /** Decides which account a room belongs to ([KEEP-52]). The invariant: a room has its owner's limit, and only the hook's `roomOwner` replaces an owner. */
-import type { Account } from '../../signaling-server/admit.ts';
+import type { Account } from '../server/admit.ts';
 import type { ListedRoom, RoomRecord } from './record.ts';
 
 export interface OwnedRooms {

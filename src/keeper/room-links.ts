@@ -5,7 +5,7 @@
  *
  * The invariant: a node gets all parked links at once, before any message. So it knows who is in the room.
  */
-import type { IncomingLink } from '../../signaling-server/keeper-port.ts';
+
 import { sleep } from '../async/sleep.ts';
 import type { ConnectionEvents } from '../network/links/connection.ts';
 import { timings } from '../network/links/link-state.ts';
@@ -13,6 +13,7 @@ import { HelloExchange, type ProvenSocket } from '../network/socket/hello.ts';
 import type { Callee } from '../network/webrtc/connection.ts';
 import { createKeyPair } from '../room/secret/key-pair.ts';
 import type { KeyPair } from '../room/secret/noise.ts';
+import type { IncomingLink } from '../server/keeper-port.ts';
 import { toBase64Url } from '../wire/base64-url.ts';
 import { parseSession } from './link-session.ts';
 import { LiveLink, type NewSession } from './live-link.ts';

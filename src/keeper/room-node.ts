@@ -2,12 +2,13 @@
  * The node of one kept room, on any host. It opens the node, and says when the room is quiet ([KEEP-10], [SLEEP-1]).
  * The invariant: while no node is open, no timer is set.
  */
-import type { KeeperServer } from '../../signaling-server/keeper-port.ts';
+
 import type { Store } from '../api/api.ts';
 import type { TransportPort } from '../api/ports.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { keeperZone } from '../core/ring/kept.ts';
 import { transportOf } from '../network/room-transport.ts';
+import type { KeeperServer } from '../server/keeper-port.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import { openStore } from '../store/open-store.ts';
 import { type HostNatives, keeperNatives } from './natives.ts';

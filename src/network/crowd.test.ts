@@ -1,7 +1,7 @@
 /** Links of tabs in a crowd. The rooms are those of the real server; sockets and connections are made up. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type Delivery, Rooms } from '../../signaling-server/rooms.ts';
 import type { TransportPort } from '../api/ports.ts';
+import { type Delivery, Rooms } from '../server/rooms.ts';
 import { parseClientMessage } from '../wire/signaling/client-messages.ts';
 import { cut, heal, network } from './room.fixture.ts';
 import { FakeChannel } from './signaling/channel.fixture.ts';

@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
-import { answerBinding } from '../../signaling-server/stun/binding.ts';
+import { answerBinding } from '../server/stun/binding.ts';
 import { StunChoice } from './stun-choice.ts';
 
 /** A STUN server on loopback that reports this address, or never answers. */

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
-import { attributeTypes, endpointOf, messageTypes, parse, serialize } from '../../signaling-server/stun/message.ts';
+import { attributeTypes, endpointOf, messageTypes, parse, serialize } from '../server/stun/message.ts';
 import { parseIceUrl } from '../wire/signaling/ice-url.ts';
 import { isPrivate } from './addresses.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLogger, createServer, resolveConfig } from 'vite';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { TestClient } from '../../signaling-server/test-client.ts';
+import { TestClient } from '../server/test-client.ts';
 import { tabring } from './vite.ts';
 
 const hasSqlite = process.getBuiltinModule('node:sqlite') !== undefined;

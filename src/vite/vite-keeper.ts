@@ -1,11 +1,11 @@
 /** The keeper of the plugin for Vite ([FIX-5]). Its folder has the secrets of rooms, so Vite and git must leave it alone. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { Service, type ServiceOptions } from '../../signaling-server/service.ts';
 import type { Keeper } from '../keeper/node/keeper.ts';
 import { openKeeper } from '../keeper/node/open-keeper.ts';
 import { messageOf } from '../node/output.ts';
 import { sqliteOfNode } from '../node/sqlite.ts';
+import { Service, type ServiceOptions } from '../server/service.ts';
 import type { GivenConfig, KeeperConfig } from './vite-types.ts';
 
 const defaultName = 'tabring-rooms';

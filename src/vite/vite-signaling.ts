@@ -2,8 +2,8 @@
 import { EventEmitter } from 'node:events';
 import { type IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { optionsFromEnvironment, Service, type ServiceOptions } from '../../signaling-server/service.ts';
-import { answerWithoutUpgrade } from '../../signaling-server/upgrades.ts';
+import { optionsFromEnvironment, Service, type ServiceOptions } from '../server/service.ts';
+import { answerWithoutUpgrade } from '../server/upgrades.ts';
 import type { AllowedHosts, KeeperConfig, TabringPlugin, ViteServer } from './vite-types.ts';
 
 type StartSignaling = (options: ServiceOptions) => Pick<Service['signaling'], 'upgrade' | 'close'>;

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLogger, createServer, type InlineConfig, preview } from 'vite';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { TestClient } from '../../signaling-server/test-client.ts';
+import { TestClient } from '../server/test-client.ts';
 import { tabring } from './vite.ts';
 
 let root: string;

@@ -2,9 +2,9 @@
 import { createServer, type RequestListener } from 'node:http';
 import sirv from 'sirv';
 import { createServer as createVite } from 'vite';
-import { limitsWith } from '../../signaling-server/limits.ts';
-import { Proxies } from '../../signaling-server/proxies.ts';
-import { Signaling } from '../../signaling-server/signaling.ts';
+import { limitsWith } from '../../src/server/limits.ts';
+import { Proxies } from '../../src/server/proxies.ts';
+import { Signaling } from '../../src/server/signaling.ts';
 
 interface Served extends AsyncDisposable {
   readonly url: string;

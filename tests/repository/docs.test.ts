@@ -113,7 +113,7 @@ test('TROUBLESHOOTING has every error and alarm, and quotes what the commands pr
 
   const quoted = idsIn(page, /^\| `([^`]+ [^`]+)` \|/gm);
   const commands = code.filter(
-    (file) => /^(cli|signaling-server|src\/(node|keeper|vite))\//.test(file) && !file.includes('.test.'),
+    (file) => /^(cli|signaling-server|src\/(node|keeper|server|vite))\//.test(file) && !file.includes('.test.'),
   );
   const printed = commands.map(read).join('\n');
   expect(quoted.length).toBeGreaterThan(5);

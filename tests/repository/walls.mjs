@@ -31,17 +31,21 @@ export const layers = [
   'src/files src/yjs',
   'web',
   // No page loads anything from here on.
-  'signaling-server',
+  'src/server',
   'src/node',
   'src/keeper',
-  'src/vite cli',
+  'src/vite',
+  // Programs that are built on src, which imports none of them.
+  'signaling-server',
+  'cli',
   'sim/{index.ts,load,checkers,experiments,histories,run,mutants}',
 ];
 
 /** These import less than their layers allow: only their own files, and the given ones. */
 export const narrow = {
   // The server only introduces tabs, and knows nothing of their data.
-  'signaling-server': 'src/wire/{signaling,validation}',
+  'src/server': 'src/wire/{signaling,validation}',
+  'signaling-server': 'src/{server,wire/signaling}',
   // The store reaches the network by a port.
   'src/store': 'src/{core,async,wire,api,room,runtime,browser}',
   // These use the page's own copy of the store, and must not bring a second one.
@@ -54,7 +58,7 @@ export const narrow = {
 
 /** Each library with the folders that may import it. Users of other entries need not install an optional peer. */
 export const libraries = {
-  '@noble/hashes pure-rand': 'src signaling-server sim',
+  '@noble/hashes pure-rand': 'src sim',
   '@noble/ciphers @noble/curves': 'src/{room,keeper}',
   valibot: 'src/wire/validation cli sim/run',
   'simple-peer': 'src/network/webrtc',
@@ -67,14 +71,14 @@ export const libraries = {
   'd3-scale d3-shape': 'web/picture sim/experiments',
   '@playwright/test': 'src/testing/{playwright.ts,tabs}',
   'node ws ipaddr.js':
-    'signaling-server src/{node,keeper/node,vite,testing/tabs} cli sim/{experiments,histories,run,mutants}',
+    'signaling-server src/{server,node,keeper/node,vite,testing/tabs} cli sim/{experiments,histories,run,mutants}',
   'node-datachannel': 'src/node',
   'send mrmime node-forge': 'signaling-server',
   'esbuild vite vitest fake-indexeddb prosemirror-model y-prosemirror': 'sim/{histories,mutants}',
 };
 
 /** These lie above Node's folders, but run in a Worker or a page. So nothing that they load may import a module of Node. */
-export const withoutNode = ['signaling-server/cloudflare/index.ts', 'src/keeper/cloudflare/index.ts', 'sim/index.ts'];
+export const withoutNode = ['src/server/cloudflare/index.ts', 'src/keeper/cloudflare/index.ts', 'sim/index.ts'];
 
 /** The folders at the top of the repository that have code. Only the first ones have walls. */
 export const walled = ['src', 'sim', 'web', 'signaling-server', 'cli'];

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { breachesIn, pathsOf } from './check-walls.mjs';
@@ -39,6 +39,7 @@ test.for([
   ['sim/world/a.ts', '../load/clients.ts', '../checkers/acks.ts', '../../src/runtime/driver.ts'],
   ['web/main.ts', '../src/store/store.ts', '../sim/world/world.ts', 'node:fs'],
   ['web/ring/a.ts', '../../src/node/index.ts', '../../signaling-server/server.ts', 'idb'],
+  ['src/server/a.ts', '../core/ids.ts', '../keeper/directory.ts'],
   ['signaling-server/a.ts', '../src/core/ids.ts', '../src/index.ts', '../src/keeper/directory.ts'],
 ])('%s cannot import across its walls', ([file = '', ...names]) => {
   for (const name of names)
@@ -59,6 +60,14 @@ test('subfolders may not import each other, also through a third one', () => {
   const chain = { 'web/a/x.ts': "import '../b/y.ts';", 'web/b/x.ts': "import '../c/y.ts';" };
   expect(breachesIn(chain)).toEqual([]);
   expect(breachesIn({ ...chain, 'web/c/x.ts': "import '../a/y.ts';" })).toHaveLength(3);
+});
+
+test('no part of src imports signaling-server, not even a type', () => {
+  for (const path of layers.flatMap(pathsOf).filter((each) => each.startsWith('src/'))) {
+    const file = path.endsWith('.ts') ? path : `${path}/a.ts`;
+    const server = posix.relative(posix.dirname(file), 'signaling-server/server.ts');
+    expect(breachesIn({ [file]: `import type { A } from '${server}';` }), file).toHaveLength(1);
+  }
 });
 
 test('a Worker loads no module of Node, also through other files', () => {

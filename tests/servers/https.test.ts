@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { afterEach, expect, test } from 'vitest';
 import { certificateIfAsked } from '../../signaling-server/certificate.ts';
 import { startServer } from '../../signaling-server/server.ts';
-import { TestClient } from '../../signaling-server/test-client.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 import { root } from '../repository/declarations.ts';
 
 const ends: (() => unknown)[] = [];

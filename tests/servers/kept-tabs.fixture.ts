@@ -1,5 +1,5 @@
 /** Clients of a keeper on any host. Nodes in this process stand for tabs. */
-import { TestClient } from '../../signaling-server/test-client.ts';
+
 import { json, type Store } from '../../src/index.ts';
 import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { addressOf } from '../../src/network/namespace.ts';
@@ -7,6 +7,7 @@ import { type OpenNodeOptions, openNode } from '../../src/node/open-node.ts';
 import { KeeperRequests } from '../../src/room/revocation/keeper-requests.ts';
 import { lineageKeyOf, toTold, withReplaced } from '../../src/room/revocation/lineage.ts';
 import { nodeIdOf, randomId } from '../../src/runtime/random-id.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 
 interface Server {
   readonly url: string;

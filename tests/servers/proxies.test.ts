@@ -3,7 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import { freePort } from '../../e2e/support/free-port.ts';
 import { ask, lackOf, type ProxyName, startProxy } from '../../e2e/support/proxies.ts';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import { TestClient } from '../../signaling-server/test-client.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 
 const servers: RunningServer[] = [];
 

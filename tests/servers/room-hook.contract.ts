@@ -3,9 +3,7 @@
 import { once } from 'node:events';
 import { expect, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import type { KeptRoom } from '../../signaling-server/admit.ts';
 import { ann } from '../../signaling-server/pair.fixture.ts';
-import { TestClient } from '../../signaling-server/test-client.ts';
 import {
   createInvitation,
   createSecret,
@@ -19,6 +17,8 @@ import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { addressOf } from '../../src/network/namespace.ts';
 import { RevokingTransport } from '../../src/room/revocation/revoking-transport.ts';
 import { successorOf } from '../../src/room/revocation/successor.ts';
+import type { KeptRoom } from '../../src/server/admit.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
 import { keepKeys, openTab, type Place, repeatRevocation, valuesIn } from './kept-tabs.fixture.ts';
 

@@ -1,13 +1,13 @@
 /** A real server with the transports of a keeper's node and of tabs, all in this process, without stores and without WebRTC. */
 import { WebSocket } from 'ws';
-import type { KeeperPort } from '../../signaling-server/keeper-port.ts';
-import type { Limits } from '../../signaling-server/limits.ts';
 import { startServer } from '../../signaling-server/server.ts';
 import { keeperNatives } from '../../src/keeper/natives.ts';
 import { LinkTransport } from '../../src/network/transport.ts';
 import { type Connections, type Natives, webRtcConnections } from '../../src/network/webrtc/connection.ts';
 import { gateOf } from '../../src/room/secret/gate.fixture.ts';
 import { createSecret, keysOf, type RoomKeys } from '../../src/room/secret/keys.ts';
+import type { KeeperPort } from '../../src/server/keeper-port.ts';
+import type { Limits } from '../../src/server/limits.ts';
 
 export const keeperId = 'kkkkkkkkkkkk';
 export const tabId = 'tttttttttttt';

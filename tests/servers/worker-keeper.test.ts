@@ -5,10 +5,10 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Workerd, type WorkerdOptions } from '../../e2e/support/workerd.ts';
 import { ann } from '../../signaling-server/pair.fixture.ts';
-import { TestClient } from '../../signaling-server/test-client.ts';
 import { createSecret, openCollection, openSync, revokeInvitation, roomSpace } from '../../src/index.ts';
 import worker, { createWorker } from '../../src/keeper/cloudflare/index.ts';
 import { labelOf, successorOf } from '../../src/room/revocation/successor.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 import { keepKeys, openTab, valuesIn } from './kept-tabs.fixture.ts';
 import { expectHookForEachRoom } from './room-hook.contract.ts';
 

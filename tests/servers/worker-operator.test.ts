@@ -8,7 +8,6 @@ import { Workerd, type WorkerdOptions } from '../../e2e/support/workerd.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode } from '../../scripts/newer-node.mjs';
 import { ann, bob } from '../../signaling-server/pair.fixture.ts';
-import { TestClient } from '../../signaling-server/test-client.ts';
 import { openFiles } from '../../src/files/index.ts';
 import {
   createSealedSecret,
@@ -23,6 +22,7 @@ import {
 } from '../../src/index.ts';
 import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { addressOf } from '../../src/network/namespace.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 import { Tabring } from './keeper.fixture.ts';
 import { keepKeys, openTab, type Place, valuesIn } from './kept-tabs.fixture.ts';
 

@@ -6,14 +6,14 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { check } from '../../cli/check/check.ts';
 import { lineOf } from '../../cli/check/finding.ts';
 import { Workerd, type WorkerdOptions } from '../../e2e/support/workerd.ts';
-import worker from '../../signaling-server/cloudflare/index.ts';
-import { SqlReservations } from '../../signaling-server/cloudflare/sql-reservations.ts';
 import { crowdContract } from '../../signaling-server/crowd.contract.ts';
-import { limitsWith, variableName } from '../../signaling-server/limits.ts';
 import { ann, bob, cat, expectUnharmed, pair, payload } from '../../signaling-server/pair.fixture.ts';
 import { startServer } from '../../signaling-server/server.ts';
 import { type HostOptions, signalingContract } from '../../signaling-server/signaling.contract.ts';
-import { TestClient } from '../../signaling-server/test-client.ts';
+import worker from '../../src/server/cloudflare/index.ts';
+import { SqlReservations } from '../../src/server/cloudflare/sql-reservations.ts';
+import { limitsWith, variableName } from '../../src/server/limits.ts';
+import { TestClient } from '../../src/server/test-client.ts';
 import { heartbeat } from '../../src/wire/signaling/protocol.ts';
 
 async function run(options: WorkerdOptions = {}): Promise<Workerd> {

@@ -1,5 +1,5 @@
 /** The public types of the keeper on Cloudflare. */
-import type { Admitted, KeptRoom } from '../../../signaling-server/admit.ts';
+import type { Admitted, KeptRoom } from '../../server/admit.ts';
 
 /** The options of `createWorker`. */
 export interface WorkerOptions<Bindings> {

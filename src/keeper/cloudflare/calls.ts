@@ -3,7 +3,7 @@
  * The invariant: each call, or each transfer from its first page, can be repeated, since either end may be evicted in its middle ([EDGE-8]).
  */
 
-import type { Account } from '../../../signaling-server/admit.ts';
+import type { Account } from '../../server/admit.ts';
 import type { KeepRequest } from '../../wire/signaling/client-messages.ts';
 import type { KeepAnswer, PeerName } from '../../wire/signaling/protocol.ts';
 import type { OperatorCalls, RoomOperatorCalls, StagedBackup } from '../operator-calls.ts';

@@ -1,8 +1,8 @@
 /** The two Durable Object classes of a Worker with a keeper. They pass the runtime's events on. */
 
-import type { HibernatingSocket } from '../../../signaling-server/cloudflare/platform.ts';
-import { SignalingObject } from '../../../signaling-server/cloudflare/signaling-object.ts';
-import { isUpgrade } from '../../../signaling-server/cloudflare/upgrade.ts';
+import type { HibernatingSocket } from '../../server/cloudflare/platform.ts';
+import { SignalingObject } from '../../server/cloudflare/signaling-object.ts';
+import { isUpgrade } from '../../server/cloudflare/upgrade.ts';
 import { AccountPlaces } from './account-places.ts';
 import { writeProbe } from './health.ts';
 import { LabelKeeper } from './label-keeper.ts';

@@ -7,7 +7,7 @@
  *
  * @module
  */
-import { serve } from '../../../signaling-server/cloudflare/front.ts';
+import { serve } from '../../server/cloudflare/front.ts';
 import type { KeeperWorker, WorkerKeeper, WorkerOptions } from './api.ts';
 import { problemsOf } from './health.ts';
 import { Objects } from './objects.ts';
@@ -16,7 +16,7 @@ import { answerOperator } from './operator-route.ts';
 import type { KeeperEnvironment } from './platform.ts';
 import { refuseProbe, route } from './routing.ts';
 
-export type { Account, Admitted, KeptRoom, Quota } from '../../../signaling-server/admit.ts';
+export type { Account, Admitted, KeptRoom, Quota } from '../../server/admit.ts';
 // biome-ignore lint/performance/noBarrelFile: this is an entry, among whose exports the runtime also finds the classes.
 export { invitationIdOf } from '../invitation-id.ts';
 export type { KeeperWorker, WorkerKeeper, WorkerOptions } from './api.ts';

@@ -3,12 +3,12 @@
  * The invariant: a tab hears that a secret is revoked only after the room's object has closed the links of that secret.
  */
 
-import type { Account } from '../../../signaling-server/admit.ts';
-import type { Connection } from '../../../signaling-server/cloudflare/connection.ts';
-import type { LabelKeeperPort, LabelSignaling } from '../../../signaling-server/cloudflare/keeper-port.ts';
-import type { KeeperMessage } from '../../../signaling-server/dispatcher.ts';
 import { labelOf } from '../../room/revocation/successor.ts';
 import { createKeyPair } from '../../room/secret/key-pair.ts';
+import type { Account } from '../../server/admit.ts';
+import type { Connection } from '../../server/cloudflare/connection.ts';
+import type { LabelKeeperPort, LabelSignaling } from '../../server/cloudflare/keeper-port.ts';
+import type { KeeperMessage } from '../../server/dispatcher.ts';
 import type { KeepRequest } from '../../wire/signaling/client-messages.ts';
 import type { KeepAnswer, KeeperWelcome } from '../../wire/signaling/protocol.ts';
 import { Directory } from '../directory.ts';

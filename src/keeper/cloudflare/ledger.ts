@@ -3,7 +3,7 @@
  * The invariant: no visit of a room that keeps its owner, or without a hook, needs it. So it does not limit the keeper's traffic.
  */
 
-import type { Account, KeptRoom } from '../../../signaling-server/admit.ts';
+import type { Account, KeptRoom } from '../../server/admit.ts';
 import { Admission, type KeptRooms } from '../admission.ts';
 import { hasPlace, roomOwnerOf } from '../ownership.ts';
 import { newRoomId } from '../record.ts';

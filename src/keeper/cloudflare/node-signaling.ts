@@ -1,6 +1,6 @@
 /** The signaling server of the node in a room's object. Tabs meet in another object, so this one only welcomes the node and brings it links. */
 
-import type { IncomingLink, KeeperServer, LocalEvents, LocalLine } from '../../../signaling-server/keeper-port.ts';
+import type { IncomingLink, KeeperServer, LocalEvents, LocalLine } from '../../server/keeper-port.ts';
 import { parseClientMessage } from '../../wire/signaling/client-messages.ts';
 import { heartbeat, type PeerName, type ServerMessage } from '../../wire/signaling/protocol.ts';
 

@@ -3,8 +3,8 @@
  * eviction can make a node repeat a nonce ([EDGE-8]).
  */
 
-import type { IncomingLink, LinkBell } from '../../../signaling-server/keeper-port.ts';
-import { LinkInbox, linkMessageBytes } from '../../../signaling-server/link-inbox.ts';
+import type { IncomingLink, LinkBell } from '../../server/keeper-port.ts';
+import { LinkInbox, linkMessageBytes } from '../../server/link-inbox.ts';
 import type { SocketListener } from '../../wire/signaling/link-request.ts';
 import type { BinarySocket } from './platform.ts';
 

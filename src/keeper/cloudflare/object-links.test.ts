@@ -1,6 +1,6 @@
 /** An eviction that keeps the sockets of an open node, which workerd cannot be made to do. */
 import { expect, test, vi } from 'vitest';
-import { limitsWith } from '../../../signaling-server/limits.ts';
+import { limitsWith } from '../../server/limits.ts';
 import { ObjectLinks } from './object-links.ts';
 
 test('[EDGE-8] a session outlasts an eviction only until a node has taken it', () => {

@@ -1,8 +1,8 @@
 /** All sockets of a room's object, and their limits ([LINK-4]). The invariant: after an eviction, a socket is either parked or closed. */
-import { AddressLimiter } from '../../../signaling-server/address-limiter.ts';
-import { accept, type Caller } from '../../../signaling-server/cloudflare/upgrade.ts';
-import { proofOf } from '../../../signaling-server/dispatcher.ts';
-import type { Limits } from '../../../signaling-server/limits.ts';
+import { AddressLimiter } from '../../server/address-limiter.ts';
+import { accept, type Caller } from '../../server/cloudflare/upgrade.ts';
+import { proofOf } from '../../server/dispatcher.ts';
+import type { Limits } from '../../server/limits.ts';
 import { endSocket, type LinkAttachment, ObjectLink } from './object-link.ts';
 import type { BinarySocket, KeeperState } from './platform.ts';
 

@@ -3,8 +3,8 @@
  * only its runtime has. The invariant: a client cannot make a call, since the Worker passes on only upgrades, and the operator's calls.
  */
 
-import type { Fetcher, ObjectNamespace } from '../../../signaling-server/cloudflare/platform.ts';
-import { readSettings, type Settings, variablesOf } from '../../../signaling-server/cloudflare/settings.ts';
+import type { Fetcher, ObjectNamespace } from '../../server/cloudflare/platform.ts';
+import { readSettings, type Settings, variablesOf } from '../../server/cloudflare/settings.ts';
 import { type KeeperSettings, keeperSettings } from '../settings.ts';
 import type { Roles } from './calls.ts';
 import type { KeeperEnvironment, KeeperState } from './platform.ts';

@@ -1,9 +1,9 @@
 /** The route of the command `tabring`, which hands out secrets. The invariant: without the token, a request reaches no object ([EDGE-21]). */
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { answer } from '../../../signaling-server/cloudflare/page.ts';
-import { variablesOf } from '../../../signaling-server/cloudflare/settings.ts';
 import { utf8Of } from '../../core/utf8.ts';
+import { answer } from '../../server/cloudflare/page.ts';
+import { variablesOf } from '../../server/cloudflare/settings.ts';
 import { messageOf } from '../message-of.ts';
 import { operatorPath, type RoomOperatorCalls } from '../operator-calls.ts';
 import { isRoomId } from '../record.ts';

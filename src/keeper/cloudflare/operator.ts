@@ -1,7 +1,7 @@
 /** The operator's calls that involve several objects: for `keeperOf`, and for the command `tabring`. */
 
-import type { KeptRoom } from '../../../signaling-server/admit.ts';
 import { labelOf } from '../../room/revocation/successor.ts';
+import type { KeptRoom } from '../../server/admit.ts';
 import * as v from '../../wire/validation/valibot.ts';
 import { invitationIdOf } from '../invitation-id.ts';
 import type { OperatorCalls } from '../operator-calls.ts';

@@ -1,10 +1,5 @@
 /** The further parts of Cloudflare's runtime that the keeper uses. */
-import type {
-  Environment,
-  HibernatingSocket,
-  ObjectNamespace,
-  ObjectState,
-} from '../../../signaling-server/cloudflare/platform.ts';
+import type { Environment, HibernatingSocket, ObjectNamespace, ObjectState } from '../../server/cloudflare/platform.ts';
 
 /** The bindings and variables of a Worker with a keeper. */
 export interface KeeperEnvironment extends Environment {

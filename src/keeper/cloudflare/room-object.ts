@@ -3,9 +3,9 @@
  * The invariant: while the node sleeps, the object has no timer, and needs nothing that is only in memory ([EDGE-9]).
  */
 
-import { type Caller, callerOf } from '../../../signaling-server/cloudflare/upgrade.ts';
 import { webRtcConnections } from '../../network/webrtc/connection.ts';
 import { labelOf } from '../../room/revocation/successor.ts';
+import { type Caller, callerOf } from '../../server/cloudflare/upgrade.ts';
 import { moveInlineValues } from '../../sqlite/inline-values.ts';
 import { fileVersion } from '../../sqlite/sqlite.ts';
 import { linkRequestIn } from '../../wire/signaling/link-request.ts';

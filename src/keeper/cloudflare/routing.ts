@@ -3,13 +3,13 @@
  * The invariant: no socket passes through another object, which could then not hibernate.
  */
 
-import { type Admit, askHook, mayEnter, type SocketAccount } from '../../../signaling-server/admit.ts';
-import { corsHeadersFor, labelIn } from '../../../signaling-server/cloudflare/front.ts';
-import { answer } from '../../../signaling-server/cloudflare/page.ts';
-import type { Environment } from '../../../signaling-server/cloudflare/platform.ts';
-import { readSettings } from '../../../signaling-server/cloudflare/settings.ts';
-import { forObject } from '../../../signaling-server/cloudflare/upgrade.ts';
 import { labelOf } from '../../room/revocation/successor.ts';
+import { type Admit, askHook, mayEnter, type SocketAccount } from '../../server/admit.ts';
+import { corsHeadersFor, labelIn } from '../../server/cloudflare/front.ts';
+import { answer } from '../../server/cloudflare/page.ts';
+import type { Environment } from '../../server/cloudflare/platform.ts';
+import { readSettings } from '../../server/cloudflare/settings.ts';
+import { forObject } from '../../server/cloudflare/upgrade.ts';
 import { invitationIdIn, withoutInvitationId } from '../../wire/signaling/invitation-id.ts';
 import { linkRequestIn } from '../../wire/signaling/link-request.ts';
 import { probeHeaders } from '../../wire/signaling/probe.ts';

@@ -1,10 +1,10 @@
 /** Names the keeper's nodes to the tabs of their rooms. A node is in another object, and may sleep, so a *seat* stands in for its socket. */
 
-import type { LabelSignaling } from '../../../signaling-server/cloudflare/keeper-port.ts';
-import type { ClientSocket } from '../../../signaling-server/dispatcher.ts';
 import { SecretGate } from '../../room/secret/gate.ts';
 import { keysOf } from '../../room/secret/keys.ts';
 import { openGate } from '../../room/secret/open-gate.ts';
+import type { LabelSignaling } from '../../server/cloudflare/keeper-port.ts';
+import type { ClientSocket } from '../../server/dispatcher.ts';
 import type { LabelRoom } from './label-rooms.ts';
 
 interface Seat extends ClientSocket {

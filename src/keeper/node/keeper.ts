@@ -3,12 +3,12 @@
  * The invariant: neither its log nor its metrics have a room's name or secret.
  */
 
-import type { Account } from '../../../signaling-server/admit.ts';
-import type { KeeperPort, KeeperServer } from '../../../signaling-server/keeper-port.ts';
 import type { NodeNetwork } from '../../node/ice-config.ts';
 import { fileError, messageOf, printable } from '../../node/output.ts';
 import { isProbeRoom } from '../../node/probe-server.ts';
 import { sqliteOfNode } from '../../node/sqlite.ts';
+import type { Account } from '../../server/admit.ts';
+import type { KeeperPort, KeeperServer } from '../../server/keeper-port.ts';
 import { keepError, refusalError } from '../../store/keeper/keeper-errors.ts';
 import type { KeeperQuestion, KeepRequest } from '../../wire/signaling/client-messages.ts';
 import type { KeepAnswer, KeeperWelcome } from '../../wire/signaling/protocol.ts';

@@ -10,9 +10,9 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { Server } from 'node:net';
-import type { Admitted, KeptRoom } from '../../../signaling-server/admit.ts';
-import { optionsFromEnvironment } from '../../../signaling-server/service.ts';
-import { sharePort } from '../../../signaling-server/shared-port.ts';
+import type { Admitted, KeptRoom } from '../../server/admit.ts';
+import { optionsFromEnvironment } from '../../server/service.ts';
+import { sharePort } from '../../server/shared-port.ts';
 import { invitationIdFor } from '../../wire/signaling/invitation-id.ts';
 import { derivedOf } from '../same-room.ts';
 import { KeeperFolder } from './folder.ts';
@@ -20,7 +20,7 @@ import { forgetRoom } from './forgetting.ts';
 import { loadKeeper } from './open-keeper.ts';
 import { Standby } from './standby.ts';
 
-export type { Account, Admit, Admitted, KeptRoom, Quota } from '../../../signaling-server/admit.ts';
+export type { Account, Admit, Admitted, KeptRoom, Quota } from '../../server/admit.ts';
 // biome-ignore lint/performance/noBarrelFile: this is an entry of the package.
 export { invitationIdOf } from '../invitation-id.ts';
 

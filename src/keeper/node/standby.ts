@@ -2,8 +2,9 @@
  * The keeper of `attachKeeper`, which waits while another process has its folder, as during a deploy ([KEEP-81]).
  * The invariant: no tab is admitted while it waits. The tab would conclude that the server has no keeper.
  */
-import { Service, type ServiceOptions } from '../../../signaling-server/service.ts';
+
 import { messageOf, printable } from '../../node/output.ts';
+import { Service, type ServiceOptions } from '../../server/service.ts';
 import type { Keeper } from './keeper.ts';
 
 const retryMs = 250;

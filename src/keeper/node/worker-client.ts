@@ -1,7 +1,8 @@
 /** A keeper on Cloudflare, as the commands see it ([EDGE-20]). The invariant: the token goes only to the given URL, and never in the clear over a network. */
-import type { KeptRoom } from '../../../signaling-server/admit.ts';
-import { isLoopback } from '../../../signaling-server/loopback.ts';
+
 import { counted, messageOf, progress } from '../../node/output.ts';
+import type { KeptRoom } from '../../server/admit.ts';
+import { isLoopback } from '../../server/loopback.ts';
 import { type OperatorCalls, operatorPath, type RoomOperatorCalls } from '../operator-calls.ts';
 import { isRoomId, type RoomRecord } from '../record.ts';
 import { atLimit } from './health.ts';

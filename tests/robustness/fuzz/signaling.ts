@@ -5,11 +5,11 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { Rooms } from '../../../signaling-server/rooms.ts';
 import type { Neighbour } from '../../../src/network/links/link-state.ts';
 import { SignalRouter } from '../../../src/network/signaling/signal-router.ts';
 import { gateOf } from '../../../src/room/secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../../../src/room/secret/keys.ts';
+import { Rooms } from '../../../src/server/rooms.ts';
 import { decodePayload } from '../../../src/wire/digest-messages.ts';
 import { mutated } from '../../../src/wire/mutated.fixture.ts';
 import { parseClientMessage } from '../../../src/wire/signaling/client-messages.ts';

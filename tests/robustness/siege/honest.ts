@@ -2,7 +2,7 @@
  * An honest room during the siege: two tabs relay signals to each other, and newcomers join. Measures how long that
  * takes.
  */
-import { TestClient } from '../../../signaling-server/test-client.ts';
+import { TestClient } from '../../../src/server/test-client.ts';
 
 /** In milliseconds. `failed`: joins that were refused at every attempt. */
 export interface Times {

@@ -1,8 +1,8 @@
 /** A raw client for tests: it can send anything, and waits for messages. */
 import type { EventEmitter } from 'node:events';
 import { WebSocket } from 'ws';
-import type { ClientMessage } from '../src/wire/signaling/client-messages.ts';
-import { parseServerMessage, type ServerMessage } from '../src/wire/signaling/protocol.ts';
+import type { ClientMessage } from '../wire/signaling/client-messages.ts';
+import { parseServerMessage, type ServerMessage } from '../wire/signaling/protocol.ts';
 
 const tokenOf = (id: string): string => `the token of ${id}`;
 

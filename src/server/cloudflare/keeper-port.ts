@@ -1,5 +1,5 @@
 /** The interface between signaling and the keeper within the object of a label. `room` is a room's name at the server. */
-import type { KeepAnswer, KeeperWelcome } from '../../src/wire/signaling/protocol.ts';
+import type { KeepAnswer, KeeperWelcome } from '../../wire/signaling/protocol.ts';
 import type { Account } from '../admit.ts';
 import type { ClientSocket, KeeperMessage } from '../dispatcher.ts';
 import type { SavedClient } from '../rooms.ts';

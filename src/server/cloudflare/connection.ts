@@ -3,9 +3,9 @@
  * hibernation ([EDGE-2]), and no timer runs for a client that rests in its room, since a timer prevents hibernation.
  */
 
-import { type ClientMessage, parseClientMessage } from '../../src/wire/signaling/client-messages.ts';
-import type { ServerMessage } from '../../src/wire/signaling/protocol.ts';
-import { TokenBucket } from '../../src/wire/signaling/token-bucket.ts';
+import { type ClientMessage, parseClientMessage } from '../../wire/signaling/client-messages.ts';
+import type { ServerMessage } from '../../wire/signaling/protocol.ts';
+import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
 import type { SocketAccount } from '../admit.ts';
 import type { ClientSocket, Join } from '../dispatcher.ts';
 import type { Limits } from '../limits.ts';

@@ -4,10 +4,10 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import * as forPages from '../index.ts';
-import * as forNode from './index.ts';
-import { openNode } from './open-node.ts';
-import { readServer } from './server-address.ts';
+import * as forPages from '../../src/index.ts';
+import * as forNode from '../../src/node/index.ts';
+import { openNode } from '../../src/node/open-node.ts';
+import { readServer } from '../../src/node/server-address.ts';
 
 const { createSecret, json, openCollection, openStore, SignalingError, UnreachableError } = forNode;
 const codec = json<unknown>();

@@ -1,5 +1,5 @@
 /** The hook by which an application admits the sockets of tabs, on any host. The invariant: only an account admits. */
-import { invitationIdFor } from '../src/wire/signaling/invitation-id.ts';
+import { invitationIdFor } from '../wire/signaling/invitation-id.ts';
 
 /** The account that a socket belongs to. */
 export interface Account {

@@ -2,7 +2,7 @@
  * Delivers the messages of one link's socket, on any host: to the handshake, then to the room's node, or to the bell of a parked link.
  * The invariant: a message that finds no listener waits for the next one, and the order stays.
  */
-import type { SocketListener } from '../src/wire/signaling/link-request.ts';
+import type { SocketListener } from '../wire/signaling/link-request.ts';
 import type { LinkBell } from './keeper-port.ts';
 
 /** A frame of a link, with the tag of its cipher. */

@@ -9,8 +9,8 @@
  * In a small room, each client knows all others. In a crowd, members of the ring know each other, and the server names any
  * other client a few members, in turn ([SIG-13]). So a join costs no more messages the more clients are there.
  */
-import type { PeerName, ServerMessage, Signal } from '../src/wire/signaling/protocol.ts';
-import { TokenBucket } from '../src/wire/signaling/token-bucket.ts';
+import type { PeerName, ServerMessage, Signal } from '../wire/signaling/protocol.ts';
+import { TokenBucket } from '../wire/signaling/token-bucket.ts';
 import { MemoryReservations, type ReservationBounds, type Reservations } from './reservations.ts';
 
 export interface Delivery<Socket> {

@@ -1,6 +1,6 @@
 /** The connection of a kept node that runs in the server's own process. It has no socket, and so no heartbeat and no rate. */
-import { type ClientMessage, parseClientMessage } from '../src/wire/signaling/client-messages.ts';
-import type { ServerMessage } from '../src/wire/signaling/protocol.ts';
+import { type ClientMessage, parseClientMessage } from '../wire/signaling/client-messages.ts';
+import type { ServerMessage } from '../wire/signaling/protocol.ts';
 import type { ClientSocket } from './dispatcher.ts';
 import type { IncomingLink, LocalEvents, LocalLine } from './keeper-port.ts';
 

@@ -4,9 +4,9 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
-import { serve } from '../command.ts';
-import { metric, TestClient } from '../test-client.ts';
-import { attributeTypes, endpointOf, messageTypes, parse, serialize } from './message.ts';
+import { attributeTypes, endpointOf, messageTypes, parse, serialize } from '../src/server/stun/message.ts';
+import { metric, TestClient } from '../src/server/test-client.ts';
+import { serve } from './command.ts';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((addresses) =>
   addresses?.some(({ address }) => address === '::1'),

@@ -5,7 +5,7 @@
  */
 import type { RemoteInfo, Socket } from 'node:dgram';
 import { performance } from 'node:perf_hooks';
-import { TokenBucket } from '../../src/wire/signaling/token-bucket.ts';
+import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
 import { blockOf } from '../proxies.ts';
 import { answerBinding } from './binding.ts';
 import { UdpSockets } from './udp-sockets.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import { createSecret, json } from '../index.ts';
-import { type OpenNodeOptions, openNode } from './open-node.ts';
+import { createSecret, json } from '../../src/index.ts';
+import { type OpenNodeOptions, openNode } from '../../src/node/open-node.ts';
 
 /** The address of a server that ends with the test. */
 async function withServer(use: (server: RunningServer) => Promise<void>): Promise<void> {

@@ -4,8 +4,8 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { ClientMessage } from '../src/wire/signaling/client-messages.ts';
-import { closeCodes, type KeepAnswer, type ServerMessage } from '../src/wire/signaling/protocol.ts';
+import type { ClientMessage } from '../wire/signaling/client-messages.ts';
+import { closeCodes, type KeepAnswer, type ServerMessage } from '../wire/signaling/protocol.ts';
 import type { Delivery, Rooms } from './rooms.ts';
 
 export type Join = Extract<ClientMessage, { type: 'join' }>;

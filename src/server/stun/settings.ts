@@ -1,5 +1,5 @@
 /** Whether this server answers STUN, and which STUN servers it names to its tabs ([SIG-14]). It names no third party by default. */
-import { parseIceUrl } from '../../src/wire/signaling/ice-url.ts';
+import { parseIceUrl } from '../../wire/signaling/ice-url.ts';
 import { isLoopback } from '../loopback.ts';
 import { listOf } from '../origins.ts';
 

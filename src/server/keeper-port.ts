@@ -1,7 +1,7 @@
 /** The interface between the signaling server and the keeper of `tabring serve --keep`. `room` is a room's name at the server. */
-import type { KeeperQuestion, KeepRequest } from '../src/wire/signaling/client-messages.ts';
-import type { LinkSocket } from '../src/wire/signaling/link-request.ts';
-import type { KeepAnswer, KeeperWelcome } from '../src/wire/signaling/protocol.ts';
+import type { KeeperQuestion, KeepRequest } from '../wire/signaling/client-messages.ts';
+import type { LinkSocket } from '../wire/signaling/link-request.ts';
+import type { KeepAnswer, KeeperWelcome } from '../wire/signaling/protocol.ts';
 import type { Account } from './admit.ts';
 
 export interface KeeperPort {

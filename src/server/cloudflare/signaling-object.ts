@@ -3,7 +3,7 @@
  * object from memory and keeps its sockets open. Invariant: the constructor finds all rooms again ([EDGE-2]).
  */
 
-import { signalingProtocol } from '../../src/wire/signaling/protocol.ts';
+import { signalingProtocol } from '../../wire/signaling/protocol.ts';
 import { AddressLimiter } from '../address-limiter.ts';
 import { mayEnter, otherRoom } from '../admit.ts';
 import { type ClientSocket, Dispatcher } from '../dispatcher.ts';

@@ -5,7 +5,7 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
-import { parseIceUrl } from '../src/wire/signaling/ice-url.ts';
+import { parseIceUrl } from '../wire/signaling/ice-url.ts';
 import { listOf } from './origins.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;

@@ -1,5 +1,5 @@
 /** The upgrade of a tab, on its way from the Worker to an object. The invariant: only the Worker can name its account. */
-import { heartbeat } from '../../src/wire/signaling/protocol.ts';
+import { heartbeat } from '../../wire/signaling/protocol.ts';
 import type { SocketAccount } from '../admit.ts';
 import { blockOf } from '../proxies.ts';
 import type { HibernatingSocket, ObjectState } from './platform.ts';

@@ -4,9 +4,9 @@
  */
 import { performance } from 'node:perf_hooks';
 import { type RawData, WebSocket } from 'ws';
-import { type ClientMessage, parseClientMessage } from '../src/wire/signaling/client-messages.ts';
-import type { ServerMessage } from '../src/wire/signaling/protocol.ts';
-import { TokenBucket } from '../src/wire/signaling/token-bucket.ts';
+import { type ClientMessage, parseClientMessage } from '../wire/signaling/client-messages.ts';
+import type { ServerMessage } from '../wire/signaling/protocol.ts';
+import { TokenBucket } from '../wire/signaling/token-bucket.ts';
 import type { ClientSocket } from './dispatcher.ts';
 import type { Limits } from './limits.ts';
 

@@ -1,5 +1,5 @@
 /** The HTTP side of the Worker. It serves Cloudflare's static assets as `tabring serve --static` serves a folder ([EDGE-5]). */
-import { probeHeaders, probeType } from '../../src/wire/signaling/probe.ts';
+import { probeHeaders, probeType } from '../../wire/signaling/probe.ts';
 import { decodeFragment } from '../encoded-fragment.ts';
 import type { Fetcher } from './platform.ts';
 

@@ -4,9 +4,9 @@
  */
 import { performance } from 'node:perf_hooks';
 import { WebSocket } from 'ws';
-import type { SocketListener } from '../src/wire/signaling/link-request.ts';
-import { heartbeat } from '../src/wire/signaling/protocol.ts';
-import { TokenBucket } from '../src/wire/signaling/token-bucket.ts';
+import type { SocketListener } from '../wire/signaling/link-request.ts';
+import { heartbeat } from '../wire/signaling/protocol.ts';
+import { TokenBucket } from '../wire/signaling/token-bucket.ts';
 import type { Refusal } from './connection.ts';
 import type { IncomingLink, LinkBell } from './keeper-port.ts';
 import type { Limits } from './limits.ts';

@@ -2,7 +2,7 @@
  * Limits the sockets and joins of each client address ([SIG-12]). Invariant: the server forgets an address that is
  * quiet.
  */
-import { TokenBucket } from '../src/wire/signaling/token-bucket.ts';
+import { TokenBucket } from '../wire/signaling/token-bucket.ts';
 
 export interface AddressBounds {
   readonly connectionsPerAddress: number;

@@ -2,7 +2,7 @@
  * All bounds of the signaling server ([SIG-2], [SIG-5], [SIG-12]). Each has an environment variable: `peersPerRoom` is
  * `TABRING_PEERS_PER_ROOM`. If a value is out of range, the server does not start.
  */
-import * as v from '../src/wire/validation/valibot.ts';
+import * as v from '../wire/validation/valibot.ts';
 
 const bound = (standard: number, min: number, max: number) =>
   v.optional(v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max)), standard);

@@ -6,7 +6,7 @@
 import type { IncomingMessage } from 'node:http';
 import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
-import { invitationIdIn, withoutInvitationId } from '../src/wire/signaling/invitation-id.ts';
+import { invitationIdIn, withoutInvitationId } from '../wire/signaling/invitation-id.ts';
 import { type AddressBounds, AddressLimiter } from './address-limiter.ts';
 import { type Admitted, askHook, type SocketAccount } from './admit.ts';
 import type { Proxies } from './proxies.ts';

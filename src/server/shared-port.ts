@@ -5,7 +5,7 @@
 import type { EventEmitter } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { probeHeaders } from '../src/wire/signaling/probe.ts';
+import { probeHeaders } from '../wire/signaling/probe.ts';
 import { corsHeaders } from './origins.ts';
 import type { Service } from './service.ts';
 import { answerWithoutUpgrade } from './upgrades.ts';
