@@ -76,9 +76,9 @@ export type {
   RestoreProblem,
   RestoreReport,
 } from './backup/restore/api.ts';
-export { fetchDay, listDays } from './backup/restore/days.ts';
 export { type ImportOptions, importRoom, type LineOutcome } from './backup/restore/import-room.ts';
 export { restoreRoom } from './backup/restore/restore-room.ts';
+export { fetchDay, listDays } from './backup/restore/snapshots.ts';
 export type { LineEffect } from './backup/room-file/changes.ts';
 export { exportRoom, type RoomExport } from './backup/room-file/export-room.ts';
 export type { FileSource } from './backup/room-file/lines.ts';

@@ -1,4 +1,4 @@
-/** A keeper with earlier days, on Node.js or workerd, whose date and files can be set. */
+/** A keeper with snapshots, on Node.js or workerd, whose date and files can be set. */
 import type { Served } from '../../tests/servers/keeper.fixture.ts';
 import { Workerd } from '../support/workerd.ts';
 import type { Deployment, ServerBuild } from './deployment.ts';

@@ -37,8 +37,8 @@ async function open(page: Page, site: Site, invitation = ''): Promise<Page> {
 const newGuest = async (ring: TabRing, site: Site, invitation = ''): Promise<Page> =>
   open(await (await ring.newContext()).newPage(), site, invitation);
 
-/** Restores each day into an empty room, which then shows only that day's content. */
-async function expectEarlierDays(page: Page, { days }: ThreeDays): Promise<void> {
+/** Restores each snapshot into an empty room, which then shows only that snapshot's content. */
+async function expectSnapshots(page: Page, { days }: ThreeDays): Promise<void> {
   const store = await page.evaluateHandle(() => tabring);
   const listed = await store.evaluate((store) => library.listDays(store));
   for (const { day, shown } of days) {
@@ -92,7 +92,7 @@ for (const build of [ofProtocol12, lastRelease] as const) {
   });
 
   for (const hostName of hostNames)
-    test(`[KEEP-20] [DAY-4] a kept room of ${build} opens whole on ${hostName}, with its earlier days and its revocation`, async ({
+    test(`[KEEP-20] [DAY-4] a kept room of ${build} opens whole on ${hostName}, with its snapshots and its revocation`, async ({
       ring,
       deployment,
     }) => {
@@ -115,7 +115,7 @@ for (const build of [ofProtocol12, lastRelease] as const) {
       await host.start(clock);
       await using guest = await newGuest(ring, site, invitation);
       await expect.poll(shownIn(guest)).toEqual(phone.shown);
-      await expectEarlierDays(guest, recording);
+      await expectSnapshots(guest, recording);
     });
 
   test(`backup folders of ${build} restore whole, and take a further backup`, async ({ ring, deployment }) => {
@@ -132,7 +132,7 @@ for (const build of [ofProtocol12, lastRelease] as const) {
       expect(await deployment.run('this', 'backup', folder, '--data', host.folder)).toMatch(/exit 0$/);
       if (backup !== recording.backups[1]) continue;
       await expectShutOut(ring, site, recording);
-      await expectEarlierDays(guest, recording);
+      await expectSnapshots(guest, recording);
     }
   });
 

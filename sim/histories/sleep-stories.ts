@@ -116,7 +116,7 @@ export const sleepStories: Readonly<Record<string, Story>> = {
     await isKeptAtOnce(page);
   }),
 
-  '[SLEEP-4] [KEEP-9] a sleeping room lists its days, follows a new secret, and shuts out a tab that sleeps in it':
+  '[SLEEP-4] [KEEP-9] a sleeping room lists its snapshots, follows a new secret, and shuts out a tab that sleeps in it':
     kept(async (world) => {
       world.server.environment.TABRING_KEEPER_DAYS = '7';
       await world.emptyKeeper();

@@ -5,7 +5,6 @@ import { eraseRoom, listRooms, pageLink, revokeInvitation } from '../../src/inde
 import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
 import { crowdStories } from './crowd-stories.ts';
 import { cutStories } from './cut-stories.ts';
-import { dayStories } from './day-stories.ts';
 import { everydayStories } from './everyday/stories.ts';
 import { groupStories } from './group-stories.ts';
 import type { Edit } from './ledger.ts';
@@ -16,6 +15,7 @@ import { sleep, within } from './platform/clock.ts';
 import { rescueStories } from './rescue-stories.ts';
 import { retryStories } from './retry-stories.ts';
 import { sleepStories } from './sleep-stories.ts';
+import { snapshotStories } from './snapshot-stories.ts';
 import { kept, type Story, unkept } from './story.ts';
 import { wakeStories } from './wake-stories.ts';
 import { windowStories } from './window-stories.ts';
@@ -42,7 +42,7 @@ async function interruptedUpload(world: World): Promise<void> {
 
 export const stories: Readonly<Record<string, Story>> = {
   ...rescueStories,
-  ...dayStories,
+  ...snapshotStories,
   ...everydayStories,
   ...groupStories,
   ...crowdStories,

@@ -70,9 +70,9 @@ async function workAndUndo({ world, random }: Scene, { store, tab }: Page, resto
   await settle(1000);
   if ((await shown()) === before) throw new Error('the mishap has changed nothing');
 
-  const days = await listDays(store);
-  const day = days.findLast((each) => each.at >= at) ?? days[0];
-  if (day) await goBack(await fetchDay(store, day));
+  const snapshots = await listDays(store);
+  const snapshot = snapshots.findLast((each) => each.at >= at) ?? snapshots[0];
+  if (snapshot) await goBack(await fetchDay(store, snapshot));
   await settle(1000);
   const after = await shown();
   if (after !== before) world.log.report('undo', `the room had "${before}", and comes back as "${after}"`);

@@ -69,7 +69,7 @@ export const rescues: readonly Mutant[] = [
   },
   {
     name: 'rescues: in a history, the keeper takes no snapshot before a restore',
-    file: '../keeper/room-days.ts',
+    file: '../keeper/room-snapshots.ts',
     find: 'if (question.restores)',
     replace: 'if (false)',
     inHistories: { check: 'undo', story: '[DAY-1] a member undoes a restore that closely follows an edit' },

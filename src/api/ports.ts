@@ -154,7 +154,7 @@ export interface KeeperLink {
   readonly state: KeeperState;
   /** Asks the keeper to keep the room. Resolves with undefined if the server has not answered. */
   ask(token: string | undefined): Promise<KeeperAnswer | undefined>;
-  /** Asks for a link to the keeper's node, and names that node while the link is open. Missing if the server says that it keeps no earlier days ([DAY-4]). */
+  /** Asks for a link to the keeper's node, and names that node while the link is open. Missing if the server says that it keeps no snapshots ([DAY-4]). */
   nodeWithDays?(): NodeId | undefined;
 }
 

@@ -17,7 +17,7 @@ import { type SuccessionHost, Successions } from './successions.ts';
 interface Host<Room> extends SuccessionHost<Room> {
   /** Whether tabs can expect a link to the room's node. */
   isServed(room: Room): boolean;
-  keepsDays(): boolean;
+  keepsSnapshots(): boolean;
 }
 
 export class Directory<Room extends ListedRoom> {
@@ -32,7 +32,7 @@ export class Directory<Room extends ListedRoom> {
   }
 
   welcome(name: string, handle?: string, account?: Account): KeeperWelcome {
-    const keepsDays = this.#host.keepsDays() || this.#index.named(name).some(({ offersDays }) => offersDays);
+    const keepsDays = this.#host.keepsSnapshots() || this.#index.named(name).some(({ offersDays }) => offersDays);
     return {
       ...this.#welcome(name, handle),
       ...(keepsDays && { keepsDays }),

@@ -10,11 +10,11 @@ import type { KeepAnswer } from '../wire/signaling/protocol.ts';
 import { DiskOutage } from './disk-outage.ts';
 import { messageOf } from './message-of.ts';
 import type { RoomRecord } from './record.ts';
-import { type DayHost, RoomDays } from './room-days.ts';
 import type { RoomDisk } from './room-disk.ts';
 import { type Outcome, RoomLife } from './room-life.ts';
 import type { RoomLinks } from './room-links.ts';
 import { type NodeHost, RoomNode } from './room-node.ts';
+import { RoomSnapshots, type SnapshotHost } from './room-snapshots.ts';
 import { derivedOf, keyOf, lineageIn, nameAtServer, withSecret } from './same-room.ts';
 import { storageProblem } from './storage-problem.ts';
 
@@ -23,7 +23,7 @@ const saveMs = 3_600_000;
 /** The same while the room sleeps with tabs. */
 const sleepingSaveMs = 86_400_000;
 
-export interface RoomHost extends DayHost, NodeHost {
+export interface RoomHost extends SnapshotHost, NodeHost {
   /** For a room whose owner has no quota for it. */
   readonly roomBytes: number;
   diskOf(id: string): RoomDisk;
@@ -58,7 +58,7 @@ export class KeeperRoom {
   readonly id: string;
   readonly #host: RoomHost;
   readonly #disk: RoomDisk;
-  readonly #days: RoomDays;
+  readonly #snapshots: RoomSnapshots;
   record: RoomRecord;
   name: string;
   /** Wall time in ms at which a tab was last there. */
@@ -93,7 +93,7 @@ export class KeeperRoom {
     this.id = id;
     this.#host = host;
     this.#disk = host.diskOf(id);
-    this.#days = new RoomDays(
+    this.#snapshots = new RoomSnapshots(
       this.#disk,
       host,
       () => this.#roomBytes,
@@ -136,7 +136,7 @@ export class KeeperRoom {
   }
 
   get offersDays(): boolean {
-    return this.#days.areOffered;
+    return this.#snapshots.areOffered;
   }
 
   /** Whether the node has refused a write because the room is at its limit. */
@@ -236,7 +236,7 @@ export class KeeperRoom {
   #install(): void {
     this.#disk.install?.(this.record, (record) => {
       const before = this.name;
-      this.#days.replaced();
+      this.#snapshots.replaced();
       this.#failure = undefined;
       this.usedAt = record.usedAt;
       this.bytes = this.#disk.bytes();
@@ -270,10 +270,10 @@ export class KeeperRoom {
   }
 
   /** Returns whether it has looked at the file. It does not while the node opens or closes. */
-  sweepDays(): boolean {
+  sweepSnapshots(): boolean {
     const isOpen = this.#life.state === 'open';
-    if ((!this.#life.isClosed && !isOpen) || !this.#days.isSweepDue) return false;
-    this.#days.sweep(isOpen);
+    if ((!this.#life.isClosed && !isOpen) || !this.#snapshots.isSweepDue) return false;
+    this.#snapshots.sweep(isOpen);
     this.bytes = this.#disk.bytes();
     return true;
   }
@@ -301,8 +301,8 @@ export class KeeperRoom {
       // The node is in the middle of a step.
       setTimeout(() => run.stop.abort());
     };
-    const dayRules = () => this.#days.rules();
-    const storage = this.#disk.storage(this.#roomBytes, { damaged, dayRules });
+    const snapshotRules = () => this.#snapshots.rules();
+    const storage = this.#disk.storage(this.#roomBytes, { damaged, snapshotRules });
     let resolveJoining = (): void => undefined;
     const joining = new Promise<void>((resolve) => {
       resolveJoining = resolve;
@@ -323,11 +323,11 @@ export class KeeperRoom {
       signal.throwIfAborted();
       await this.#merge();
       signal.throwIfAborted();
-      this.#days.beforeOpening();
+      this.#snapshots.beforeOpening();
       await using store = await this.#open(run);
       run.store = store;
       this.#life.opened();
-      this.#days.serve(store, run.storage, () => run.isRevoked === true);
+      this.#snapshots.serve(store, run.storage, () => run.isRevoked === true);
       if (!store.closed.aborted) await new Promise((resolve) => onAbort([store.closed], resolve));
       throw store.closed.reason;
     } catch (error) {
@@ -356,7 +356,7 @@ export class KeeperRoom {
     const { doubtedSince } = this.record;
     if (twins.length === 0 && doubtedSince === undefined) return;
     for (const twin of twins) await twin.close().then(() => twin.#prepareFiles());
-    for (const room of [this, ...twins]) room.#days.beforeMerge();
+    for (const room of [this, ...twins]) room.#snapshots.beforeMerge();
     const line = await this.#disk.merge(this, twins, this.#roomBytes);
     this.#install();
     if (line !== undefined) log(this.id, line);

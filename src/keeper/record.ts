@@ -41,7 +41,7 @@ export interface ListedRoom {
   /** Its name at the server. */
   readonly name: string;
   readonly record: RoomRecord;
-  /** Whether tabs should ask for earlier days. */
+  /** Whether tabs should ask for snapshots. Durable Objects store and exchange it by this name. */
   readonly offersDays: boolean;
   /** Stores the record, and renews the index. Returns false, with nothing changed, if the disk refuses. */
   succeed(record: RoomRecord): boolean;

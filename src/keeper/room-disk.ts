@@ -1,5 +1,5 @@
 /** The place where a host stores one kept room. Methods throw the host's errors. */
-import type { DayRules } from '../sqlite/days.ts';
+import type { SnapshotRules } from '../sqlite/snapshots.ts';
 import type { Sqlite } from '../sqlite/sqlite.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import type { RoomRecord } from './record.ts';
@@ -12,7 +12,7 @@ export interface StoredRoom {
 export interface StorageEvents {
   /** A read or a write has met damage. */
   damaged(): void;
-  dayRules(): DayRules | undefined;
+  snapshotRules(): SnapshotRules | undefined;
 }
 
 export interface RoomDisk {

@@ -6,7 +6,7 @@ export interface KeeperSettings {
   readonly openRooms: number;
   /** The most bytes of a room's database. */
   readonly roomBytes: number;
-  /** For how many days a room's earlier days stay; undefined without `--keep-days`. */
+  /** For how many days a room's snapshots stay; undefined without `--keep-days`. */
   readonly days: number | undefined;
   /** New rooms from one address: in an hour, and at once. */
   readonly roomsPerHour: number;

@@ -395,8 +395,8 @@ export class LinkTransport implements RevocableTransport {
   keeper(): KeeperLink | undefined {
     const keeper = this.#rendezvous.keeper();
     // The keeper's link may open before the server's welcome.
-    const mayHaveDays = this.keeperRequests?.keepsDays || keeper?.state === 'unknown';
-    return keeper && mayHaveDays ? { ...keeper, nodeWithDays: () => this.#linkedKeeper() } : keeper;
+    const mayHaveSnapshots = this.keeperRequests?.keepsSnapshots || keeper?.state === 'unknown';
+    return keeper && mayHaveSnapshots ? { ...keeper, nodeWithDays: () => this.#linkedKeeper() } : keeper;
   }
 
   #linkedKeeper(): NodeId | undefined {

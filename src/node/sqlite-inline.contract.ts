@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { StorageFailure } from '../api/ports.ts';
 import type { Dot } from '../core/ids.ts';
-import { isInDaySql, ofRoomSql } from '../sqlite/days.ts';
+import { isInSnapshotSql, ofRoomSql } from '../sqlite/snapshots.ts';
 import { numberOf, tables } from '../sqlite/sqlite.ts';
 import { type Disk, SqlStorage } from '../sqlite/storage.ts';
 import { sqliteOfNode } from './sqlite.ts';
@@ -16,7 +16,7 @@ async function openRoom(billsRows: boolean) {
   for (const [name, columns] of tables) sqlite.exec(`create table ${name} (${columns})`);
   const disk: Disk = {
     name: 'the room',
-    keeper: { billsRows, dayRules: () => ({ days: 5, roomBytes: 1e9, restoredAt: 0 }) },
+    keeper: { billsRows, snapshotRules: () => ({ days: 5, roomBytes: 1e9, restoredAt: 0 }) },
     connect: () => ({ sqlite, statements: new Map(), transact: (_, write) => write(), close: vi.fn() }),
     afterTurn: queueMicrotask,
     failureOf: (error) => StorageFailure.of(error),
@@ -84,7 +84,7 @@ export function inlineTests(): void {
       'select hex(key), dot, hex(bytes) from bytes order by 1, 2',
       "select name from meta where name like 'inline%'",
       `select at, hex(key), dot, count, size, hex(ifnull(v.bytes, (select b.bytes ${ofRoomSql()})))
-        from days join day_values v on ${isInDaySql('number')} order by 1, 2, 3`,
+        from days join day_values v on ${isInSnapshotSql('number')} order by 1, 2, 3`,
     ];
     const property = fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 20 }), async (steps) => {
       const run = async (billsRows: boolean): Promise<unknown[]> => {

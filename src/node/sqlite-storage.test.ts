@@ -9,7 +9,7 @@ import { describe, expect, test } from 'vitest';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { objectDiskTests } from '../keeper/cloudflare/object-disk.contract.ts';
 import { damageTests } from '../keeper/node/sqlite/sqlite-damage.contract.ts';
-import { dayTests } from '../keeper/node/sqlite/sqlite-days.contract.ts';
+import { snapshotTests } from '../keeper/node/sqlite/sqlite-snapshots.contract.ts';
 import type { Sqlite } from '../sqlite/sqlite.ts';
 import { storageContract } from '../testing/storage.contract.ts';
 import { expectOfflineList } from './offline-list.fixture.ts';
@@ -78,7 +78,7 @@ if (openSqlite === undefined) {
 
   describe('the tables', tableTests);
   describe('damaged and shared files', damageTests);
-  describe('earlier days', dayTests);
+  describe('snapshots', snapshotTests);
   describe('inline values', inlineTests);
   describe('a Durable Object', () => objectDiskTests(sqliteOfNode()));
 

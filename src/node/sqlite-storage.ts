@@ -2,7 +2,7 @@
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { StorageFailure } from '../api/ports.ts';
-import { type DayRules, hasDays } from '../sqlite/days.ts';
+import { hasSnapshots, type SnapshotRules } from '../sqlite/snapshots.ts';
 import type { Sqlite, Statement } from '../sqlite/sqlite.ts';
 import { type Connection, type Disk, notOpen, SqlStorage } from '../sqlite/storage.ts';
 import { isDamage, mayLackSpace, type OpenSqlite, withSqlite } from './sqlite.ts';
@@ -21,8 +21,8 @@ const sharedCheckpointMs = 15_000;
 interface Guardian {
   /** A read or a write has met damage. */
   damaged(): void;
-  /** Undefined unless the file is to get further earlier days. */
-  dayRules?(): DayRules | undefined;
+  /** Undefined unless the file is to get further snapshots. */
+  snapshotRules?(): SnapshotRules | undefined;
 }
 
 export class SqliteStorage extends SqlStorage {
@@ -34,7 +34,7 @@ export class SqliteStorage extends SqlStorage {
 function diskAt(path: string, openSqlite: OpenSqlite, guardian: Guardian | undefined): Disk {
   return {
     name: path,
-    keeper: guardian && { dayRules: () => guardian.dayRules?.(), sumOf },
+    keeper: guardian && { snapshotRules: () => guardian.snapshotRules?.(), sumOf },
     connect: () => connect(path, openSqlite, guardian !== undefined),
     afterTurn: (commit) => void setImmediate(commit),
     failureOf(error) {
@@ -43,8 +43,8 @@ function diskAt(path: string, openSqlite: OpenSqlite, guardian: Guardian | undef
     },
     mayLackSpace,
     destroy() {
-      // A node without keys erases its file if its opening fails, and knows nothing of earlier days.
-      if (guardian && fileAt(path) !== undefined && withSqlite(path, {}, hasDays)) return;
+      // A node without keys erases its file if its opening fails, and knows nothing of snapshots.
+      if (guardian && fileAt(path) !== undefined && withSqlite(path, {}, hasSnapshots)) return;
       for (const end of ['', '-wal', '-shm', '-journal']) rmSync(path + end, { force: true });
     },
   };

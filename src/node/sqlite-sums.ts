@@ -2,7 +2,7 @@
  * Checksums of a keeper's values, whose bytes SQLite's own check does not cover ([KEEP-33]). The sums are in an entry's JSON, by dot, where
  * earlier builds ignore them. Values that only snapshots have use the table day_sums. A value without a sum counts as sound.
  */
-import { hasDays } from '../sqlite/days.ts';
+import { hasSnapshots } from '../sqlite/snapshots.ts';
 import { isInSchema, type Sqlite } from '../sqlite/sqlite.ts';
 
 export const sumOf = (value: Uint8Array | null): number => process.getBuiltinModule('node:zlib').crc32(value ?? '');
@@ -27,6 +27,6 @@ export function addSums(sqlite: Sqlite): void {
   provideCrc32(sqlite);
   sqlite.exec(`update entries as e set entry = json_set(entry, '$.sums',
     json((select json_group_object(dot, crc32(bytes)) from bytes where key = e.key)))`);
-  if (hasDays(sqlite))
+  if (hasSnapshots(sqlite))
     sqlite.exec('insert or ignore into day_sums select key, dot, crc32(bytes) from day_values where bytes is not null');
 }

@@ -89,7 +89,7 @@ export function tableTests(): void {
 
   test('[RETRY-7] a full room writes no row for a new key, and takes no snapshot for a refused edit', async () => {
     const rules = { days: 5, roomBytes: 200_000, restoredAt: 0 };
-    const storage = new SqliteStorage(path, sqliteOfNode(), 200_000, { damaged: vi.fn(), dayRules: () => rules });
+    const storage = new SqliteStorage(path, sqliteOfNode(), 200_000, { damaged: vi.fn(), snapshotRules: () => rules });
     const count = (sql: string) => storage.query((sqlite) => numberOf(sqlite, `select ${sql}`));
     const write = (key: string, version: number, size: number) => {
       const dot = ['abcdefghij', version] as const;

@@ -5,7 +5,7 @@
  *   entries  key       → Entry, in JSON
  *   bytes    key, dot  → values
  *
- * A keeper's file may also have the tables of days.ts, which earlier builds ignore.
+ * A keeper's file may also have the tables of snapshots.ts, which earlier builds ignore.
  */
 
 export interface Statement {

@@ -14,9 +14,17 @@ import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { fromBase64Url } from '../wire/base64-url.ts';
 import { withArrivals } from './arrivals.ts';
-import { type DayRules, dayBytesSql, hasDays, isChange, isDayDue, keepForDays, takeDay } from './days.ts';
 import { moveInlineValues, withInlineValues } from './inline-values.ts';
 import { shardsIn, unparsedShardsIn } from './shards.ts';
+import {
+  hasSnapshots,
+  isChange,
+  isSnapshotDue,
+  keepForSnapshots,
+  type SnapshotRules,
+  snapshotBytesSql,
+  takeSnapshot,
+} from './snapshots.ts';
 import { keyIn, type Sqlite, type Statement, usedBytesSql } from './sqlite.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
@@ -51,7 +59,7 @@ type Statements = Pick<Connection, 'sqlite' | 'statements'>;
 export interface Disk {
   /** Names the database in errors. */
   readonly name: string;
-  /** Only a keeper's database has the times of arrivals, and earlier days. */
+  /** Only a keeper's database has the times of arrivals, and snapshots. */
   readonly keeper: KeeperDisk | undefined;
   connect(): Connection;
   /** Calls `commit` when the batches of the present turn have come. */
@@ -64,8 +72,8 @@ export interface Disk {
 }
 
 interface KeeperDisk {
-  /** Undefined unless the database is to get further earlier days. */
-  dayRules(): DayRules | undefined;
+  /** Undefined unless the database is to get further snapshots. */
+  snapshotRules(): SnapshotRules | undefined;
   /** The checksum of a value, on a host whose disk may alter it. */
   sumOf?(value: Uint8Array): number;
   /** Whether the host bills each written row. The database then has inline values (inline-values.ts). */
@@ -266,10 +274,10 @@ export class SqlStorage implements StoragePort {
   #write(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[], isStrict: boolean): void {
     const { keeper } = this.#disk;
     this.#refuseEarly(connection, writes);
-    const keepsDays = keeper && writes.some(isChange) && this.#prepareDays(connection, writes);
+    const keepsSnapshots = keeper && writes.some(isChange) && this.#prepareSnapshots(connection, writes);
     connection.transact(isStrict, () => {
       for (const write of this.#unsavedEpoch) apply(connection, write);
-      if (keepsDays) keepForDays(connection.sqlite, writes);
+      if (keepsSnapshots) keepForSnapshots(connection.sqlite, writes);
       this.#applyWithinLimit(connection, writes, shards);
     });
     this.#unsavedEpoch = [];
@@ -284,13 +292,13 @@ export class SqlStorage implements StoragePort {
     if (before !== undefined) this.#checkLimit(writes, before, usedBytes(connection));
   }
 
-  /** Returns whether the file keeps days. A new day has its own transaction, so a full room does not make it at each refused write. */
-  #prepareDays(connection: Connection, writes: readonly Write[]): boolean {
-    const [{ sqlite }, rules, now] = [connection, this.#disk.keeper?.dayRules(), Date.now()];
-    if (rules === undefined) return hasDays(sqlite);
-    if (!isDayDue(sqlite, rules, now, writes)) return true;
+  /** Returns whether the file keeps snapshots. A new snapshot has its own transaction, so a full room does not make it at each refused write. */
+  #prepareSnapshots(connection: Connection, writes: readonly Write[]): boolean {
+    const [{ sqlite }, rules, now] = [connection, this.#disk.keeper?.snapshotRules(), Date.now()];
+    if (rules === undefined) return hasSnapshots(sqlite);
+    if (!isSnapshotDue(sqlite, rules, now, writes)) return true;
     if (usedBytes(connection) > nearlyFull * this.#maxBytes) this.#dryRun(connection, writes);
-    connection.transact(false, () => takeDay(sqlite, rules, now));
+    connection.transact(false, () => takeSnapshot(sqlite, rules, now));
     return true;
   }
 
@@ -394,10 +402,10 @@ function readEntry(connection: Connection, name: Uint8Array) {
   return row === undefined ? undefined : JSON.parse(Object(row).entry);
 }
 
-/** Earlier days do not count. */
+/** Snapshots do not count. */
 function usedBytes(connection: Connection): number {
   const bytesOf = (sql: string): number => Number(Object(prepared(connection, `select (${sql}) as bytes`).get()).bytes);
-  return Math.max(0, (connection.sqlite.databaseSize ?? bytesOf(usedBytesSql)) - bytesOf(dayBytesSql));
+  return Math.max(0, (connection.sqlite.databaseSize ?? bytesOf(usedBytesSql)) - bytesOf(snapshotBytesSql));
 }
 
 const put = (connection: Connection, name: string, value: string): void =>
@@ -436,7 +444,7 @@ export function applyKey(connection: Statements, { key, entry, values, drop }: K
   run('insert or replace into entries values (?, ?)', JSON.stringify(entry));
   for (const dot of drop) run('delete from bytes where key = ? and dot = ?', dotName(dot));
   for (const [dot, value] of values) run('insert or replace into bytes values (?, ?, ?)', dotName(dot), value);
-  // The core passes no empty value, but earlier days are made of these rows.
+  // The core passes no empty value, but snapshots are made of these rows.
   for (const { dot, size } of entry.live)
     if (size === 0) run("insert or ignore into bytes values (?, ?, x'')", dotName(dot));
 }

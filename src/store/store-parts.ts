@@ -20,8 +20,8 @@ import { RecentCommits } from '../runtime/recent-commits.ts';
 import type { OtherTabs } from './device/other-tabs.ts';
 import type { SetAside } from './device/set-aside.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
-import { createDayPort } from './extensions/day-port.ts';
 import { createFilePort } from './extensions/file-port.ts';
+import { createSnapshotPort } from './extensions/snapshot-port.ts';
 import type { HoldPort } from './internals.ts';
 import type { KeeperCare } from './keeper/keeper-care.ts';
 import { AlarmTimes } from './monitoring/alarm-times.ts';
@@ -75,12 +75,12 @@ export class StoreParts {
     this.#events = events;
     this.cipher = sealing.values;
     this.host = host;
-    const days = createDayPort(host.ports.transport, this.cipher);
+    const snapshots = createSnapshotPort(host.ports.transport, this.cipher);
     this.driver = new Driver(host, {
       notice: (notice) => this.#notice(notice),
       linksChanged: () => this.changeEvents.membership(),
       alarm: () => this.changeEvents.alarms(),
-      payload: (peer, bytes) => days.hear(peer, bytes) || this.digests.hear(peer, bytes),
+      payload: (peer, bytes) => snapshots.hear(peer, bytes) || this.digests.hear(peer, bytes),
       cleared: () => host.remember?.(),
       halted: (reason) => void this.shutdown.close(reason).catch(() => undefined),
     });
@@ -100,7 +100,7 @@ export class StoreParts {
           host.ports.transport,
           (node) => this.orphanHandoff?.inherited.has(node) === true,
         ),
-      days,
+      snapshots,
       () => ({ keys: this.node.keys, alarms: this.#alarms() }),
     );
     const keys = this.attachments.unsynced();

@@ -121,7 +121,7 @@ describe('backups', { timeout: 180_000 }, () => {
     expect((await fresh.get('tea')).values).toHaveLength(1);
   });
 
-  test('[DAY-3] [DAY-5] earlier days outlast a restore and a move, and go with a forgotten room', async () => {
+  test('[DAY-3] [DAY-5] snapshots outlast a restore and a move, and go with a forgotten room', async () => {
     await using second = await tabring.serve(['--keep', data, '--keep-days', '7']);
     await visit(second, 'kitchen', 'tea');
     await run('backup', backup);
@@ -133,7 +133,7 @@ describe('backups', { timeout: 180_000 }, () => {
 
     await run('restore', backup);
     await using tab = await openTab(second);
-    for (const day of await listDays(tab)) await restoreRoom(tab, await fetchDay(tab, day));
+    for (const snapshot of await listDays(tab)) await restoreRoom(tab, await fetchDay(tab, snapshot));
     await tab.keep();
     expect(keysIn(data)).toEqual(['rum', 'tea']);
   });
@@ -180,7 +180,7 @@ describe('backups', { timeout: 180_000 }, () => {
     await tab.keep();
     expect(await tabring.run('import', link, file, '--restore')).toMatch(/exit 0$/);
     await expect.poll(async () => (await tab.get('dose')).values, patience).toEqual([5]);
-    for (const day of (await listDays(tab)).slice(0, 1)) await restoreRoom(tab, await fetchDay(tab, day));
+    for (const snapshot of (await listDays(tab)).slice(0, 1)) await restoreRoom(tab, await fetchDay(tab, snapshot));
     expect((await tab.get('dose')).values).toEqual([2]);
   });
 
@@ -192,10 +192,10 @@ describe('backups', { timeout: 180_000 }, () => {
     for (const _ of [1, 2]) expect(await run('restore', backup)).toMatch(/Go back to an earlier day.*exit 0$/s);
     expect(keysIn(data)).toEqual([]);
     await using tab = await openTab(server);
-    const days = await listDays(tab);
-    for (const day of days) await restoreRoom(tab, await fetchDay(tab, day));
+    const snapshots = await listDays(tab);
+    for (const snapshot of snapshots) await restoreRoom(tab, await fetchDay(tab, snapshot));
     await tab.keep();
-    expect([days.length, keysIn(data)]).toEqual([1, ['tea']]);
+    expect([snapshots.length, keysIn(data)]).toEqual([1, ['tea']]);
   });
 
   test('[DAY-5] a tab that is open during a restore lists its snapshot, without --keep-days', async () => {

@@ -177,16 +177,16 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     },
   );
 
-  test('[DAY-4] an earlier day brings a deleted item back', async () => {
+  test('[DAY-4] a snapshot brings a deleted item back', async () => {
     await using tab = await openTab(host, newRoom(createSealedSecret()), { keep: true });
     const list = await openCollection(tab, 'todo/');
     await list.set('tea', { title: 'tea' });
     await tab.keep();
     await list.delete('tea');
     await tab.keep();
-    const days = await listDays(tab);
-    expect(days).toHaveLength(1);
-    for (const day of days) await restoreRoom(tab, await fetchDay(tab, day));
+    const snapshots = await listDays(tab);
+    expect(snapshots).toHaveLength(1);
+    for (const snapshot of snapshots) await restoreRoom(tab, await fetchDay(tab, snapshot));
     await expect.poll(() => list.snapshot().items.get('tea')).toEqual({ title: 'tea' });
   });
 

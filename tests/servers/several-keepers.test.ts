@@ -64,7 +64,7 @@ async function answerTo(client: TestClient): Promise<object> {
 
 const welcomeAt = async (server: Served, room: Room) => (await joinAt(server, room)).hear();
 
-test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, days and revocation', async () => {
+test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, snapshots and revocation', async () => {
   const [garden, lost] = [roomWithin(lower, 'garden'), roomWithin(upper, 'kitchen')];
   await using first = await serve(one);
   await using second = await serve(two);
@@ -77,8 +77,8 @@ test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, da
   await ada.keep();
   const kitchen = { ...lost, secret: await revokeInvitation(ada) };
   await Promise.all([ada.keep(), gardener.keep()]);
-  const days = await listDays(ada);
-  expect(days).toHaveLength(1);
+  const snapshots = await listDays(ada);
+  expect(snapshots).toHaveLength(1);
   const backup = join(root, 'backup');
   await tabring.run('backup', backup, '--data', one);
 
@@ -90,7 +90,7 @@ test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, da
   {
     await using ben = await openTab(kitchen, () => second);
     expect([(await ben.get('tea')).values, (await ben.get('rum')).values]).toEqual([[1], [2]]);
-    expect(await listDays(ben)).toEqual(days);
+    expect(await listDays(ben)).toEqual(snapshots);
   }
   await Promise.all([ada.put('gin', 3), gardener.put('rose', 1)]);
   chosen = second;

@@ -91,7 +91,7 @@ describe.skipIf(node === undefined)('against a Worker', () => {
     await cards.delete('receipt');
     await openFiles(writer).delete(other);
     await writer.keep();
-    const days = await listDays(writer);
+    const snapshots = await listDays(writer);
     await writer.close();
 
     const [backup, folder] = [await backUp(first), await newFolder()];
@@ -105,9 +105,9 @@ describe.skipIf(node === undefined)('against a Worker', () => {
       await using tab = await openTab(host, place);
       const bytesOf = async (file: typeof one) => Buffer.from(await (await openFiles(tab).get(file)).arrayBuffer());
       expect(staying.equals(await bytesOf(one))).toBe(true);
-      expect(await listDays(tab)).toEqual(days);
+      expect(await listDays(tab)).toEqual(snapshots);
       const list = await openCollection<{ photo: typeof one }>(tab, 'card/');
-      for (const day of days) await restoreRoom(tab, await fetchDay(tab, day));
+      for (const snapshot of snapshots) await restoreRoom(tab, await fetchDay(tab, snapshot));
       await expect.poll(() => list.snapshot().items.size).toBe(1);
       expect(deleted.equals(await bytesOf(list.snapshot().items.get('receipt')?.photo ?? one))).toBe(true);
     }

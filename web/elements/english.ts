@@ -159,7 +159,7 @@ export const english = {
   userNameNote: 'Other members see this name. This device remembers it for all rooms.',
   name: 'Name',
   save: 'Save',
-  // Earlier days.
+  // Snapshots. These names are public, so they keep the word "day".
   earlierDays: 'Go back to an earlier day',
   chooseDay:
     'The server takes snapshots before changes. Choose one from before the loss to preview what you can restore.',

@@ -169,7 +169,7 @@ export const german: Record<TextName, string> = {
   userNameNote: 'Die anderen sehen dich unter diesem Namen. Dieses Gerät merkt ihn sich für alle Räume.',
   name: 'Name',
   save: 'Speichern',
-  // Earlier days.
+  // Snapshots.
   earlierDays: 'Zu einem früheren Tag zurück',
   chooseDay:
     'Der Server sichert den Raum vor Änderungen. Wähle eine Sicherung von vor dem Verlust, um zu sehen, was zurückkäme.',

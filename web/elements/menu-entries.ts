@@ -1,15 +1,15 @@
 /** The entries of the room's menu: the state in which each works, and its action ([APP-9]). */
 
 import { openRoomName, openSync, openUserName, pageRooms, type Store } from '../../src/index.ts';
-import { offersDays } from '../../src/store/extensions/day-offer.ts';
+import { offersSnapshots } from '../../src/store/extensions/snapshot-offer.ts';
 import { conflictsOf } from '../../src/store/internals.ts';
 import { branches, invitation, remove, setAside, showNewInvitation, shutOut } from './access-views.ts';
 import { showConflict } from './conflict-view.ts';
-import { showDays } from './day-views.ts';
 import { promptToInstall, wayToInstall } from './installation.ts';
 import { openBackup } from './restore-views.ts';
 import { naming, paste, rooms } from './room-views.ts';
 import { saveBackup } from './save-backup.ts';
+import { showSnapshots } from './snapshot-views.ts';
 import { hasSpaceView, showSpace } from './space-views.ts';
 import { isAllWell } from './sync-words.ts';
 import type { EntryName, Menu, Press, View } from './view.ts';
@@ -59,7 +59,7 @@ function entriesWith(store: Store<unknown>, menu: Menu): Entries {
     ),
     backup: when(!hasNothing, (signal) => saveBackup(menu, store, signal)),
     openBackup: when(hasSpace, (signal) => openBackup(menu, store, signal)),
-    earlierDays: when(isAdmitted && offersDays(store), (signal) => showDays(menu, store, signal)),
+    earlierDays: when(isAdmitted && offersSnapshots(store), (signal) => showSnapshots(menu, store, signal)),
     space: when(isAdmitted && !hasNothing && hasSpaceView(store), (signal) => showSpace(menu, store, signal)),
     persist: when(navigator.storage && !storage?.persisted, () => persist(menu, store)),
     shutOut: when(mayWrite && options?.secret && isAdmitted && !state.revoking, opens(shutOut(store))),

@@ -26,7 +26,7 @@ import type { Words } from './words.ts';
 interface Backup {
   readonly title: TextName;
   readonly name: string;
-  /** Gives a day, or the lines of an export anew at each call. `progress` gets the share that is read, from 0 to 1. */
+  /** Gives a snapshot, or the lines of an export anew at each call. `progress` gets the share that is read, from 0 to 1. */
   open(progress?: (done: number) => void): FileSource | FetchedDay;
 }
 

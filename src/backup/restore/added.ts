@@ -17,9 +17,9 @@ export class AddedThings {
   #hasLostKeys = false;
   #hasReadAll = true;
 
-  constructor(run: Run, isDay: boolean) {
+  constructor(run: Run, isSnapshot: boolean) {
     this.#run = run;
-    if (isDay) this.#prefix = '';
+    if (isSnapshot) this.#prefix = '';
   }
 
   /** Takes each line of the backup. */

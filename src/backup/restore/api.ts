@@ -1,4 +1,4 @@
-/** The public types of `restoreRoom`, and of a room's earlier days. */
+/** The public types of `restoreRoom`, and of a room's snapshots, which the API calls `Day`. */
 
 /** The options of `restoreRoom`. */
 export interface RestoreOptions {

@@ -8,9 +8,9 @@ import { nothing } from '../../core/version/state.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { type FileRecord, hashOf, standingRecord } from '../room-file/imported-files.ts';
 import type { KeyLine } from '../room-file/record.ts';
-import type { DistantChunks } from './day-content.ts';
 import { chunksIn, restoredChunk, restoredManifest } from './file-writes.ts';
 import { type Run, read, restoreThing, Unrestorable } from './run.ts';
+import type { DistantChunks } from './snapshot-content.ts';
 
 interface SavedFile {
   record: FileRecord;
@@ -50,7 +50,7 @@ export class RestoredFiles {
     if (isWhole(file)) await this.#restore(id, file);
   }
 
-  /** Deals with the files whose chunks have not come. Yields the number of chunks that each needs from a day. A dry run fetches none. */
+  /** Deals with the files whose chunks have not come. Yields the number of chunks that each needs from a snapshot. A dry run fetches none. */
   async *end(distant: DistantChunks | undefined): AsyncGenerator<number> {
     for (const [id, file] of this.#waiting)
       if (file.record.state !== 'deleted' && file.record.state !== 'uploading') yield this.#restore(id, file, distant);

@@ -15,21 +15,21 @@ import { type ParsedLine, parseBackup } from '../room-file/parse.ts';
 import type { KeyLine } from '../room-file/record.ts';
 import { AddedThings } from './added.ts';
 import type { AddedEntry, FetchedDay, RestoreCounts, RestoreOptions, RestoreProblem, RestoreReport } from './api.ts';
-import { contentOf } from './day-content.ts';
 import { SavedDocuments } from './documents.ts';
 import { RestoredFiles } from './files.ts';
 import { restoreItem } from './items.ts';
 import { shortened } from './labels.ts';
 import { References } from './references.ts';
 import { itemsAtOnce, messageOf, type Run, restoreThing } from './run.ts';
+import { contentOf } from './snapshot-content.ts';
 
 /**
- * Brings back the items, files and Yjs documents of a file of `exportRoom` or a day of `fetchDay`, into its own room or another one.
+ * Brings back the items, files and Yjs documents of a file of `exportRoom` or a snapshot of `fetchDay`, into its own room or another one.
  * Things that the backup lacks stay, except those in `remove`. It resolves when all writes are stored, at least on this device, and may be
  * repeated. Show the `problems` of its report to the user.
  *
  * Rejects with an OtherFileError if the file is no export, with a ClosedError or the signal's reason, and with a TypeError for wrong
- * arguments. With a day, it also rejects as `fetchDay` does.
+ * arguments. With a snapshot, it also rejects as `fetchDay` does.
  */
 export async function restoreRoom(
   store: Store<unknown>,
@@ -123,9 +123,9 @@ async function* restoreLines(
   const noteIncomplete = (): void => {
     report.isIncomplete = true;
   };
-  const day = contentOf(backup);
-  const added = new AddedThings(run, day !== undefined);
-  for await (const parsed of day?.lines ?? parseBackup(backup as FileSource, noteIncomplete)) {
+  const snapshot = contentOf(backup);
+  const added = new AddedThings(run, snapshot !== undefined);
+  for await (const parsed of snapshot?.lines ?? parseBackup(backup as FileSource, noteIncomplete)) {
     signal.throwIfAborted();
     noteRoom(run, parsed);
     if (listAdded || remove) added.take(parsed);
@@ -148,8 +148,8 @@ async function* restoreLines(
     await restoreThing(run, { kind: 'document', key, name: documentNameOf(key) }, compare);
     yield size;
   }
-  // The files of a day take longest, and the visit may be short.
-  yield* files.end(day?.chunks);
+  // The files of a snapshot take longest, and the visit may be short.
+  yield* files.end(snapshot?.chunks);
   linkEntries(run, documents.prefixes);
   report.entries.sort((one, other) => (one.key < other.key ? -1 : 1));
   if (remove) await added.remove(remove);

@@ -79,7 +79,7 @@ export function noteFailure(
   { kind, name }: Pick<RestoreEntry, 'kind' | 'name'>,
   error: unknown,
 ): void {
-  // An outage of the keeper ends the restore of an earlier day.
+  // An outage of the keeper ends the restore of a snapshot.
   if (signal.aborted || isClosedError(error) || Object(error).code === 'keep') throw error;
   const reason = error instanceof Unrestorable ? error.reason : 'failed';
   report.problems.push({ kind, name, reason, message: messageOf(error) });

@@ -45,7 +45,7 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
     this.#directory = new Directory(this.#rooms.index, {
       createKeyPair,
       isServed: ({ node }) => node !== undefined,
-      keepsDays: () => Boolean(objects.settings.days),
+      keepsSnapshots: () => Boolean(objects.settings.days),
       // The room's object closes its links when it gets the record.
       close: () => undefined,
       rejoin: (name) => this.#outdated.push(name),

@@ -7,12 +7,12 @@
 import { dotName } from '../../core/ids.ts';
 import { utf8Of } from '../../core/utf8.ts';
 import { entryIn, mergedEntry } from '../../sqlite/arrivals.ts';
-import { dayBytesSql, hasDays, keepForDays } from '../../sqlite/days.ts';
 import { moveInlineValues } from '../../sqlite/inline-values.ts';
+import { hasSnapshots, keepForSnapshots, snapshotBytesSql } from '../../sqlite/snapshots.ts';
 import { keyIn, numberOf } from '../../sqlite/sqlite.ts';
 import { applyKey, type KeyWrite } from '../../sqlite/storage.ts';
 import { soundShard } from '../../wire/stored.ts';
-import { droppedDots, forgetRunsSql, type KeySource, keyMerger, mergeDays } from '../sqlite/merge.ts';
+import { droppedDots, forgetRunsSql, type KeySource, keyMerger, mergeSnapshots } from '../sqlite/merge.ts';
 import { insertPage, type Page, pagedTables, rowsIn } from '../sqlite/pages.ts';
 import { reapedSetOf } from '../sqlite/replicas.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
@@ -57,8 +57,8 @@ export function mergeStaged(sqlite: ObjectSqlite, source: Omit<KeySource, 'value
     for (const row of rowsIn(sqlite, 'source_entries', 'rowid')) mergeKey(row);
     if (numberOf(sqlite, 'select exists (select 1 from source_days)')) {
       const before = sqlite.databaseSize;
-      mergeDays(sqlite, 'source_');
-      sqlite.exec(`replace into meta values ('dayBytes', ${dayBytesSql} + ${sqlite.databaseSize - before})`);
+      mergeSnapshots(sqlite, 'source_');
+      sqlite.exec(`replace into meta values ('dayBytes', ${snapshotBytesSql} + ${sqlite.databaseSize - before})`);
     }
     sqlite.exec(forgetRunsSql);
   });
@@ -82,10 +82,10 @@ export function sift(sqlite: ObjectSqlite, until: number): void {
   sqlite.transact(() => {
     moveInlineValues(sqlite);
     for (const { key, drop } of writes) for (const dot of drop) setAside.run(Date.now(), utf8Of(key), dotName(dot));
-    if (hasDays(sqlite)) keepForDays(sqlite, writes);
+    if (hasSnapshots(sqlite)) keepForSnapshots(sqlite, writes);
     for (const write of writes) applyKey({ sqlite, statements: new Map() }, write);
     sqlite.exec("delete from meta where name != 'dayBytes'");
-    if (hasDays(sqlite) && sqlite.hasTable('displaced')) mergeDisplaced(sqlite, until);
+    if (hasSnapshots(sqlite) && sqlite.hasTable('displaced')) mergeDisplaced(sqlite, until);
   });
 }
 

@@ -23,7 +23,7 @@ export function objectDiskTests(open: (path: string) => Sqlite): void {
     const sqlite = asObject(open(':memory:'));
     const record = { app: '', room: 'kitchen', usedAt: 0, keys: 0 };
     const disk = ObjectDisk.create(sqlite, { id: 'id', name: 'kitchen', version: 1, record });
-    const storage = disk.storage(1e9, { dayRules: () => undefined });
+    const storage = disk.storage(1e9, { snapshotRules: () => undefined });
     const format = () => numberOf(sqlite, 'select format from listing');
     const changes = () => numberOf(sqlite, 'select total_changes()');
     const write = (id: number) => {

@@ -7,8 +7,8 @@
 
 import { StorageFailure } from '../../api/ports.ts';
 import { lastUseIn } from '../../sqlite/arrivals.ts';
-import { beginDay } from '../../sqlite/days.ts';
 import { inlineMarksSql } from '../../sqlite/inline-values.ts';
+import { beginSnapshot } from '../../sqlite/snapshots.ts';
 import { fileVersion, numberOf, type Sqlite, tables } from '../../sqlite/sqlite.ts';
 import { type Disk, SqlStorage } from '../../sqlite/storage.ts';
 import { messageOf } from '../message-of.ts';
@@ -16,8 +16,8 @@ import type { StagedBackup } from '../operator-calls.ts';
 import type { RoomRecord } from '../record.ts';
 import type { RoomDisk, StorageEvents, StoredRoom } from '../room-disk.ts';
 import { doubtOf } from '../same-room.ts';
-import { hasOfferedDays } from '../sqlite/day-expiry.ts';
 import { backupDays } from '../sqlite/merge.ts';
+import { hasOfferedSnapshots } from '../sqlite/snapshot-expiry.ts';
 import type { Listing } from './calls.ts';
 import { mergeStaged, noteDisplaced, sift } from './merging.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
@@ -77,8 +77,8 @@ export class ObjectDisk implements RoomDisk {
     return this.#listing;
   }
 
-  get hasDays(): boolean {
-    return hasOfferedDays(this.#sqlite);
+  get hasSnapshots(): boolean {
+    return hasOfferedSnapshots(this.#sqlite);
   }
 
   get hasAside(): boolean {
@@ -101,11 +101,11 @@ export class ObjectDisk implements RoomDisk {
     if (record !== this.#listing.record) this.list({ ...this.#listing, record });
   }
 
-  storage(maxBytes: number, { dayRules }: Pick<StorageEvents, 'dayRules'>): SqlStorage {
+  storage(maxBytes: number, { snapshotRules }: Pick<StorageEvents, 'snapshotRules'>): SqlStorage {
     const sqlite = this.#sqlite;
     const disk: Disk = {
       name: 'the database of this room',
-      keeper: { dayRules, billsRows: true },
+      keeper: { snapshotRules, billsRows: true },
       connect: () => ({
         sqlite,
         statements: new Map(),
@@ -144,7 +144,7 @@ export class ObjectDisk implements RoomDisk {
     const countKeys = (): number => numberOf(sqlite, 'select count(*) from entries');
     const doubtedSince = doubtOf(backup.record, record);
     return sqlite.transact(() => {
-      if (countKeys() > 0) beginDay(sqlite, backupDays, Date.now());
+      if (countKeys() > 0) beginSnapshot(sqlite, backupDays, Date.now());
       const line = this.#sift(record, record.roomBytes ?? roomBytes);
       mergeStaged(sqlite, {
         until: backup.lastUse >= doubtedSince ? doubtedSince : Infinity,

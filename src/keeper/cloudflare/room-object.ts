@@ -134,7 +134,7 @@ export class RoomObject implements RoomCalls {
     if ((await storage.getAlarm()) === null) await storage.setAlarm(Date.now() + ms);
   }
 
-  /** Deletes old days, and an unused room. The runtime repeats an alarm that fails. */
+  /** Deletes old snapshots, and an unused room. The runtime repeats an alarm that fails. */
   async alarm(): Promise<void> {
     if (this.#transfers.isRunning) return this.#state.storage.setAlarm(Date.now() + repeatMs);
     if (this.#kept === undefined) return;
@@ -143,9 +143,9 @@ export class RoomObject implements RoomCalls {
     if (name !== room.name) await this.#objects.of('label', labelOf(name)).refresh(id);
     this.links.cutSilent();
     room.saveIfDue();
-    room.sweepDays();
+    room.sweepSnapshots();
     if (unusedMs !== undefined && Date.now() - room.usedAt >= unusedMs) await this.#objects.of('ledger').forget(id);
-    else if (unusedMs !== undefined || disk.hasDays || room.isAwake) await this.#sweepLater();
+    else if (unusedMs !== undefined || disk.hasSnapshots || room.isAwake) await this.#sweepLater();
   }
 
   /** Takes an upgrade that asks for a link. */

@@ -6,7 +6,7 @@
 
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { digestOf, withSqlite } from '../../node/sqlite.ts';
-import { hasDays } from '../../sqlite/days.ts';
+import { hasSnapshots } from '../../sqlite/snapshots.ts';
 import { lacksSecretsOf } from '../same-room.ts';
 import { hasNews } from '../sqlite/replicas.ts';
 import { type BackupNote, noteOf, sha256Of } from './backup-note.ts';
@@ -107,7 +107,7 @@ function contentOf(path: string): string {
     "select * from meta where name = 'storeId' or name like 'reaped %' union all select hex(key), entry from entries";
   try {
     return withSqlite(path, readOnly, (sqlite) =>
-      digestOf(sqlite, hasDays(sqlite) ? `${sql} union all select id, term from days` : sql),
+      digestOf(sqlite, hasSnapshots(sqlite) ? `${sql} union all select id, term from days` : sql),
     );
   } catch {
     return path;

@@ -55,7 +55,7 @@ export class Keeper implements KeeperPort {
   readonly #directory = new Directory(this.#index, {
     createKeyPair,
     isServed: (room) => room.isAwake || room.hasSleepingTabs || this.#open.isWaiting(room),
-    keepsDays: () => Boolean(this.days),
+    keepsSnapshots: () => Boolean(this.days),
     isElsewhere: (name) => !this.#labels.has(name),
     close: (room) => void this.#open.close(room),
     rejoin: (name) => this.#rejoin(name),
@@ -333,7 +333,7 @@ export class Keeper implements KeeperPort {
   /** Returns whether it has opened a file. */
   #lookAfter(room: KeeperRoom): boolean {
     room.saveIfDue();
-    if (!this.#isExpired(room)) return room.sweepDays();
+    if (!this.#isExpired(room)) return room.sweepSnapshots();
     this.#folder.askToForget(room.id);
     return true;
   }

@@ -26,8 +26,8 @@ import {
   submit,
 } from './replacements.ts';
 import { damageOf, sizeOf } from './sqlite/sqlite-check.ts';
-import { snapshotBeforeMerge } from './sqlite/sqlite-day-copies.ts';
 import { lastUseOf, mergeFiles, type Source } from './sqlite/sqlite-merge.ts';
+import { snapshotBeforeMerge } from './sqlite/sqlite-snapshot-copies.ts';
 
 /** Any member can cause a merge, and each earlier file may be a last copy. So a merge waits while they take this many times a room's space. */
 const asideMax = 3;

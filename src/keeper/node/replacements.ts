@@ -19,7 +19,7 @@ import { forgetRunsSql } from '../sqlite/merge.ts';
 import { flushFile, flushFolder, makeFolder, move, namesIn, writeWhole } from './durable.ts';
 import { KeeperFolder } from './folder.ts';
 import { sizeOf } from './sqlite/sqlite-check.ts';
-import { measureDays } from './sqlite/sqlite-day-copies.ts';
+import { measureSnapshots } from './sqlite/sqlite-snapshot-copies.ts';
 
 type Stage = 'drafts' | 'incoming' | 'aside';
 const causes = ['backup', 'damaged', 'merged', 'replaced'] as const;
@@ -69,7 +69,7 @@ export const discard = ({ files }: Replacement): void => rmSync(files.path, { re
 export function renew({ id, files }: Replacement): number {
   const path = files.databasePath(id);
   const keys = withSqlite(path, {}, (sqlite) => {
-    measureDays(sqlite);
+    measureSnapshots(sqlite);
     sqlite.exec(`${forgetRunsSql}; pragma journal_mode = wal;`);
     return Number(Object(sqlite.prepare('select count(*) as keys from entries').get()).keys);
   });

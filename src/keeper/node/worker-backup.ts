@@ -15,7 +15,7 @@ import { backUpRoom, type Outcome } from './backup-room.ts';
 import { writeWhole } from './durable.ts';
 import type { KeeperFolder } from './folder.ts';
 import { discard, newReplacement } from './replacements.ts';
-import { measureDays } from './sqlite/sqlite-day-copies.ts';
+import { measureSnapshots } from './sqlite/sqlite-snapshot-copies.ts';
 import type { WorkerClient } from './worker-client.ts';
 
 /** Downloads the room, and backs that copy up by the rules for a folder. The caller has the backup's lock. */
@@ -55,7 +55,7 @@ export async function download(worker: WorkerClient, id: string, first: ReadPage
     moveInlineValues(sqlite);
     addSums(sqlite);
     sqlite.exec('commit');
-    measureDays(sqlite);
+    measureSnapshots(sqlite);
     return { ...first.record, keys: numberOf(sqlite, 'select count(*) from entries') };
   } finally {
     sqlite.close();

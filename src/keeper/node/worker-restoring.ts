@@ -12,8 +12,8 @@ import { pagesOf } from '../sqlite/pages.ts';
 import { lacksDataOf } from './backup-room.ts';
 import { type Copy, copyDatabase, targetsOf } from './restoring.ts';
 import { RoomFinder } from './room-finder.ts';
-import { snapshotBeforeMerge } from './sqlite/sqlite-day-copies.ts';
 import { lastUseOf } from './sqlite/sqlite-merge.ts';
+import { snapshotBeforeMerge } from './sqlite/sqlite-snapshot-copies.ts';
 import { download } from './worker-backup.ts';
 import type { WorkerClient } from './worker-client.ts';
 

@@ -6,7 +6,7 @@ import { dotName } from '../../core/ids.ts';
 import type { ReapedSet } from '../../core/replica/reaped-set.ts';
 import { versionAt } from '../../core/version/state.ts';
 import { type DatedEntry, entryIn, mergedEntry, withState } from '../../sqlite/arrivals.ts';
-import { createDaysSql, hasDays, keepForDays, ofRoomSql, salvagedMark } from '../../sqlite/days.ts';
+import { createSnapshotsSql, hasSnapshots, keepForSnapshots, ofRoomSql, salvagedMark } from '../../sqlite/snapshots.ts';
 import { keyIn, numberOf, type Sqlite } from '../../sqlite/sqlite.ts';
 
 /** Precedes the names of the other replica's tables. A Durable Object cannot attach a database, and has them beside its own. */
@@ -32,7 +32,7 @@ export function keyMerger(sqlite: Sqlite, reaped: ReapedSet, source: KeySource):
     `insert or ignore into main.bytes select key, dot, bytes from ${source.values} where key = ? and dot = ?`,
   );
   const remove = sqlite.prepare('delete from main.bytes where key = ? and dot = ?');
-  const keepsDays = hasDays(sqlite);
+  const keepsSnapshots = hasSnapshots(sqlite);
   return (row) => {
     const { key } = Object(row);
     const [own, other] = [entryIn(read.get(key)), entryIn(row)];
@@ -43,7 +43,7 @@ export function keyMerger(sqlite: Sqlite, reaped: ReapedSet, source: KeySource):
     for (const side of [own, mergedEntry(undefined, other, source.until)])
       if (side && droppedDots(side, entry).length > 0) source.displaced?.(key, side);
     const drop = droppedDots(own, entry);
-    if (keepsDays) keepForDays(sqlite, [{ kind: 'key', key: keyIn(row), entry, values: [], drop }]);
+    if (keepsSnapshots) keepForSnapshots(sqlite, [{ kind: 'key', key: keyIn(row), entry, values: [], drop }]);
     if (own === undefined || contentOf(own) !== contentOf(entry)) write.run(key, JSON.stringify(entry));
     for (const { dot } of entry.live) copy.run(key, dotName(dot));
     for (const dot of drop) remove.run(key, dotName(dot));
@@ -57,13 +57,13 @@ export const droppedDots = (before: DatedEntry | undefined, after: DatedEntry | 
   (before?.live ?? []).map(({ dot }) => dot).filter((dot) => !versionAt(after?.live ?? [], dot));
 
 /** Adds the source's snapshots that the target lacks ([DAY-5]). The keys must be merged first. No snapshot gets a value of the other side. */
-export function mergeDays(target: Sqlite, source: SourcePrefix): void {
-  const isFirst = !hasDays(target);
-  target.exec(createDaysSql);
+export function mergeSnapshots(target: Sqlite, source: SourcePrefix): void {
+  const isFirst = !hasSnapshots(target);
+  target.exec(createSnapshotsSql);
   const lacking = `from ${source}days where term > 0 and id not in (select id from main.days)`;
   const first = numberOf(target, `select min(number) ${lacking}`);
   const last = numberOf(target, `select max(number) ${lacking}`);
-  // They get numbers below the target's own, so its last day stays the last.
+  // They get numbers below the target's own, so its last snapshot stays the last.
   const taken = 'select number as n from main.days union all select since from main.day_values';
   const shift = numberOf(target, `select min(n) from (${taken})`) - 1 - last;
   const bytes = `ifnull(v.bytes, (select b.bytes from ${source}bytes b where b.key = v.key and b.dot = v.dot))`;

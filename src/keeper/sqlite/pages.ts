@@ -1,6 +1,6 @@
 /** A room's database as pages of JSON, for a host without files ([EDGE-20]). The invariant: reading pages writes no row. */
 import { digest } from '../../core/utf8.ts';
-import { createDaysSql, hasDays } from '../../sqlite/days.ts';
+import { createSnapshotsSql, hasSnapshots } from '../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../sqlite/sqlite.ts';
 import { fromBase64Url, toBase64Url } from '../../wire/base64-url.ts';
 
@@ -19,7 +19,7 @@ export const pagedTables = { meta: 'name', entries: 'key', bytes: 'rowid', days:
 /** A page is full with this many rows, or this many characters. */
 const full = { rows: 10_000, length: 2_000_000 };
 
-const isOfDays = (table: string): boolean => table.startsWith('day');
+const isOfSnapshots = (table: string): boolean => table.startsWith('day');
 
 /** Reads one row at a time: a row may have a megabyte, and a Durable Object has little memory. */
 export function* rowsIn(sqlite: Sqlite, table: string, order: string): Generator<Record<string, unknown>> {
@@ -38,7 +38,7 @@ const cellOf = (value: unknown): Cell => (value instanceof Uint8Array ? [toBase6
 export function* pagesOf(sqlite: Sqlite): Generator<Page, undefined> {
   let [rows, length]: [Row[], number] = [[], 0];
   for (const [table, order] of Object.entries(pagedTables)) {
-    if (isOfDays(table) && !hasDays(sqlite)) continue;
+    if (isOfSnapshots(table) && !hasSnapshots(sqlite)) continue;
     for (const row of rowsIn(sqlite, table, order)) {
       if (rows.length >= full.rows || length >= full.length) {
         yield { rows, isLast: false };
@@ -54,7 +54,7 @@ export function* pagesOf(sqlite: Sqlite): Generator<Page, undefined> {
 
 /** `prefix` precedes the names of the tables. Without one, the tables of snapshots are created when a page needs them. */
 export function insertPage(sqlite: Sqlite, { rows }: Page, prefix = ''): void {
-  if (prefix === '' && rows.some(([table]) => isOfDays(table))) sqlite.exec(createDaysSql);
+  if (prefix === '' && rows.some(([table]) => isOfSnapshots(table))) sqlite.exec(createSnapshotsSql);
   for (const [table, ...cells] of rows) {
     if (!Object.hasOwn(pagedTables, table)) throw new Error('the room has an unknown table: update Tabring');
     const values = cells.map((cell) => (Array.isArray(cell) ? fromBase64Url(cell[0]) : cell));
@@ -70,6 +70,6 @@ export function contentStamp(sqlite: Sqlite): string {
   };
   add(sqlite.prepare("select * from meta where name = 'storeId' or name like 'reaped %' order by name").all());
   add(rowsIn(sqlite, 'entries', 'key'));
-  if (hasDays(sqlite)) add(rowsIn(sqlite, 'days', 'number'));
+  if (hasSnapshots(sqlite)) add(rowsIn(sqlite, 'days', 'number'));
   return stamp;
 }

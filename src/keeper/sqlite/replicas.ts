@@ -4,8 +4,8 @@ import { ReapedSet } from '../../core/replica/reaped-set.ts';
 import { joinSeen } from '../../core/version/seen.ts';
 import { lacks, nothing } from '../../core/version/state.ts';
 import { entryIn, lastUseIn, mergedEntry } from '../../sqlite/arrivals.ts';
-import { dayMs, hasDays, salvagedMark } from '../../sqlite/days.ts';
 import { shardsIn } from '../../sqlite/shards.ts';
+import { dayMs, hasSnapshots, salvagedMark } from '../../sqlite/snapshots.ts';
 import { keyIn, type Sqlite } from '../../sqlite/sqlite.ts';
 import { soundShard } from '../../wire/stored.ts';
 
@@ -41,8 +41,8 @@ export function hasNews(copy: Sqlite, room: Sqlite, now: number, until = Infinit
   }
   // A device may still have a deleted value that the room never had. A merge takes no records of a copy that was used after `until`.
   if (lastUseIn(copy) < until && ownReaped.wantsAnyOf(theirReaped)) return true;
-  const days = new Set(daysOf(room, 0));
-  return daysOf(copy, now).some((id) => !days.has(id) && !days.has(id.replace(salvagedMark, '')));
+  const snapshots = new Set(snapshotsOf(room, 0));
+  return snapshotsOf(copy, now).some((id) => !snapshots.has(id) && !snapshots.has(id.replace(salvagedMark, '')));
 }
 
 function entriesOf(sqlite: Sqlite, until: number) {
@@ -50,9 +50,9 @@ function entriesOf(sqlite: Sqlite, until: number) {
   return new Map(rows.map((row) => [keyIn(row), mergedEntry(undefined, entryIn(row), until) ?? nothing]));
 }
 
-function daysOf(sqlite: Sqlite, now: number): string[] {
+function snapshotsOf(sqlite: Sqlite, now: number): string[] {
   const sql = `select id from days where count > 0 and at + term * ${dayMs} > ${now}`;
-  return hasDays(sqlite)
+  return hasSnapshots(sqlite)
     ? sqlite
         .prepare(sql)
         .all()

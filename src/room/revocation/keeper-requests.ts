@@ -19,7 +19,7 @@ export class KeeperRequests {
   isReplaced = false;
   /** Whether the keeper could not store the latest succession on this socket. The old secret is then still valid ([RETRY-8]). */
   hasRefusedSecret = false;
-  keepsDays = false;
+  keepsSnapshots = false;
   /** Whether the server has said that only another account may replace the secret ([KEEP-83]). */
   isGuest = false;
   /** The room's lineage at the keeper. It is another object after each welcome, and when the keeper has taken the room. */
@@ -38,7 +38,7 @@ export class KeeperRequests {
   welcomed(keeper: KeeperWelcome | undefined): void {
     this.isReplaced = keeper?.isReplaced === true;
     this.hasRoom = keeper?.hasRoom;
-    this.keepsDays = keeper?.keepsDays === true;
+    this.keepsSnapshots = keeper?.keepsDays === true;
     this.isGuest = keeper?.isGuest === true;
     this.lineage = fromTold(keeper ?? {});
     this.#mayAsk = keeper !== undefined;
@@ -60,7 +60,7 @@ export class KeeperRequests {
       this.hasRoom ? { type: 'ask-keeper', id } : { type: 'keep', id, ...request },
     );
     if (answer?.refusal === 'unkept') {
-      this.welcomed({ isKept: false, hasRoom: false, keepsDays: this.keepsDays, isGuest: this.isGuest });
+      this.welcomed({ isKept: false, hasRoom: false, keepsDays: this.keepsSnapshots, isGuest: this.isGuest });
       return undefined;
     }
     if (answer !== undefined && answer.refusal === undefined) this.kept();

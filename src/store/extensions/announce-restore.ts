@@ -2,7 +2,7 @@
 import type { Store } from '../../api/api.ts';
 import { abortable } from '../../async/abortable.ts';
 import { attachmentsOf } from '../internals.ts';
-import { DayReader } from './day-reader.ts';
+import { SnapshotReader } from './snapshot-reader.ts';
 
 /** In ms. */
 const announceMs = 5000;
@@ -13,6 +13,9 @@ export async function announceRestore(store: Pick<Store<unknown>, 'closed'>, sig
   // In a script that has just started, either the server's welcome or the keeper's link may still be missing.
   const keeper = attachments?.files().keeper();
   if (!attachments || !keeper?.nodeWithDays || (keeper.state !== 'kept' && !keeper.nodeWithDays())) return;
-  const answers = new DayReader(attachments, store.closed).pages({ restores: true }, AbortSignal.timeout(announceMs));
+  const answers = new SnapshotReader(attachments, store.closed).pages(
+    { restores: true },
+    AbortSignal.timeout(announceMs),
+  );
   await abortable(answers.next(), signal).catch(() => undefined);
 }

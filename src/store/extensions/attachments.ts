@@ -5,10 +5,10 @@ import { abortable } from '../../async/abortable.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { borrowing } from '../watches/lent-values.ts';
-import type { DayPort } from './day-port.ts';
 import type { FilePort } from './file-port.ts';
 import type { DeleteListener, OpenCollection } from './open-collection.ts';
 import type { RoomIdentity } from './room-identity.ts';
+import type { SnapshotPort } from './snapshot-port.ts';
 
 /** In ms. Edits that have no receipt by then are left to the nodes that have got them. */
 const flushMs = 3000;
@@ -33,7 +33,8 @@ export interface Attachments {
   condition(): Condition;
   unsynced(): UnsyncedKeys;
   files(): FilePort;
-  days(): DayPort;
+  /** Another version's copy of an entry calls it by this name. */
+  days(): SnapshotPort;
   borrowing: typeof borrowing;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush): () => void;
@@ -48,7 +49,7 @@ export function createAttachments(
   opened: () => { readonly storeId: string; readonly self: string },
   driver: Pick<Driver, 'closed' | 'alarms' | 'starting'>,
   files: () => FilePort,
-  days: DayPort,
+  snapshots: SnapshotPort,
   condition: () => Condition,
 ): Attachments {
   const { closed, alarms } = driver;
@@ -64,7 +65,7 @@ export function createAttachments(
     unsynced: () => unsynced,
     condition,
     files,
-    days: () => days,
+    days: () => snapshots,
     borrowing,
     beforeClose(flush) {
       flushes.add(flush);

@@ -83,7 +83,7 @@ const keeperWelcome = v.object({
   hasRoom: v.optional(v.boolean()),
   /** The keeper has followed the room to another secret ([KEEP-20]). */
   isReplaced: v.optional(v.boolean()),
-  /** The keeper's nodes answer questions about earlier days ([DAY-4]). */
+  /** The keeper's nodes answer questions about snapshots ([DAY-4]). Earlier builds expect this name. */
   keepsDays: v.optional(v.boolean()),
   /** The room is another account's, so this client must not replace its secret ([KEEP-83]). */
   isGuest: v.optional(v.boolean()),

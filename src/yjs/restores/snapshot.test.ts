@@ -27,14 +27,14 @@ async function goingBack() {
 
   const [attachments, [conflict]] = [attachmentsOf(store), provider.conflicts];
   if (!attachments || !conflict) throw new Error('the store has no conflict');
-  const [files, days, node] = [attachments.files(), attachments.days(), store.view().self.id];
+  const [files, snapshots, node] = [attachments.files(), attachments.days(), store.view().self.id];
   const keeper = () => ({ state: 'kept', nodeWithDays: () => node }) as never;
   vi.spyOn(attachments, 'files').mockReturnValue({ ...files, keeper });
-  const send = vi.spyOn(days, 'send').mockReturnValue();
+  const send = vi.spyOn(snapshots, 'send').mockReturnValue();
   const restored = conflict.restore();
   await vi.advanceTimersByTimeAsync(1000);
   expect(send).toHaveBeenCalledWith(node, expect.objectContaining({ id: 1, restores: true }));
-  return { ...editor, restored, answer: () => days.hear(node, jsonBytes({ type: 'days', id: 1 })) };
+  return { ...editor, restored, answer: () => snapshots.hear(node, jsonBytes({ type: 'days', id: 1 })) };
 }
 
 test('[DAY-1] going back replaces the text only after the keeper has heard of it', async () => {

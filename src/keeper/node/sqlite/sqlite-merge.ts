@@ -4,9 +4,9 @@ import { sqliteOfNode, withSqlite } from '../../../node/sqlite.ts';
 import { addSums } from '../../../node/sqlite-sums.ts';
 import { prepareTables } from '../../../node/sqlite-tables.ts';
 import { lastUseIn } from '../../../sqlite/arrivals.ts';
-import { hasDays } from '../../../sqlite/days.ts';
+import { hasSnapshots } from '../../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../../sqlite/sqlite.ts';
-import { keyMerger, mergeDays } from '../../sqlite/merge.ts';
+import { keyMerger, mergeSnapshots } from '../../sqlite/merge.ts';
 import { reapedSetOf, soundShardsIn } from '../../sqlite/replicas.ts';
 
 /** The wall time in ms at which the file's node last ran. */
@@ -41,7 +41,7 @@ export async function mergeFiles(sources: readonly Source[], target: string): Pr
       }
       sqlite.exec('commit; detach source');
     }
-    for (const { path } of sources) copyDays(sqlite, path);
+    for (const { path } of sources) copySnapshots(sqlite, path);
     reaped.save(true);
     addSums(sqlite);
   } finally {
@@ -49,9 +49,9 @@ export async function mergeFiles(sources: readonly Source[], target: string): Pr
   }
 }
 
-function copyDays(target: Sqlite, path: string): void {
+function copySnapshots(target: Sqlite, path: string): void {
   target.prepare('attach ? as source').run(path);
   target.exec('begin');
-  if (hasDays(target, 'source')) mergeDays(target, 'source.');
+  if (hasSnapshots(target, 'source')) mergeSnapshots(target, 'source.');
   target.exec('commit; detach source');
 }

@@ -10,7 +10,7 @@ import { addSums, alteredSql, provideCrc32 } from '../../../node/sqlite-sums.ts'
 import { prepareTables } from '../../../node/sqlite-tables.ts';
 import { salvagedEntry } from '../../../runtime/damaged-records.ts';
 import { entryIn, withState } from '../../../sqlite/arrivals.ts';
-import { createDaysSql, dropDays, salvagedMark, takeValuesSql } from '../../../sqlite/days.ts';
+import { createSnapshotsSql, dropSnapshots, salvagedMark, takeValuesSql } from '../../../sqlite/snapshots.ts';
 import { numberOf, type Sqlite } from '../../../sqlite/sqlite.ts';
 import { damageOf, sizeOf } from './sqlite-check.ts';
 
@@ -30,13 +30,13 @@ export async function salvage(damaged: string, target: string): Promise<void> {
   const copy = `${target}.damaged`;
   const sqlite = sqliteOfNode()(target);
   try {
-    sqlite.exec(`pragma journal_mode = memory; begin; ${createDaysSql}`);
+    sqlite.exec(`pragma journal_mode = memory; begin; ${createSnapshotsSql}`);
     if (sizeOf(damaged) > 0) {
       await copyReadable(damaged, copy, firstPage);
       await copyRows(copy, sqlite);
     }
     await dropUnsound(sqlite);
-    if (numberOf(sqlite, 'select count(*) from days') === 0) dropDays(sqlite);
+    if (numberOf(sqlite, 'select count(*) from days') === 0) dropSnapshots(sqlite);
     sqlite.exec('commit');
   } finally {
     sqlite.close();

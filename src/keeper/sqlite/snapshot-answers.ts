@@ -1,24 +1,30 @@
-/** Reads a room's earlier days for a tab ([DAY-4]). The invariant: it writes nothing, and each answer fits into a payload. */
+/** Reads a room's snapshots for a tab ([DAY-4]). The invariant: it writes nothing, and each answer fits into a payload. */
 
 import { allChunks, isChunk } from '../../core/file-keys.ts';
 import { jsonBytes, utf8Of } from '../../core/utf8.ts';
-import { hasDays, isInDaySql, ofRoomSql } from '../../sqlite/days.ts';
+import { hasSnapshots, isInSnapshotSql, ofRoomSql } from '../../sqlite/snapshots.ts';
 import { keyIn, type Sqlite } from '../../sqlite/sqlite.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
-import { answerBytes, type DayAnswer, type DayPiece, type DayQuestion } from '../../wire/day-messages.ts';
+import {
+  answerBytes,
+  type SnapshotAnswer,
+  type SnapshotPiece,
+  type SnapshotQuestion,
+} from '../../wire/snapshot-messages.ts';
 
 const sizeSql = `ifnull(length(v.bytes), (select length(b.bytes) ${ofRoomSql()}))`;
-const ofDaySql = (number: number): string => `from day_values v where ${isInDaySql(String(number))}`;
+const ofSnapshotSql = (number: number): string => `from day_values v where ${isInSnapshotSql(String(number))}`;
 
-export function answerOf(sqlite: Sqlite, question: DayQuestion): DayAnswer {
-  if (question.day === undefined) return hasDays(sqlite) ? listOf(sqlite, question) : { days: [] };
-  const day =
-    hasDays(sqlite) && sqlite.prepare('select number, count from days where id = ? and term > 0').get(question.day);
-  if (!day) return { refusal: 'gone' };
-  const { number, count } = Object(day);
+export function answerOf(sqlite: Sqlite, question: SnapshotQuestion): SnapshotAnswer {
+  if (question.day === undefined) return hasSnapshots(sqlite) ? listOf(sqlite, question) : { days: [] };
+  const snapshot =
+    hasSnapshots(sqlite) &&
+    sqlite.prepare('select number, count from days where id = ? and term > 0').get(question.day);
+  if (!snapshot) return { refusal: 'gone' };
+  const { number, count } = Object(snapshot);
   const page = pageOf(sqlite, number, question);
   if (question.key !== undefined || question.from !== undefined) return page;
-  const sql = `select total(${sizeSql}) as bytes ${ofDaySql(number)} and substr(key, 1, ?) != ?`;
+  const sql = `select total(${sizeSql}) as bytes ${ofSnapshotSql(number)} and substr(key, 1, ?) != ?`;
   const chunks = utf8Of(allChunks);
   const { bytes } = Object(sqlite.prepare(sql).get(chunks.length, chunks));
   return { ...page, total: { values: count, bytes } };
@@ -29,20 +35,22 @@ const withinBounds = (bytes: number): number => Math.max(answerBytes.least, Math
 /** The most that one element of the list takes. */
 const listedBytes = 80;
 
-function listOf(sqlite: Sqlite, { from, bytes }: DayQuestion): DayAnswer {
-  const [offset, daysPerAnswer] = [from?.offset ?? 0, Math.floor(withinBounds(bytes) / listedBytes)];
+function listOf(sqlite: Sqlite, { from, bytes }: SnapshotQuestion): SnapshotAnswer {
+  const [offset, snapshotsPerAnswer] = [from?.offset ?? 0, Math.floor(withinBounds(bytes) / listedBytes)];
   const sql =
     'select id, at, size as bytes from days where count > 0 and term > 0 order by at desc, number desc limit ? offset ?';
-  const days = sqlite.prepare(sql).all(daysPerAnswer, offset).map(Object);
-  return days.length < daysPerAnswer ? { days } : { days, next: { key: '', dot: '', offset: offset + days.length } };
+  const snapshots = sqlite.prepare(sql).all(snapshotsPerAnswer, offset).map(Object);
+  return snapshots.length < snapshotsPerAnswer
+    ? { days: snapshots }
+    : { days: snapshots, next: { key: '', dot: '', offset: offset + snapshots.length } };
 }
 
-function pageOf(sqlite: Sqlite, number: number, { key: only, from, bytes }: DayQuestion): DayAnswer {
-  const following = sqlite.prepare(`select rowid, key, dot, ${sizeSql} as size ${ofDaySql(number)}
+function pageOf(sqlite: Sqlite, number: number, { key: only, from, bytes }: SnapshotQuestion): SnapshotAnswer {
+  const following = sqlite.prepare(`select rowid, key, dot, ${sizeSql} as size ${ofSnapshotSql(number)}
     and (key, dot) >= (cast(? as blob), ?) order by key, dot limit 1 offset ?`);
   const slice = sqlite.prepare(`select substr(ifnull(v.bytes, (select b.bytes ${ofRoomSql()})), ? + 1, ?) as data
     from day_values v where rowid = ?`);
-  const pieces: DayPiece[] = [];
+  const pieces: SnapshotPiece[] = [];
   let { key, dot, offset } = from ?? { key: only ?? '', dot: '', offset: 0 };
   let left = withinBounds(bytes);
   for (; ; offset = 0) {

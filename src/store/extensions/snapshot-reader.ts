@@ -1,10 +1,15 @@
-/** Asks the keeper about earlier days ([DAY-4]). One answer is under way at a time, and takes about half a second of the line. */
+/** Asks the keeper about snapshots ([DAY-4]). One answer is under way at a time, and takes about half a second of the line. */
 import { KeepError } from '../../api/errors.ts';
 import { abortable } from '../../async/abortable.ts';
 import { sleep } from '../../async/sleep.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { answerBytes, type DayAnswer, type DayQuestion, parseDayAnswer } from '../../wire/day-messages.ts';
+import {
+  answerBytes,
+  parseSnapshotAnswer,
+  type SnapshotAnswer,
+  type SnapshotQuestion,
+} from '../../wire/snapshot-messages.ts';
 import type { Attachments } from './attachments.ts';
 
 /** In ms. Waits count by their looks, so the time of a frozen tab does not. */
@@ -13,13 +18,13 @@ const againMs = 5000;
 const patienceMs = 45_000;
 const answerMs = 500;
 
-type Question = Pick<DayQuestion, 'day' | 'key' | 'from' | 'restores'>;
+type Question = Pick<SnapshotQuestion, 'day' | 'key' | 'from' | 'restores'>;
 
 const silent = 'the keeper of this room does not answer: try again when this tab is online';
 const gone = 'the keeper no longer has this day: choose another one';
 const failed = 'the keeper cannot read this day: try again, or let its operator look into its log';
 
-export class DayReader {
+export class SnapshotReader {
   readonly #attachments: Attachments;
   readonly #closed: AbortSignal;
   #bytes = 2 * answerBytes.least;
@@ -31,8 +36,8 @@ export class DayReader {
     this.#closed = closed;
   }
 
-  /** Whether the room is kept by a server that keeps days. */
-  async hasDays(signal: AbortSignal | undefined): Promise<boolean> {
+  /** Whether the room is kept by a server that keeps snapshots. */
+  async hasSnapshots(signal: AbortSignal | undefined): Promise<boolean> {
     for (let waited = 0; waited < patienceMs; waited += lookMs) {
       const keeper = this.#attachments.files().keeper();
       if (keeper?.state !== 'unknown') return keeper?.state === 'kept' && keeper.nodeWithDays !== undefined;
@@ -41,7 +46,7 @@ export class DayReader {
     throw new KeepError('unreachable', silent);
   }
 
-  async *pages(question: Question, signal: AbortSignal | undefined): AsyncGenerator<DayAnswer> {
+  async *pages(question: Question, signal: AbortSignal | undefined): AsyncGenerator<SnapshotAnswer> {
     let from: Question['from'];
     do {
       const answer = await this.#ask({ ...question, from }, signal);
@@ -50,7 +55,7 @@ export class DayReader {
     } while (from !== undefined);
   }
 
-  async #ask(question: Question, signal: AbortSignal | undefined): Promise<DayAnswer> {
+  async #ask(question: Question, signal: AbortSignal | undefined): Promise<SnapshotAnswer> {
     const began = performance.now();
     const answer = await this.#answerTo(question, signal);
     if (answer.refusal !== undefined) throw new KeepError('failed', answer.refusal === 'gone' ? gone : failed);
@@ -61,14 +66,14 @@ export class DayReader {
     return answer;
   }
 
-  async #answerTo(question: Question, signal: AbortSignal | undefined): Promise<DayAnswer> {
+  async #answerTo(question: Question, signal: AbortSignal | undefined): Promise<SnapshotAnswer> {
     const port = this.#attachments.days();
     const id = port.nextId();
     let asked: { readonly node: NodeId; readonly at: number } | undefined;
     let stop: (() => void) | undefined;
-    const answered = new Promise<DayAnswer | undefined>((resolve) => {
+    const answered = new Promise<SnapshotAnswer | undefined>((resolve) => {
       stop = port.listen((peer, text) => {
-        const answer = peer === asked?.node ? parseDayAnswer(text) : undefined;
+        const answer = peer === asked?.node ? parseSnapshotAnswer(text) : undefined;
         if (answer?.id === id) resolve(answer);
       });
     });
@@ -80,7 +85,7 @@ export class DayReader {
           // The first answer may still be on a line that has become slow.
           const bytes = asked === undefined ? this.#bytes : answerBytes.least;
           asked = { node, at: waited };
-          port.send(node, { type: 'ask-days', id, bytes, ...question } satisfies DayQuestion);
+          port.send(node, { type: 'ask-days', id, bytes, ...question } satisfies SnapshotQuestion);
         }
         const look = withTimeout(lookMs, answered, () => undefined);
         const answer = await abortable(look, signal, this.#closed);

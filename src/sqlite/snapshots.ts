@@ -1,5 +1,5 @@
 /**
- * The snapshots of a kept room, in its own database ([DAY-1]). The API calls them *earlier days*. docs/decisions/snapshots.md has the reasons.
+ * The snapshots of a kept room, in its own database ([DAY-1]). The stored format calls them *days*. docs/decisions/snapshots.md has the reasons.
  *
  *   days         number           → id, wall time in ms, the count and bytes of its values, and for how many days it stays (0: not offered)
  *   day_values   key, dot, since  → the value is in the snapshots `since` to `until`, or in all later ones. `bytes` is null while the room has it
@@ -25,7 +25,7 @@ export const dayMs = 86_400_000;
 /** A change of this kind gets a snapshot, unless the last minute has this many. */
 const perMinute = { edit: 1, delete: 5, restore: 10 };
 
-export interface DayRules {
+export interface SnapshotRules {
   /** A snapshot expires after this many days. */
   readonly days: number;
   readonly roomBytes: number;
@@ -36,7 +36,7 @@ export interface DayRules {
 const createSumsSql = 'create table if not exists main.day_sums (key blob, dot text, sum int, unique (key, dot, sum))';
 
 /** The checks keep foreign rows out when a damaged file is saved. */
-export const createDaysSql = `
+export const createSnapshotsSql = `
   create table if not exists main.days (number int primary key, id text, at int, count int, size int, term int,
     check (typeof(number) = 'integer' and typeof(id) = 'text' and at + count + size + term is not null));
   create table if not exists main.day_values (key blob, dot text, since int, until int, bytes blob, primary key (key, dot, since),
@@ -44,16 +44,16 @@ export const createDaysSql = `
   ${createSumsSql};`;
 
 /** For a row `v` of day_values. */
-export const isInDaySql = (number: string): string => `${number} between v.since and ifnull(v.until, 1e15)`;
+export const isInSnapshotSql = (number: string): string => `${number} between v.since and ifnull(v.until, 1e15)`;
 export const ofRoomSql = (schema = 'main'): string => `from ${schema}.bytes b where b.key = v.key and b.dot = v.dot`;
 
-export const lastDay = '(select max(number) from main.days)';
+export const lastSnapshot = '(select max(number) from main.days)';
 /** For a row `b` of bytes. With `exists`, the SQLite of Durable Objects reads a row for each value of the room. */
 export const isListed = '(select count(*) from day_values v where v.key = b.key and v.dot = b.dot and until is null)';
 
 /** The values that have come since the last snapshot, and those that have gone. Both need the index. */
 const added = `from bytes b where rowid > ifnull((select rowid from bytes b where ${isListed} order by rowid desc limit 1), 0)`;
-const ended = `from day_values where until = ${lastDay}`;
+const ended = `from day_values where until = ${lastSnapshot}`;
 
 /** To delete text or a file adds a value, which is no reason for a second snapshot in the middle of a wipe. */
 const tracesOfDeletes = [allDocuments, allRecords];
@@ -65,15 +65,15 @@ export const salvagedMark = '!';
 
 /** Takes the bytes of values that are about to leave the room. A condition follows. */
 export const takeValuesSql = `update day_values as v
-  set bytes = (select b.bytes ${ofRoomSql()}), until = ifnull(until, ${lastDay}) where v.bytes is null and`;
+  set bytes = (select b.bytes ${ofRoomSql()}), until = ifnull(until, ${lastSnapshot}) where v.bytes is null and`;
 
-export const hasDays = (sqlite: Sqlite, schema = 'main'): boolean => isInSchema(sqlite, 'days', schema);
+export const hasSnapshots = (sqlite: Sqlite, schema = 'main'): boolean => isInSchema(sqlite, 'days', schema);
 
 const counterSql = (name: string): string =>
   `ifnull((select cast(value as integer) from meta where name = '${name}'), 0)`;
 
 /** The part of the file that does not count for the room's limit. */
-export const dayBytesSql = counterSql('dayBytes');
+export const snapshotBytesSql = counterSql('dayBytes');
 
 /** No page belongs to two tables, so the file's growth is that of the snapshots. `dateBytes` is their growth on the last one's date. */
 export function counting(sqlite: Sqlite, work: () => void, isOfDate = false): void {
@@ -85,7 +85,7 @@ export function counting(sqlite: Sqlite, work: () => void, isOfDate = false): vo
   if (growth > 0 || isOfDate) add('dateBytes');
 }
 
-export function dropDays(sqlite: Sqlite): void {
+export function dropSnapshots(sqlite: Sqlite): void {
   for (const table of ['day_values', 'day_sums', 'days']) sqlite.exec(`drop table if exists ${table}`);
   sqlite.exec("delete from meta where name in ('dayBytes', 'dateBytes', 'firstSurplus')");
 }
@@ -116,8 +116,13 @@ const timeOf = (sqlite: Sqlite, n: number): number =>
   numberOf(sqlite, `select at from days order by number desc limit 1 offset ${n - 1}`) || 0;
 
 /** Whether these writes need a snapshot first. */
-export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: readonly Write[] = []): boolean {
-  const lastAt = hasDays(sqlite) ? timeOf(sqlite, 1) : 0;
+export function isSnapshotDue(
+  sqlite: Sqlite,
+  rules: SnapshotRules,
+  now: number,
+  writes: readonly Write[] = [],
+): boolean {
+  const lastAt = hasSnapshots(sqlite) ? timeOf(sqlite, 1) : 0;
   if (dateOf(lastAt) !== dateOf(now)) return true;
   const allows = (most: number): boolean => Math.abs(now - timeOf(sqlite, most)) >= minuteMs;
   const hasAny = (values: string): boolean =>
@@ -135,7 +140,7 @@ export function isDayDue(sqlite: Sqlite, rules: DayRules, now: number, writes: r
 }
 
 /** Takes a snapshot of the room as it is, which stays for `term` days. That copies no value. */
-export function beginDay(sqlite: Sqlite, term: number, at: number, id = randomId()): void {
+export function beginSnapshot(sqlite: Sqlite, term: number, at: number, id = randomId()): void {
   moveInlineValues(sqlite);
   counting(sqlite, () => {
     const { number, count, size } = isInSchema(sqlite, 'day_values_ended') ? listAdded(sqlite) : listAll(sqlite);
@@ -146,22 +151,22 @@ export function beginDay(sqlite: Sqlite, term: number, at: number, id = randomId
 }
 
 /**
- * Like `beginDay`, within the disk space of one date ([DAY-2]). Once its snapshots have grown by the room's limit, further ones are *surplus*.
+ * Like `beginSnapshot`, within the disk space of one date ([DAY-2]). Once its snapshots have grown by the room's limit, further ones are *surplus*.
  * At twice the limit, the oldest surplus ones make way. So a member can push out neither the first snapshots of a date nor an earlier date.
  */
-export function takeDay(sqlite: Sqlite, { days, roomBytes }: DayRules, now: number): void {
-  beginDay(sqlite, days, now);
+export function takeSnapshot(sqlite: Sqlite, { days, roomBytes }: SnapshotRules, now: number): void {
+  beginSnapshot(sqlite, days, now);
   const spent = (): number => numberOf(sqlite, `select ${counterSql('dateBytes')}`);
   if (spent() < roomBytes) return;
-  sqlite.exec(`insert or ignore into meta values ('firstSurplus', ${lastDay})`);
+  sqlite.exec(`insert or ignore into meta values ('firstSurplus', ${lastSnapshot})`);
   const oldest =
-    sqlite.prepare(`select number from days where number >= ${counterSql('firstSurplus')} and number < ${lastDay}
+    sqlite.prepare(`select number from days where number >= ${counterSql('firstSurplus')} and number < ${lastSnapshot}
     and at / ${dayMs} = ${dateOf(now)} order by number limit 1`);
   while (spent() >= 2 * roomBytes) {
     const { number } = Object(oldest.get());
     if (number === undefined) return;
     const sql = `delete from days where number = ${number};
-      delete from day_values as v where until = ${number} and not exists (select 1 from days where ${isInDaySql('number')})`;
+      delete from day_values as v where until = ${number} and not exists (select 1 from days where ${isInSnapshotSql('number')})`;
     counting(sqlite, () => sqlite.exec(sql), true);
   }
 }
@@ -171,7 +176,7 @@ type Totals = Readonly<Record<'number' | 'count' | 'size', number>>;
 function listAdded(sqlite: Sqlite): Totals {
   const change = (sum: string): string => `(select ${sum} ${added}) - (select ${sum} ${ended})`;
   const sql = `select number + 1 as number, count + ${change('count(*)')} as count, size + ${change('total(length(bytes))')} as size
-    from days where number = ${lastDay}`;
+    from days where number = ${lastSnapshot}`;
   const totals: Totals = Object(sqlite.prepare(sql).get());
   sqlite.exec(`insert into day_values select key, dot, ${totals.number}, null, null ${added}`);
   return totals;
@@ -184,8 +189,8 @@ const addEmptyValuesSql = `insert or ignore into bytes
 
 /** For the first snapshot that this build takes in a file. Damage or an earlier build may have removed values unnoticed. */
 function listAll(sqlite: Sqlite): Totals {
-  sqlite.exec(createDaysSql + addEmptyValuesSql);
-  const taken = `select ${lastDay} as n union all select max(since, ifnull(until, since)) from day_values`;
+  sqlite.exec(createSnapshotsSql + addEmptyValuesSql);
+  const taken = `select ${lastSnapshot} as n union all select max(since, ifnull(until, since)) from day_values`;
   const number = numberOf(sqlite, `select max(n) from (${taken})`) + 1;
   sqlite.exec(`
     delete from meta where name = 'firstSurplus';
@@ -199,7 +204,7 @@ function listAll(sqlite: Sqlite): Totals {
 }
 
 /** Runs before these writes, in their transaction. */
-export function keepForDays(sqlite: Sqlite, writes: readonly Write[]): void {
+export function keepForSnapshots(sqlite: Sqlite, writes: readonly Write[]): void {
   const stored = sqlite.prepare('select dot from bytes where key = ?');
   const shared = sqlite.prepare('select 1 from day_values where key = ? and dot = ? and bytes is null');
   const leaving = writes.filter(isChange).flatMap(({ key, entry, values, drop }) => {

@@ -7,15 +7,15 @@ export interface DistantChunks {
   fetch(key: string, signal: AbortSignal): Promise<readonly Uint8Array[]>;
 }
 
-export interface DayContent {
+export interface SnapshotContent {
   readonly lines: readonly ParsedLine[];
   readonly chunks: DistantChunks;
 }
 
 /** The key of a function that returns the content. So no Proxy such as Vue's wraps that. */
-export const dayContent: unique symbol = Symbol('day content');
+export const snapshotContent: unique symbol = Symbol('snapshot content');
 
-export function contentOf(backup: unknown): DayContent | undefined {
-  const day: { [dayContent]?: () => DayContent } = Object(backup);
-  return day[dayContent]?.();
+export function contentOf(backup: unknown): SnapshotContent | undefined {
+  const snapshot: { [snapshotContent]?: () => SnapshotContent } = Object(backup);
+  return snapshot[snapshotContent]?.();
 }

@@ -2,11 +2,11 @@
 
 import { digestOf, withSqlite } from '../../../node/sqlite.ts';
 import { lastUseIn } from '../../../sqlite/arrivals.ts';
-import { beginDay, dateOf, dayMs, dropDays, hasDays } from '../../../sqlite/days.ts';
+import { beginSnapshot, dateOf, dayMs, dropSnapshots, hasSnapshots } from '../../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../../sqlite/sqlite.ts';
 import { numberOf, usedBytesSql } from '../../../sqlite/sqlite.ts';
-import { ofBackup } from '../../sqlite/day-expiry.ts';
 import { backupDays } from '../../sqlite/merge.ts';
+import { ofBackup } from '../../sqlite/snapshot-expiry.ts';
 
 /**
  * A merge keeps the deletes of all sides. So if the files differ, each gets a snapshot, by which a member can undo those ([DAY-5]).
@@ -22,19 +22,19 @@ export function snapshotBeforeMerge(own: string | undefined, backups: readonly s
       const at = Math.min(now, lastUseIn(sqlite) || now);
       sqlite.exec('begin');
       if (path !== own)
-        beginDay(sqlite, Math.ceil((now - at) / dayMs) + backupDays, at, ofBackup + dateOf(now) + stateOf(sqlite));
-      else if (hasDays(sqlite)) beginDay(sqlite, backupDays, now);
+        beginSnapshot(sqlite, Math.ceil((now - at) / dayMs) + backupDays, at, ofBackup + dateOf(now) + stateOf(sqlite));
+      else if (hasSnapshots(sqlite)) beginSnapshot(sqlite, backupDays, now);
       sqlite.exec('commit');
     });
   return true;
 }
 
-/** A copy has other pages than its source. Not each SQLite can count those of a table, so this drops the days on trial. */
-export function measureDays(sqlite: Sqlite): void {
-  if (!hasDays(sqlite)) return;
+/** A copy has other pages than its source. Not each SQLite can count those of a table, so this drops the snapshots on trial. */
+export function measureSnapshots(sqlite: Sqlite): void {
+  if (!hasSnapshots(sqlite)) return;
   const whole = numberOf(sqlite, usedBytesSql);
   sqlite.exec('begin');
-  dropDays(sqlite);
+  dropSnapshots(sqlite);
   const bytes = whole - numberOf(sqlite, usedBytesSql);
   sqlite.exec(`rollback; insert or replace into meta values ('dayBytes', ${bytes})`);
 }

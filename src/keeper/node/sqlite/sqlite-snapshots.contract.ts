@@ -1,4 +1,4 @@
-/** The tests of earlier days, which sqlite-storage.test.ts runs with a Node.js that has SQLite. */
+/** The tests of snapshots, which sqlite-storage.test.ts runs with a Node.js that has SQLite. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,16 +7,16 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Write } from '../../../core/storage.ts';
 import { sqliteOfNode, withSqlite } from '../../../node/sqlite.ts';
 import { SqliteStorage } from '../../../node/sqlite-storage.ts';
-import { beginDay } from '../../../sqlite/days.ts';
+import { beginSnapshot } from '../../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../../sqlite/sqlite.ts';
-import type { DayQuestion } from '../../../wire/day-messages.ts';
-import { answerOf } from '../../sqlite/day-answers.ts';
-import { expireDays, freeDayValues, hasOfferedDays } from '../../sqlite/day-expiry.ts';
+import type { SnapshotQuestion } from '../../../wire/snapshot-messages.ts';
 import { hasNews, reapedSetOf } from '../../sqlite/replicas.ts';
+import { answerOf } from '../../sqlite/snapshot-answers.ts';
+import { expireSnapshots, freeSnapshotValues, hasOfferedSnapshots } from '../../sqlite/snapshot-expiry.ts';
 import { damageOf, sizeOf } from './sqlite-check.ts';
-import { measureDays } from './sqlite-day-copies.ts';
 import { mergeFiles } from './sqlite-merge.ts';
 import { salvage } from './sqlite-salvage.ts';
+import { measureSnapshots } from './sqlite-snapshot-copies.ts';
 
 const actor = 'abcdefghij';
 const roomBytes = 300_000;
@@ -40,15 +40,15 @@ const setDay = (day: number): void => void vi.setSystemTime((20_000 + day) * 86_
 const sweep = (path: string, days?: number, jumpedAt?: number): void =>
   withSqlite(path, {}, (sqlite) => {
     sqlite.exec('pragma secure_delete = on');
-    expireDays(sqlite, days, Date.now(), jumpedAt);
-    for (let hasMore = true; hasMore; ) hasMore = freeDayValues(sqlite, days, 3);
+    expireSnapshots(sqlite, days, Date.now(), jumpedAt);
+    for (let hasMore = true; hasMore; ) hasMore = freeSnapshotValues(sqlite, days, 3);
   });
 
 /** Resolves with the bytes that count for the room's limit. */
 async function write(path: string, writes: Write[], days = 5, restoredAt = 0): Promise<number> {
   const guardian = {
     damaged: vi.fn(),
-    dayRules: () => (days > 0 ? { days, roomBytes, restoredAt } : undefined),
+    snapshotRules: () => (days > 0 ? { days, roomBytes, restoredAt } : undefined),
   };
   const storage = new SqliteStorage(path, sqliteOfNode(), roomBytes, guardian);
   try {
@@ -62,11 +62,11 @@ async function write(path: string, writes: Write[], days = 5, restoredAt = 0): P
 
 const question = { type: 'ask-days', id: 1, bytes: 1e9 } as const;
 
-function textsOf(sqlite: Sqlite, day: string): Record<string, string> {
+function textsOf(sqlite: Sqlite, id: string): Record<string, string> {
   const texts: Record<string, string> = {};
-  let from: DayQuestion['from'];
+  let from: SnapshotQuestion['from'];
   do {
-    const answer = answerOf(sqlite, { ...question, day, from });
+    const answer = answerOf(sqlite, { ...question, day: id, from });
     expect(Buffer.byteLength(JSON.stringify(answer))).toBeLessThan(65_000);
     for (const { key, data } of answer.pieces ?? [])
       texts[key] = (texts[key] ?? '') + (data === undefined ? 'lost' : Buffer.from(data, 'base64url'));
@@ -76,10 +76,10 @@ function textsOf(sqlite: Sqlite, day: string): Record<string, string> {
 }
 
 /** The newest first. */
-const daysIn = (path: string) =>
+const snapshotsIn = (path: string) =>
   withSqlite(path, {}, (sqlite) => answerOf(sqlite, question).days?.map(({ id }) => textsOf(sqlite, id)));
 
-export function dayTests(): void {
+export function snapshotTests(): void {
   let folder: string;
   let path: string;
   const newPath = (): string => join(mkdtempSync(join(folder, 'file-')), 'node.sqlite');
@@ -111,7 +111,7 @@ export function dayTests(): void {
         counts.set(key, n);
         sweep(file, 5);
         await write(file, [writeOf(key, n, text)]);
-        if (laterMs >= 60_000 && room.size > 0) expect(daysIn(file)?.[0]).toEqual(before);
+        if (laterMs >= 60_000 && room.size > 0) expect(snapshotsIn(file)?.[0]).toEqual(before);
         withSqlite(file, {}, (sqlite) => {
           for (const { id, at, bytes } of answerOf(sqlite, question).days ?? []) {
             const [texts, { total }] = [textsOf(sqlite, id), answerOf(sqlite, { ...question, day: id })];
@@ -132,9 +132,9 @@ export function dayTests(): void {
     await write(path, [writeOf('a', 3, 'tea')], 5, Date.now());
     await write(path, [writeOf('a', 4, 't')], 5, Date.now());
     await write(path, [writeOf('a', 5)], 5, Date.now());
-    expect(daysIn(path)).toEqual([{ a: 't' }, { a: 'rum' }]);
+    expect(snapshotsIn(path)).toEqual([{ a: 't' }, { a: 'rum' }]);
     for (let n = 1; n < 20; n++) await write(path, [writeOf('job', n, n % 2 ? 'to do' : undefined)]);
-    expect(daysIn(path)).toHaveLength(4);
+    expect(snapshotsIn(path)).toHaveLength(4);
   });
 
   test('[DAY-8] a snapshot reads and writes only what has changed, also after all others have expired', async () => {
@@ -147,25 +147,25 @@ export function dayTests(): void {
     setDay(9);
     sweep(path, 5);
     withSqlite(path, {}, (sqlite) => {
-      expect(hasOfferedDays(sqlite)).toBe(false);
+      expect(hasOfferedSnapshots(sqlite)).toBe(false);
       const read = vi.fn(() => 1);
       Object(sqlite).function('read', { varargs: true }, read);
       sqlite.exec('create temp view bytes as select rowid, * from main.bytes where read(key)');
-      beginDay(sqlite, 5, Date.now());
+      beginSnapshot(sqlite, 5, Date.now());
       expect(read.mock.calls.length).toSatisfy((rows: number) => rows > 0 && rows < 20);
       expect(Object(sqlite.prepare('select total_changes() as rows').get()).rows).toBeLessThan(6);
     });
-    expect(daysIn(path)?.map((texts) => [Object.keys(texts).length, texts[7]])).toEqual([[200, 'rum']]);
+    expect(snapshotsIn(path)?.map((texts) => [Object.keys(texts).length, texts[7]])).toEqual([[200, 'rum']]);
   });
 
-  test('[DAY-1] a day has empty values, also those that an earlier build has stored without a row', async () => {
+  test('[DAY-1] a snapshot has empty values, also those that an earlier build has stored without a row', async () => {
     await write(path, [writeOf('old', 1, '')], 0);
     withSqlite(path, {}, (sqlite) => sqlite.exec('delete from bytes'));
     await write(path, [writeOf('new', 1, '')], 0);
     expect(damageOf(path)).toBeUndefined();
     setDay(1);
     await write(path, [writeOf('old', 2), writeOf('new', 2)]);
-    expect(daysIn(path)).toEqual([{ old: '', new: '' }]);
+    expect(snapshotsIn(path)).toEqual([{ old: '', new: '' }]);
   });
 
   test('[DAY-1] a wipe is recorded after the clock has gone back', async () => {
@@ -173,10 +173,10 @@ export function dayTests(): void {
     await write(path, [writeOf('a', 1, 'tea')]);
     setDay(1);
     await write(path, [writeOf('a', 2)]);
-    expect(daysIn(path)).toEqual([{ a: 'tea' }]);
+    expect(snapshotsIn(path)).toEqual([{ a: 'tea' }]);
   });
 
-  test('[DAY-2] [DAY-3] filling and emptying a room ends no day, and stays within the bound', async () => {
+  test('[DAY-2] [DAY-3] filling and emptying a room ends no snapshot, and stays within the bound', async () => {
     await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum')]);
     setDay(1);
     const removal: Write = { kind: 'key', key: 'b', entry: undefined, values: [], drop: [] };
@@ -186,18 +186,18 @@ export function dayTests(): void {
       sweep(path, 5);
       await write(path, [writeOf('junk', n, 'x'.repeat(250_000))], 5, Date.now());
     }
-    expect(daysIn(path)?.at(-1)).toEqual({ a: 'tea', b: 'rum' });
+    expect(snapshotsIn(path)?.at(-1)).toEqual({ a: 'tea', b: 'rum' });
     expect(sizeOf(path)).toBeLessThan((3 * 5 + 4) * roomBytes);
     await expect(write(path, [writeOf('more', 1, 'x'.repeat(50_000))])).rejects.toMatchObject({ kind: 'full' });
   });
 
   test('a write that is far too large is refused before it costs a snapshot', async () => {
     await write(path, [writeOf('a', 1, 'tea')]);
-    const before = daysIn(path);
+    const before = snapshotsIn(path);
     setDay(1);
     const newKey = { ...writeOf('b', 1, 'x'.repeat(2 * roomBytes)), drop: [] };
     await expect(write(path, [newKey])).rejects.toMatchObject({ kind: 'full' });
-    expect(daysIn(path)).toEqual(before);
+    expect(snapshotsIn(path)).toEqual(before);
   });
 
   test('[DAY-2] a date on which the room is replaced many times keeps its first snapshots and its latest', async () => {
@@ -205,12 +205,12 @@ export function dayTests(): void {
       setDay(n / 100);
       await write(path, [writeOf('a', n, `${n}`), writeOf('junk', n, 'x'.repeat(100_000))]);
     }
-    expect(daysIn(path)?.map(({ a }) => a)).toEqual(['19', '18', '17', '3', '2', '1']);
-    expect(daysIn(path)?.every(({ junk }) => junk?.length === 100_000)).toBe(true);
+    expect(snapshotsIn(path)?.map(({ a }) => a)).toEqual(['19', '18', '17', '3', '2', '1']);
+    expect(snapshotsIn(path)?.every(({ junk }) => junk?.length === 100_000)).toBe(true);
     expect(sizeOf(path)).toBeLessThan(3 * roomBytes);
   });
 
-  test('[DAY-3] a value is stored once, frees the room when it is deleted, and goes with its last day', async () => {
+  test('[DAY-3] a value is stored once, frees the room when it is deleted, and goes with its last snapshot', async () => {
     await write(path, [writeOf('photo', 1, 'pixel'.repeat(40_000))]);
     const size = sizeOf(path);
     for (const day of [1, 2, 3]) {
@@ -225,20 +225,20 @@ export function dayTests(): void {
     expect(readFileSync(path).includes('pixel')).toBe(false);
   });
 
-  test('[DAY-1] a room that is filled and wiped on one date has a day from before the wipe', async () => {
+  test('[DAY-1] a room that is filled and wiped on one date has a snapshot from before the wipe', async () => {
     await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum'), writeOf('note', 1, 'Buy')]);
     for (const key of ['a', 'b']) await write(path, [writeOf(key, 2)]);
     await write(path, [writeOf('note', 2, 'Buy gin')]);
     setDay(1 / 16);
     await write(path, [writeOf('note', 3, '')]);
-    expect(daysIn(path)).toEqual([{ note: 'Buy gin' }, { a: 'tea', b: 'rum', note: 'Buy' }]);
+    expect(snapshotsIn(path)).toEqual([{ note: 'Buy gin' }, { a: 'tea', b: 'rum', note: 'Buy' }]);
   });
 
-  test('[DAY-2] many days push none out of the list', async () => {
+  test('[DAY-2] many snapshots push none out of the list', async () => {
     await write(path, [writeOf('a', 1, 'tea')]);
     withSqlite(path, {}, (sqlite) => {
       sqlite.exec('begin');
-      for (let n = 0; n < 700; n++) beginDay(sqlite, 5, Date.now());
+      for (let n = 0; n < 700; n++) beginSnapshot(sqlite, 5, Date.now());
       const { days = [], next } = answerOf(sqlite, question);
       const all = days.concat(answerOf(sqlite, { ...question, from: next }).days ?? []);
       expect(new Set(all.map(({ id }) => id)).size).toBe(700);
@@ -248,7 +248,7 @@ export function dayTests(): void {
   test.each([
     ['when their time is over', undefined, 6],
     ['at once with 0 days', 0, 1],
-  ])('[DAY-3] without the option, days stay whole, and go %s', async (_, days, today) => {
+  ])('[DAY-3] without the option, snapshots stay whole, and go %s', async (_, days, today) => {
     await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum')]);
     setDay(1);
     await write(path, [writeOf('a', 2)]);
@@ -256,20 +256,20 @@ export function dayTests(): void {
     await write(path, [writeOf('c', 2)], 0);
     await new SqliteStorage(path, sqliteOfNode(), roomBytes, { damaged: vi.fn() }).destroy();
     sweep(path);
-    expect([daysIn(path), readFileSync(path).includes('green tea')]).toEqual([[{ a: 'tea', b: 'rum' }], false]);
+    expect([snapshotsIn(path), readFileSync(path).includes('green tea')]).toEqual([[{ a: 'tea', b: 'rum' }], false]);
     setDay(today);
     sweep(path, days);
-    expect(daysIn(path)).toEqual([]);
+    expect(snapshotsIn(path)).toEqual([]);
   });
 
-  test('[DAY-7] a clock that jumps again and again leaves a bounded number of days', async () => {
+  test('[DAY-7] a clock that jumps again and again leaves a bounded number of snapshots', async () => {
     for (let n = 1; n <= 10; n++) {
       setDay(100 * n);
       await write(path, [writeOf('a', n, `${n}`)]);
       sweep(path, 5, Date.now());
     }
     expect(
-      daysIn(path)
+      snapshotsIn(path)
         ?.map(({ a }) => a)
         .join(),
     ).toBe('9,8,7,6,5,4');
@@ -302,9 +302,9 @@ export function dayTests(): void {
         expect(damageOf(damaged)).toMatch('checksum');
         if (file === path) await salvage(damaged, saved);
       }
-      expect(JSON.stringify(daysIn(saved))).toMatch('lost');
+      expect(JSON.stringify(snapshotsIn(saved))).toMatch('lost');
       await mergeFiles([{ path: saved }, { path }], repaired);
-      expect(daysIn(repaired)).toEqual([{ a: 'green tea', b: 'white rum' }]);
+      expect(snapshotsIn(repaired)).toEqual([{ a: 'green tea', b: 'white rum' }]);
     },
   );
 
@@ -335,7 +335,7 @@ export function dayTests(): void {
     }
   });
 
-  test('[DAY-5] a merge keeps the days of each file apart, also if it is repeated', async () => {
+  test('[DAY-5] a merge keeps the snapshots of each file apart, also if it is repeated', async () => {
     const [twin, once, twice, long] = [newPath(), newPath(), newPath(), 'x'.repeat(100_000)];
     await write(path, [writeOf('a', 1, long), writeOf('b', 1, 'rum')]);
     await write(twin, [writeOf('c', 1, 'gin')]);
@@ -344,13 +344,13 @@ export function dayTests(): void {
     await write(twin, [writeOf('a', 2)]);
     await mergeFiles([{ path }, { path: twin }], once);
     await mergeFiles([{ path: once }, { path: twin }], twice);
-    withSqlite(twice, {}, measureDays);
+    withSqlite(twice, {}, measureSnapshots);
     setDay(2);
     expect(await write(twice, [writeOf('b', 2), writeOf('c', 2)])).toBeLessThan(40_000);
-    expect(daysIn(twice)).toEqual([{ b: 'rum', c: 'gin', d: 'ale' }, { a: long, b: 'rum' }, { c: 'gin' }]);
+    expect(snapshotsIn(twice)).toEqual([{ b: 'rum', c: 'gin', d: 'ale' }, { a: long, b: 'rum' }, { c: 'gin' }]);
   });
 
-  test('[DAY-5] a zeroed page costs a day only what stood on it', async () => {
+  test('[DAY-5] a zeroed page costs a snapshot only what stood on it', async () => {
     await write(path, [writeOf('a', 1, 'tea'), writeOf('b', 1, 'rum')]);
     setDay(1);
     await write(path, [writeOf('a', 2)]);
@@ -359,9 +359,9 @@ export function dayTests(): void {
       const target = newPath();
       writeFileSync(path, Buffer.from(whole).fill(0, at, at + 4096));
       await salvage(path, target);
-      saved.push(daysIn(target));
+      saved.push(snapshotsIn(target));
     }
-    const harmed = saved.filter((days) => JSON.stringify(days) !== '[{"a":"tea","b":"rum"}]');
+    const harmed = saved.filter((snapshots) => JSON.stringify(snapshots) !== '[{"a":"tea","b":"rum"}]');
     expect(harmed).toEqual([[], [{ a: 'tea', b: 'lost' }], [], [{}]]);
   });
 }

@@ -1,4 +1,4 @@
-/** Stories in which a member goes back to an earlier day. They use a list of their own, since the ledger lets no deleted edit return. */
+/** Stories in which a member goes back to a snapshot. They use a list of their own, since the ledger lets no deleted edit return. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { type FileReference, openFiles } from '../../src/files/index.ts';
@@ -51,18 +51,18 @@ async function expectWhole(page: Page): Promise<void> {
     if (photo) assert.ok(pixels.equals(Buffer.from(await (await openFiles(page.store).get(photo)).arrayBuffer())));
 }
 
-async function fullDay({ store }: Page, onProgress?: (done: number) => void) {
-  const day = (await listDays(store)).find(({ bytes }) => bytes > 2 * photoBytes);
-  return fetchDay(store, day ?? assert.fail('no day has both photos'), { onProgress });
+async function fullSnapshot({ store }: Page, onProgress?: (done: number) => void) {
+  const snapshot = (await listDays(store)).find(({ bytes }) => bytes > 2 * photoBytes);
+  return fetchDay(store, snapshot ?? assert.fail('no snapshot has both photos'), { onProgress });
 }
 
 async function goBack(page: Page): Promise<void> {
-  const { items, files, documents, problems } = await restoreRoom(page.store, await fullDay(page));
+  const { items, files, documents, problems } = await restoreRoom(page.store, await fullSnapshot(page));
   assert.deepEqual([items.missing, files.missing, files.present, documents.missing, problems], [cards, 1, 1, 1, []]);
 }
 
 /** Ada has filled the room today. */
-const withDays = (play: (world: World, ada: Device, ben: Device) => Promise<void>): Story =>
+const withSnapshots = (play: (world: World, ada: Device, ben: Device) => Promise<void>): Story =>
   kept(async (world) => {
     await world.server.stop();
     world.server.environment.TABRING_KEEPER_DAYS = '7';
@@ -72,30 +72,30 @@ const withDays = (play: (world: World, ada: Device, ben: Device) => Promise<void
     await play(world, ada, world.addDevice());
   });
 
-const afterWipe = (play: Parameters<typeof withDays>[0]): Story =>
-  withDays(async (world, ada, ben) => {
+const afterWipe = (play: Parameters<typeof withSnapshots>[0]): Story =>
+  withSnapshots(async (world, ada, ben) => {
     await world.pass(1);
     await act(world, ben, wipe);
     await play(world, ada, ben);
   });
 
-export const dayStories: Readonly<Record<string, Story>> = {
-  '[DAY-1] a member undoes a restore that closely follows an edit': withDays((world) =>
+export const snapshotStories: Readonly<Record<string, Story>> = {
+  '[DAY-1] a member undoes a restore that closely follows an edit': withSnapshots((world) =>
     undoMishap({ world, random: new SeededRandom(1) }, 1000),
   ),
 
-  '[DAY-4] on a slow line, a day comes with progress, and only a lacking photo travels': afterWipe(
+  '[DAY-4] on a slow line, a snapshot comes with progress, and only a lacking photo travels': afterWipe(
     async (world, ada, ben) => {
       const down = 0.2;
       const photoMs = (((photoBytes * 4) / 3) * 8) / (1000 * down);
       await act(world, world.addDevice({ up: 1, down, roundTripMs: 100 }), async (page) => {
         const [start, shares] = [clock.now, [] as number[]];
-        const day = await fullDay(page, (done) => shares.push(done));
-        const preview = await restoreRoom(page.store, day, { dryRun: true });
+        const snapshot = await fullSnapshot(page, (done) => shares.push(done));
+        const preview = await restoreRoom(page.store, snapshot, { dryRun: true });
         assert.ok(shares.length > 1 && shares.at(-1) === 1 && shares.every((done, at) => done > (shares[at - 1] ?? 0)));
         assert.ok(clock.now - start < photoMs / 2, `the preview took ${clock.now - start} ms`);
         const previewed = clock.now;
-        assert.deepEqual(await restoreRoom(page.store, day), preview);
+        assert.deepEqual(await restoreRoom(page.store, snapshot), preview);
         assert.ok(clock.now - previewed < 2 * photoMs, `the restore took ${clock.now - previewed} ms`);
       });
       for (const device of [ben, ada]) await act(world, device, expectWhole);
@@ -116,22 +116,22 @@ export const dayStories: Readonly<Record<string, Story>> = {
     await page.tab.do(() => assert.rejects(listDays(page.store), { reason: 'unreachable' }));
   }),
 
-  '[DAY-4] [DAY-5] after a revocation, members get the days, and the lost phone gets none': afterWipe(
+  '[DAY-4] [DAY-5] after a revocation, members get the snapshots, and the lost phone gets none': afterWipe(
     async (world, ada, ben) => {
       world.retire(ben);
       const lost = await world.open(ben);
-      const [day = assert.fail()] = (await lost.tab.do(() => listDays(lost.store))) ?? [];
+      const [snapshot = assert.fail()] = (await lost.tab.do(() => listDays(lost.store))) ?? [];
       await act(world, ada, async (page) => {
         await revokeInvitation(page.store);
         world.invitation = pageLink(roomName);
         await goBack(page);
       });
-      await lost.tab.do(() => assert.rejects(fetchDay(lost.store, day), { name: 'KeepError' }));
+      await lost.tab.do(() => assert.rejects(fetchDay(lost.store, snapshot), { name: 'KeepError' }));
       await act(world, world.addDevice(), expectWhole);
     },
   ),
 
-  '[DAY-5] a restored room that a phone empties again comes back for good': withDays(async (world, ada, ben) => {
+  '[DAY-5] a restored room that a phone empties again comes back for good': withSnapshots(async (world, ada, ben) => {
     await world.backUpKeeper();
     await act(world, ben, wipe);
     await world.restoreKeeper();
@@ -140,8 +140,8 @@ export const dayStories: Readonly<Record<string, Story>> = {
     await act(world, ben, expectWhole);
   }),
 
-  '[DAY-3] [DAY-5] [DAY-7] a first day outlasts a new secret, jumps of the clock, and a forgotten option': withDays(
-    async (world, ada) => {
+  '[DAY-3] [DAY-5] [DAY-7] a first snapshot outlasts a new secret, jumps of the clock, and a forgotten option':
+    withSnapshots(async (world, ada) => {
       const { server } = world;
       await act(world, ada, wipe);
       await act(world, ada, ({ store }) => store.rotate());
@@ -163,10 +163,9 @@ export const dayStories: Readonly<Record<string, Story>> = {
       });
       await world.pass(9);
       await act(world, ada, async ({ store }) => assert.deepEqual(await listDays(store), []));
-    },
-  ),
+    }),
 
-  '[DAY-3] the days of a sleeping room end too': afterWipe(async (world, ada) => {
+  '[DAY-3] the snapshots of a sleeping room end too': afterWipe(async (world, ada) => {
     const folder = new KeeperFolder(world.server.folder);
     const [id = ''] = folder.records().keys();
     const photosStored = () => Math.floor(readFileSync(folder.databasePath(id)).length / photoBytes);
@@ -177,7 +176,7 @@ export const dayStories: Readonly<Record<string, Story>> = {
     await act(world, ada, ({ store }) => assert.rejects(fetchDay(store, { id: 'old', at: 0, bytes: 0 }), /no longer/));
   }),
 
-  '[DAY-4] without the option, a room has no days': kept(async (world) => {
+  '[DAY-4] without the option, a room has no snapshots': kept(async (world) => {
     await act(world, await world.found(), async ({ store }) => assert.deepEqual(await listDays(store), []));
   }),
 };

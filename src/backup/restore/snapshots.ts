@@ -1,17 +1,17 @@
-/** The earlier days of a room at its keeper, as backups ([DAY-4]). The invariant: each value that a day has lost becomes a problem. */
+/** The snapshots of a room at its keeper, as backups ([DAY-4]). The invariant: each value that a snapshot has lost becomes a problem. */
 import { concatBytes } from '@noble/hashes/utils.js';
 import type { Store } from '../../api/api.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
 import { isChunk } from '../../core/file-keys.ts';
 import { nothing } from '../../core/version/state.ts';
-import type { DayPort } from '../../store/extensions/day-port.ts';
-import { DayReader } from '../../store/extensions/day-reader.ts';
+import type { SnapshotPort } from '../../store/extensions/snapshot-port.ts';
+import { SnapshotReader } from '../../store/extensions/snapshot-reader.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { fromBase64Url } from '../../wire/base64-url.ts';
-import type { DayPiece } from '../../wire/day-messages.ts';
+import type { SnapshotPiece } from '../../wire/snapshot-messages.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
 import type { EarlierDay, FetchDayOptions, FetchedDay } from './api.ts';
-import { type DayContent, dayContent } from './day-content.ts';
+import { type SnapshotContent, snapshotContent } from './snapshot-content.ts';
 
 /** For the progress: about so many bytes travel with each value. */
 const nameBytes = 50;
@@ -21,11 +21,11 @@ function partsOf(caller: string, store: Pick<Store<unknown>, 'closed'>) {
   if (attachments === undefined)
     throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
   store.closed.throwIfAborted();
-  return { reader: new DayReader(attachments, store.closed), port: attachments.days() };
+  return { reader: new SnapshotReader(attachments, store.closed), port: attachments.days() };
 }
 
 /**
- * Lists the earlier days that the keeper has of this room, the newest first. Only a server with `--keep-days` records them.
+ * Lists the snapshots that the keeper has of this room, the newest first. Only a server with `--keep-days` records them.
  * Rejects with a KeepError if the keeper does not answer, and with a ClosedError or the signal's reason.
  */
 export async function listDays(
@@ -33,16 +33,17 @@ export async function listDays(
   { signal }: RequestOptions = {},
 ): Promise<EarlierDay[]> {
   const { reader } = partsOf('listDays', store);
-  if (!(await reader.hasDays(signal))) return [];
-  // A new day shifts the pages, so one day may come twice.
-  const days = new Map<string, EarlierDay>();
-  for await (const page of reader.pages({}, signal)) for (const day of page.days ?? []) days.set(day.id, day);
-  return [...days.values()];
+  if (!(await reader.hasSnapshots(signal))) return [];
+  // A new snapshot shifts the pages, so one snapshot may come twice.
+  const snapshots = new Map<string, EarlierDay>();
+  for await (const page of reader.pages({}, signal))
+    for (const snapshot of page.days ?? []) snapshots.set(snapshot.id, snapshot);
+  return [...snapshots.values()];
 }
 
 /**
- * Fetches the items and documents of a day of `listDays`, as a backup for `restoreRoom`. That function then fetches the files which its room
- * lacks, so this store must stay open. Rejects as `listDays` does, and with a KeepError if the keeper no longer has the day.
+ * Fetches the items and documents of a snapshot of `listDays`, as a backup for `restoreRoom`. That function then fetches the files which its room
+ * lacks, so this store must stay open. Rejects as `listDays` does, and with a KeepError if the keeper no longer has the snapshot.
  */
 export async function fetchDay(
   store: Pick<Store<unknown>, 'closed'>,
@@ -60,7 +61,7 @@ export async function fetchDay(
     values.take(page.pieces);
     onProgress?.(page.next ? (values.bytes + values.count * nameBytes) / (total.bytes + total.values * nameBytes) : 1);
   }
-  const content: DayContent = {
+  const content: SnapshotContent = {
     lines: [...values.lines(total.values)],
     chunks: {
       has: (key) => values.has(key),
@@ -71,7 +72,7 @@ export async function fetchDay(
       },
     },
   };
-  const fetched = { day, [dayContent]: () => content };
+  const fetched = { day, [snapshotContent]: () => content };
   return fetched;
 }
 
@@ -79,15 +80,15 @@ export async function fetchDay(
 class Values {
   count = 0;
   bytes = 0;
-  readonly #port: DayPort;
+  readonly #port: SnapshotPort;
   /** By key and dot. A value that the keeper has lost has no part. */
   readonly #parts = new Map<string, Map<string, Uint8Array[]>>();
 
-  constructor(port: DayPort) {
+  constructor(port: SnapshotPort) {
     this.#port = port;
   }
 
-  take(pieces: readonly DayPiece[] = []): void {
+  take(pieces: readonly SnapshotPiece[] = []): void {
     for (const { key, dot, data } of pieces) {
       const siblings = this.#parts.get(key) ?? new Map<string, Uint8Array[]>();
       const part = data === undefined ? undefined : fromBase64Url(data);
@@ -116,7 +117,7 @@ class Values {
     });
   }
 
-  /** `expected`: the number of values that the day had. */
+  /** `expected`: the number of values that the snapshot had. */
   *lines(expected: number): Generator<ParsedLine> {
     const damage = (what: string) => new Error(`${what} of this day cannot be read: try another day`);
     let line = 0;

@@ -1,52 +1,52 @@
-/** The earlier days of one room: the work on them beside the node's writes ([DAY-1] to [DAY-5]). */
+/** The snapshots of one room: the work on them beside the node's writes ([DAY-1] to [DAY-5]). */
 
-import { type DayRules, hasDays, isDayDue, takeDay } from '../sqlite/days.ts';
+import { hasSnapshots, isSnapshotDue, type SnapshotRules, takeSnapshot } from '../sqlite/snapshots.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import { attachmentsOf } from '../store/internals.ts';
-import { type DayAnswer, type DayQuestion, parseDayQuestion } from '../wire/day-messages.ts';
+import { parseSnapshotQuestion, type SnapshotAnswer, type SnapshotQuestion } from '../wire/snapshot-messages.ts';
 import { messageOf } from './message-of.ts';
 import type { RoomDisk } from './room-disk.ts';
-import { answerOf } from './sqlite/day-answers.ts';
-import { expireDays, freeDayValues } from './sqlite/day-expiry.ts';
+import { answerOf } from './sqlite/snapshot-answers.ts';
+import { expireSnapshots, freeSnapshotValues } from './sqlite/snapshot-expiry.ts';
 
-/** In ms, between two looks for days that are too old. */
+/** In ms, between two looks for snapshots that are too old. */
 const sweepMs = 3_600_000;
 /** The most values that one transaction of a sweep deletes. */
 const valuesAtOnce = 4096;
 
-export interface DayHost {
-  /** The value of `--keep-days`. Without it, no day begins, and those that a room has run out. */
+export interface SnapshotHost {
+  /** The value of `--keep-days`. Without it, no snapshot begins, and those that a room has run out. */
   readonly days?: number | undefined;
   readonly clock: { jumpedAt(): number | undefined };
 }
 
-export class RoomDays {
+export class RoomSnapshots {
   readonly #disk: RoomDisk;
-  readonly #host: DayHost;
+  readonly #host: SnapshotHost;
   readonly #roomBytes: () => number;
   readonly #log: (line: string) => void;
   #restoredAt = 0;
   #sweptAt = Number.NEGATIVE_INFINITY;
-  /** Whether the last sweep has found days in the file, or one may have begun since; undefined before the first. */
-  #hasDays: boolean | undefined;
+  /** Whether the last sweep has found snapshots in the file, or one may have begun since; undefined before the first. */
+  #hasSnapshots: boolean | undefined;
   #problem: string | undefined;
 
-  constructor(disk: RoomDisk, host: DayHost, roomBytes: () => number, log: (line: string) => void) {
+  constructor(disk: RoomDisk, host: SnapshotHost, roomBytes: () => number, log: (line: string) => void) {
     this.#disk = disk;
     this.#host = host;
     this.#roomBytes = roomBytes;
     this.#log = log;
   }
 
-  /** Whether tabs should ask for days. */
+  /** Whether tabs should ask for snapshots. */
   get areOffered(): boolean {
-    return Boolean(this.#host.days ?? this.#hasDays);
+    return Boolean(this.#host.days ?? this.#hasSnapshots);
   }
 
-  /** For a change of the room, as of now; undefined if no day is to begin. */
-  rules(): DayRules | undefined {
+  /** For a change of the room, as of now; undefined if no snapshot is to begin. */
+  rules(): SnapshotRules | undefined {
     const { days } = this.#host;
-    if (days) this.#hasDays = true;
+    if (days) this.#hasSnapshots = true;
     return days ? { days, roomBytes: this.#roomBytes(), restoredAt: this.#restoredAt } : undefined;
   }
 
@@ -54,21 +54,21 @@ export class RoomDays {
   replaced(): void {
     this.#restoredAt = Date.now();
     this.#sweptAt = Number.NEGATIVE_INFINITY;
-    this.#hasDays = undefined;
+    this.#hasSnapshots = undefined;
   }
 
   /** Only a peer that has proved the room's secret has a link to the store. `isRevoked`: whether that secret has ended. */
   serve(store: object, storage: SqlStorage, isRevoked: () => boolean): void {
     const port = attachmentsOf(store)?.days();
     port?.listen((peer, text) => {
-      const question = parseDayQuestion(text);
+      const question = parseSnapshotQuestion(text);
       if (question === undefined || isRevoked() || !storage.isOpen) return;
       if (question.restores) this.#restoredAt = Date.now();
       port.send(peer, { type: 'days', id: question.id, ...this.#answer(storage, question) });
     });
   }
 
-  #answer(storage: SqlStorage, question: DayQuestion): DayAnswer {
+  #answer(storage: SqlStorage, question: SnapshotQuestion): SnapshotAnswer {
     try {
       return storage.query((sqlite) => answerOf(sqlite, question));
     } catch (error) {
@@ -81,30 +81,31 @@ export class RoomDays {
   beforeMerge(): void {
     this.#restoredAt = Date.now();
     const [rules, now] = [this.rules(), Date.now()];
-    if (rules) this.#disk.change(true, (sqlite) => isDayDue(sqlite, rules, now) && takeDay(sqlite, rules, now));
+    if (rules)
+      this.#disk.change(true, (sqlite) => isSnapshotDue(sqlite, rules, now) && takeSnapshot(sqlite, rules, now));
   }
 
   get isSweepDue(): boolean {
-    return this.#hasDays !== false && Math.abs(Date.now() - this.#sweptAt) >= sweepMs;
+    return this.#hasSnapshots !== false && Math.abs(Date.now() - this.#sweptAt) >= sweepMs;
   }
 
-  /** The room's file is checked, and its node is about to open. The first tab's welcome must say whether there are days. */
+  /** The room's file is checked, and its node is about to open. The first tab's welcome must say whether there are snapshots. */
   beforeOpening(): void {
-    if (!this.#host.days && this.#hasDays === undefined) this.sweep(true);
+    if (!this.#host.days && this.#hasSnapshots === undefined) this.sweep(true);
   }
 
-  /** Deletes old days, also of a room that no tab changes. */
+  /** Deletes old snapshots, also of a room that no tab changes. */
   sweep(isChecked: boolean): void {
     const { days, clock } = this.#host;
     this.#sweptAt = Date.now();
     try {
       this.#disk.change(isChecked, (sqlite) => {
-        this.#hasDays = hasDays(sqlite);
-        expireDays(sqlite, days, Date.now(), clock.jumpedAt());
+        this.#hasSnapshots = hasSnapshots(sqlite);
+        expireSnapshots(sqlite, days, Date.now(), clock.jumpedAt());
       });
-      if (this.#hasDays) this.#freeValues(isChecked);
+      if (this.#hasSnapshots) this.#freeValues(isChecked);
     } catch (error) {
-      if (days !== undefined || this.#hasDays) this.#failed(`its old days cannot be deleted: ${messageOf(error)}`);
+      if (days !== undefined || this.#hasSnapshots) this.#failed(`its old days cannot be deleted: ${messageOf(error)}`);
     }
   }
 
@@ -112,7 +113,7 @@ export class RoomDays {
   #freeValues(isChecked: boolean): void {
     for (let most = valuesAtOnce, hasMore = true; hasMore; ) {
       try {
-        hasMore = this.#disk.change(isChecked, (sqlite) => freeDayValues(sqlite, this.#host.days, most)) === true;
+        hasMore = this.#disk.change(isChecked, (sqlite) => freeSnapshotValues(sqlite, this.#host.days, most)) === true;
         most = Math.min(2 * most, valuesAtOnce);
       } catch (error) {
         if (most === 1) throw error;

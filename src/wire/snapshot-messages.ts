@@ -1,6 +1,7 @@
 /**
- * The payloads by which a tab reads a room's earlier days from its keeper ([DAY-4]). The invariant: each question says where to go on, so the
+ * The payloads by which a tab reads a room's snapshots from its keeper ([DAY-4]). The invariant: each question says where to go on, so the
  * keeper remembers nothing, and a question may be repeated on another link.
+ * Types and fields say `day` for a snapshot, as earlier builds expect.
  */
 import { parseJson } from './validation/parse.ts';
 import * as v from './validation/valibot.ts';
@@ -10,7 +11,7 @@ export const answerBytes = { least: 4000, most: 48_000 };
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** `offset`: the bytes of this value that have come, or the days of the list. */
+/** `offset`: the bytes of this value that have come, or the snapshots of the list. */
 const place = v.object({ key: v.string(), dot: v.string(), offset: count });
 
 /** Without a `day`, it asks for the list. With a `key`, it asks for that key alone. Otherwise for all keys, of chunks only by name. */
@@ -34,15 +35,15 @@ const answer = v.object({
   /** 'gone' or 'failed'. */
   refusal: v.optional(v.string()),
   days: v.optional(v.array(v.object({ id: v.string(), at: v.number(), bytes: count }))),
-  /** In the first answer about all keys: how many values the day had, and how many bytes of them will come. */
+  /** In the first answer about all keys: how many values the snapshot had, and how many bytes of them will come. */
   total: v.optional(v.object({ values: count, bytes: count })),
   pieces: v.optional(v.array(piece)),
   next: v.optional(place),
 });
 
-export type DayQuestion = v.InferOutput<typeof question>;
-export type DayAnswer = Omit<v.InferOutput<typeof answer>, 'type' | 'id'>;
-export type DayPiece = v.InferOutput<typeof piece>;
+export type SnapshotQuestion = v.InferOutput<typeof question>;
+export type SnapshotAnswer = Omit<v.InferOutput<typeof answer>, 'type' | 'id'>;
+export type SnapshotPiece = v.InferOutput<typeof piece>;
 
-export const parseDayQuestion = (text: string) => parseJson(question, text);
-export const parseDayAnswer = (text: string) => parseJson(answer, text);
+export const parseSnapshotQuestion = (text: string) => parseJson(question, text);
+export const parseSnapshotAnswer = (text: string) => parseJson(answer, text);

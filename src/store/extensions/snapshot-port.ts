@@ -1,4 +1,4 @@
-/** The functions that a store offers to both ends of the transfer of an earlier day ([DAY-4]). */
+/** The functions that a store offers to both ends of the transfer of a snapshot ([DAY-4]). */
 import type { TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { jsonBytes } from '../../core/utf8.ts';
@@ -8,16 +8,16 @@ import { typeOf } from '../../wire/signaling/protocol.ts';
 type Listener = (peer: NodeId, text: string) => void;
 
 /** Its members are closures, so that it also works behind a Proxy such as Vue's. */
-export interface DayPort extends Pick<Cipher, 'open'> {
+export interface SnapshotPort extends Pick<Cipher, 'open'> {
   nextId(): number;
   send(peer: NodeId, message: object): void;
   /** Returns a function that ends this. */
   listen(listener: Listener): () => void;
-  /** Returns false if the payload is not about days. */
+  /** Returns false if the payload is not about snapshots. */
   hear(peer: NodeId, payload: Uint8Array): boolean;
 }
 
-export function createDayPort(transport: TransportPort, cipher: Cipher): DayPort {
+export function createSnapshotPort(transport: TransportPort, cipher: Cipher): SnapshotPort {
   const listeners = new Set<Listener>();
   let lastId = 0;
   /** The question that wakes a keeper comes before its store is open ([SLEEP-4]). */
