@@ -1,7 +1,7 @@
-/** The servers of the contest, all on loopback: pages, signaling servers, and a line before these that can be cut. */
+/** The servers of the contest, all on loopback: pages, signaling servers, and a proxy before these that can be cut. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { type AddressInfo, connect, createServer as createLine, type Server, type Socket } from 'node:net';
+import { type AddressInfo, connect, createServer as createTcpServer, type Server, type Socket } from 'node:net';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { dropDocuments, syncDocument } from './yjs-documents.ts';
 
@@ -60,10 +60,10 @@ export function serveDocuments(): Promise<Listening> {
   return listening(server);
 }
 
-/** Passes connections on to a port. While the line is cut, each connection is ended at once. */
-export async function lineTo(port: number): Promise<Listening & { cut(isCut: boolean): void }> {
+/** Passes connections on to a port. While the proxy is cut, each connection is ended at once. */
+export async function proxyTo(port: number): Promise<Listening & { cut(isCut: boolean): void }> {
   let isOpen = true;
-  const server = createLine({ noDelay: true }, (near) => {
+  const server = createTcpServer({ noDelay: true }, (near) => {
     if (!isOpen) {
       near.destroy();
       return;
@@ -74,10 +74,10 @@ export async function lineTo(port: number): Promise<Listening & { cut(isCut: boo
     near.on('close', () => far.destroy());
     far.on('close', () => near.destroy());
   });
-  const line = await listening(server);
+  const proxy = await listening(server);
   const cut = (isCut: boolean): void => {
     isOpen = !isCut;
-    if (isCut) for (const socket of line.sockets) socket.destroy();
+    if (isCut) for (const socket of proxy.sockets) socket.destroy();
   };
-  return { ...line, cut };
+  return { ...proxy, cut };
 }

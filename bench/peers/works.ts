@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { quantiles } from '../figures.ts';
 import type { KeysArrival, Visit } from './contender.ts';
 import type { Devices } from './devices.ts';
-import { lineTo } from './servers.ts';
+import { proxyTo } from './servers.ts';
 
 export interface Entrant {
   readonly devices: Devices;
@@ -123,11 +123,11 @@ async function untilEqual(pages: readonly Page[], keys: number): Promise<number>
 const heal =
   (row: string, cutsServer: boolean) =>
   async ({ devices, port }: Entrant): Promise<Rows> => {
-    using line = await lineTo(port);
-    const pages = await devices.linked(newRoom(line.port), 4);
+    using proxy = await proxyTo(port);
+    const pages = await devices.linked(newRoom(proxy.port), 4);
     await untilEqual(pages, 1);
     const over = sleep(cutMs);
-    line.cut(cutsServer);
+    proxy.cut(cutsServer);
     await Promise.all(pages.map((page) => page.evaluate(() => wires.cut())));
     await sleep(500);
     await Promise.all(
@@ -135,7 +135,7 @@ const heal =
     );
     await over;
     if (await areEqual(pages, 1 + 4 * cutKeys)) throw new Error('writes have passed the cut');
-    line.cut(false);
+    proxy.cut(false);
     const [ms] = await Promise.all([
       untilEqual(pages, 1 + 4 * cutKeys),
       ...pages.map((page) => page.evaluate(() => wires.heal())),

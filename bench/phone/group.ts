@@ -1,7 +1,7 @@
 /** One tab's works in a group, and their traffic. sim/histories/group-costs.ts does the same for larger groups. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import type { Line } from './line.ts';
+import type { Connection } from './connection.ts';
 
 export interface Group {
   readonly size: number;
@@ -10,7 +10,7 @@ export interface Group {
   own(): Promise<Page>;
   /** Opens a tab on a new device. */
   other(): Promise<Page>;
-  readonly measure: Line['measure'];
+  readonly measure: Connection['measure'];
 }
 
 const edits = 20;

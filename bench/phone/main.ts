@@ -1,5 +1,5 @@
 /**
- * A phone on a slow line, in a real Chromium with a real keeper, beside y-websocket and HTTP. It needs Linux, root, nftables and python3.
+ * A phone on a slow connection, in a real Chromium with a real keeper, beside y-websocket and HTTP. It needs Linux, root, nftables and python3.
  *
  *   npm run bench -- phone [--only WORK,…] [--rtt 150] [--down 10] [--up 2] [--loss 0] [--slow 1] [--items 200] [--times 5]
  *
@@ -32,8 +32,8 @@ import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { withTimeout } from '../../src/async/timeout.ts';
 import { createSealedSecret, formatInvitation } from '../../src/index.ts';
+import { Connection } from './connection.ts';
 import { groupCosts } from './group.ts';
-import { Line } from './line.ts';
 import { type OpenTab, type Scene, stores, visit, works } from './works.ts';
 
 /** The one without UDP comes last, since UDP stays blocked. */
@@ -78,12 +78,12 @@ const cli = beside('../../node_modules/.cache/tabring-cli-phone');
 const workMs = 400_000;
 
 await using internet = await Internet.create();
-const line = await Line.open(internet, options);
+const connection = await Connection.open(internet, options);
 await startServers();
 await using laptop = await browserOn(internet.server);
-await using phone = await browserOn(line.phone);
+await using phone = await browserOn(connection.phone);
 const scene: Scene = {
-  line,
+  connection,
   peers,
   times: Number(options.times),
   laptop: tabsOf(laptop, 1),
@@ -120,7 +120,7 @@ for (const [name, page] of Object.entries(groups)) {
 async function inGroup(work: string, page: string): ReturnType<typeof groupCosts> {
   const isMesh = work.startsWith('mesh');
   const size = Number(options.devices);
-  if (work.endsWith('no-udp')) await line.blockUdp();
+  if (work.endsWith('no-udp')) await connection.blockUdp();
   await using others = await chromium.launch(await launchOn(internet.server));
   const openIn = (device: BrowserContext) =>
     tabsOf(device, 1, isMesh ? 'http://127.0.0.1:7420' : origin)(page, { room: isMesh ? work : `kept-${work}` });
@@ -130,8 +130,8 @@ async function inGroup(work: string, page: string): ReturnType<typeof groupCosts
     own: () => openIn(isMesh ? laptop : phone),
     other: async () => openIn(await others.newContext()),
     async measure(act) {
-      if (!isMesh) return line.measure(act);
-      const { ms, kB, packets } = await line.measure(act, 'loopback');
+      if (!isMesh) return connection.measure(act);
+      const { ms, kB, packets } = await connection.measure(act, 'loopback');
       return { ms, kB: kB / size, packets: packets / size };
     },
   });

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { quantiles } from '../figures.ts';
 import { bareChannel } from './bare-channel.ts';
-import type { Line } from './line.ts';
+import type { Connection } from './connection.ts';
 
 export const stores = ['tabring', 'y-websocket'] as const;
 type StoreName = (typeof stores)[number];
@@ -12,7 +12,7 @@ type StoreName = (typeof stores)[number];
 export type OpenTab = (page: string, asked?: { room?: string; missed?: string }) => Promise<Page>;
 
 export interface Scene {
-  readonly line: Line;
+  readonly connection: Connection;
   readonly phone: OpenTab;
   /** On the server's machine. */
   readonly laptop: OpenTab;
@@ -32,13 +32,13 @@ let edits = 0;
 const edit = (page: Page, id = `edit ${edits++}`) => page.evaluate((id) => phoneList.add([id]), id);
 
 /** The laptop adds an item and closes. The phone then opens the list, and adds one. */
-export async function visit({ laptop, phone, line }: Scene, store: StoreName): Promise<Figures> {
+export async function visit({ laptop, phone, connection }: Scene, store: StoreName): Promise<Figures> {
   const missed = `edit ${edits++}`;
   const other = await laptop(store);
   await edit(other, missed);
   await other.close();
   let times = {};
-  const { kB } = await line.measure(async () => {
+  const { kB } = await connection.measure(async () => {
     await using page = await phone(store, { missed });
     await page.waitForFunction((steps) => Object.keys(phoneList.times).length === steps, store === 'tabring' ? 4 : 3, {
       polling: 200,
@@ -75,26 +75,28 @@ const putPhoto = (page: Page) =>
   }, photoBytes);
 
 /** `edit`: the ms until an edit is saved that is made 3 s into the upload. */
-async function upload({ phone, line }: Scene, room: string): Promise<Figures> {
+async function upload({ phone, connection }: Scene, room: string): Promise<Figures> {
   await using page = await linkedTab(phone, room);
-  const meanwhile = sleep(3000).then(() => line.measure(() => edit(page)));
-  const [photo, { ms }] = await Promise.all([line.measure(() => putPhoto(page)), meanwhile]);
+  const meanwhile = sleep(3000).then(() => connection.measure(() => edit(page)));
+  const [photo, { ms }] = await Promise.all([connection.measure(() => putPhoto(page)), meanwhile]);
   return { ...photo, edit: ms };
 }
 
-async function download({ phone, laptop, line }: Scene, room: string): Promise<Figures> {
+async function download({ phone, laptop, connection }: Scene, room: string): Promise<Figures> {
   const other = await linkedTab(laptop, room);
   const reference = await putPhoto(other);
   await other.close();
   await using page = await phone('tabring', { room });
   await page.waitForFunction(() => ['keeper', 'devices'].includes(phoneRoom.sync.snapshot().reach));
-  return await line.measure(() => page.evaluate(async (photo) => void (await phoneRoom.files().get(photo)), reference));
+  return await connection.measure(() =>
+    page.evaluate(async (photo) => void (await phoneRoom.files().get(photo)), reference),
+  );
 }
 
-async function http({ phone, line, peers }: Scene, up: number, down: number): Promise<Figures> {
+async function http({ phone, connection, peers }: Scene, up: number, down: number): Promise<Figures> {
   await using page = await phone('y-websocket');
   const request = { url: `http://${peers}/${down}`, up };
-  return await line.measure(() =>
+  return await connection.measure(() =>
     page.evaluate(
       async ({ url, up }) => void (await (await fetch(url, { method: 'POST', body: new Uint8Array(up) })).blob()),
       request,
@@ -105,22 +107,22 @@ async function http({ phone, line, peers }: Scene, up: number, down: number): Pr
 export const works: Readonly<Record<string, (scene: Scene) => Promise<Rows>>> = {
   visit: visits,
 
-  async rest({ phone, line }) {
+  async rest({ phone, connection }) {
     const rows: Rows = {};
     for (const store of stores) {
       await using _ = await phone(store);
       await sleep(10_000);
-      rows[store] = await line.measure(() => sleep(30_000));
+      rows[store] = await connection.measure(() => sleep(30_000));
     }
     return rows;
   },
 
-  async wake({ phone, line }) {
+  async wake({ phone, connection }) {
     await using page = await linkedTab(phone);
     await sleep(3000);
-    await using _ = await line.forgetConnections();
+    await using _ = await connection.forgetConnections();
     const wakeAndEdit = () => page.evaluate(() => document.dispatchEvent(new Event('resume'))).then(() => edit(page));
-    return { tabring: await line.measure(wakeAndEdit) };
+    return { tabring: await connection.measure(wakeAndEdit) };
   },
 
   photo: async (scene) => ({
@@ -136,7 +138,7 @@ export const works: Readonly<Record<string, (scene: Scene) => Promise<Rows>>> = 
     await using sender = await scene.phone('y-websocket');
     return {
       tabring,
-      'a bare data channel': await scene.line.measure(await bareChannel(sender, receiver, photoBytes)),
+      'a bare data channel': await scene.connection.measure(await bareChannel(sender, receiver, photoBytes)),
     };
   },
 
@@ -147,7 +149,7 @@ export const works: Readonly<Record<string, (scene: Scene) => Promise<Rows>>> = 
 
   /** It comes last, since UDP stays blocked. */
   async 'no-udp'(scene) {
-    await scene.line.blockUdp();
+    await scene.connection.blockUdp();
     return visits(scene);
   },
 };

@@ -5,7 +5,7 @@
  */
 import type { ClientRequest } from '../../src/core/client-requests.ts';
 import type { Dot } from '../../src/core/ids.ts';
-import { SHORT_BYTES } from '../../src/core/line/line.ts';
+import { SHORT_BYTES } from '../../src/core/pacing/link-progress.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';

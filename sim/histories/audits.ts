@@ -7,10 +7,10 @@ import { clock, sleep, until, within } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
 import type { World } from './world.ts';
 
-/** In ms. Enough for all photos of a history on its slowest line. */
+/** In ms. Enough for all photos of a history on its slowest connection. */
 const transferMs = 180_000;
 
-const fastLine = { up: 50, down: 100, roundTripMs: 20 };
+const fastConnection = { up: 50, down: 100, roundTripMs: 20 };
 
 async function expectShown({ log }: World, check: string, page: Page, due: Edit[], mostMs: number): Promise<void> {
   if (!(await until(() => flawsOf(page.shown, due).length === 0, mostMs)))
@@ -26,7 +26,7 @@ async function expectPhotos({ log }: World, check: string, page: Page, due: Edit
 /** `own-disk`: without a network, the device has all that it has stored. Resolves with those of the `sought` edits that it has. */
 export async function auditDevice(world: World, device: Device, sought: readonly Edit[] = []): Promise<Edit[]> {
   const due = world.ledger.atHand(device);
-  device.line.state = 'offline';
+  device.connection.state = 'offline';
   const found = await world.visit(device, async (page) => {
     await sleep(patience.inherited);
     await expectShown(world, 'own-disk', page, due, 0);
@@ -36,13 +36,13 @@ export async function auditDevice(world: World, device: Device, sought: readonly
       if (due.includes(photo) || (await within(transferMs, page.openPhoto(photo)))) shown.add(photo);
     return sought.filter((edit) => isAccountedFor(edit, shown));
   });
-  device.line.state = 'up';
+  device.connection.state = 'up';
   return found;
 }
 
 /** A new device gets these edits from the keeper alone. */
 export async function auditKeeper(world: World, check: string, due: Edit[]): Promise<void> {
-  const newcomer = world.addDevice(fastLine);
+  const newcomer = world.addDevice(fastConnection);
   await world.visit(newcomer, async (page) => {
     await expectShown(world, check, page, due, 30_000);
     await expectPhotos(world, check, page, due);

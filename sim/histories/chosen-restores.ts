@@ -22,7 +22,7 @@ interface Backup {
   readonly content: Content;
 }
 
-/** In ms. Enough for a write to cross the slowest line twice. */
+/** In ms. Enough for a write to cross the slowest connection twice. */
 const settleMs = 2000;
 
 const inTab = async <T>({ tab }: Page, work: () => Promise<T>): Promise<T> =>
@@ -64,9 +64,9 @@ export async function restoreChosen(scene: Scene): Promise<void> {
   const before = ada.content;
   const restorers = books.slice(0, oneOf(random, 1, 2, 2));
   const choices = await Promise.all(restorers.map((book) => choose(fork(scene), book, oneOf(random, first, second))));
-  if (random.chance(0.5)) ben.page.tab.device.line.state = 'offline';
+  if (random.chance(0.5)) ben.page.tab.device.connection.state = 'offline';
   await Promise.all(choices.map(({ restore }) => restore()));
-  ben.page.tab.device.line.state = 'up';
+  ben.page.tab.device.connection.state = 'up';
   await settle();
 
   for (const [key, now] of Object.entries(ada.content)) {
@@ -101,12 +101,12 @@ async function restoreBesideCorrection({ world, random }: Scene, one: Page, othe
   const { entries } = await inTab(one, () => restoreRoom(one.store, lines, { dryRun: true }));
 
   world.log.note(`${one.tab.name} restores a word that ${other.tab.name} corrects`);
-  const { line } = oneOf(random, one, other).tab.device;
-  line.state = 'offline';
+  const { connection } = oneOf(random, one, other).tab.device;
+  connection.state = 'offline';
   await weigh(ben, oneOf(random, '14', '24', '43', '45'));
   const corrected = ben.content;
   await inTab(one, () => restoreRoom(one.store, lines, { only: entries.filter(({ key }) => key in corrected) }));
-  line.state = 'up';
+  connection.state = 'up';
   const books = [ada, ben, await open(one)];
   await Promise.all(books.map(({ page }) => world.synced(page)));
   await sleep(settleMs);

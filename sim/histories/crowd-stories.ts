@@ -24,7 +24,8 @@ export const crowdStories: Readonly<Record<string, Story>> = {
     async (world) => {
       const [first, last] = [await world.found(), world.addDevice()];
       const behindNats = Array.from({ length: 11 }, () => world.addDevice());
-      for (const { line } of behindNats) line.reaches = (other) => other === first.line || other === last.line;
+      for (const { connection } of behindNats)
+        connection.reaches = (other) => other === first.connection || other === last.connection;
       world.onlooker.excuse(120_000);
       const relay = await world.open(first);
       const pages: Page[] = [];

@@ -52,7 +52,7 @@ export function withOne<T>(random: SeededRandom, choices: Iterable<T>, use: (cho
 /** A user's action in an open page. The tab may be killed at any step of it. */
 export const actions: Table<{ readonly page: Page }> = {
   'adds an item': { weight: 5, play: ({ page }) => page.add() },
-  // Beside the list, for `sent-once`. As an item, it could not cross a thin line as soon as `same-list` asks.
+  // Beside the list, for `sent-once`. As an item, it could not cross a slow connection as soon as `same-list` asks.
   'puts a long value': {
     weight: 0.5,
     play: ({ page: { tab, store }, random }) =>
@@ -101,16 +101,16 @@ export const actions: Table<{ readonly page: Page }> = {
 const outage = (state: 'silent' | 'offline'): EventKind<{ readonly tab: Tab }> => ({
   weight: 3,
   async play({ tab: { device }, random }) {
-    if (device.line.state !== 'up') return;
-    device.line.state = state;
+    if (device.connection.state !== 'up') return;
+    device.connection.state = state;
     await sleep(random.int(500, 20_000));
-    device.line.state = 'up';
+    device.connection.state = 'up';
   },
 });
 
 /** An event at a tab, also while it opens. */
 export const mishaps: Table<{ readonly tab: Tab }> = {
-  'gets a silent line': outage('silent'),
+  'gets a silent connection': outage('silent'),
   'goes offline': outage('offline'),
   'is killed soon': { weight: 2, play: ({ tab, random }) => tab.afterSteps(someSteps(random, 200)) },
   'is frozen soon': {

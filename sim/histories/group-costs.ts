@@ -1,4 +1,4 @@
-/** Counts the bytes on the lines of phones in a group. The phones do the same as in bench/phone/group.ts. */
+/** Counts the bytes on the connections of phones in a group. The phones do the same as in bench/phone/group.ts. */
 import assert from 'node:assert/strict';
 import { createRelativePositionFromTypeIndex } from 'yjs';
 import { loadPage, type Page } from './page.ts';
@@ -48,7 +48,7 @@ export async function groupCosts(world: World, devices: number): Promise<Record<
   await sleep(10_000);
 
   const costs: Record<string, number> = {};
-  const carried = (): number => phone.line.up.bytes + phone.line.down.bytes;
+  const carried = (): number => phone.connection.up.bytes + phone.connection.down.bytes;
   let before = carried();
   const note = async (work: string, afterMs: number): Promise<void> => {
     await sleep(afterMs);

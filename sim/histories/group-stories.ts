@@ -12,17 +12,17 @@ const withoutServerMs = 10_000;
 /** The second phone has no UDP. Returns the pages of the others. */
 async function beginLesson(world: World, phones: number): Promise<Page[]> {
   await world.found();
-  while (world.devices.length < phones) world.addDevice().line.hasUdp = world.devices.length !== 2;
+  while (world.devices.length < phones) world.addDevice().connection.hasUdp = world.devices.length !== 2;
   const pages = await Promise.all(world.devices.map((device, at) => sleep(300 * at).then(() => world.open(device))));
   await sleep(15_000);
-  return pages.filter(({ tab }) => tab.device.line.hasUdp);
+  return pages.filter(({ tab }) => tab.device.connection.hasUdp);
 }
 
 const serverDies = (phones: number, isSilent: boolean): Story =>
   kept(async (world) => {
     const { server } = world;
     const pages = await beginLesson(world, phones);
-    if (isSilent) server.line.state = 'silent';
+    if (isSilent) server.connection.state = 'silent';
     server.program?.kill();
     const until = clock.now + withoutServerMs;
     const authors = pages.slice(-2);
@@ -30,7 +30,7 @@ const serverDies = (phones: number, isSilent: boolean): Story =>
     const behind = () => pages.filter(({ items }) => items.size <= authors.length).map(({ tab }) => tab.name);
     while (behind().length > 0 && clock.now < until) await sleep(100);
     assert.deepEqual(behind(), []);
-    server.line.state = 'up';
+    server.connection.state = 'up';
     await server.start();
     for (const page of authors) await world.synced(page);
     await world.pass(1);

@@ -69,8 +69,8 @@ export async function playHistory(world: World, { seed, devices: givenDevices, r
 export function addPhone({ world, random }: Scene): void {
   const up = oneOf(random, 0.5, 1, 2, 5);
   const speed = { up, down: up * random.int(2, 8), roundTripMs: random.int(20, 200) };
-  const { line } = world.addDevice(speed, oneOf(random, 2, 10, 25));
-  line.hasUdp = random.chance(0.8) || !world.server.hasKeeper;
+  const { connection } = world.addDevice(speed, oneOf(random, 2, 10, 25));
+  connection.hasUdp = random.chance(0.8) || !world.server.hasKeeper;
 }
 
 async function playHost(scene: Scene, most: number): Promise<void> {
@@ -88,7 +88,7 @@ export async function playOccasion(scene: Scene, habits: Habits): Promise<void> 
     .shuffle(world.devices)
     .slice(0, count)
     .flatMap((device) => {
-      if (random.chance(habits.offline)) device.line.state = 'offline';
+      if (random.chance(habits.offline)) device.connection.state = 'offline';
       const starts = [random.int(0, 3000), ...(random.chance(habits.secondTab) ? [random.int(0, 10_000)] : [])];
       return starts.map((startMs) => playVisit(fork(scene), habits, device, startMs));
     });

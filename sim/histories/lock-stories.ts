@@ -5,12 +5,12 @@ import { patience } from './onlooker.ts';
 import type { Page } from './page.ts';
 import { clock, sleep, until } from './platform/clock.ts';
 import { kept, type Story, unkept } from './story.ts';
-import { phoneLine, type World } from './world.ts';
+import { phoneConnection, type World } from './world.ts';
 
 const keys = ['theme', 'cart', 'motto', 'score', 'title', 'turn'];
 
 /** All phones own keys, as after their probation. */
-async function gather(world: World, phones: number, speed = phoneLine): Promise<[Page, Page, ...Page[]]> {
+async function gather(world: World, phones: number, speed = phoneConnection): Promise<[Page, Page, ...Page[]]> {
   await world.found();
   while (world.devices.length < phones) world.addDevice(speed);
   const [first, second, ...rest] = await Promise.all(
@@ -39,7 +39,7 @@ const ways = {
   'is hidden and stops': ({ tab }: Page) => tab.freeze({ isAnnounced: false }),
   'stops without an event': ({ tab }: Page) => tab.freeze({ isAnnounced: false, isHidden: false }),
   'loses its network': ({ tab }: Page) => {
-    tab.device.line.state = 'silent';
+    tab.device.connection.state = 'silent';
   },
 };
 
@@ -130,7 +130,7 @@ export const lockStories: Readonly<Record<string, Story>> = {
 
   '[KEEP-16] [GROUP-10] on slow connections, the room sleeps, and a get waits for the link to the keeper': kept(
     async (world) => {
-      const [ada, ben] = await gather(world, 3, { ...phoneLine, roundTripMs: 700 });
+      const [ada, ben] = await gather(world, 3, { ...phoneConnection, roundTripMs: 700 });
       await sleep(50_000);
       assert.ok(!(await until(() => !world.server.isAsleep, 60_000)), 'the room is awake');
       ben.tab.freeze();
@@ -144,9 +144,9 @@ export const lockStories: Readonly<Record<string, Story>> = {
     async (world) => {
       await world.visit(await world.found(), (page) => writeAll(page, 'old'));
       const device = world.addDevice();
-      device.line.state = 'offline';
+      device.connection.state = 'offline';
       const page = await world.open(device);
-      device.line.state = 'up';
+      device.connection.state = 'up';
       assert.ok(await until(() => page.state.keeper === 'connected', 10_000, 5));
       await expectAll(page, 'old');
     },
@@ -155,14 +155,14 @@ export const lockStories: Readonly<Record<string, Story>> = {
   '[WATCH-6] a watch that began offline says met when the keeper confirms its value': kept(async (world) => {
     const device = await world.found();
     await world.visit(device, (page) => writeAll(page, 'old'));
-    device.line.state = 'offline';
+    device.connection.state = 'offline';
     const { tab, store } = await world.open(device);
     const shown: string[] = [];
     void tab.do(async () => {
       for await (const { values, quorum } of store.watch('cart')) shown.push(`${values} ${quorum}`);
     });
     await until(() => shown.length === 1, 1000);
-    device.line.state = 'up';
+    device.connection.state = 'up';
     await until(() => shown.length === 2, 5000);
     assert.deepEqual(shown, ['old under', 'old met']);
   }),

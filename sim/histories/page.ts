@@ -20,7 +20,7 @@ import type { Tab } from './platform/tab.ts';
 
 export const roomName = 'list';
 
-/** In ms. A device must have on disk what a running tab has shown for so long, whatever its line does. */
+/** In ms. A device must have on disk what a running tab has shown for so long, whatever its connection does. */
 export const storedAfterMs = 1000;
 
 interface Item {

@@ -70,7 +70,7 @@ export class PlainKeys {
 
   async #each(page: Page, some: readonly string[], request: (key: string) => Promise<void>): Promise<void> {
     const failed = (error: unknown): void => {
-      // A put on a silent line may end so.
+      // A put on a silent connection may end so.
       if (!page.store.closed.aborted && !(error instanceof UnknownOutcomeError)) this.#log.failed(error);
     };
     if (page.isOpen) await page.tab.do(() => Promise.all(some.map((key) => request(key).catch(failed))));

@@ -51,7 +51,7 @@ export async function perhapsCutOff<T>(
     random,
     ['the tab is killed', () => tab.kill()],
     ['the server is killed', () => server.program?.kill()],
-    ['the line goes silent', () => Object.assign(tab.device.line, { state: 'silent' })],
+    ['the connection goes silent', () => Object.assign(tab.device.connection, { state: 'silent' })],
   );
   const interrupt = (): void => {
     if (tab.state === 'ended') return;

@@ -198,7 +198,7 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     expectNone(page, ofFinder);
   }),
 
-  '[SEC-22] an own delete in a database that is set aside outlasts a silent line': kept(async (world) => {
+  '[SEC-22] an own delete in a database that is set aside outlasts a silent connection': kept(async (world) => {
     const [ada, ben, phone] = [await world.found(), world.addDevice(), world.addDevice()];
     world.retire(phone);
     await world.visit(ada, ({ tab, store }) => tab.do(() => store.put('key', 1)));
@@ -208,14 +208,14 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     await world.restoreKeeper();
     await Promise.all([ben, phone].map((device) => world.visit(device, () => sleep(5000))));
     await meet(world, ada);
-    ben.line.state = 'offline';
+    ben.connection.state = 'offline';
     await world.visit(ben, ({ tab, store }) => tab.do(() => store.delete('key')));
-    ben.line.state = 'up';
+    ben.connection.state = 'up';
     world.ledger.moving.add(ben);
     await world.open(ben, world.invitation, { join: 'visit' });
     // The tab learns of the revocation, but cannot ask for the room's keys any more.
     await sleep(400);
-    ben.line.state = 'silent';
+    ben.connection.state = 'silent';
     await sleep(30_000);
     await world.pass(1);
     const { tab, store } = await world.open(ben);
@@ -294,11 +294,11 @@ export const rescueStories: Readonly<Record<string, Story>> = {
       const before = world.server.secrets();
       const revoking = page.tab.do(() => assert.rejects(revokeInvitation(page.store), /unknown whether/));
       await until(() => world.server.secrets() !== before, 30_000, 1);
-      page.tab.device.line.state = 'offline';
+      page.tab.device.connection.state = 'offline';
       await revoking;
       assert.equal(page.state.revoking, true);
       await page.tab.do(() => assert.rejects(eraseRoom(page.options), /new invitation/));
-      page.tab.device.line.state = 'up';
+      page.tab.device.connection.state = 'up';
       await soon(() => page.state.reach === 'keeper' && !page.state.revoking);
       world.invitation = linkOf(page);
       await world.pass(1);
@@ -320,7 +320,7 @@ export const rescueStories: Readonly<Record<string, Story>> = {
 
   '[ID-20] offline edits arrive under a new name of the server': kept(async (world) => {
     const device = await world.found();
-    device.line.state = 'offline';
+    device.connection.state = 'offline';
     await meet(world, device);
     await world.server.stop();
     world.server.host = 'moved.invalid';

@@ -10,7 +10,7 @@ import { limitsWith } from '../../src/server/limits.ts';
 import { Proxies } from '../../src/server/proxies.ts';
 import { Signaling } from '../../src/server/signaling.ts';
 import { numberOf, type Sqlite } from '../../src/sqlite/sqlite.ts';
-import { Line } from './platform/line.ts';
+import { Connection } from './platform/connection.ts';
 import { callingProgram, type Machine, Program, runningProgram } from './platform/program.ts';
 import { listening } from './platform/web-socket.ts';
 
@@ -73,7 +73,7 @@ Replica.prototype.complete = function () {
 };
 
 export class Server implements Machine {
-  readonly line = new Line({ up: 1000, down: 1000, roundTripMs: 0 });
+  readonly connection = new Connection({ up: 1000, down: 1000, roundTripMs: 0 });
   /** The keeper's folder. */
   readonly folder: string;
   /** These three take effect at the next start. */

@@ -18,7 +18,7 @@ async function restingPair(world: World, hasUdp: boolean) {
   await world.found();
   const open = async () => {
     const device = world.addDevice();
-    device.line.hasUdp = hasUdp;
+    device.connection.hasUdp = hasUdp;
     const page = await world.open(device);
     const presence = page.tab.call(() => openPresence(page.store));
     page.tab.call(() => presence.set({ at: 0 }));
@@ -42,7 +42,7 @@ async function isKeptAtOnce({ tab, store }: Page): Promise<void> {
   const since = clock.now;
   const receipt = await tab.do(() => store.put(`at/${since}`, 1));
   assert.deepEqual([receipt?.quorum, receipt?.kept], ['met', true]);
-  assert.ok(clock.now - since < 3 * tab.device.line.roundTripMs, `the put took ${clock.now - since} ms`);
+  assert.ok(clock.now - since < 3 * tab.device.connection.roundTripMs, `the put took ${clock.now - since} ms`);
 }
 
 const unnoticed = (hasUdp: boolean): Story =>
@@ -101,12 +101,12 @@ export const sleepStories: Readonly<Record<string, Story>> = {
     },
   ),
 
-  '[SLEEP-3] a tab of a sleeping room notices a dead line, and a restarted server': kept(async (world) => {
+  '[SLEEP-3] a tab of a sleeping room notices a dead connection, and a restarted server': kept(async (world) => {
     const page = await world.open(await world.found());
     await asleep(world);
-    page.tab.device.line.state = 'silent';
+    page.tab.device.connection.state = 'silent';
     await until('the keeper is out of reach', 40_000, () => page.state.reach !== 'keeper');
-    page.tab.device.line.state = 'up';
+    page.tab.device.connection.state = 'up';
     await until('the keeper is back', 10_000, () => page.state.reach === 'keeper');
     await asleep(world);
     await world.server.stop();

@@ -84,7 +84,7 @@ export const snapshotStories: Readonly<Record<string, Story>> = {
     undoMishap({ world, random: new SeededRandom(1) }, 1000),
   ),
 
-  '[DAY-4] on a slow line, a snapshot comes with progress, and only a lacking photo travels': afterWipe(
+  '[DAY-4] on a slow connection, a snapshot comes with progress, and only a lacking photo travels': afterWipe(
     async (world, ada, ben) => {
       const down = 0.2;
       const photoMs = (((photoBytes * 4) / 3) * 8) / (1000 * down);

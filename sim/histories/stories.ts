@@ -54,12 +54,12 @@ export const stories: Readonly<Record<string, Story>> = {
   ...retryStories,
   ...cutStories,
 
-  '[PUT-18] [YJS-3] in a group, edits on a silent line outlast a killed tab': kept(async (world) => {
+  '[PUT-18] [YJS-3] in a group, edits on a silent connection outlast a killed tab': kept(async (world) => {
     await world.found();
     await Promise.all(Array.from({ length: 6 }, () => world.open(world.addDevice())));
     const page = await world.open(world.addDevice());
     await sleep(5000);
-    page.tab.device.line.state = 'silent';
+    page.tab.device.connection.state = 'silent';
     for (let left = 10; left > 0; left--) void page.add();
     void page.type();
     void page.addPhoto(photoBytes);
@@ -123,14 +123,14 @@ export const stories: Readonly<Record<string, Story>> = {
 
   '[ID-11] offline, a new tab shows the list of a tab that dies before they have compared': kept(async (world) => {
     await world.found();
-    // The line fails at some step of the new tab's opening.
+    // The connection fails at some step of the new tab's opening.
     for (let ms = 200; ms <= 600; ms += 200) {
       const device = world.addDevice();
       const first = await world.open(device);
       await sleep(2000);
       const opening = world.open(device);
       await sleep(ms);
-      device.line.state = 'offline';
+      device.connection.state = 'offline';
       const second = await opening;
       await sleep(20);
       first.tab.kill();
@@ -149,7 +149,7 @@ export const stories: Readonly<Record<string, Story>> = {
     const opening = world.open(device);
     // The two tabs have linked, and have not compared their lists yet.
     await sleep(130);
-    device.line.state = 'offline';
+    device.connection.state = 'offline';
     const second = await opening;
     await sleep(4000);
     assert.equal(second.shown.size, 1);

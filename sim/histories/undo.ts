@@ -64,9 +64,9 @@ async function workAndUndo({ world, random }: Scene, { store, tab }: Page, resto
   const [before, at] = [await shown(), world.server.program?.call(Date.now) ?? 0];
   world.log.note(`-- a member ${isWipe ? 'wipes' : 'restores by mistake'} after ${pauseMs} ms`);
   // A restore that is made offline cannot be announced, and gets the snapshot of an ordinary change.
-  if (!isWipe && pauseMs === minuteMs) tab.device.line.state = 'offline';
+  if (!isWipe && pauseMs === minuteMs) tab.device.connection.state = 'offline';
   await (isWipe ? wipe() : goBack(lines));
-  tab.device.line.state = 'up';
+  tab.device.connection.state = 'up';
   await settle(1000);
   if ((await shown()) === before) throw new Error('the mishap has changed nothing');
 

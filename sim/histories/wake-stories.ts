@@ -109,9 +109,9 @@ const visitsTo = (items: number): Story =>
     };
     for (const [name, act] of Object.entries(acts)) {
       assert.deepEqual(await visit(bo, name, act), await visit(ada, `missed ${name}`));
-      ada.line.state = 'offline';
+      ada.connection.state = 'offline';
       await world.visit(ada, (page) => Promise.race([act(page), sleep(2000)]).then(() => sleep(2000)));
-      ada.line.state = 'up';
+      ada.connection.state = 'up';
       await visit(bo, `concurrent ${name}`, act);
       assert.deepEqual(await visit(ada, `offline ${name}`), await visit(bo, `missed offline ${name}`));
     }

@@ -10,7 +10,7 @@ export const windowStories: Readonly<Record<string, Story>> = {
       const laptop = await world.found();
       const [left, right] = [await world.open(laptop), await world.open(laptop)];
       await sleep(10_000);
-      laptop.line.state = 'offline';
+      laptop.connection.state = 'offline';
       await sleep(30_000);
       for (const [writer, reader] of [
         [left, right],
@@ -24,7 +24,7 @@ export const windowStories: Readonly<Record<string, Story>> = {
       const last = await left.add();
       left.tab.freeze();
       await sleep(10_000);
-      laptop.line.state = 'up';
+      laptop.connection.state = 'up';
       await world.synced(right);
       await world.pass(1);
       await world.visit(world.addDevice(), (page) =>

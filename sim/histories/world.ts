@@ -6,14 +6,14 @@ import { Onlooker, patience } from './onlooker.ts';
 import { loadPage, type Page, type PageOptions } from './page.ts';
 import { PlainKeys } from './plain-keys.ts';
 import { clock, sleep, within } from './platform/clock.ts';
+import type { Speed } from './platform/connection.ts';
 import { Device } from './platform/device.ts';
-import type { Speed } from './platform/line.ts';
 import { Tab } from './platform/tab.ts';
 import { endDeadSockets } from './platform/web-socket.ts';
 import { pageOrigin, Server } from './server.ts';
 import type { Wiretap } from './wiretap.ts';
 
-export const phoneLine: Speed = { up: 1, down: 8, roundTripMs: 100 };
+export const phoneConnection: Speed = { up: 1, down: 8, roundTripMs: 100 };
 
 /** In ms. */
 const lookMs = 500;
@@ -58,10 +58,10 @@ export class World {
     setInterval(() => this.#look(), lookMs);
   }
 
-  addDevice(speed = phoneLine, writeMs = 5): Device {
+  addDevice(speed = phoneConnection, writeMs = 5): Device {
     const device = new Device(`device ${this.#deviceCount++}`, speed, writeMs);
-    device.line.listeners.add(() => {
-      this.log.note(`the line of ${device.name} is ${device.line.state}`);
+    device.connection.listeners.add(() => {
+      this.log.note(`the connection of ${device.name} is ${device.connection.state}`);
       if (this.#tabs.size > 0) this.onlooker.excuse(patience.linked);
     });
     this.devices = [...this.devices, device];
@@ -142,7 +142,7 @@ export class World {
   /** All tabs are killed, all outages end, and the keeper falls asleep. Then so many whole days pass, at no cost. */
   async pass(days: number): Promise<void> {
     for (const tab of this.#tabs.keys()) tab.kill();
-    for (const { line } of this.devices) line.state = 'up';
+    for (const { connection } of this.devices) connection.state = 'up';
     await this.server.start();
     endDeadSockets();
     await sleep(keeperIdleMs);
@@ -187,7 +187,7 @@ export class World {
     }
     if (!this.server.isUp) this.onlooker.excuse(patience.linked);
     const isInRoom = ({ tab: { device }, state }: Page): boolean =>
-      device.line.state === 'up' && this.devices.includes(device) && !state.replaced;
+      device.connection.state === 'up' && this.devices.includes(device) && !state.replaced;
     this.onlooker.compare(pages.filter(isInRoom));
   }
 }

@@ -9,7 +9,7 @@ export const files: readonly Mutant[] = [
     file: 'unsynced/unsynced-files.ts',
     find: '[...keys.values()].every((nodes) => nodes.has(witness)) ? [...keys.keys()] : []',
     replace: '[key]',
-    test: 'src/files/slow-lines.test.ts',
+    test: 'src/files/slow-connections.test.ts',
   },
   {
     name: 'files and text: a chunk does not count as unsynced',
@@ -30,7 +30,7 @@ export const files: readonly Mutant[] = [
     file: 'capabilities/storing.ts',
     find: "options.join !== 'visit' && !leaves",
     replace: 'false',
-    test: 'src/files/slow-lines.test.ts',
+    test: 'src/files/slow-connections.test.ts',
   },
   {
     name: 'files and text: compaction keeps only the last update',
@@ -61,7 +61,7 @@ export const files: readonly Mutant[] = [
     test: 'src/files/own-disk.test.ts',
   },
   {
-    name: 'own disk: each quick edit takes the line',
+    name: 'own disk: each quick edit takes bandwidth',
     file: 'coordinator/held-puts.ts',
     find: 'hasRoom(open) || put.isRefused',
     replace: 'true',

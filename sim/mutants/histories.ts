@@ -1,4 +1,4 @@
-/** Bugs that show in histories of the whole product. files.ts and lines.ts have those for the other checks. */
+/** Bugs that show in histories of the whole product. files.ts and pacing.ts have those for the other checks. */
 import type { Mutant } from './mutant.ts';
 
 export const histories: readonly Mutant[] = [
@@ -61,7 +61,7 @@ export const histories: readonly Mutant[] = [
     replace: 'false',
     inHistories: {
       check: 'own-disk',
-      story: '[PUT-18] [YJS-3] in a group, edits on a silent line outlast a killed tab',
+      story: '[PUT-18] [YJS-3] in a group, edits on a silent connection outlast a killed tab',
     },
   },
   {

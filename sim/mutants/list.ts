@@ -10,8 +10,8 @@ import { forgetting } from './forgetting.ts';
 import { groups } from './groups.ts';
 import { histories } from './histories.ts';
 import { kept } from './kept.ts';
-import { lines } from './lines.ts';
 import type { Mutant } from './mutant.ts';
+import { pacing } from './pacing.ts';
 import { pages } from './pages.ts';
 import { peers } from './peers.ts';
 import { presence } from './presence.ts';
@@ -52,7 +52,7 @@ export const mutants: readonly Mutant[] = [
   ...collections,
   ...everyday,
   ...unsynced,
-  ...lines,
+  ...pacing,
   ...files,
   ...histories,
   ...rescues,

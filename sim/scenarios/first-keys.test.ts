@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { statesIn } from '../../src/core/line/contents.ts';
-import { AccessLine } from '../world/access-line.ts';
+import { statesIn } from '../../src/core/pacing/contents.ts';
+import { InternetConnection } from '../world/internet-connection.ts';
 import type { Setup } from './cluster.ts';
 import { PhoneRoom } from './phone.fixture.ts';
 import { fill, holder } from './prefix.fixture.ts';
@@ -14,7 +14,7 @@ function firstVisit(setup: Setup = {}, down = 10) {
   const room = new PhoneRoom({}, { asksForFirstKeys: true, ...setup });
   room.atLaptop(() => fill(room, items));
   const phone = room.world.addHost();
-  room.world.network.lines.set(phone.id, new AccessLine({ up: 2, down, roundTripMs, bufferMs: 250 }));
+  room.world.network.connections.set(phone.id, new InternetConnection({ up: 2, down, roundTripMs, bufferMs: 250 }));
   room.world.start(phone);
   room.until(() => phone.joined, 'the join');
   const linkedAt = room.sent.find(({ from }) => from === phone.id)?.at ?? 0;
@@ -38,7 +38,7 @@ test.each(['now', 'auto'] as const)(
   },
 );
 
-test('[HOLD-20] on a slow line, the hold waits for the first keys', () => {
+test('[HOLD-20] on a slow connection, the hold waits for the first keys', () => {
   const { room, phone, valuesSent } = firstVisit({}, 0.1);
   holder(room, phone).shows(all);
   room.wait(10_000);

@@ -61,7 +61,7 @@ test.each([2, 14])('[GROUP-3] at rest, each of %i tabs talks only with the keepe
   }
 });
 
-test('[GROUP-4] an edit crosses each line once, and its receipt names only nodes that have committed it', () => {
+test('[GROUP-4] an edit crosses each connection once, and its receipt names only nodes that have committed it', () => {
   const club = new Club(8);
   const stalled = must(
     club.owners('todo/a').find((owner) => owner !== club.keeper),

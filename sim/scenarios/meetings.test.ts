@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { allFiles, chunkKey } from '../../src/core/file-keys.ts';
 import { sizeOf } from '../../src/core/version/state.ts';
-import { AccessLine } from '../world/access-line.ts';
 import type { Host } from '../world/host.ts';
+import { InternetConnection } from '../world/internet-connection.ts';
 import { longValuesIn } from '../world/long-values.ts';
 import { lengthOnWire } from '../world/wire.ts';
 import { Cluster } from './cluster.ts';
@@ -11,7 +11,7 @@ import { holder, PrefixWatcher, trafficOf, valuesIn } from './prefix.fixture.ts'
 
 const chunkBytes = 200_000;
 const chunks = [0, 1, 2].map((index) => chunkKey('photo', index));
-const line = { up: 1, down: 8, roundTripMs: 120, bufferMs: 250 };
+const connection = { up: 1, down: 8, roundTripMs: 120, bufferMs: 250 };
 const hasPhoto = ({ disk }: Host): boolean => chunks.every((key) => disk.entry(key));
 
 /** Six members meet. The first has added an item and a photo while it was alone. */
@@ -24,7 +24,7 @@ function meetingWithPhoto() {
   cluster.put(author, 'todo/a', 'tea');
   for (const key of chunks) cluster.put(author, key, 'x'.repeat(chunkBytes), { isLocal: true });
   world.stop(author, 'close');
-  for (const { id } of hosts) world.network.lines.set(id, new AccessLine(line));
+  for (const { id } of hosts) world.network.connections.set(id, new InternetConnection(connection));
   for (const host of hosts) world.start(host);
   const lists = hosts.map((host) => holder(cluster, host));
   const transfers = () => cluster.sent.filter(({ message }) => longValuesIn(message).length > 0);

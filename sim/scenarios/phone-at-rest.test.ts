@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import { seenOf } from '../../src/core/version/seen.ts';
-import { AccessLine, dataCenter } from '../world/access-line.ts';
+import { dataCenter, InternetConnection } from '../world/internet-connection.ts';
 import { bytesOf } from '../world/text.ts';
 import { Cluster } from './cluster.ts';
 import { PhoneRoom } from './phone.fixture.ts';
@@ -115,7 +115,10 @@ test.each([20, 40, 60, 80, 100, 150, 200, 300])(
     cluster.put(cluster.host(0), 'name', 'kitchen');
     const keeper = cluster.world.addKeptNode(keeperZone);
     for (const { id } of [cluster.host(0), keeper])
-      cluster.world.network.lines.set(id, new AccessLine({ ...dataCenter, roundTripMs: roundTripMs / 2 }));
+      cluster.world.network.connections.set(
+        id,
+        new InternetConnection({ ...dataCenter, roundTripMs: roundTripMs / 2 }),
+      );
     cluster.restart(keeper);
     cluster.wait(4000);
     const reply = cluster.answer(cluster.host(0), { kind: 'keys', prefix: '', after: '' });

@@ -1,4 +1,4 @@
-/** When a phone on a slow line says that it is up to date. */
+/** When a phone on a slow connection says that it is up to date. */
 import { expect, test } from 'vitest';
 import { PhoneRoom } from './phone.fixture.ts';
 import { fill, holder, replace } from './prefix.fixture.ts';

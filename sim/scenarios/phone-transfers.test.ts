@@ -1,4 +1,4 @@
-/** Long values on a phone's line: each crosses it once, at the line's speed, and short ones overtake them. */
+/** Long values on a phone's connection: each crosses it once, at the connection's speed, and short ones overtake them. */
 import { describe, expect, test } from 'vitest';
 import { longValuesIn } from '../world/long-values.ts';
 import { Cluster } from './cluster.ts';
@@ -26,7 +26,7 @@ describe.each([
     return room;
   }
 
-  test('[NET-14] [NET-18] puts wait for their line, and no value goes twice or comes back', () => {
+  test('[NET-14] [NET-18] puts wait for their connection, and no value goes twice or comes back', () => {
     const room = withHolder();
     const suspicions = room.mark('suspect');
     const puts = keys.map((key) => room.begin(room.phone, key, chunk));
@@ -37,7 +37,7 @@ describe.each([
     expect([room.carriedBytes, room.mark('suspect')]).toEqual([photoBytes, suspicions]);
   });
 
-  test('[NET-17] [SYNC-4] offline writes fill the line, and go once', () => {
+  test('[NET-17] [SYNC-4] offline writes fill the connection, and go once', () => {
     const room = withHolder();
     room.offline(() => {
       for (const key of keys) room.put(room.phone, key, chunk);
@@ -125,7 +125,7 @@ test('[NET-17] long values go to the keeper first, which passes them on', () => 
   expect(room.untilSynced()).toBeLessThan((1.2 * photoBytes) / 125);
 });
 
-test('[NET-14] [REQ-1] a put ends in time after its arrival if the disks stall, though the line stays full', () => {
+test('[NET-14] [REQ-1] a put ends in time after its arrival if the disks stall, though the connection stays full', () => {
   const room = new PhoneRoom();
   room.freeze(room.keeper);
   const [first] = keys.map((key) => room.begin(room.phone, key, chunk));

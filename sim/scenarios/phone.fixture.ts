@@ -1,7 +1,7 @@
-/** A keeper, a laptop beside it, and a phone on a slow line. All three own each key, and the laptop is closed. */
+/** A keeper, a laptop beside it, and a phone on a slow connection. All three own each key, and the laptop is closed. */
 import { keeperZone } from '../../src/core/ring/kept.ts';
-import { AccessLine, dataCenter, type LineSpeed } from '../world/access-line.ts';
 import type { Host } from '../world/host.ts';
+import { type ConnectionSpeed, dataCenter, InternetConnection } from '../world/internet-connection.ts';
 import { longValuesIn } from '../world/long-values.ts';
 import { Cluster, type Setup } from './cluster.ts';
 
@@ -12,16 +12,17 @@ export class PhoneRoom extends Cluster {
   /** The keys that the phone calls unsynced. */
   readonly unsynced = new Set<string>();
 
-  constructor(speed: Partial<LineSpeed> = {}, setup: Setup = {}) {
+  constructor(speed: Partial<ConnectionSpeed> = {}, setup: Setup = {}) {
     super(1, { syncedBy: 'keeper', ...setup });
     const { world } = this;
     this.laptop = this.host(0);
     this.keeper = world.addKeptNode(keeperZone);
     this.phone = world.addHost();
-    for (const { id } of [this.laptop, this.keeper]) world.network.lines.set(id, new AccessLine(dataCenter));
-    world.network.lines.set(
+    for (const { id } of [this.laptop, this.keeper])
+      world.network.connections.set(id, new InternetConnection(dataCenter));
+    world.network.connections.set(
       this.phone.id,
-      new AccessLine({ up: 1, down: 4, roundTripMs: 150, bufferMs: 250, ...speed }),
+      new InternetConnection({ up: 1, down: 4, roundTripMs: 150, bufferMs: 250, ...speed }),
     );
     world.observe({
       stepped: (host, _, { notices }) => {

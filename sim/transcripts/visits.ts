@@ -1,7 +1,7 @@
 /** The stories of a phone's visits. */
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import { holder } from '../scenarios/prefix.fixture.ts';
-import { AccessLine, dataCenter } from '../world/access-line.ts';
+import { dataCenter, InternetConnection } from '../world/internet-connection.ts';
 import { nodeName } from '../world/names.ts';
 import type { TranscriptStory } from './stage.ts';
 
@@ -20,8 +20,11 @@ One round trip after the link is up, the phone has the keeper's item, and the ac
       words.call(keeper.id, 'k');
       cluster.restart(keeper);
       holder(cluster, phone).until('live');
-      world.network.lines.set(keeper.id, new AccessLine(dataCenter));
-      world.network.lines.set(phone.id, new AccessLine({ up: 2, down: 10, roundTripMs: 200, bufferMs: 250 }));
+      world.network.connections.set(keeper.id, new InternetConnection(dataCenter));
+      world.network.connections.set(
+        phone.id,
+        new InternetConnection({ up: 2, down: 10, roundTripMs: 200, bufferMs: 250 }),
+      );
     },
     tell({ cluster, say }) {
       const [phone, keeper] = [cluster.host(0), cluster.host(1)];
@@ -57,13 +60,16 @@ The keeper's first answer has the ring and the list. The phone then joins, and c
       words.call(keeper.id, 'k');
       cluster.restart(keeper);
       for (const item of ['bread', 'milk']) cluster.put(keeper, `todo/${item}`, item);
-      world.network.lines.set(keeper.id, new AccessLine(dataCenter));
+      world.network.connections.set(keeper.id, new InternetConnection(dataCenter));
     },
     tell({ cluster, say }) {
       const { world } = cluster;
       world.stop(cluster.host(0), 'close');
       const phone = world.addHost();
-      world.network.lines.set(phone.id, new AccessLine({ up: 2, down: 10, roundTripMs: 200, bufferMs: 250 }));
+      world.network.connections.set(
+        phone.id,
+        new InternetConnection({ up: 2, down: 10, roundTripMs: 200, bufferMs: 250 }),
+      );
       say('The phone asks for the first keys before it knows the ring.');
       world.start(phone);
       cluster.until(() => phone.joined, 'the join');

@@ -11,7 +11,7 @@
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Lane } from '../../src/wire/lanes.ts';
-import type { AccessLine } from './access-line.ts';
+import type { InternetConnection } from './internet-connection.ts';
 import { type Cut, type Link, type LinkEnd, newLink } from './link.ts';
 import { laneBytesMax, Pipe } from './pipe.ts';
 import type { SeededRandom } from './random.ts';
@@ -59,8 +59,8 @@ export class Network {
   /** In the order in which they were made. */
   readonly #links: Link[] = [];
   readonly #linksBetween = new Map<NodeId, Map<NodeId, Link>>();
-  /** Nodes without one have links without limits, and so have the nodes of one line among each other. */
-  readonly lines = new Map<NodeId, AccessLine>();
+  /** Nodes without one have links without limits, and so have the nodes of one connection among each other. */
+  readonly connections = new Map<NodeId, InternetConnection>();
   readonly #barriers = new Set<Barrier>();
 
   constructor(random: SeededRandom, events: NetworkEvents) {
@@ -196,9 +196,9 @@ export class Network {
     });
   }
 
-  #limitByLines(link: Link, end: LinkEnd): void {
-    const from = this.lines.get(end.node);
-    const to = this.lines.get(end.peer);
+  #limitBandwidth(link: Link, end: LinkEnd): void {
+    const from = this.connections.get(end.node);
+    const to = this.connections.get(end.peer);
     if (from === undefined || to === undefined || from === to) return;
     end.pipe = this.#pipe(link, end, (bytes) => {
       const { takenMs, travelMs } = from.carry(to, bytes, this.#events.now());
@@ -256,7 +256,7 @@ export class Network {
     for (const end of link.ends) {
       // A node that has not heard of the end of the old link learns of it only now.
       this.#lower(end);
-      this.#limitByLines(link, end);
+      this.#limitBandwidth(link, end);
       const upAt = this.#events.now() + this.#random.int(1, 15);
       const { lastArrival } = this.#end(link, end.peer);
       lastArrival.control = upAt;

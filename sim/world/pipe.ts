@@ -3,8 +3,8 @@
  * bulk, with a limit for each lane. Invariant: the messages of a lane leave in the order in which they came.
  */
 import { limits } from '../../src/core/limits.ts';
-import { lengthOf } from '../../src/core/line/contents.ts';
 import type { Message } from '../../src/core/message.ts';
+import { lengthOf } from '../../src/core/pacing/contents.ts';
 import type { Lane } from '../../src/wire/lanes.ts';
 
 /** The most bytes that a lane of a real link holds, see wire/frames.ts. */

@@ -31,11 +31,6 @@ import { ListedPeers } from './group/listed-peers.ts';
 import { FirstKeys } from './hold/first-keys.ts';
 import { Holds } from './hold/holds.ts';
 import { Refills } from './hold/refills.ts';
-import { Lines } from './line/lines.ts';
-import { Offers } from './line/offers.ts';
-import { Outgoing } from './line/outgoing.ts';
-import { Rest } from './line/rest.ts';
-import { Uplink } from './line/uplink.ts';
 import { Attendance } from './membership/attendance.ts';
 import { Crowd } from './membership/crowd.ts';
 import { Detector } from './membership/detector.ts';
@@ -43,6 +38,11 @@ import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
 import { OlderBuilds } from './older-builds.ts';
+import { Offers } from './pacing/offers.ts';
+import { Outgoing } from './pacing/outgoing.ts';
+import { Pacing } from './pacing/pacing.ts';
+import { Rest } from './pacing/rest.ts';
+import { Uplink } from './pacing/uplink.ts';
 import { PrefixClients } from './prefix/prefix-clients.ts';
 import { PrefixWatches } from './prefix/prefix-watches.ts';
 import { ReplicaFeeds } from './prefix/replica-feeds.ts';
@@ -115,18 +115,18 @@ export function compose(options: NodeOptions) {
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing, (peer, partition) => freshness.compared(peer, partition));
   const values = new ValueReader(env, replica, loader);
-  const { lines } = peers;
+  const { pacing } = peers;
   const prefixWatches = new PrefixWatches(env);
-  const uplink = new Uplink({ env, lines, watches: prefixWatches });
+  const uplink = new Uplink({ env, pacing, watches: prefixWatches });
   const outgoing = new Outgoing({
     env,
-    lines,
+    pacing,
     uplink,
     values,
     refusing,
     stateOf: (key) => unsynced.stateOf(key),
     isAwaited: (key) => unsynced.keys.has(key),
-    takesOffers: (peer) => env.reach.knowsDirectly(peer, 'lines'),
+    takesOffers: (peer) => env.reach.knowsDirectly(peer, 'pacing'),
   });
   const answers = new ReplicaAnswers(env, replica, entrance, values, handOff);
 
@@ -340,7 +340,7 @@ function composePeers(env: Environment, uptime: Uptime) {
   }));
   const detector: Detector = new Detector(env, {
     isHidden: (node) => membership.isHidden(node),
-    isBusy: (node) => lines.isBusy(node),
+    isBusy: (node) => pacing.isBusy(node),
   });
   const crowd = new Crowd(env);
   const group = new Group(env);
@@ -355,10 +355,10 @@ function composePeers(env: Environment, uptime: Uptime) {
   const relayedLinks = new RelayedLinks(env, directLinks, detector, gateways);
   const links = new Links(env, { crowd, gateways, membership, lifecycle, gatewayRole, relayedLinks, groupLinks });
   const relay = new Relay(env, gateways, detector, relayedLinks);
-  const lines = new Lines({
+  const pacing = new Pacing({
     env,
     nextHop: (node) => env.reach.nextHop(node),
-    knowsLines: (peer) => env.reach.knowsDirectly(peer, 'lines'),
+    knowsPacing: (peer) => env.reach.knowsDirectly(peer, 'pacing'),
   });
   const rest = new Rest({
     env,
@@ -368,7 +368,7 @@ function composePeers(env: Environment, uptime: Uptime) {
   return {
     membership,
     runs,
-    lines,
+    pacing,
     rest,
     detector,
     attendance,

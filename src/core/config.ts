@@ -90,7 +90,7 @@ export interface Times {
   readonly stalledAfter: number;
   /** If a replica has not answered for this long, the next node of the preference list is asked as well. */
   readonly hedgeAfter: number;
-  /** A request ends after this long, with the answers that it has. Time on a slow line does not count ([NET-14]). */
+  /** A request ends after this long, with the answers that it has. Time on a slow connection does not count ([NET-14]). */
   readonly requestTimeout: number;
   /** How long a get waits for stragglers, to repair them ([GET-2]). */
   readonly straggler: number;

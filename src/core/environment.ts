@@ -92,8 +92,8 @@ export class Environment implements Facts, SharedParts {
     return this.#sources.group;
   }
 
-  get lines(): SharedParts['lines'] {
-    return this.#sources.lines;
+  get pacing(): SharedParts['pacing'] {
+    return this.#sources.pacing;
   }
 
   get rest(): SharedParts['rest'] {

@@ -115,5 +115,5 @@ export const limits = {
 /** The bounds of one node. The bounds of messages are the same for all nodes. */
 export type Limits = Readonly<Record<keyof typeof limits, number>>;
 
-/** The slowest line, in bytes per ms: 128 kilobits a second. */
+/** The lowest bandwidth, in bytes per ms: 128 kilobits a second. */
 export const SLOWEST = 16;

@@ -11,8 +11,8 @@ import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
 import type { Pace } from './coordinator/put.ts';
 import type { NodeId, Partition } from './ids.ts';
-import { postponeCall } from './line/late-calls.ts';
 import type { Message, MessageOf, Relayed } from './message.ts';
+import { postponeCall } from './pacing/late-calls.ts';
 import { Reactions } from './reactions.ts';
 import type { Input, Ready, Send } from './ready.ts';
 import { keeperZone } from './ring/kept.ts';
@@ -50,7 +50,7 @@ export class RingNode {
 
   /** Takes one input at absolute time `now` (ms, never going back). Returns what to do. */
   step(now: number, input: Input): Ready {
-    const { env, lines } = this.#parts;
+    const { env, pacing } = this.#parts;
     const { out, timers } = env;
     const stalledMs = now - env.now;
     const lateMs = now - timers.next;
@@ -74,7 +74,7 @@ export class RingNode {
     const taken = out.take(timers.next);
     return {
       ...taken,
-      sends: lines
+      sends: pacing
         .dispatch(this.#parts.gatheredAcks.filter(taken.sends), mayWait(input))
         .map((send) => this.#routed(send)),
     };
@@ -112,7 +112,7 @@ export class RingNode {
         this.#parts.hubRole.arriving(input.peer);
         directLinks.up(input.peer, input.protocol);
         detector.up(input.peer);
-        this.#parts.lines.lost(input.peer);
+        this.#parts.pacing.lost(input.peer);
         this.#parts.olderBuilds.peerUp(input.peer, input.protocol);
         this.#reactions.peerUsable(input.peer);
         // After the status, so that the ring comes first, and the node joins while the keys arrive.
@@ -198,7 +198,7 @@ export class RingNode {
 
   /** A message has come by a link, direct or relayed. */
   #heard(from: NodeId, message: Message): void {
-    this.#parts.lines.heard(from, message);
+    this.#parts.pacing.heard(from, message);
     this.#parts.subscriptions.heard(from, message);
     if (this.#parts.detector.heard(from, message)) this.#reactions.peerUsable(from);
     this.#message(from, message);

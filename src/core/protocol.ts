@@ -5,7 +5,7 @@ const firstWith = {
   /** [VER-27] */
   fewWriters: 8,
   /** [NET-14], [NET-18] */
-  lines: 10,
+  pacing: 10,
   /** [BLOB-10] */
   wholeFiles: 10,
   /** [GROUP-9] */

@@ -212,10 +212,11 @@ export class Reactions {
 
   /** The keeper has lost its memory, and the leases at the peers behind it have run out ([SLEEP-2]). */
   keeperWoke(keeper: NodeId): void {
-    const { env, rest, membership, lines, relayedLinks, confirmations, watches, prefixWatches, presence } = this.#parts;
+    const { env, rest, membership, pacing, relayedLinks, confirmations, watches, prefixWatches, presence } =
+      this.#parts;
     for (const peer of env.reach.linked()) if (rest.isAsleep(peer)) membership.greet(peer);
     rest.woke(keeper);
-    lines.carried.lost(keeper);
+    pacing.carried.lost(keeper);
     relayedLinks.requestAgain(keeper);
     confirmations.peerChanged(keeper);
     watches.renew();
@@ -283,7 +284,7 @@ export class Reactions {
   #peerDown(peer: NodeId, saidGoodbye: boolean): void {
     const { detector, membership, crowd, topics, devices, runs, uptime, outVoting } = this.#parts;
     detector.down(peer);
-    this.#parts.lines.lost(peer);
+    this.#parts.pacing.lost(peer);
     this.#parts.reapedSync.peerDown(peer);
     this.#parts.olderBuilds.peerDown(peer);
     for (const part of [membership, crowd, topics, devices, runs, uptime, this.#parts.listedPeers]) part.lost(peer);
@@ -494,9 +495,9 @@ export class Reactions {
 
   /** Repeats or gives up the sends and writes that are overdue. */
   #retryTransfers(): void {
-    const { watches, refusing, holds, chunks, lines, uplink, outgoing } = this.#parts;
+    const { watches, refusing, holds, chunks, pacing, uplink, outgoing } = this.#parts;
     watches.remind();
-    for (const part of [refusing, holds, chunks, lines, uplink, outgoing]) part.tick();
+    for (const part of [refusing, holds, chunks, pacing, uplink, outgoing]) part.tick();
   }
 
   /** The witnesses come first: a new keeper makes keys unsynced again, and the node is then not in step. */

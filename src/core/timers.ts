@@ -8,7 +8,7 @@ import { placeIn } from './sorted.ts';
 /** For a request under way, by its id. `hedge`: other nodes are asked as well. `end`: the request ends with what it has. */
 export type CallTimer = {
   readonly id: number;
-  /** When it first fired, if a slow line has postponed it since ([NET-14]). */
+  /** When it first fired, if a slow connection has postponed it since ([NET-14]). */
   readonly dueAt?: number;
 } & (
   | { readonly kind: 'hedge'; readonly of: 'put' | 'get' | 'put-page' | 'load' }

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type * as tabring from '../index.ts';
 import { newDisk, optionsOn, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/index.ts';
-import { chunksOn, close, device, digestAt, digestOf, keeperOn, onLine, pass, photo } from './files.fixture.ts';
+import { chunksOn, close, device, digestAt, digestOf, keeperOn, pass, photo, withBandwidth } from './files.fixture.ts';
 import type * as entry from './index.ts';
 
 const code = gunzipSync(readFileSync(new URL('../../e2e/builds/tabring-336c95d3.js.gz', import.meta.url)));
@@ -16,10 +16,10 @@ const earlier: typeof tabring & typeof entry = await import(
 test.each([true, false])(
   '[BLOB-10] tabs of both builds read each other’s files, and come to rest (keeper: %s)',
   async (isKept) => {
-    const [hub, line] = [new MemoryHub(), { bytes: 0 }];
+    const [hub, traffic] = [new MemoryHub(), { bytes: 0 }];
     const openOld = async (disk = newDisk()) => {
       const store = await within(
-        earlier.openStore({ ...optionsOn(hub, disk), ...onLine(hub, disk, 100, line), join: 'now' }),
+        earlier.openStore({ ...optionsOn(hub, disk), ...withBandwidth(hub, disk, 100, traffic), join: 'now' }),
       );
       onTestFinished(() => void store.close());
       return { store, disk, files: earlier.openFiles(store) };
@@ -30,9 +30,9 @@ test.each([true, false])(
     await pass(3000);
     const [oldFile, newFile] = await within(Promise.all([old.files.put(photo(4)), ada.files.put(photo(4))]));
     await pass(25_000);
-    line.bytes = 0;
+    traffic.bytes = 0;
     await pass(20_000);
-    expect(line.bytes).toBeLessThan(oldFile.size / 4);
+    expect(traffic.bytes).toBeLessThan(oldFile.size / 4);
     const digest = await digestOf(photo(4));
     await close(ada);
     expect(await digestAt(old, newFile)).toBe(digest);

@@ -33,14 +33,14 @@ export const keeperOn = (hub: MemoryHub, disk = newDisk(), options: Options = {}
   open(hub, disk, { ...options, zone: 'tabring-kept:keeper', join: 'now' });
 
 /** Options for a node whose bulk lanes share an uplink of this speed. If its transport stops, what has not left is lost. */
-export function onLine(hub: MemoryHub, disk: MemoryDisk, mbits: number, line = { bytes: 0 }): Options {
+export function withBandwidth(hub: MemoryHub, disk: MemoryDisk, mbits: number, traffic = { bytes: 0 }): Options {
   const { ports } = optionsOn(hub, disk);
   const transport = hub.transport();
   const send = transport.send.bind(transport);
   let freeAt = 0;
   transport.send = (peer, given, lane) => {
     const [bytes, now] = [given.slice(), performance.now()];
-    line.bytes += bytes.length;
+    traffic.bytes += bytes.length;
     if (lane === 'bulk') freeAt = Math.max(freeAt, now) + bytes.length / (125 * mbits);
     setTimeout(() => send(peer, bytes, lane), 30 + (lane === 'bulk' ? freeAt - now : 0));
   };

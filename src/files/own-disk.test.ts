@@ -1,4 +1,4 @@
-/** A phone among other open devices, whose line goes silent without a sign. Items, text and files must reach its disk all the same. */
+/** A phone among other open devices, whose connection goes silent without a sign. Items, text and files must reach its disk all the same. */
 import { expect, test } from 'vitest';
 import { Doc } from 'yjs';
 import { holdPrefix, openCollection, openSync } from '../index.ts';
@@ -14,18 +14,18 @@ async function phoneInGroup(join: 'now' | 'visit' = 'visit') {
   const { hub, devices, a } = await room(4);
   const keeper = await keeperOn(hub);
   const [disk, transport] = [newDisk(), hub.transport()];
-  const line = { ms: 0, bytes: 0 };
+  const connection = { ms: 0, bytes: 0 };
   const send = transport.send.bind(transport);
   transport.send = (peer, bytes, lane) => {
-    line.bytes += bytes.length;
-    if (line.ms < Number.POSITIVE_INFINITY) setTimeout(send, line.ms, peer, bytes.slice(), lane);
+    connection.bytes += bytes.length;
+    if (connection.ms < Number.POSITIVE_INFINITY) setTimeout(send, connection.ms, peer, bytes.slice(), lane);
   };
   const options = { join, zone: 'phone' };
   const phone = await device(hub, disk, { ...options, ports: { ...optionsOn(hub, disk).ports, transport } });
   const list = await within(openCollection(phone.store, 'list/', { onError: ignore }));
   await pass(3000);
   const silence = (): void => {
-    line.ms = Number.POSITIVE_INFINITY;
+    connection.ms = Number.POSITIVE_INFINITY;
   };
   /** The disk takes nothing of what the page does as it closes. */
   const killAndOpen = async (where = new MemoryHub()) => {
@@ -35,7 +35,7 @@ async function phoneInGroup(join: 'now' | 'visit' = 'visit') {
     const again = await device(where, disk, options);
     return { ...again, list: await within(openCollection(again.store, 'list/')) };
   };
-  return { ...phone, hub, devices, a, keeper, line, list, silence, killAndOpen };
+  return { ...phone, hub, devices, a, keeper, connection, list, silence, killAndOpen };
 }
 
 test.each(['now', 'visit'] as const)(
@@ -100,8 +100,8 @@ test('[PUT-18] edits, a photo and the delete of a file do not wait for admission
 });
 
 test('[PUT-18] a put that was committed ahead of its turn is one write, and gets its receipt', async () => {
-  const { list, disk, line } = await phoneInGroup();
-  line.ms = 50;
+  const { list, disk, connection } = await phoneInGroup();
+  connection.ms = 50;
   const receipts = await within(Promise.all(numbers(120).map((at) => list.set(`${at}`, { at }))));
   expect(receipts.filter(({ quorum, kept }) => quorum !== 'met' || !kept)).toEqual([]);
   expect(disk.keys.get('list/119')?.entry.live).toHaveLength(1);
@@ -118,7 +118,7 @@ test('[PUT-18] a page of putMany is on the own disk before any owner answers', a
   expect((await within(first)).value).toMatchObject({ value: { quorum: 'under', acks: [idOf(store)] } });
 });
 
-test('[PUT-18] [HOLD-4] the own commit counts for no quorum, and a silent line gives the receipt of an offline edit', async () => {
+test('[PUT-18] [HOLD-4] the own commit counts for no quorum, and a silent connection gives the receipt of an offline edit', async () => {
   const { store, list, silence } = await phoneInGroup();
   expect((await within(list.set('tea', {}))).acks).not.toContain(idOf(store));
   silence();
@@ -153,19 +153,19 @@ test('[HOLD-10] a visitor that is alone does not leave with the only copy of its
   expect(disk.keys.has('list/tea')).toBe(true);
 });
 
-test('[PUT-19] on a slow line, quick edits of a long item share their messages', async () => {
-  const { a, list, line } = await phoneInGroup();
-  const before = line.bytes;
+test('[PUT-19] on a slow connection, quick edits of a long item share their messages', async () => {
+  const { a, list, connection } = await phoneInGroup();
+  const before = connection.bytes;
   await within(list.set('long', { text: 'x'.repeat(30_000), n: 0 }));
-  const bytesOfPut = line.bytes - before;
-  Object.assign(line, { ms: 350, bytes: 0 });
+  const bytesOfPut = connection.bytes - before;
+  Object.assign(connection, { ms: 350, bytes: 0 });
   const receipts = [];
   for (const _ of numbers(14)) {
     receipts.push(list.increment('long', 'n'));
     await pass(150);
   }
   expect((await within(Promise.all(receipts))).filter(({ quorum }) => quorum !== 'met')).toEqual([]);
-  expect(line.bytes).toBeLessThan(9 * bytesOfPut);
+  expect(connection.bytes).toBeLessThan(9 * bytesOfPut);
   const other = await within(openCollection(a.store, 'list/'));
   await until(() => other.get('long')?.n === 14);
 });

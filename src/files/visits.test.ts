@@ -12,12 +12,12 @@ import {
   digestAt,
   digestOf,
   keeperOn,
-  onLine,
   pass,
   photo,
   reasonOf,
   room,
   stalling,
+  withBandwidth,
 } from './files.fixture.ts';
 import { attached } from './transfer.ts';
 
@@ -250,17 +250,17 @@ test('[BLOB-10] a member that owns no record of a file, and has not opened files
 });
 
 test('[NET-18] a tab that waits for a small file gets its bytes once', async () => {
-  const [hub, kept, line] = [new MemoryHub(), newDisk(), { bytes: 0 }];
-  await keeperOn(hub, kept, onLine(hub, kept, 50, line));
+  const [hub, kept, traffic] = [new MemoryHub(), newDisk(), { bytes: 0 }];
+  await keeperOn(hub, kept, withBandwidth(hub, kept, 50, traffic));
   const { a, b } = await room(2, hub);
   const file = await within(a.files.put(photo(0.1)));
   await within(openSync(a.store).whenSynced());
   await close(a);
-  line.bytes = 0;
+  traffic.bytes = 0;
   const changed = vi.fn();
   attached(b.store).files().onChange(chunkKey(file.id, 0), changed);
   await pass(1000);
   expect(changed).toHaveBeenCalled();
   await within(b.files.get(file));
-  expect(line.bytes / file.size).toBeLessThan(1.5);
+  expect(traffic.bytes / file.size).toBeLessThan(1.5);
 });

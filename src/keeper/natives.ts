@@ -2,7 +2,7 @@
 
 import type { Callee, Natives } from '../network/webrtc/connection.ts';
 import type { KeyPair } from '../room/secret/noise.ts';
-import type { KeeperServer, LocalLine } from '../server/keeper-port.ts';
+import type { KeeperServer, LocalSocket } from '../server/keeper-port.ts';
 import { RoomLinks } from './room-links.ts';
 
 export interface HostNatives extends Natives {
@@ -23,7 +23,7 @@ export function keeperNatives(
   /** As much of a WebSocket as the signaling client uses. It leads to the server of this process, whatever its address. */
   class Socket extends EventTarget {
     readyState = 1;
-    readonly #line: LocalLine = server.connect({
+    readonly #connection: LocalSocket = server.connect({
       message: (data) => {
         this.#emit('message', { data });
         answered();
@@ -46,11 +46,11 @@ export function keeperNatives(
     }
 
     send(text: string): void {
-      this.#line.send(text);
+      this.#connection.send(text);
     }
 
     close(): void {
-      this.#line.close();
+      this.#connection.close();
     }
 
     #emit(type: string, fields: object): void {

@@ -59,7 +59,7 @@ export class PendingRequests {
     bytes: requestBytesMax,
     waitingBytes: waitingBytesMax,
   });
-  /** For work that needs only this node's disk, and so must not wait behind a silent line. */
+  /** For work that needs only this node's disk, and so must not wait behind a silent connection. */
   readonly #ownDisk = new Admission({
     requests: () => savesMax,
     bytes: requestBytesMax,

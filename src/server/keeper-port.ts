@@ -32,7 +32,7 @@ export interface KeeperPort {
 
 export interface KeeperServer {
   /** A connection within the process. No limit for addresses, sockets or messages counts it. */
-  connect(events: LocalEvents): LocalLine;
+  connect(events: LocalEvents): LocalSocket;
   /** Whether any client is in the room, apart from those within the process. */
   hasClients(room: string): boolean;
   /** Closes the sockets of those clients, which then join again, and get a new welcome. */
@@ -69,7 +69,7 @@ export interface LinkBell {
   closed(): void;
 }
 
-export interface LocalLine {
+export interface LocalSocket {
   send(text: string): void;
   close(): void;
 }

@@ -2,14 +2,14 @@
 import { type ClientMessage, parseClientMessage } from '../wire/signaling/client-messages.ts';
 import type { ServerMessage } from '../wire/signaling/protocol.ts';
 import type { ClientSocket } from './dispatcher.ts';
-import type { IncomingLink, LocalEvents, LocalLine } from './keeper-port.ts';
+import type { IncomingLink, LocalEvents, LocalSocket } from './keeper-port.ts';
 
 interface Handlers {
   message(from: LocalConnection, message: ClientMessage): void;
   ended(from: LocalConnection): void;
 }
 
-export class LocalConnection implements ClientSocket, LocalLine {
+export class LocalConnection implements ClientSocket, LocalSocket {
   readonly takesSockets = true;
   /** Undefined after the end. The links of a sleeping room still refer to this connection, and must not keep its node in memory. */
   #client: LocalEvents | undefined;

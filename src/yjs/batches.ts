@@ -138,7 +138,7 @@ export class Batches {
     if (this.#underWay.size >= limits.batchesAtOnce && !this.#isEnded) this.#beginPause();
   }
 
-  /** The next edits must not wait for a receipt: on a silent line, they would be on no disk for seconds. */
+  /** The next edits must not wait for a receipt: on a silent connection, they would be on no disk for seconds. */
   #beginPause(): void {
     clearTimeout(this.#pause);
     this.#pause = setTimeout(() => {

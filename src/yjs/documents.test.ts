@@ -1,7 +1,7 @@
 /** The life of a document, and many documents in one store. */
 import { expect, test, vi } from 'vitest';
 import { type Doc, Text } from 'yjs';
-import { onLine } from '../files/files.fixture.ts';
+import { withBandwidth } from '../files/files.fixture.ts';
 import { exportRoom, importRoom, openCollection, openPresence, type Store } from '../index.ts';
 import {
   type CartItems,
@@ -85,15 +85,15 @@ test('[YJS-14] a deletion takes the edits that build on it, frees the name, and 
 });
 
 test('[YJS-12] [HOLD-11] [YJS-8] 200 open documents cost as much at rest as one, and leave the application its budgets', async () => {
-  const [hub, disk, line] = [new MemoryHub(), newDisk(), { bytes: 0 }];
+  const [hub, disk, traffic] = [new MemoryHub(), newDisk(), { bytes: 0 }];
   const ben = await editorOf(await open(hub));
-  const store = await open(hub, disk, onLine(hub, disk, 100, line));
+  const store = await open(hub, disk, withBandwidth(hub, disk, 100, traffic));
   const ada = await editorOf(store);
   const bytesAtRest = async (): Promise<number> => {
     await pass(3000);
-    line.bytes = 0;
+    traffic.bytes = 0;
     await pass(5000);
-    return line.bytes;
+    return traffic.bytes;
   };
   const withOne = await bytesAtRest();
   const providers = Array.from({ length: 200 }, (_, at) => new TabringProvider(store, `${at}`, newDoc()));
@@ -111,7 +111,7 @@ test('[YJS-12] [HOLD-11] [YJS-8] 200 open documents cost as much at rest as one,
 
 test('[HOLD-11] on a new device, a document does not wait for all others', async () => {
   const [hub, disk, phone] = [new MemoryHub(), newDisk(), newDisk()];
-  const store = await open(hub, disk, onLine(hub, disk, 1));
+  const store = await open(hub, disk, withBandwidth(hub, disk, 1));
   await (await editorOf(store)).type('tea');
   const book = new TabringProvider(store, 'book', newDoc());
   book.doc.getText().insert(0, longText(2_000_000));
@@ -138,7 +138,7 @@ test('[YJS-1] beside an open document, another one is not synced while its text 
   await open(hub, third);
   const store = await open(hub, lacking);
   await within(new TabringProvider(store, 'other', newDoc()).whenSynced);
-  await open(hub, written, onLine(hub, written, 0.5));
+  await open(hub, written, withBandwidth(hub, written, 0.5));
   await pass(500);
   expect((await editorOf(store)).text.length).toBe(200_000);
 });

@@ -12,7 +12,7 @@ export const layers = [
   'src/core src/reconcile src/async',
   'src/core/capabilities src/core/batching',
   'src/core/replica',
-  'src/core/line',
+  'src/core/pacing',
   'src/core/coordinator src/core/membership src/core/prefix src/core/repair src/core/unsynced',
   'src/core/crowd src/core/group src/core/hold src/core/presence',
   'src/core/relay',

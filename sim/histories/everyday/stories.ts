@@ -111,7 +111,7 @@ export const everydayStories: Readonly<Record<string, Story>> = {
   '[SYNC-4] [SYNC-5] everyday: the edits of two offline tabs are unsynced until another device comes': unkept(
     async (world) => {
       const device = await found(world);
-      device.line.state = 'offline';
+      device.connection.state = 'offline';
       await meet(world, [device, device], 12_000, (page) => Promise.all([page.count(), page.add()]));
       const { unsynced } = await world.visit(device, (page) => sleep(12_000).then(() => page.state));
       if (unsynced !== 4)

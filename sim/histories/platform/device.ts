@@ -1,12 +1,13 @@
 /** A phone with one browser profile: all that its tabs share. */
+
+import { Connection, type Speed } from './connection.ts';
 import { Disk } from './indexed-db.ts';
-import { Line, type Speed } from './line.ts';
 import { Locks } from './locks.ts';
 import { callingProgram, emit, type Machine } from './program.ts';
 
 export class Device implements Machine {
   readonly name: string;
-  readonly line: Line;
+  readonly connection: Connection;
   readonly indexedDB: Disk;
   readonly locks = new Locks();
   readonly localStorage = new WebStorage();
@@ -16,7 +17,7 @@ export class Device implements Machine {
 
   constructor(name: string, speed: Speed, writeMs: number) {
     this.name = name;
-    this.line = new Line(speed);
+    this.connection = new Connection(speed);
     this.indexedDB = new Disk(writeMs);
   }
 }

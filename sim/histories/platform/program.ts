@@ -4,10 +4,10 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { clock } from './clock.ts';
-import type { Line } from './line.ts';
+import type { Connection } from './connection.ts';
 
 export interface Machine {
-  readonly line: Line;
+  readonly connection: Connection;
   /** By how many ms its wall clock is ahead. */
   skewMs: number;
 }

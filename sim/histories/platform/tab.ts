@@ -1,8 +1,8 @@
 /** A tab: its globals, and the events of its life. */
 import { sleep } from './clock.ts';
+import type { ConnectionState } from './connection.ts';
 import { type Device, TabChannel, WebStorage } from './device.ts';
 import type { tabGlobals } from './globals.ts';
-import type { LineState } from './line.ts';
 import { emit, Program } from './program.ts';
 import { Description, PeerConnection } from './web-rtc.ts';
 import { TabSocket } from './web-socket.ts';
@@ -21,9 +21,9 @@ export class Tab extends Program {
     super(name, device);
     this.device = device;
     this.address = address;
-    const { line, locks, localStorage, indexedDB } = device;
+    const { connection, locks, localStorage, indexedDB } = device;
     const location = new URL(address);
-    const navigator = { locks, userAgent: '', onLine: line.state !== 'offline' };
+    const navigator = { locks, userAgent: '', onLine: connection.state !== 'offline' };
     const replaceState = (_state: unknown, _title: string, to: string): void => {
       location.href = new URL(to, location).href;
       device.lastAddress = location.href;
@@ -49,13 +49,13 @@ export class Tab extends Program {
       RTCIceCandidate: Object,
     } satisfies Record<(typeof tabGlobals)[number], unknown>;
 
-    const follow = (before: LineState): void => {
-      navigator.onLine = line.state !== 'offline';
+    const follow = (before: ConnectionState): void => {
+      navigator.onLine = connection.state !== 'offline';
       const type = navigator.onLine ? 'online' : 'offline';
       if (before === 'offline' || !navigator.onLine) this.after(0, () => emit(this.#window, type));
     };
-    line.listeners.add(follow);
-    this.atEnd(() => line.listeners.delete(follow));
+    connection.listeners.add(follow);
+    this.atEnd(() => connection.listeners.delete(follow));
   }
 
   /** The page stops at once. Only Chromium announces that with the event `freeze`, and a page may not even learn that it is hidden. */

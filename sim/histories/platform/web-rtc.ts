@@ -1,6 +1,6 @@
-/** As much of WebRTC as simple-peer uses, on modelled lines. A description includes its candidates. */
+/** As much of WebRTC as simple-peer uses, on modelled connections. A description includes its candidates. */
 import { randomBytes } from 'node:crypto';
-import { Pipe } from './line.ts';
+import { Pipe } from './connection.ts';
 import { callingProgram, emit } from './program.ts';
 
 /** In ms without a packet of the peer, as in Chromium. */
@@ -23,7 +23,7 @@ export class Description {
 }
 
 class DataChannel extends EventTarget {
-  /** The line has the queue. */
+  /** The machine's connection has the queue. */
   readonly bufferedAmount = 0;
   readyState = 'connecting';
   readonly send: (bytes: Uint8Array) => void;
@@ -84,7 +84,7 @@ export class PeerConnection extends EventTarget {
     this.#program.after(checkMs, () => this.#check());
     this.#peer = connections.get(description.sdp);
     if (this.#peer === undefined) return;
-    const [from, to] = [this.#program.machine.line, this.#peer.#program.machine.line];
+    const [from, to] = [this.#program.machine.connection, this.#peer.#program.machine.connection];
     if (from === to || (from.hasUdp && to.hasUdp)) this.#pipe = new Pipe(from, to);
     // ICE, DTLS and SCTP take a round trip each.
     if (description.type === 'answer' && this.#peer.#peer === this) this.#shakeHands(6);
@@ -101,7 +101,7 @@ export class PeerConnection extends EventTarget {
 
   #toPeer(length: number, task: (peer: PeerConnection) => void): void {
     const peer = this.#peer;
-    if (peer && !this.#program.machine.line.reaches(peer.#program.machine.line)) this.#cutWith(peer);
+    if (peer && !this.#program.machine.connection.reaches(peer.#program.machine.connection)) this.#cutWith(peer);
     if (peer) this.#pipe?.send(length, () => peer.#program.step(() => peer.#isAlive && task(peer)));
   }
 

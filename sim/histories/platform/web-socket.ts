@@ -1,10 +1,10 @@
-/** A WebSocket on modelled lines: the browser's end, and the server's end as the package `ws` has it. */
+/** A WebSocket on modelled connections: the browser's end, and the server's end as the package `ws` has it. */
 import { EventEmitter } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import { clock } from './clock.ts';
-import { Pipe } from './line.ts';
+import { Pipe } from './connection.ts';
 import { callingProgram, emit, type Program } from './program.ts';
 
 interface Listener {
@@ -55,8 +55,8 @@ class ServerEnd extends EventEmitter {
     super();
     this.#program = program;
     this.#client = client;
-    this.up = new Pipe(client.program.machine.line, program.machine.line);
-    this.#down = new Pipe(program.machine.line, client.program.machine.line);
+    this.up = new Pipe(client.program.machine.connection, program.machine.connection);
+    this.#down = new Pipe(program.machine.connection, client.program.machine.connection);
     serverEnds.add(this);
     program.atEnd(this.terminate);
   }
@@ -126,10 +126,10 @@ export class TabSocket extends EventTarget {
   constructor(address: string | URL, protocols: readonly string[] = []) {
     super();
     const { host, pathname, search } = new URL(address);
-    const { line } = this.program.machine;
-    const fail = (): void => this.program.after(line.roundTripMs, () => this.ended(abnormal, ''));
+    const { connection } = this.program.machine;
+    const fail = (): void => this.program.after(connection.roundTripMs, () => this.ended(abnormal, ''));
     const listener = listening.get(host);
-    if (listener === undefined || line.state === 'offline') {
+    if (listener === undefined || connection.state === 'offline') {
       fail();
       return;
     }
@@ -140,10 +140,10 @@ export class TabSocket extends EventTarget {
     const upgrade = (): void => listener.upgrade(request as IncomingMessage, server as unknown as Duplex);
     // TCP and TLS take a round trip each.
     clock.after(4 * server.up.delayMs, () => server.fromTab(600, upgrade));
-    const follow = (): unknown => line.state === 'offline' && fail();
-    line.listeners.add(follow);
+    const follow = (): unknown => connection.state === 'offline' && fail();
+    connection.listeners.add(follow);
     this.program.atEnd(() => {
-      line.listeners.delete(follow);
+      connection.listeners.delete(follow);
       this.close();
     });
   }

@@ -46,7 +46,7 @@ export class CornerShop {
 
   /** The tabs that are awake, and on this one's side of all network partitions. */
   reachedBy({ tab: { device } }: ShopTab): ShopTab[] {
-    return this.awake().filter(({ tab }) => device.line.reaches(tab.device.line));
+    return this.awake().filter(({ tab }) => device.connection.reaches(tab.device.connection));
   }
 
   /** `opening` resolves with undefined if the tab ends first. */
@@ -109,9 +109,9 @@ export class CornerShop {
     const apart = new Set(present.slice(0, who === 'one' ? 1 : Math.ceil(present.length / 2)));
     this.#scene.world.log.note(`-- cut off: ${[...apart].map(({ name }) => name).join(', ')}`);
     this.cuts.add(apart);
-    for (const { line } of apart) line.island = apart;
+    for (const { connection } of apart) connection.island = apart;
     await sleepUntil(Math.min(until, latest));
     this.cuts.delete(apart);
-    for (const device of apart) device.line.island = [...this.cuts].findLast((cut) => cut.has(device));
+    for (const device of apart) device.connection.island = [...this.cuts].findLast((cut) => cut.has(device));
   }
 }

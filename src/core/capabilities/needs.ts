@@ -13,7 +13,7 @@ import type { Clocks } from './clocks.ts';
 import type { Disk } from './disk.ts';
 import type { Facts } from './facts.ts';
 import type { Inventory } from './inventory.ts';
-import type { LineProgress } from './line-progress.ts';
+import type { LinkPacing } from './link-pacing.ts';
 import type { Placement } from './placement.ts';
 import type { Reach } from './reach.ts';
 import type { Storing } from './storing.ts';
@@ -61,7 +61,7 @@ export interface SharedParts {
     bringsKeysOf(peer: NodeId): boolean;
     isBehindHub(peer: NodeId): boolean;
   };
-  readonly lines: LineProgress;
+  readonly pacing: LinkPacing;
   readonly rest: {
     defers(peer: NodeId): boolean;
     readonly defersAll: boolean;

@@ -21,7 +21,7 @@ import { type Gets, outcomeOf } from './get.ts';
 import { readRepair } from './read-repair.ts';
 import type { Writer } from './writer.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'lines'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'pacing'>;
 
 interface PagedGet extends Asked<GetRequest> {
   readonly readers: readonly NodeId[];

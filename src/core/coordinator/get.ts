@@ -25,7 +25,7 @@ import type { Loads } from './loads.ts';
 import { readRepair } from './read-repair.ts';
 import type { Writer } from './writer.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'lines' | 'holds'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'pacing' | 'holds'>;
 
 type Quorum = GetOutcome['quorum'];
 

@@ -10,8 +10,8 @@
 
 import type { Needs } from '../capabilities/needs.ts';
 import type { PutRequest } from '../client-requests.ts';
-import { SHORT_BYTES } from '../line/line.ts';
 import type { PutOutcome } from '../message.ts';
+import { SHORT_BYTES } from '../pacing/link-progress.ts';
 import type { Replica } from '../replica/replica.ts';
 import { hasTooManySiblings } from '../replica/sibling-limit.ts';
 import { contextOf, type KeyState, merge, sizeOf, type Version } from '../version/state.ts';
@@ -20,7 +20,7 @@ import type { Bulk } from './bulk.ts';
 import type { NamedPut, Pace, Puts } from './put.ts';
 import type { Receipts } from './receipts.ts';
 
-/** If the puts of a key that are under way reach one of these, further ones gather. A slow line could not carry each of them ([PUT-19]). */
+/** If the puts of a key that are under way reach one of these, further ones gather. A slow connection could not carry each of them ([PUT-19]). */
 const WINDOW = { puts: 4, bytes: SHORT_BYTES };
 
 interface Parts {
@@ -135,7 +135,7 @@ export class HeldPuts {
       if (isRefused) return reply({ ok: false, error: 'storage', acks: [], needed: 1 });
       const context = contextOf(write);
       reply({ ok: true, context, acks: [env.self], hinted: [], quorum: 'met', durable: 0, needed: 1 });
-      // The sync state sends the bytes of a chunk, as fast as the line takes them.
+      // The sync state sends the bytes of a chunk, as fast as the connection takes them.
       if (!env.leaves && (request.deleted || env.storing.hasOwners(request.key)))
         this.#sendToOwners(client, { ...request, write }, {});
     });

@@ -26,7 +26,7 @@ import {
 import type { Answers } from './answers.ts';
 import type { HedgeBudget } from './hedging.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'lines' | 'storing'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'pacing' | 'storing'>;
 
 /** This node's own replica. */
 interface OwnCopies {
@@ -139,7 +139,7 @@ export class Loads implements CallOwner {
     loader.whenKnown(key, () => entrance.enter(key, state, { way: 'fetched', from }));
   }
 
-  /** The nodes that have the version: this one too, even if the get has not asked it. A kept node most likely has a better line than a tab. */
+  /** The nodes that have the version: this one too, even if the get has not asked it. A kept node most likely has more bandwidth than a tab. */
   #nodesWith(key: string, answers: Answers, version: VersionMetadata): NodeId[] {
     const rank = (node: NodeId): number => (node === this.#env.self ? 0 : this.#env.placement.isKept(node) ? 1 : 2);
     const own = versionAt(this.#own.replica.state(key).live, version.dot) ? [this.#env.self] : [];
@@ -207,7 +207,7 @@ export class Loads implements CallOwner {
       const load = loads.find((each) => each.id === id);
       if (load === undefined) continue;
       const dueAt = Math.max(load.askedAt, this.#heardAt.get(peer) ?? 0) + times.requestTimeout;
-      if (this.#env.lines.isOverdue(peer, { id, dueAt, bytes: this.#bytesAtOnce })) this.#giveUp(peer, id);
+      if (this.#env.pacing.isOverdue(peer, { id, dueAt, bytes: this.#bytesAtOnce })) this.#giveUp(peer, id);
       else timers.at(now + times.ping, { kind: 'end', of: 'load', id });
     }
   }

@@ -27,7 +27,7 @@ import { goesThroughHub, spreadOf } from './spread.ts';
 import type { Writer } from './writer.ts';
 
 type Env = Needs<
-  'out' | 'calls' | 'timers' | 'disk' | 'clocks' | 'placement' | 'reach' | 'lines' | 'unsynced' | 'holds' | 'group'
+  'out' | 'calls' | 'timers' | 'disk' | 'clocks' | 'placement' | 'reach' | 'pacing' | 'unsynced' | 'holds' | 'group'
 >;
 
 interface Put {
@@ -248,7 +248,7 @@ export class Puts implements CallOwner {
     id: number,
   ): MessageOf<'offer'> | undefined {
     const { limits, options } = this.#env;
-    const { carried } = this.#env.lines;
+    const { carried } = this.#env.pacing;
     if (!write.live.some((version) => version.size > limits.frameBytes && carried.spare(node, key, version)))
       return undefined;
     const live = write.live.map(metadataOf);

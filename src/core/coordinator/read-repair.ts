@@ -12,7 +12,7 @@ import type { Target } from './fanout.ts';
 const OUTDATED_MS = 1500;
 
 export function readRepair(
-  env: Needs<'out' | 'calls' | 'lines'>,
+  env: Needs<'out' | 'calls' | 'pacing'>,
   key: string,
   answers: Answers,
   asked: readonly Target[],
@@ -28,7 +28,7 @@ export function readRepair(
     if (!primary || found === undefined || found.lost || !lacks(found, state)) continue;
     const lacking = state.live.filter(({ dot }) => versionAt(found.live, dot) === undefined);
     // A long value that is crossing the link, or has just crossed it, may have arrived after the owner's answer.
-    const isCarried = lacking.some((version) => env.lines.carried.has(node, key, version));
+    const isCarried = lacking.some((version) => env.pacing.carried.has(node, key, version));
     if (bytesOf(lacking) > limits.frameBytes && (isCarried || env.now > askedAt(node) + OUTDATED_MS)) continue;
     const versions = answers.withValues(lacking);
     // The owner would drop a replaced version without getting the new one, which may never reach a disk ([GET-16]).

@@ -75,7 +75,7 @@ export class Searches implements CallOwner {
   #settle(id: number, search: OpenSearch): void {
     const { env, loads } = this.#parts;
     const { request, answers, waiting } = search;
-    // A kept node most likely has a better line than the tab that has answered first.
+    // A kept node most likely has more bandwidth than the tab that has answered first.
     const isFound =
       request.search === 'nearest' &&
       answers.shown.live.length > 0 &&

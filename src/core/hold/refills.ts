@@ -7,8 +7,8 @@
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import type { Dot, NodeId } from '../ids.ts';
-import type { CopyOutcome } from '../line/copy-queue.ts';
-import type { Outgoing } from '../line/outgoing.ts';
+import type { CopyOutcome } from '../pacing/copy-queue.ts';
+import type { Outgoing } from '../pacing/outgoing.ts';
 
 export class Refills {
   readonly #env: Needs<'out'>;

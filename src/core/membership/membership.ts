@@ -403,7 +403,7 @@ export class Membership {
     this.#tell(peer, { type: 'history', events: this.#history });
   }
 
-  /** A peer on a slow line names many outdated digests before the history reaches it. An answer to each would fill the line ([MEM-2]). */
+  /** A peer on a slow connection names many outdated digests before the history reaches it. An answer to each would fill the connection ([MEM-2]). */
   #isOnItsWay(peer: NodeId): boolean {
     const sent = this.#sent.get(peer);
     return sent?.history === this.#history && this.#env.now < sent.at + this.#env.times.suspectAfter;

@@ -17,7 +17,7 @@ import { allBuckets, BUCKETS, joined, rangeOf, rangesFrom, sharesOf, split, widt
 /** `exact`: by the checksums that also cover deletions. `listing`: finds the deletions at a source without such checksums. */
 export type Method = 'plain' | 'exact' | 'listing';
 
-/** All values of such a list cost a slow line less than the round trips of a search. */
+/** All values of such a list cost a slow connection less than the round trips of a search. */
 const SHORT_LIST = 48;
 
 /** A search in more ranges than this finds many keys, which no second source should list too. */

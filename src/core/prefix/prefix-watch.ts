@@ -24,7 +24,7 @@ import { openingChecksums } from './first-page.ts';
 import type { Sink } from './sink.ts';
 import { Source } from './source.ts';
 
-type Env = Needs<'out' | 'calls' | 'placement' | 'reach' | 'crowd' | 'lines' | 'rest' | 'storing' | 'group'>;
+type Env = Needs<'out' | 'calls' | 'placement' | 'reach' | 'crowd' | 'pacing' | 'rest' | 'storing' | 'group'>;
 
 /** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits so long. */
 const EXAMINE_AGAIN_MS = 60_000;

@@ -8,7 +8,9 @@ import type { MessageOf } from '../message.ts';
 import { PrefixWatch, type WatchOptions } from './prefix-watch.ts';
 import type { Source } from './source.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'crowd' | 'lines' | 'rest' | 'storing' | 'group'>;
+type Env = Needs<
+  'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'crowd' | 'pacing' | 'rest' | 'storing' | 'group'
+>;
 
 interface WatchOwner {
   /** The sink or the status may have changed. */

@@ -15,7 +15,7 @@ import { KeyQuestions } from './key-questions.ts';
 import { allBuckets, outside, ownedRanges } from './ranges.ts';
 import type { Sink } from './sink.ts';
 
-type Env = Needs<'out' | 'calls' | 'reach' | 'crowd' | 'lines' | 'rest'>;
+type Env = Needs<'out' | 'calls' | 'reach' | 'crowd' | 'pacing' | 'rest'>;
 
 /** A lease outlasts one lost renewal. */
 const LEASE_IN_PAUSES = 2.5;
@@ -88,7 +88,7 @@ export class Source {
   get isSilent(): boolean {
     const { now, times } = this.#env;
     const dueAt = (this.#unansweredSince ?? now) + (this.#wasHeard ? times.watchLease : times.requestTimeout);
-    return this.#env.lines.isOverdue(this.node, { id: this.id, dueAt });
+    return this.#env.pacing.isOverdue(this.node, { id: this.id, dueAt });
   }
 
   /** Whether the source takes queries. */
@@ -214,7 +214,7 @@ export class Source {
     const call = this.#call;
     if (call === undefined || this.isSilent) return;
     const dueAt = call.sentAt + backoff({ least: times.requestTimeout }, call.repeats);
-    if (!this.#env.lines.isOverdue(this.node, { id: this.id, dueAt, bytes: call.bytes })) return;
+    if (!this.#env.pacing.isOverdue(this.node, { id: this.id, dueAt, bytes: call.bytes })) return;
     call.repeats++;
     call.sentAt = now;
     call.isLate = true;

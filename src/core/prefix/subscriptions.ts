@@ -8,10 +8,10 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { SavedSubscription } from '../keeper-note.ts';
-import { statesIn } from '../line/contents.ts';
-import { SHORT_BYTES } from '../line/line.ts';
-import type { Uplink } from '../line/uplink.ts';
 import type { Message, MessageOf } from '../message.ts';
+import { statesIn } from '../pacing/contents.ts';
+import { SHORT_BYTES } from '../pacing/link-progress.ts';
+import type { Uplink } from '../pacing/uplink.ts';
 import type { SourceSummary } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Feed, Feeds, UnreadKeys } from './feed.ts';
@@ -21,7 +21,7 @@ import { deltaOf, type Naming, Page } from './page.ts';
 import { answerQuery } from './queries.ts';
 import { outside, ownedRanges } from './ranges.ts';
 
-type Env = Needs<'out' | 'calls' | 'clocks' | 'placement' | 'reach' | 'lines' | 'holds' | 'group' | 'rest'>;
+type Env = Needs<'out' | 'calls' | 'clocks' | 'placement' | 'reach' | 'pacing' | 'holds' | 'group' | 'rest'>;
 
 /** In ms. A feed without subscribers is kept for so long, since a tab that reloads soon asks for it again. */
 const LINGER_MS = 60_000;
@@ -380,7 +380,7 @@ export class Subscriptions {
   /** Puts and repairs bring values to a holder as well. It has those that have just crossed the link, such as its own. */
   #namingFor({ node, holds = false }: Subscriber): Naming {
     const { limits } = this.#env;
-    const { carried } = this.#env.lines;
+    const { carried } = this.#env.pacing;
     return {
       shortBytes: holds ? SHORT_BYTES : limits.answerBytes,
       spares: (key, version) => holds && carried.has(node, key, version),
@@ -406,7 +406,7 @@ export class Subscriptions {
   #answer(subscriber: Subscriber, { seq, query }: MessageOf<'prefix-fetch'>): void {
     const { limits, out } = this.#env;
     const { second } = this.#env.clocks;
-    const { carried } = this.#env.lines;
+    const { carried } = this.#env.pacing;
     const { node, id, topic, holds } = subscriber;
     const { feed } = topic;
     if (!feed.isReady) return;
@@ -464,7 +464,7 @@ export class Subscriptions {
     const { now, times, out } = this.#env;
     if (typeof unconfirmed !== 'object') return;
     const { sentAt, bytes } = unconfirmed;
-    if (!this.#env.lines.isOverdue(node, { id, dueAt: sentAt + times.requestTimeout, bytes, isAck: true })) return;
+    if (!this.#env.pacing.isOverdue(node, { id, dueAt: sentAt + times.requestTimeout, bytes, isAck: true })) return;
     unconfirmed.sentAt = now;
     out.send(node, unconfirmed.message);
   }

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { compose } from '../compose.ts';
 import { defaultOptions } from '../config.ts';
 import { limits } from '../limits.ts';
-import { Outgoing } from '../line/outgoing.ts';
 import { RingNode } from '../node.ts';
+import { Outgoing } from '../pacing/outgoing.ts';
 import { asHint, open } from '../replica/opened.fixture.ts';
 import { Replica } from '../replica/replica.ts';
 import { ValueReader } from '../replica/value-reader.ts';
@@ -49,12 +49,12 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
     replica.ended(replica.merge(key, state, asHint([owner])) ?? 0, true, 0);
     parts.env.out.take(0);
   }
-  const { env, lines } = parts;
+  const { env, pacing } = parts;
   const refusing = new RefusingPeers(env);
   const outgoing = new Outgoing({
     uplink: { longestFor: () => Number.POSITIVE_INFINITY, begin: () => () => undefined },
     env,
-    lines,
+    pacing,
     refusing,
     values: new ValueReader(env, replica, parts.loader),
     stateOf: (key) => replica.state(key),

@@ -11,8 +11,8 @@
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
-import type { CopyOutcome } from '../line/copy-queue.ts';
-import type { Outgoing } from '../line/outgoing.ts';
+import type { CopyOutcome } from '../pacing/copy-queue.ts';
+import type { Outgoing } from '../pacing/outgoing.ts';
 import type { Replica } from '../replica/replica.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { SlicedWork } from '../slices.ts';

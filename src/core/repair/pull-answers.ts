@@ -5,17 +5,17 @@
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
-import { SHORT_BYTES } from '../line/line.ts';
 import type { MessageOf, PagedState } from '../message.ts';
+import { SHORT_BYTES } from '../pacing/link-progress.ts';
 import { pagedBytes } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { firstOf } from '../sorted.ts';
 import { foundPartOf, sizeOf } from '../version/state.ts';
 
-type Env = Needs<'out' | 'lines' | 'reach' | 'placement'>;
+type Env = Needs<'out' | 'pacing' | 'reach' | 'placement'>;
 
-/** First keys come in short pages, so the asker stores one while the next is on the line. A page of items fits into TCP's first window. */
+/** First keys come in short pages, so the asker stores one while the next is in transit. A page of items fits into TCP's first window. */
 const FIRST_PAGE_KEYS = 25;
 
 /** The keys of one page, and where the next page begins. */
@@ -74,7 +74,7 @@ export class PullAnswers {
   #select(to: NodeId, { partitions, after: start, except = [] }: MessageOf<'pull'>): Selection {
     const { pageKeys, pageBytes } = this.#env.limits;
     const isCarried = (key: string) =>
-      this.#replica.state(key).live.some((version) => this.#env.lines.carried.has(to, key, version));
+      this.#replica.state(key).live.some((version) => this.#env.pacing.carried.has(to, key, version));
     const isWanted = (key: string): boolean => !isCarried(key) && !except.some((prefix) => key.startsWith(prefix));
     const keys: string[] = [];
     let looked = 0;

@@ -17,7 +17,7 @@ import type { Replica } from '../replica/replica.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { HandOff } from './hand-off.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'lines'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'pacing'>;
 
 /** Pages that are under way from one peer, on the link or to the disk. So the peer, the link and the disk all work at once. */
 export const STREAMS = 8;
@@ -185,7 +185,7 @@ export class Pulls {
   tick(): void {
     const { limits, times } = this.#env;
     for (const [peer, pull] of this.#pulls) {
-      if (this.#env.lines.isOverdue(peer, { dueAt: pull.heardAt + times.requestTimeout, bytes: limits.pageBytes }))
+      if (this.#env.pacing.isOverdue(peer, { dueAt: pull.heardAt + times.requestTimeout, bytes: limits.pageBytes }))
         this.forget(peer);
       else this.#askForPages(peer, pull);
     }

@@ -9,7 +9,7 @@
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/old-rooms.test.ts.
  */
 import { backoff } from '../backoff.ts';
-import type { Wait } from '../capabilities/line-progress.ts';
+import type { Wait } from '../capabilities/link-pacing.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { RoomSummary } from '../keeper-note.ts';
@@ -23,7 +23,7 @@ import { digestOf, type Seen } from '../version/seen.ts';
 import type { Forgetting } from './forgetting.ts';
 import { ReapedRound } from './reaped-round.ts';
 
-type Env = Needs<'out' | 'calls' | 'random' | 'reach' | 'lines'>;
+type Env = Needs<'out' | 'calls' | 'random' | 'reach' | 'pacing'>;
 
 /** No peer is spared a set of at most so many records. */
 const SMALL_SET = 256;
@@ -125,7 +125,7 @@ export class ReapedSync {
       .filter((peer) => this.#neighbours.isHolder(peer) && this.#env.reach.isUsable(peer));
     for (const peer of new Set([...this.#receivers(), ...holders])) {
       const offer = this.#offers.get(peer);
-      const isWaiting = offer !== undefined && !this.#env.lines.isOverdue(peer, offer);
+      const isWaiting = offer !== undefined && !this.#env.pacing.isOverdue(peer, offer);
       const isPausing =
         !this.#env.leaves && this.#env.now < (this.#pauses.get(peer)?.until ?? Number.NEGATIVE_INFINITY);
       if (isWaiting || isPausing) continue;

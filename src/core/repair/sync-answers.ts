@@ -7,8 +7,8 @@
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import type { NodeId, Partition } from '../ids.ts';
-import type { Outgoing } from '../line/outgoing.ts';
 import type { Listed, MessageOf } from '../message.ts';
+import type { Outgoing } from '../pacing/outgoing.ts';
 import { withoutRuns } from '../replica/listed-runs.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import { bytesOf } from '../replica/message-bytes.ts';

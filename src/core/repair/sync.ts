@@ -19,10 +19,10 @@ import { backoff } from '../backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import type { Dot, NodeId, Partition } from '../ids.ts';
-import type { CopyOutcome } from '../line/copy-queue.ts';
-import { SHORT_BYTES } from '../line/line.ts';
-import type { Outgoing } from '../line/outgoing.ts';
 import type { Listed, MessageOf, WantedKey } from '../message.ts';
+import type { CopyOutcome } from '../pacing/copy-queue.ts';
+import { SHORT_BYTES } from '../pacing/link-progress.ts';
+import type { Outgoing } from '../pacing/outgoing.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -46,7 +46,7 @@ import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 
-type Env = Needs<'out' | 'calls' | 'random' | 'clocks' | 'placement' | 'reach' | 'lines' | 'group' | 'storing'>;
+type Env = Needs<'out' | 'calls' | 'random' | 'clocks' | 'placement' | 'reach' | 'pacing' | 'group' | 'storing'>;
 
 type Loader = Pick<EntryLoader, 'whenAllKnown' | 'whenEachKnown' | 'isLoading'>;
 
@@ -223,7 +223,7 @@ export class Sync {
     const { id, peer, heardAt } = session;
     // The outgoing queue reports a copy that is lost.
     if (exchangesOf(session).some(([, { pushing }]) => pushing > 0)) return;
-    if (!this.#env.lines.isOverdue(peer, { id, dueAt: heardAt + times.requestTimeout, bytes: wantedBytes(session) }))
+    if (!this.#env.pacing.isOverdue(peer, { id, dueAt: heardAt + times.requestTimeout, bytes: wantedBytes(session) }))
       return;
     this.#interrupt(session);
   }

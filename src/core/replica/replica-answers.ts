@@ -17,7 +17,7 @@ import type { Replica } from './replica.ts';
 import { hasTooManySiblings } from './sibling-limit.ts';
 import type { ValueReader } from './value-reader.ts';
 
-type Env = Needs<'out' | 'slices' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'lines' | 'storing'>;
+type Env = Needs<'out' | 'slices' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'pacing' | 'storing'>;
 
 type ReplicaRequest = MessageOf<'store' | 'fetch' | 'load' | 'watch'>;
 
@@ -191,16 +191,16 @@ export class ReplicaAnswers {
   }
 
   #load(from: NodeId, message: MessageOf<'load'>): void {
-    const { self, limits, lines, placement } = this.#env;
+    const { self, limits, pacing, placement } = this.#env;
     const bytes = Math.min(sizeOf(this.#replica.state(message.key).live), limits.partBytes);
     if (from === self || !placement.isKept(self) || bytes <= limits.answerBytes) this.#sendValues(from, message);
-    else lines.answerInTurn(from, { id: message.id, bytes, send: (sent) => this.#sendValues(from, message, sent) });
+    else pacing.answerInTurn(from, { id: message.id, bytes, send: (sent) => this.#sendValues(from, message, sent) });
   }
 
   /** `sent`: for an answer that has waited for its turn. That takes the bulk lane even if it is short, since a marker must follow it. */
   #sendValues(from: NodeId, { id, key, dots, stores }: MessageOf<'load'>, sent?: () => void): void {
     const { out } = this.#env;
-    const { carried } = this.#env.lines;
+    const { carried } = this.#env.pacing;
     const isAsked = ({ dot }: { dot: readonly [string, number] }): boolean => dots.some((other) => sameDot(other, dot));
     const state = this.#replica.state(key);
     const asked = state.live.filter(isAsked);

@@ -11,8 +11,8 @@
 import { backoff } from '../backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { Dot, NodeId } from '../ids.ts';
-import { SHORT_BYTES } from '../line/line.ts';
 import type { MessageOf, SeenKey, WantedKey } from '../message.ts';
+import { SHORT_BYTES } from '../pacing/link-progress.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import { includes, joinSeen } from '../version/seen.ts';
@@ -33,7 +33,7 @@ const REFILL_PAUSE_MS = 10_000;
 const FEW_KEYS = 256;
 /** So many keys overtake a pull. */
 const FEW_EDITS = 32;
-/** A round asks about so many of the long values that are being sent. Another device with a faster line may have brought them. */
+/** A round asks about so many of the long values that are being sent. Another device with a faster connection may have brought them. */
 const KEYS_UNDER_WAY = 16;
 /** The owners of a key have so many rounds to come within reach. */
 const ROUNDS_FOR_OWNERS = 4;

@@ -7,7 +7,7 @@
 import type { Needs } from '../capabilities/needs.ts';
 import { fileOf, isLongChunk } from '../file-keys.ts';
 import type { Dot, NodeId } from '../ids.ts';
-import type { CopyOutcome } from '../line/copy-queue.ts';
+import type { CopyOutcome } from '../pacing/copy-queue.ts';
 import { sizeOf } from '../version/state.ts';
 import type { Unsynced } from './unsynced.ts';
 
@@ -45,7 +45,7 @@ export class FileUploads {
     else refills.add(witness, key, known);
   }
 
-  /** The first witness that answers becomes the taker. It most likely has the shortest and emptiest line. */
+  /** The first witness that answers becomes the taker. It most likely has the shortest round trip and the most free bandwidth. */
   #sendIfTaker(witness: NodeId, key: string, known: readonly Dot[]): void {
     const { refills } = this.#parts;
     const file = fileOf(key) ?? '';

@@ -12,8 +12,8 @@ import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import { allChunks, isChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
-import type { Outgoing } from '../line/outgoing.ts';
 import type { Origin } from '../origin.ts';
+import type { Outgoing } from '../pacing/outgoing.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Alive } from '../storage.ts';
 import { dotsInBoth, lacks } from '../version/state.ts';
@@ -31,7 +31,7 @@ const HEAD_START_MS = 5000;
 const HEARSAY_MS = 7000;
 
 interface Parts {
-  readonly env: Needs<'out' | 'calls' | 'reach' | 'crowd' | 'holds' | 'lines'>;
+  readonly env: Needs<'out' | 'calls' | 'reach' | 'crowd' | 'holds' | 'pacing'>;
   readonly replica: Replica;
   readonly devices: Pick<Devices, 'by' | 'keeper'>;
   readonly unsynced: Pick<Unsynced, 'isOn' | 'keys'>;
@@ -109,7 +109,7 @@ export class SecondHand implements CallOwner {
     const { env, replica, devices, isRefusing } = this.#parts;
     const { keeper } = devices;
     for (const [id, { dueAt }] of this.#questions)
-      if (keeper === undefined || env.lines.isOverdue(keeper, { id, dueAt })) this.#end(id);
+      if (keeper === undefined || env.pacing.isOverdue(keeper, { id, dueAt })) this.#end(id);
     if (!this.#isOn || keeper === undefined || !replica.isOpen) return;
     if (!env.reach.isUsable(keeper) || isRefusing(keeper)) {
       for (const doubt of this.#doubts.values()) doubt.isSlight = false;

@@ -1,6 +1,6 @@
 /** The signaling server of the node in a room's object. Tabs meet in another object, so this one only welcomes the node and brings it links. */
 
-import type { IncomingLink, KeeperServer, LocalEvents, LocalLine } from '../../server/keeper-port.ts';
+import type { IncomingLink, KeeperServer, LocalEvents, LocalSocket } from '../../server/keeper-port.ts';
 import { parseClientMessage } from '../../wire/signaling/client-messages.ts';
 import { heartbeat, type PeerName, type ServerMessage } from '../../wire/signaling/protocol.ts';
 
@@ -11,26 +11,26 @@ export class NodeSignaling implements KeeperServer {
   expected: readonly PeerName[] = [];
   readonly #isCrowd: () => boolean;
   /** By room. The node is in two while its secret is replaced. */
-  readonly #lines = new Map<string, LocalEvents>();
+  readonly #connections = new Map<string, LocalEvents>();
   #lastWelcome = '';
 
   constructor(isCrowd: () => boolean) {
     this.#isCrowd = isCrowd;
   }
 
-  connect(events: LocalEvents): LocalLine {
+  connect(events: LocalEvents): LocalSocket {
     return {
       send: (text) => {
         const message = parseClientMessage(text);
         if (message?.type === 'ping') events.message(heartbeat.pong);
         if (message?.type !== 'join') return;
         this.node = message.id;
-        this.#lines.set(message.room, events);
+        this.#connections.set(message.room, events);
         this.#lastWelcome = this.#welcome();
         events.message(this.#lastWelcome);
       },
       close: () => {
-        for (const [room, line] of this.#lines) if (line === events) this.#lines.delete(room);
+        for (const [room, connection] of this.#connections) if (connection === events) this.#connections.delete(room);
       },
     };
   }
@@ -38,16 +38,16 @@ export class NodeSignaling implements KeeperServer {
   /** Tells the node if the room has become a crowd, or if other tabs are expected. */
   update(): void {
     const welcome = this.#welcome();
-    if (welcome !== this.#lastWelcome) for (const line of this.#lines.values()) line.message(welcome);
+    if (welcome !== this.#lastWelcome) for (const connection of this.#connections.values()) connection.message(welcome);
     this.#lastWelcome = welcome;
   }
 
   hasNode(room: string): boolean {
-    return this.#lines.has(room);
+    return this.#connections.has(room);
   }
 
   link(room: string, socket: IncomingLink): void {
-    this.#lines.get(room)?.link(room, socket);
+    this.#connections.get(room)?.link(room, socket);
   }
 
   hasClients(): boolean {

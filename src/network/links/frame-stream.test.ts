@@ -7,7 +7,7 @@ import { paceOfSctp, paceOfTcp } from './send-window.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** One end of a line whose buffer takes any number of bytes, as those of kernels and proxies seem to. */
+/** One end of a connection whose buffer takes any number of bytes, as those of kernels and proxies seem to. */
 class End {
   readonly stream: FrameStream;
   /** When the last message of each length has arrived. */
@@ -38,7 +38,7 @@ class End {
   }
 }
 
-async function line(mbits: number, roundTripMs: number, pace = paceOfTcp): Promise<[End, End]> {
+async function connection(mbits: number, roundTripMs: number, pace = paceOfTcp): Promise<[End, End]> {
   const [a, b] = [new End(mbits, roundTripMs, pace), new End(mbits, roundTripMs, pace)];
   [a.peer, b.peer] = [b, a];
   a.stream.sendPayload(knowsMarks);
@@ -52,9 +52,9 @@ test.each([
   { mbits: 10, roundTripMs: 400, passesMs: 900 },
   { mbits: 20, roundTripMs: 20, passesMs: 200 },
 ])(
-  '[NET-15] at $mbits Mbit/s and $roundTripMs ms, bulk fills the line, and a small message passes it',
+  '[NET-15] at $mbits Mbit/s and $roundTripMs ms, bulk fills the connection, and a small message passes it',
   async ({ mbits, roundTripMs, passesMs }) => {
-    const [a, b] = await line(mbits, roundTripMs);
+    const [a, b] = await connection(mbits, roundTripMs);
     const [begun, bytesOfTenSeconds] = [performance.now(), mbits * 1_250_000];
     a.stream.send(new Uint8Array(bytesOfTenSeconds), 'bulk');
     await vi.advanceTimersByTimeAsync(5000);
@@ -66,13 +66,16 @@ test.each([
   },
 );
 
-test.each([50, 150, 400])('[NET-15] a data channel fills a line of %i ms, and not its queue', async (roundTripMs) => {
-  const [a, b] = await line(2, roundTripMs, paceOfSctp);
-  a.stream.send(new Uint8Array(3_000_000), 'bulk');
-  await vi.advanceTimersByTimeAsync(14_000);
-  expect(b.arrivals.size).toBe(1);
-  expect(a.longestQueueMs).toBeLessThan(250);
-});
+test.each([50, 150, 400])(
+  '[NET-15] a data channel fills a connection of %i ms, and not its queue',
+  async (roundTripMs) => {
+    const [a, b] = await connection(2, roundTripMs, paceOfSctp);
+    a.stream.send(new Uint8Array(3_000_000), 'bulk');
+    await vi.advanceTimersByTimeAsync(14_000);
+    expect(b.arrivals.size).toBe(1);
+    expect(a.longestQueueMs).toBeLessThan(250);
+  },
+);
 
 test('[NET-15] a peer of an earlier build gets no marks, and all messages', async () => {
   const end = new End(10, 100);
@@ -84,7 +87,7 @@ test('[NET-15] a peer of an earlier build gets no marks, and all messages', asyn
 });
 
 test('[NET-15] the window stays open through an injected cut', async () => {
-  const [a, b] = await line(10, 100);
+  const [a, b] = await connection(10, 100);
   b.stream.cut('both');
   a.stream.send(new Uint8Array(500_000), 'bulk');
   await vi.advanceTimersByTimeAsync(5000);
@@ -95,7 +98,7 @@ test('[NET-15] the window stays open through an injected cut', async () => {
 });
 
 test('[NET-13] a part of a message answers a check, and silence does not', async () => {
-  const [a, b] = await line(1, 100);
+  const [a, b] = await connection(1, 100);
   b.stream.send(new Uint8Array(2_000_000), 'bulk');
   await vi.advanceTimersByTimeAsync(3000);
   a.stream.check(200);

@@ -69,7 +69,7 @@ export class FrameStream {
     return this.#writer.bytes === 0 && !this.#reader.isWithinMessage;
   }
 
-  /** The peer answers marks. The first one measures the round trip of the idle line. */
+  /** The peer answers marks. The first one measures the round trip of the idle connection. */
   startWindow(): void {
     if (this.#window !== undefined) return;
     this.#window = new SendWindow(this.#pipe.pace);

@@ -8,7 +8,7 @@ function marksOf(window: SendWindow, everyMs: number): number {
   return marks;
 }
 
-test('[NET-15] a trickle that the slowest line carries needs no mark, and leaves room for bulk', () => {
+test('[NET-15] a trickle that the slowest connection carries needs no mark, and leaves room for bulk', () => {
   const window = new SendWindow(paceOfSctp);
   expect([marksOf(window, 80), window.hasRoom('bulk', 8000)]).toEqual([0, true]);
 });

@@ -1,7 +1,7 @@
 /**
  * How many bytes of a connection may be under way ([NET-15]). Browsers, kernels and proxies buffer megabytes, and nothing overtakes
  * those. So the sender keeps bulk in its own queue, and has only as much under way as the peer has read in the last moments:
- * the *horizon*. That is longer than a round trip, so the window grows until the line is full. The difference is the wait of a small message.
+ * the *horizon*. That is longer than a round trip, so the window grows until the connection is full. The difference is the wait of a small message.
  */
 import type { Lane } from '../../api/ports.ts';
 import { limits, SLOWEST } from '../../core/limits.ts';
@@ -21,7 +21,7 @@ export const paceOfTcp: Pace = { leastBytes: 2 * limits.frameBytes, horizonMs: (
 export const paceOfKeeper: Pace = { ...paceOfTcp, firstBytes: 6 * limits.frameBytes };
 
 /**
- * If the queue of a line overflows, Chromium's SCTP sends much again that has arrived, and stalls for seconds. So this window
+ * If the queue of a connection overflows, Chromium's SCTP sends much again that has arrived, and stalls for seconds. So this window
  * keeps the queue short. The least horizon is for a near peer that is busy.
  */
 export const paceOfSctp: Pace = {
@@ -81,7 +81,7 @@ export class SendWindow {
     );
   }
 
-  /** Unmarked bytes stop counting once the slowest line would have carried them. So a trickle costs no marks and echoes. */
+  /** Unmarked bytes stop counting once the slowest connection would have carried them. So a trickle costs no marks and echoes. */
   #discountTrickle(elapsedMs: number): void {
     if (this.#unanswered.size === 0) this.#sent = Math.max(this.#marked, this.#sent - elapsedMs * SLOWEST);
   }

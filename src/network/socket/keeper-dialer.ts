@@ -37,7 +37,7 @@ export class KeeperDialer {
   readonly #calls = new Map<NodeId | undefined, KeeperCall>();
   /** Undefined before `start`. */
   #caller: Caller | undefined;
-  /** For the first handshake. It is made while the call is on the line. */
+  /** For the first handshake. It is made while the call is in transit. */
   #spareKeyPair: KeyPair | undefined;
   /** Finishes a call that was answered before `start`. */
   #finishEarlyCall: ((caller: Caller) => void) | undefined;

@@ -1,4 +1,4 @@
-/** Asks the keeper about snapshots ([DAY-4]). One answer is under way at a time, and takes about half a second of the line. */
+/** Asks the keeper about snapshots ([DAY-4]). One answer is under way at a time, and takes about half a second to transfer. */
 import { KeepError } from '../../api/errors.ts';
 import { abortable } from '../../async/abortable.ts';
 import { sleep } from '../../async/sleep.ts';
@@ -28,7 +28,7 @@ export class SnapshotReader {
   readonly #attachments: Attachments;
   readonly #closed: AbortSignal;
   #bytes = 2 * answerBytes.least;
-  /** Stands for the round trip of the line. */
+  /** Stands for the round trip of the connection. */
   #quickestMs = Number.POSITIVE_INFINITY;
 
   constructor(attachments: Attachments, closed: AbortSignal) {
@@ -82,7 +82,7 @@ export class SnapshotReader {
         const node = this.#attachments.files().keeper()?.nodeWithDays?.();
         if (node === undefined) asked = undefined;
         else if (node !== asked?.node || waited - asked.at >= againMs) {
-          // The first answer may still be on a line that has become slow.
+          // The first answer may still be on a connection that has become slow.
           const bytes = asked === undefined ? this.#bytes : answerBytes.least;
           asked = { node, at: waited };
           port.send(node, { type: 'ask-days', id, bytes, ...question } satisfies SnapshotQuestion);

@@ -34,13 +34,13 @@ import {
   isLong,
   satisfies,
 } from './copy-queue.ts';
-import { SHORT_BYTES } from './line.ts';
-import type { Lines } from './lines.ts';
+import { SHORT_BYTES } from './link-progress.ts';
+import type { Pacing } from './pacing.ts';
 import type { Uplink } from './uplink.ts';
 
 interface Parts {
   readonly env: Needs<'out' | 'calls' | 'placement' | 'reach' | 'unsynced'>;
-  readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;
+  readonly pacing: Pick<Pacing, 'isOverdue' | 'carried'>;
   readonly uplink: Pick<Uplink, 'longestFor' | 'begin'>;
   readonly values: Pick<ValueReader, 'read'>;
   readonly refusing: { refused(peer: NodeId): void; stored(peer: NodeId): void; windowOf(peer: NodeId): number };
@@ -167,11 +167,11 @@ export class Outgoing implements CallOwner {
 
   /** Another message may have taken the values along since the copy was queued, or even since it was offered. */
   #store(part: Part, found: readonly Version[]): void {
-    const { lines, stateOf } = this.#parts;
+    const { pacing, stateOf } = this.#parts;
     const { id, transfer, versions } = part;
     const { to, state } = transfer;
     const { key, reason, strict } = transfer.copy;
-    if (found.some((version) => lines.carried.spare(to, key, version))) return this.#offer(part);
+    if (found.some((version) => pacing.carried.spare(to, key, version))) return this.#offer(part);
     if (this.#isBehindValues(part)) return this.#end(transfer, { kind: 'lost' });
     transfer.lacksValue ||= found.length < versions.length;
     const { seen, live } = foundPartOf(state, versions, found, stateOf(key));
@@ -179,7 +179,7 @@ export class Outgoing implements CallOwner {
   }
 
   #isBehindValues({ transfer: { to, copy }, versions }: Part): boolean {
-    return versions.some((version) => this.#parts.lines.carried.isUnderWay(to, copy.key, version));
+    return versions.some((version) => this.#parts.pacing.carried.isUnderWay(to, copy.key, version));
   }
 
   #send(part: Part, message: MessageOf<'offer' | 'store'>): void {
@@ -239,17 +239,17 @@ export class Outgoing implements CallOwner {
 
   /** Gives up the copies whose acks are overdue. */
   tick(): void {
-    const { env, lines } = this.#parts;
+    const { env, pacing } = this.#parts;
     for (const { id, transfer, sentAt, bytes } of this.#underWay.values()) {
       const wait = { id, dueAt: sentAt + env.times.requestTimeout, bytes, isAck: true };
-      if (lines.isOverdue(transfer.to, wait)) this.#end(transfer, { kind: 'lost' });
+      if (pacing.isOverdue(transfer.to, wait)) this.#end(transfer, { kind: 'lost' });
     }
     for (const [peer, { isEmpty }] of this.#queues) if (isEmpty) this.#queues.delete(peer);
     // The uplink may have become free.
     this.#hasChanged = true;
   }
 
-  /** The peer is out of reach. Its line remembers the values that may still arrive. */
+  /** The peer is out of reach. Its link remembers the values that may still arrive. */
   forget(peer: NodeId): void {
     for (const copy of this.#queues.get(peer)?.removeFrom() ?? []) tell(copy, { kind: 'lost' });
     for (const { transfer } of this.#underWay.values()) if (transfer.to === peer) this.#end(transfer, { kind: 'lost' });

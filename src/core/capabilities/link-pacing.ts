@@ -1,8 +1,8 @@
-/** The parts of a node use this to ask about its links' progress. `Lines` (line/lines.ts) answers. */
+/** The parts of a node use this to ask about its links' progress. `Pacing` (pacing/pacing.ts) answers. */
 import type { NodeId } from '../ids.ts';
 import type { VersionMetadata } from '../version/state.ts';
 
-export interface LineProgress {
+export interface LinkPacing {
   isOverdue(peer: NodeId, wait: Wait): boolean;
   answerInTurn(peer: NodeId, answer: LongAnswer): void;
   /** As in `CarriedValues`. */

@@ -3,34 +3,45 @@ import { expect, test } from 'vitest';
 import { exportRoom, openSync } from '../index.ts';
 import { newDisk, optionsOn, until, within } from '../store/store.fixture.ts';
 import { MemoryHub, MemoryStorage } from '../testing/index.ts';
-import { chunksOn, close, device, digestAt, digestOf, keeperOn, onLine, pass, photo, room } from './files.fixture.ts';
+import {
+  chunksOn,
+  close,
+  device,
+  digestAt,
+  digestOf,
+  keeperOn,
+  pass,
+  photo,
+  room,
+  withBandwidth,
+} from './files.fixture.ts';
 import { locateFile, openTransfers } from './index.ts';
 import { chunkBytes } from './limits.ts';
 
 async function pair(mbits: number, join: 'now' | 'visit') {
-  const [hub, line] = [new MemoryHub(), { bytes: 0 }];
+  const [hub, traffic] = [new MemoryHub(), { bytes: 0 }];
   const open = (join: 'now' | 'visit', disk = newDisk()) =>
-    device(hub, disk, { join, ...onLine(hub, disk, mbits, line) });
+    device(hub, disk, { join, ...withBandwidth(hub, disk, mbits, traffic) });
   const [member, uploader] = [await open('now'), await open(join)];
   await pass(5000);
-  line.bytes = 0;
-  return { line, member, uploader };
+  traffic.bytes = 0;
+  return { traffic, member, uploader };
 }
 
 /** The keeper sends at 2 Mbit/s. */
 async function keptRoom() {
-  const [hub, kept, line] = [new MemoryHub(), newDisk(), { bytes: 0 }];
-  const keeper = await keeperOn(hub, kept, onLine(hub, kept, 2, line));
-  return { ...(await room(2, hub)), keeper, kept, line };
+  const [hub, kept, traffic] = [new MemoryHub(), newDisk(), { bytes: 0 }];
+  const keeper = await keeperOn(hub, kept, withBandwidth(hub, kept, 2, traffic));
+  return { ...(await room(2, hub)), keeper, kept, traffic };
 }
 
 test('[BLOB-1] a file travels once between two members, however often they read it', async () => {
-  const { line, member, uploader } = await pair(100, 'now');
+  const { traffic, member, uploader } = await pair(100, 'now');
   const file = await within(uploader.files.put(photo(10)));
   for (const reader of [member, uploader, member]) await digestAt(reader, file);
   await pass(6000);
-  expect(line.bytes / file.size).toBeGreaterThan(1);
-  expect(line.bytes / file.size).toBeLessThan(1.1);
+  expect(traffic.bytes / file.size).toBeGreaterThan(1);
+  expect(traffic.bytes / file.size).toBeLessThan(1.1);
 });
 
 test.each([0.3, 2])(
@@ -48,20 +59,20 @@ test.each([0.3, 2])(
 test('[PUT-17] [BLOB-12] put waits for no link, and the upload goes on at the next visit, with its progress', async () => {
   const { hub, a, b, kept } = await keptRoom();
   await close(a);
-  const first = await device(hub, a.disk, onLine(hub, a.disk, 1));
+  const first = await device(hub, a.disk, withBandwidth(hub, a.disk, 1));
   await pass(1000);
   const file = await within(first.files.put(photo(5)), 200);
   await until(() => openTransfers(first.store).snapshot()[0]?.loaded === 2 * chunkBytes);
   await close(first);
-  const line = { bytes: 0 };
-  const { store } = await device(hub, a.disk, onLine(hub, a.disk, 1, line));
+  const traffic = { bytes: 0 };
+  const { store } = await device(hub, a.disk, withBandwidth(hub, a.disk, 1, traffic));
   const steps: unknown[] = [];
   openTransfers(store).subscribe((transfers) => steps.push(...transfers));
   await within(openSync(store).whenSynced());
   expect(steps).toEqual(
     [2, 3, 4].map((chunks) => ({ file, direction: 'up', loaded: chunks * chunkBytes, total: file.size })),
   );
-  expect([chunksOn(kept).length, chunksOn(b.disk).length, Math.round(line.bytes / chunkBytes)]).toEqual([5, 0, 3]);
+  expect([chunksOn(kept).length, chunksOn(b.disk).length, Math.round(traffic.bytes / chunkBytes)]).toEqual([5, 0, 3]);
   expect(await within(locateFile(store, file))).toMatchObject([
     { isHere: true, isWhole: true },
     { isKeeper: true, isWhole: true },
@@ -71,7 +82,7 @@ test('[PUT-17] [BLOB-12] put waits for no link, and the upload goes on at the ne
 test.each(['get', 'hold'] as const)(
   '[GET-17] [BLOB-2] %s goes on at the next visit, and the file then opens offline',
   async (method) => {
-    const { hub, a, b, line } = await keptRoom();
+    const { hub, a, b, traffic } = await keptRoom();
     const file = await within(a.files.put(photo(5)));
     await within(openSync(a.store).whenSynced());
     const cut = b.files[method](file).catch(() => undefined);
@@ -80,11 +91,11 @@ test.each(['get', 'hold'] as const)(
     await close(a, b);
     await cut;
     await pass(5000);
-    line.bytes = 0;
+    traffic.bytes = 0;
     const back = await device(hub, b.disk);
     if (method === 'get') await within(back.files.get(file));
     await until(() => chunksOn(b.disk).length === 5);
-    expect(Math.round(line.bytes / chunkBytes)).toBe(3);
+    expect(Math.round(traffic.bytes / chunkBytes)).toBe(3);
     await close(back);
     const alone = await device(new MemoryHub(), b.disk);
     expect(await digestOf(await within(alone.files.get(file), 200))).toBe(await digestOf(photo(5)));
@@ -94,7 +105,7 @@ test.each(['get', 'hold'] as const)(
 test('[BLOB-11] a file of which two devices have a half each is not synced', async () => {
   const { hub, a, b, c, devices } = await room(3);
   await close(...devices);
-  const uploader = await device(hub, a.disk, onLine(hub, a.disk, 1));
+  const uploader = await device(hub, a.disk, withBandwidth(hub, a.disk, 1));
   await within(uploader.files.put(photo(4)));
   const first = await device(hub, b.disk);
   await until(() => openTransfers(uploader.store).snapshot()[0]?.loaded === 2 * chunkBytes);

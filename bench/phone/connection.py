@@ -1,6 +1,6 @@
-"""Passes IP packets between two tun devices as a slow line does. Many kernels lack netem, and Node.js cannot open such a device.
+"""Passes IP packets between two tun devices as a slow connection does. Many kernels lack netem, and Node.js cannot open such a device.
 
-Usage: line.py NEAR_DEVICE FAR_DEVICE ROUND_TRIP_MS DOWN_MBIT UP_MBIT LOSS_PERCENT
+Usage: connection.py NEAR_DEVICE FAR_DEVICE ROUND_TRIP_MS DOWN_MBIT UP_MBIT LOSS_PERCENT
 """
 import asyncio
 import contextlib
@@ -11,7 +11,7 @@ import struct
 import sys
 
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000
-# The line drops a packet that would have to wait longer.
+# The connection drops a packet that would have to wait longer.
 BUFFER_SECONDS = 0.25
 
 
@@ -49,5 +49,5 @@ carry(near, far, down_mbits)
 carry(far, near, up_mbits)
 # Standard input ends with the benchmark.
 loop.add_reader(sys.stdin, loop.stop)
-print("the line is there", flush=True)
+print("the connection is there", flush=True)
 loop.run_forever()

@@ -1,8 +1,8 @@
-/** Postpones the hedges and deadlines of requests while their lines still deliver ([NET-14]). */
+/** Postpones the hedges and deadlines of requests while their links still deliver ([NET-14]). */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { CallTimer } from '../timers.ts';
-import type { Lines } from './lines.ts';
+import type { Pacing } from './pacing.ts';
 
 /** In ms, between two looks at a timer that is postponed. */
 const LOOK_MS = 200;
@@ -12,25 +12,25 @@ const WAKING_MS = 1000;
 
 interface Parts {
   readonly env: Needs<'calls' | 'timers' | 'rest' | 'group'>;
-  readonly lines: Pick<Lines, 'isOverdue'>;
+  readonly pacing: Pick<Pacing, 'isOverdue'>;
   readonly detector: { silentMs(peer: NodeId): number };
 }
 
 /** Sets a timer that has fired again if an answer may still be on its way. Returns whether it has. */
-export function postponeCall({ env, lines, detector }: Parts, timer: CallTimer): boolean {
+export function postponeCall({ env, pacing, detector }: Parts, timer: CallTimer): boolean {
   const { id, of, kind, dueAt = env.now } = timer;
   const wait = { id, dueAt, isAck: of === 'put' || of === 'put-page' };
   // A busy link has more time before its peer is suspected. A hedge does not wait for that.
   const delivers = (peer: NodeId): boolean => kind === 'end' || detector.silentMs(peer) < env.times.suspectAfter;
   const awaited = env.calls.awaited(id);
-  // A put that the hub passes on has spent its time on the line to the hub.
+  // A put that the hub passes on has spent its time on the link to the hub.
   const { hub } = env.group;
   const carriers = hub !== undefined && awaited.some((peer) => env.group.has(peer)) ? [hub, ...awaited] : awaited;
   // Once the hub has answered, the tabs behind it need only their usual time.
   const wakingMs =
     hub === undefined || awaited.includes(hub) || env.rest.isAsleep(hub) ? WAKING_MS : env.times.hedgeAfter;
   const wakes = (peer: NodeId): boolean => env.now < Math.min(dueAt, env.rest.asleepUntil(peer)) + wakingMs;
-  const isPostponed = carriers.some((peer) => wakes(peer) || (delivers(peer) && !lines.isOverdue(peer, wait)));
+  const isPostponed = carriers.some((peer) => wakes(peer) || (delivers(peer) && !pacing.isOverdue(peer, wait)));
   if (isPostponed) env.timers.at(env.now + LOOK_MS, { ...timer, dueAt });
   return isPostponed;
 }

@@ -8,7 +8,7 @@ import { dotName, type NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { VersionMetadata } from '../version/state.ts';
 import { statesIn } from './contents.ts';
-import type { Convoy } from './line.ts';
+import type { Convoy } from './link-progress.ts';
 
 /** A shorter value costs less than the messages that would avoid it. */
 const LEAST_BYTES = 512;

@@ -1,5 +1,5 @@
 /**
- * Shares a tab's one uplink among its peers ([NET-22]). Each link keeps its own queue short, but ten links with bulk fill the line's
+ * Shares a tab's one uplink among its peers ([NET-22]). Each link keeps its own queue short, but ten links with bulk fill the connection's
  * buffer, where nothing overtakes. So long values for which no request waits go to one peer at a time, and after the lists.
  *
  * The invariant: neither a slow peer nor a list holds the others up for longer than a turn.
@@ -8,7 +8,7 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
-import { SHORT_BYTES } from './line.ts';
+import { SHORT_BYTES } from './link-progress.ts';
 
 const ANY = Number.POSITIVE_INFINITY;
 
@@ -17,7 +17,7 @@ const TURN_MS = 10_000;
 
 interface Parts {
   readonly env: Needs<'placement'>;
-  readonly lines: { isSending(peer: NodeId): boolean };
+  readonly pacing: { isSending(peer: NodeId): boolean };
   readonly watches: { readonly isMeeting: boolean };
 }
 
@@ -38,7 +38,7 @@ export class Uplink {
     this.#parts = parts;
   }
 
-  /** The most bytes of a copy that may leave for the peer now. A kept node has a good line and passes values on, so it never waits. */
+  /** The most bytes of a copy that may leave for the peer now. A kept node has a good connection and passes values on, so it never waits. */
   longestFor(peer: NodeId): number {
     const { env, watches } = this.#parts;
     if (peer === env.self || env.placement.isKept(env.self) || env.placement.isKept(peer)) return ANY;
@@ -64,7 +64,7 @@ export class Uplink {
 
   get #runningTurn(): Turn | undefined {
     const turn = this.#turn;
-    return turn && (turn.transfers > 0 || this.#parts.lines.isSending(turn.peer)) ? turn : undefined;
+    return turn && (turn.transfers > 0 || this.#parts.pacing.isSending(turn.peer)) ? turn : undefined;
   }
 
   tick(): void {

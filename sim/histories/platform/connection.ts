@@ -1,16 +1,16 @@
-/** A machine's connection to the internet. Its connections share two rates in turns, and lose no packet while the line is up. */
+/** A machine's connection to the internet. Its pipes share two rates in turns, and lose no packet while it is up. */
 import { clock } from './clock.ts';
 
 export interface Speed {
   /** In Mbit/s. */
   readonly up: number;
   readonly down: number;
-  /** The line's share of a round trip. */
+  /** The connection's share of a round trip. */
   readonly roundTripMs: number;
 }
 
-/** `silent`: no packet passes, and no program is told. `offline`: the machine knows it, and its connections are gone. */
-export type LineState = 'up' | 'silent' | 'offline';
+/** `silent`: no packet passes, and no program is told. `offline`: the machine knows it, and its pipes are gone. */
+export type ConnectionState = 'up' | 'silent' | 'offline';
 
 const bytesPerMbitAndMs = 125;
 const turnBytes = 6000;
@@ -21,7 +21,7 @@ interface Frame {
   carried(): void;
 }
 
-/** One direction of a line. */
+/** One direction of a connection. */
 class Wire {
   /** All that it has carried, with headers. */
   bytes = 0;
@@ -70,19 +70,19 @@ class Wire {
   }
 }
 
-export class Line {
+export class Connection {
   readonly up: Wire;
   readonly down: Wire;
   readonly roundTripMs: number;
   /** Called after each change of the state. */
-  readonly listeners = new Set<(before: LineState) => void>();
+  readonly listeners = new Set<(before: ConnectionState) => void>();
   /** How often it has gone offline. */
   outages = 0;
   /** Without UDP, WebRTC reaches no other machine. */
   hasUdp = true;
-  /** During a network partition, WebRTC reaches only the lines with the same island. */
+  /** During a network partition, WebRTC reaches only the connections with the same island. */
   island: object | undefined;
-  #state: LineState = 'up';
+  #state: ConnectionState = 'up';
 
   constructor({ up, down, roundTripMs }: Speed) {
     this.up = new Wire(up);
@@ -90,15 +90,15 @@ export class Line {
     this.roundTripMs = roundTripMs;
   }
 
-  reaches(other: Line): boolean {
+  reaches(other: Connection): boolean {
     return this.island === other.island;
   }
 
-  get state(): LineState {
+  get state(): ConnectionState {
     return this.#state;
   }
 
-  set state(state: LineState) {
+  set state(state: ConnectionState) {
     const before = this.#state;
     if (state === before) return;
     this.#state = state;
@@ -108,15 +108,15 @@ export class Line {
   }
 }
 
-/** One direction of a connection. Its frames arrive in order. */
+/** One direction of a socket or a data channel. Its frames arrive in order. */
 export class Pipe {
   readonly delayMs: number;
-  readonly #from: Line;
-  readonly #to: Line;
+  readonly #from: Connection;
+  readonly #to: Connection;
   readonly #outages: number;
   #isCut: boolean;
 
-  constructor(from: Line, to: Line) {
+  constructor(from: Connection, to: Connection) {
     this.#from = from;
     this.#to = to;
     this.#outages = from.outages + to.outages;

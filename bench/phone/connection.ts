@@ -1,4 +1,4 @@
-/** A phone at the far end of a slow line to the server. Both machines are network namespaces. */
+/** A phone at the far end of a slow connection to the server. Both machines are network namespaces. */
 import { fileURLToPath } from 'node:url';
 import { type Internet, ip, nft, serverAddress } from '../../e2e/support/internet.ts';
 
@@ -14,7 +14,7 @@ export interface Conditions {
 
 const phoneAddress = '198.51.100.200';
 
-export class Line {
+export class Connection {
   readonly #internet: Internet;
   readonly phone: string;
 
@@ -23,10 +23,10 @@ export class Line {
     this.phone = phone;
   }
 
-  static async open(internet: Internet, { rtt, down, up, loss }: Conditions): Promise<Line> {
+  static async open(internet: Internet, { rtt, down, up, loss }: Conditions): Promise<Connection> {
     const { server } = internet;
     const phone = await internet.addMachine();
-    const script = fileURLToPath(new URL('line.py', import.meta.url));
+    const script = fileURLToPath(new URL('connection.py', import.meta.url));
     await internet.start(server, ['python3', script, 'eth0', 'eth1', rtt, down, up, loss], /is there/);
     await ip(server, `link set eth1 netns ${phone}`, 'link delete public');
     for (const [machine, device, address] of [
@@ -42,12 +42,12 @@ export class Line {
       );
       await nft(
         machine,
-        'add table inet line',
-        'add chain inet line output { type filter hook output priority 0; policy drop; }',
-        `add rule inet line output ip daddr { 127.0.0.1, ${serverAddress}, ${phoneAddress} } accept`,
+        'add table inet phone',
+        'add chain inet phone output { type filter hook output priority 0; policy drop; }',
+        `add rule inet phone output ip daddr { 127.0.0.1, ${serverAddress}, ${phoneAddress} } accept`,
       );
     }
-    return new Line(internet, phone);
+    return new Connection(internet, phone);
   }
 
   /** The time of the work, and the phone's traffic meanwhile, in both directions and with all headers. `loopback`: that within the server's machine. */
@@ -71,10 +71,10 @@ export class Line {
     return { bytes: stats64.rx.bytes + stats64.tx.bytes, packets: stats64.rx.packets + stats64.tx.packets };
   }
 
-  /** In both directions, and before the line, as a firewall does. */
+  /** In both directions, and before the connection, as a firewall does. */
   async blockUdp(): Promise<void> {
-    await nft(this.phone, 'insert rule inet line output ip protocol udp drop');
-    await nft(this.#internet.server, `insert rule inet line output ip daddr ${phoneAddress} ip protocol udp drop`);
+    await nft(this.phone, 'insert rule inet phone output ip protocol udp drop');
+    await nft(this.#internet.server, `insert rule inet phone output ip daddr ${phoneAddress} ip protocol udp drop`);
   }
 
   /** The phone's open TCP connections carry nothing until the result is disposed of, as when a NAT has forgotten them. */

@@ -25,7 +25,7 @@ export interface Convoy {
   arrivedAt: number;
 }
 
-export class Line {
+export class LinkProgress {
   /** This node's convoys that have not arrived, the oldest first. */
   #outgoing: Convoy[] = [];
   /** The bytes of the last convoy, while it has no marker. */

@@ -6,7 +6,7 @@ import { type Dot, sameDot } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { StoreReason } from '../message.ts';
 import type { KeyState } from '../version/state.ts';
-import { SHORT_BYTES } from './line.ts';
+import { SHORT_BYTES } from './link-progress.ts';
 
 /** A receiver does for each reason all that it does for the earlier ones. */
 const REASONS = ['repair', 'hint', 'sync'] as const satisfies readonly StoreReason[];

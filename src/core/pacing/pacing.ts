@@ -1,12 +1,12 @@
 /**
- * The lines of this node: the progress of each link. All messages pass here as they leave, and get their lane ([NET-7]). Each part that
+ * Paces this node's links by the progress of each. All messages pass here as they leave, and get their lane ([NET-7]). Each part that
  * waits for a peer asks here whether the answer is overdue.
  *
  * The invariant: time that a message spends on a link that still delivers counts towards no deadline ([NET-14]).
- * Scenarios: sim/scenarios/slow-links.test.ts. docs/decisions/slow-lines.md has the reasons.
+ * Scenarios: sim/scenarios/slow-links.test.ts. docs/decisions/slow-connections.md has the reasons.
  */
 import type { Calls } from '../calls.ts';
-import type { LineProgress, LongAnswer, Wait } from '../capabilities/line-progress.ts';
+import type { LinkPacing, LongAnswer, Wait } from '../capabilities/link-pacing.ts';
 import type { Times } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import { limits, SLOWEST } from '../limits.ts';
@@ -15,7 +15,7 @@ import type { Send } from '../ready.ts';
 import { AnswerQueue } from './answer-queue.ts';
 import { CarriedValues } from './carried-values.ts';
 import { lengthOf } from './contents.ts';
-import { Line, SHORT_BYTES } from './line.ts';
+import { LinkProgress, SHORT_BYTES } from './link-progress.ts';
 
 /** In ms. No peer can hold a request up for longer. */
 const LONGEST_DELAY_MS = 600_000;
@@ -30,41 +30,41 @@ interface Parts {
   /** The linked node that gets the messages for this one: itself, or a gateway in a crowd. */
   nextHop(node: NodeId): NodeId | undefined;
   /** False for a peer of an older build, or behind a relay that may be one. Its announcements may not come. */
-  knowsLines(peer: NodeId): boolean;
+  knowsPacing(peer: NodeId): boolean;
 }
 
-export class Lines implements LineProgress {
+export class Pacing implements LinkPacing {
   readonly carried: CarriedValues;
   readonly #parts: Parts;
-  readonly #lines = new Map<NodeId, Line>();
+  readonly #links = new Map<NodeId, LinkProgress>();
   readonly #answers = new AnswerQueue();
   /** The peers that may be due for a marker at the end of this step. */
   readonly #toMark = new Set<NodeId>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.carried = new CarriedValues(parts.knowsLines);
+    this.carried = new CarriedValues(parts.knowsPacing);
   }
 
   /** Whether long messages are under way, in either direction. */
   isBusy(peer: NodeId): boolean {
-    return this.#lines.get(peer)?.isBusy === true;
+    return this.#links.get(peer)?.isBusy === true;
   }
 
   /** Whether long messages are under way to the peer. */
   isSending(peer: NodeId): boolean {
-    return this.#lines.get(peer)?.isSending === true;
+    return this.#links.get(peer)?.isSending === true;
   }
 
   isOverdue(peer: NodeId, { id, dueAt, bytes = 0, isAck = false }: Wait): boolean {
-    const { env, nextHop, knowsLines } = this.#parts;
+    const { env, nextHop, knowsPacing } = this.#parts;
     if (env.now < dueAt) return false;
     if (!env.reach.isReadable(peer) || env.now >= dueAt + LONGEST_DELAY_MS) return true;
-    const line = this.#lines.get(nextHop(peer) ?? peer);
-    const unseenMs = knowsLines(peer) ? 0 : bytes / SLOWEST;
-    const transitMs = id === undefined ? 0 : (line?.transitOf(id) ?? 0);
+    const link = this.#links.get(nextHop(peer) ?? peer);
+    const unseenMs = knowsPacing(peer) ? 0 : bytes / SLOWEST;
+    const transitMs = id === undefined ? 0 : (link?.transitOf(id) ?? 0);
     const answeredBy = dueAt + transitMs + unseenMs;
-    return env.now >= answeredBy && (isAck || !line?.isBringing(answeredBy));
+    return env.now >= answeredBy && (isAck || !link?.isBringing(answeredBy));
   }
 
   /** Sends the answer when the link to the peer has room for it. Markers show the progress only of a direct link. */
@@ -78,7 +78,7 @@ export class Lines implements LineProgress {
     const leaving = sends.map((send) => this.#withLane(send, mayWait));
     const { now, times } = this.#parts.env;
     for (const to of this.#toMark) {
-      const seq = this.#lines.get(to)?.mark(now, times.gossip);
+      const seq = this.#links.get(to)?.mark(now, times.gossip);
       if (seq === undefined) continue;
       leaving.push({ to, message: { type: 'ping', seq: 0, announces: seq } });
       leaving.push({ to, message: { type: 'ping', seq, isMarker: true }, isBulk: true });
@@ -95,40 +95,40 @@ export class Lines implements LineProgress {
     // A relay keeps a marker behind the messages that it has passed on.
     if (message.type === 'relay' && 'isMarker' in message.message) return { ...send, isBulk: true };
     const bytes = lengthOf(message);
-    if (!send.isBulk && (bytes <= SHORT_BYTES || this.#lineTo(hop).letsOvertake(bytes, env.now))) {
+    if (!send.isBulk && (bytes <= SHORT_BYTES || this.#linkTo(hop).letsOvertake(bytes, env.now))) {
       if (hop === to) this.carried.note(to, message, { arrivedAt: env.now });
       return send;
     }
-    const line = this.#lineTo(hop);
-    const convoy = line.addBulk(message, bytes, env.now, env.calls.nextId());
+    const link = this.#linkTo(hop);
+    const convoy = link.addBulk(message, bytes, env.now, env.calls.nextId());
     if (hop === to) this.carried.note(to, message, convoy);
-    if (!mayWait || line.unmarkedBytes > limits.pageBytes) this.#toMark.add(hop);
+    if (!mayWait || link.unmarkedBytes > limits.pageBytes) this.#toMark.add(hop);
     return { ...send, isBulk: true };
   }
 
-  #lineTo(peer: NodeId): Line {
-    const line = this.#lines.get(peer) ?? new Line();
-    this.#lines.set(peer, line);
-    return line;
+  #linkTo(peer: NodeId): LinkProgress {
+    const link = this.#links.get(peer) ?? new LinkProgress();
+    this.#links.set(peer, link);
+    return link;
   }
 
   heard(from: NodeId, message: Message): void {
     const { env, nextHop } = this.#parts;
     if (nextHop(from) !== from) return;
     if (message.type === 'pong') this.#ponged(from, message);
-    else if (message.type === 'ping') this.#lineTo(from).pinged(message, env.now);
+    else if (message.type === 'ping') this.#linkTo(from).pinged(message, env.now);
     else this.carried.note(from, message, { arrivedAt: env.now });
   }
 
   #ponged(peer: NodeId, pong: MessageOf<'pong'>): void {
-    const line = this.#lines.get(peer);
-    line?.ponged(pong, this.#parts.env.now);
-    this.#answers.progressed(peer, (id) => line?.transitOf(id) !== Number.POSITIVE_INFINITY);
+    const link = this.#links.get(peer);
+    link?.ponged(pong, this.#parts.env.now);
+    this.#answers.progressed(peer, (id) => link?.transitOf(id) !== Number.POSITIVE_INFINITY);
   }
 
   /** The link has closed, and its messages are gone. */
   lost(peer: NodeId): void {
-    this.#lines.delete(peer);
+    this.#links.delete(peer);
     this.#answers.lost(peer);
     this.carried.lost(peer);
   }
@@ -137,9 +137,9 @@ export class Lines implements LineProgress {
     const { now, times } = this.#parts.env;
     const longAgo = now - times.requestTimeout - times.suspectAfter;
     this.carried.forgetBefore(longAgo);
-    for (const [peer, line] of this.#lines) {
-      line.forgetBefore(longAgo);
-      if (line.isBusy) this.#toMark.add(peer);
+    for (const [peer, link] of this.#links) {
+      link.forgetBefore(longAgo);
+      if (link.isBusy) this.#toMark.add(peer);
     }
   }
 }

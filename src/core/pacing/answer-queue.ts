@@ -3,10 +3,10 @@
  * asks for a whole window at once. So the readers share one window, and a further request waits here, before its values are read.
  *
  * The invariant: an answer waits only for earlier answers to the same reader, so a slow reader holds up no other.
- * Tests: src/files/slow-lines.test.ts.
+ * Tests: src/files/slow-connections.test.ts.
  */
 
-import type { LongAnswer } from '../capabilities/line-progress.ts';
+import type { LongAnswer } from '../capabilities/link-pacing.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 
