@@ -79,13 +79,13 @@ const ofSources: readonly Change[] = [
 const ofHolds: readonly Change[] = [
   {
     name: 'prefix: a holder takes reaped records before it has caught up',
-    file: 'repair/reaped-sync.ts',
+    file: 'repair/reaped-anti-entropy.ts',
     find: 'records.length > 0 && (isCatchingUp() || watches.isCheckingHolder(from))',
     replace: 'false',
   },
   {
     name: 'prefix: a holder takes reaped records from a holder without asking for its checksum',
-    file: 'repair/reaped-sync.ts',
+    file: 'repair/reaped-anti-entropy.ts',
     find: 'isFirstOffer && differ.length > 0',
     replace: 'false',
   },

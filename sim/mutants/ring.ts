@@ -95,7 +95,7 @@ export const ring: readonly Mutant[] = [
   {
     name: 'a node has left before it has handed everything over',
     file: 'reactions.ts',
-    find: 'if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedSync.isHandedOver)) return;',
+    find: 'if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedAntiEntropy.isHandedOver)) return;',
     replace: 'if (!isLast && !isTold) return;',
     seed: 1,
     needs: { faults: ['leave'] },

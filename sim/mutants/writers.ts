@@ -90,7 +90,7 @@ export const writers: readonly Mutant[] = [
   },
   {
     name: 'a reaped set that keeps changing is offered at each tick',
-    file: 'repair/reaped-sync.ts',
+    file: 'repair/reaped-anti-entropy.ts',
     find: 'isWaiting || isPausing',
     replace: 'isWaiting',
     test: 'sim/scenarios/page-loads.test.ts',

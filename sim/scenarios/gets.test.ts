@@ -4,11 +4,11 @@ import type { Host } from '../world/host.ts';
 import { Cluster, valuesOf } from './cluster.ts';
 
 /** Replicas are not compared in the background, so only gets repair anything. */
-const noSync = { times: { syncInterval: 1e9 } };
+const noAntiEntropy = { times: { syncInterval: 1e9 } };
 
 /** A ring of five whose third owner has missed a write. */
 function oneOwnerLacksIt() {
-  const cluster = new Cluster(5, noSync);
+  const cluster = new Cluster(5, noAntiEntropy);
   const roles = cluster.roles('cart');
   cluster.cut([roles.first], [roles.third], 'filter', true);
   cluster.put(roles.first, 'cart', 'apple');
@@ -114,7 +114,7 @@ describe('the answer to a get', () => {
   });
 
   test('[GET-8] an owner that has lost one of two siblings does not count for R', () => {
-    const cluster = new Cluster(5, { ...noSync, seed: 4, limits: { cacheBytes: 0 } });
+    const cluster = new Cluster(5, { ...noAntiEntropy, seed: 4, limits: { cacheBytes: 0 } });
     const { first, second, outsider } = cluster.roles('cart');
     cluster.put(first, 'cart', 'apple', { w: 3 });
     cluster.put(second, 'cart', 'pear', { w: 3 });
@@ -188,7 +188,7 @@ describe('repair and late replicas', () => {
   });
 
   test('[GET-2] a repair keeps what the stale replica alone has', () => {
-    const cluster = new Cluster(5, noSync);
+    const cluster = new Cluster(5, noAntiEntropy);
     const { first, second, third, outsider } = cluster.roles('cart');
     cluster.isolate(third);
     cluster.put(first, 'cart', 'apple');
@@ -201,7 +201,7 @@ describe('repair and late replicas', () => {
   });
 
   test('[GET-2] equal replicas are sent nothing', () => {
-    const cluster = new Cluster(5, noSync);
+    const cluster = new Cluster(5, noAntiEntropy);
     cluster.put(cluster.host(0), 'cart', 'apple', { w: 3 });
     cluster.wait(3000);
     const stores = cluster.sends('store').length;
@@ -252,7 +252,7 @@ describe('repair and late replicas', () => {
   });
 
   test('[GET-3] a get goes on to further nodes until one answers', () => {
-    const cluster = new Cluster(9, noSync);
+    const cluster = new Cluster(9, noAntiEntropy);
     const others = cluster.others('cart');
     const [holder, second, asker] = others.slice(3) as [Host, Host, Host];
     const island = [holder, second];
@@ -285,7 +285,7 @@ describe('repair and late replicas', () => {
 
 describe('a session', () => {
   test('[GET-4] reads its own write before all replicas have it', () => {
-    const cluster = new Cluster(5, noSync);
+    const cluster = new Cluster(5, noAntiEntropy);
     const { first, second, third } = cluster.roles('cart');
     for (const other of [second, third]) cluster.world.network.slow(first.id, other.id, 900);
     const receipt = cluster.put(first, 'cart', 'apple', { w: 1 });
@@ -295,7 +295,7 @@ describe('a session', () => {
   });
 
   test('[GET-4] asks the whole preference list for a version that it has seen', () => {
-    const cluster = new Cluster(5, noSync);
+    const cluster = new Cluster(5, noAntiEntropy);
     const { first, second, third, spare, outsider } = cluster.roles('cart');
     // Until all nodes know that the hand-overs after the last join have ended.
     cluster.wait(15_000);
@@ -324,7 +324,7 @@ describe('a session', () => {
   });
 
   test('[GET-12] reads under quorum if no node has a version that it has seen', () => {
-    const cluster = new Cluster(5, noSync);
+    const cluster = new Cluster(5, noAntiEntropy);
     const { second } = cluster.roles('cart');
     const { quorum } = cluster.get(second, 'cart', 1, {
       seen: [['nobody', 0, [1, 1]]],

@@ -53,6 +53,8 @@ import { DirectLinks } from './relay/direct-links.ts';
 import { Relay } from './relay/relay.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
+import { AntiEntropy } from './repair/anti-entropy.ts';
+import { AntiEntropyAnswers } from './repair/anti-entropy-answers.ts';
 import { ChunkHandOff } from './repair/chunk-hand-off.ts';
 import type { Holders } from './repair/comparison.ts';
 import { Forgetting } from './repair/forgetting.ts';
@@ -62,11 +64,9 @@ import { Hints } from './repair/hints.ts';
 import { Inheritance } from './repair/inheritance.ts';
 import { PullAnswers } from './repair/pull-answers.ts';
 import { Pulls } from './repair/pulls.ts';
-import { ReapedSync } from './repair/reaped-sync.ts';
+import { ReapedAntiEntropy } from './repair/reaped-anti-entropy.ts';
 import { RefusingPeers } from './repair/refusing-peers.ts';
 import { Scrub } from './repair/scrub.ts';
-import { Sync } from './repair/sync.ts';
-import { SyncAnswers } from './repair/sync-answers.ts';
 import { Entrance } from './replica/entrance.ts';
 import { EntryLoader } from './replica/entry-loader.ts';
 import { writeNote } from './replica/node-note.ts';
@@ -197,7 +197,7 @@ export function compose(options: NodeOptions) {
   const searches = new Searches({ env, loads, replica });
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, loader, (key) => answers.notify(key));
-  const reapedSync = new ReapedSync(env, replica, forgetting, {
+  const reapedAntiEntropy = new ReapedAntiEntropy(env, replica, forgetting, {
     isHolder: (peer) => subscriptions.isHolder(peer),
     isCatchingUp: () => holds.isCatchingUp,
     watches: prefixWatches,
@@ -207,7 +207,7 @@ export function compose(options: NodeOptions) {
     replica,
     loader,
     forgetting,
-    reapedSync,
+    reapedAntiEntropy,
     feeds,
     subscriptions,
     holds,
@@ -217,7 +217,7 @@ export function compose(options: NodeOptions) {
   const hints = new Hints(env, replica, outgoing, refusing);
   const pulls: Pulls = new Pulls(env, replica, handOff, {
     entrance,
-    ended: () => sync.pullEnded(),
+    ended: () => antiEntropy.pullEnded(),
     isJoining: () => peers.membership.hasRequests,
     isWatchLoading: () => prefixWatches.isLoading || firstKeys.areAwaited,
     heldPrefixes: () => holds.followed().slice(0, env.limits.heldPrefixes),
@@ -228,8 +228,28 @@ export function compose(options: NodeOptions) {
     },
     awaits: (peer) => prefixWatches.awaits(peer),
   };
-  const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, holders, olderBuilds, loader);
-  const syncAnswers = new SyncAnswers(env, replica, outgoing, handOff, forgetting, pulls, holders, olderBuilds);
+  const antiEntropy = new AntiEntropy(
+    env,
+    replica,
+    outgoing,
+    handOff,
+    refusing,
+    forgetting,
+    pulls,
+    holders,
+    olderBuilds,
+    loader,
+  );
+  const antiEntropyAnswers = new AntiEntropyAnswers(
+    env,
+    replica,
+    outgoing,
+    handOff,
+    forgetting,
+    pulls,
+    holders,
+    olderBuilds,
+  );
   const freshness: Freshness = new Freshness({
     env,
     isOn: unsynced.isOn,
@@ -237,7 +257,7 @@ export function compose(options: NodeOptions) {
     membership: peers.membership,
     watches: prefixWatches,
     wall: (now) => uptime.wall(now),
-    compare: (peer) => sync.compareNow(peer),
+    compare: (peer) => antiEntropy.compareNow(peer),
     note: noteAlive,
   });
   const watches = new Watches(env, loads, replica);
@@ -319,10 +339,10 @@ export function compose(options: NodeOptions) {
     forgetting,
     waking,
     olderBuilds,
-    reapedSync,
+    reapedAntiEntropy,
     hints,
-    sync,
-    syncAnswers,
+    antiEntropy,
+    antiEntropyAnswers,
     pulls,
     pullAnswers: new PullAnswers(env, replica, values),
     inheritance: new Inheritance(env, replica, forgetting, entrance),

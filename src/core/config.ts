@@ -97,6 +97,7 @@ export interface Times {
   readonly hintScan: number;
   /** After this long, counted while this node runs, a hint goes to the owners that are there ([HINT-4]). */
   readonly hintAge: number;
+  // Between two rounds of anti-entropy. This name and the next are public, so they keep the word "sync".
   readonly syncInterval: number;
   /** The first pause after a round of anti-entropy that moved something; it doubles, up to `syncInterval`. */
   readonly syncAgain: number;

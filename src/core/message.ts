@@ -11,7 +11,10 @@ import type { Period, PeriodSummary } from './version/periods.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
-/** Why a state is sent. Only a put may be refused because of siblings ([VER-17]); otherwise the reason is for counters and traces. */
+/**
+ * Why a state is sent. Only a put may be refused because of siblings ([VER-17]); otherwise the reason is for counters and traces.
+ * Messages and counters say `sync` for anti-entropy, as earlier builds do.
+ */
 export type StoreReason = 'put' | 'repair' | 'hint' | 'sync';
 
 /** How a put ended. After the errors `quorum`, `storage` and `unknown`, some or all replicas may have applied it. */

@@ -67,7 +67,7 @@ export class RingNode {
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(env.self, said);
     this.#parts.confirmations.stepped();
-    this.#parts.syncAnswers.stepped();
+    this.#parts.antiEntropyAnswers.stepped();
     this.#parts.freshness.stepped();
     this.#parts.outgoing.stepped();
     if (input.type === 'wake' && input.isLast) this.#reactions.closing();
@@ -228,7 +228,7 @@ export class RingNode {
   }
 
   #asked(from: NodeId, message: Exclude<Relayed, Answer>): void {
-    const { env, replica, loader, answers, watches, syncAnswers, sync, listings } = this.#parts;
+    const { env, replica, loader, answers, watches, antiEntropyAnswers, antiEntropy, listings } = this.#parts;
     switch (message.type) {
       case 'store':
       case 'fetch':
@@ -237,7 +237,7 @@ export class RingNode {
         const take = (): void => {
           answers.receive(from, message);
           // Anti-entropy may have asked for it.
-          if (message.type === 'store' && message.reason === 'sync') sync.received(from, message.key);
+          if (message.type === 'store' && message.reason === 'sync') antiEntropy.received(from, message.key);
         };
         return replica.isOpen ? take() : loader.whenKnown(message.key, take);
       }
@@ -263,26 +263,26 @@ export class RingNode {
         return this.#parts.prefixWatches.receive(from, message);
       case 'compare':
         this.#reactions.roomHasRun(message.uptime);
-        if (replica.summary && syncAnswers.needsTrees(message))
-          return loader.whenAllKnown(() => syncAnswers.receive(from, message));
-        return syncAnswers.receive(from, message);
+        if (replica.summary && antiEntropyAnswers.needsTrees(message))
+          return loader.whenAllKnown(() => antiEntropyAnswers.receive(from, message));
+        return antiEntropyAnswers.receive(from, message);
       case 'list':
         // With a prefix, a client asks for all keys, which a node knows only when it has read its disk ([KEY-8]).
         if (message.prefix !== undefined)
-          return loader.whenPrefixKnown(message.prefix, () => syncAnswers.receive(from, message));
-        return syncAnswers.receive(from, message);
+          return loader.whenPrefixKnown(message.prefix, () => antiEntropyAnswers.receive(from, message));
+        return antiEntropyAnswers.receive(from, message);
       case 'want':
-        return message.keys.length > 0 ? syncAnswers.receive(from, message) : this.#reactions.peerHasSpace(from);
+        return message.keys.length > 0 ? antiEntropyAnswers.receive(from, message) : this.#reactions.peerHasSpace(from);
       case 'descend':
       case 'synced':
-        return syncAnswers.receive(from, message);
+        return antiEntropyAnswers.receive(from, message);
       case 'compared':
         if (message.uptime !== undefined) this.#reactions.roomHasRun(message.uptime);
-        return sync.receive(from, message);
+        return antiEntropy.receive(from, message);
       case 'listed':
-        return (env.calls.purpose(message.id) === 'list' ? listings : sync).receive(from, message);
+        return (env.calls.purpose(message.id) === 'list' ? listings : antiEntropy).receive(from, message);
       case 'leaves':
-        return sync.receive(from, message);
+        return antiEntropy.receive(from, message);
       case 'presence':
         return this.#parts.presence.receive(from, message);
       case 'pull':
@@ -295,7 +295,7 @@ export class RingNode {
         return this.#parts.confirmations.receive(from, message);
       case 'reaped':
       case 'reaped-ack':
-        return this.#parts.reapedSync.receive(from, message);
+        return this.#parts.reapedAntiEntropy.receive(from, message);
       default:
         return this.#askedOfMembers(from, message);
     }
@@ -389,9 +389,9 @@ export class RingNode {
       case 'hints':
         again(env.times.hintScan);
         return hints.scan();
-      case 'sync':
+      case 'anti-entropy':
         again(env.times.syncInterval);
-        return this.#reactions.syncIntervalPassed();
+        return this.#reactions.antiEntropyDue();
       case 'alive':
         again(env.clocks.mayCloseSoon ? this.#parts.uptime.notePause(env.now, env.times.alive) : env.times.alive);
         return this.#reactions.noteAlive();

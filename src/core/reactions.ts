@@ -13,7 +13,7 @@ import type { SlicedWork } from './slices.ts';
 import type { Opened, StoredEntries } from './storage.ts';
 
 /** The timers that repeat, from the first opening on. */
-const PERIODIC = ['ping', 'gossip', 'hints', 'sync', 'scrub', 'alive'] as const;
+const PERIODIC = ['ping', 'gossip', 'hints', 'anti-entropy', 'scrub', 'alive'] as const;
 
 export class Reactions {
   readonly #parts: Subsystems;
@@ -67,7 +67,7 @@ export class Reactions {
   /** Storage was opened. If it is opened again, only the room's time is known better here. `more`: further entries follow. */
   opened(opened: Opened, more: boolean): void {
     const { env, uptime, membership, lifecycle, replica, writer, loader } = this.#parts;
-    const { sync, pulls, scrub, handOff, forgetting, puts } = this.#parts;
+    const { antiEntropy, pulls, scrub, handOff, forgetting, puts } = this.#parts;
     const isFirst = !replica.isOpen && env.timers.next === Number.POSITIVE_INFINITY;
     membership.open(opened.history);
     lifecycle.opened(opened.history);
@@ -79,7 +79,7 @@ export class Reactions {
     this.#parts.secondHand.opened(opened.alive);
     this.#parts.freshness.opened(opened.alive);
     loader.begin(opened, more);
-    for (const part of [env.slices, sync, pulls, scrub, handOff, forgetting]) part.clear();
+    for (const part of [env.slices, antiEntropy, pulls, scrub, handOff, forgetting]) part.clear();
     this.#parts.inheritance.clear();
     this.#parts.outgoing.clear();
     // A new database has nothing, even if its node was an owner.
@@ -147,15 +147,15 @@ export class Reactions {
     this.#parts.pulls.writeEnded(write, complete);
     if (complete) this.#parts.freeSpace.committed(changes);
     else this.#parts.freeSpace.refused(undone);
-    if (undone.length > 0) this.#parts.sync.diskRefused();
+    if (undone.length > 0) this.#parts.antiEntropy.diskRefused();
   }
 
   /** The peer's disk may take the copies that it has refused. Hints and unsynced keys follow by their own timers. */
   peerHasSpace(peer: NodeId): void {
-    const { refusing, sync, prefixWatches } = this.#parts;
+    const { refusing, antiEntropy, prefixWatches } = this.#parts;
     if (refusing.refusalsOf(peer) === 0) return;
     refusing.resume(peer);
-    sync.compareNow(peer);
+    antiEntropy.compareNow(peer);
     prefixWatches.compareWith(peer);
   }
 
@@ -166,7 +166,7 @@ export class Reactions {
   }
 
   #peersUsable(peers: readonly NodeId[]): void {
-    const { env, membership, hints, sync, watches, rest } = this.#parts;
+    const { env, membership, hints, antiEntropy, watches, rest } = this.#parts;
     rest.stir();
     for (const peer of peers) {
       this.#parts.freshness.met(peer);
@@ -178,12 +178,12 @@ export class Reactions {
     for (const peer of peers) this.#parts.confirmations.peerChanged(peer);
     if (peers.every((peer) => env.crowd.isOwnVisitor(peer))) return;
     this.#linksMayHaveChanged();
-    this.#parts.reapedSync.offer();
+    this.#parts.reapedAntiEntropy.offer();
     for (const peer of peers) {
       this.#parts.puts.peerUsable(peer);
       this.#parts.gets.peerUsable(peer);
       hints.deliver(peer);
-      sync.due(peer);
+      antiEntropy.due(peer);
     }
     watches.renew();
     this.#parts.prefixWatches.update();
@@ -285,7 +285,7 @@ export class Reactions {
     const { detector, membership, crowd, topics, devices, runs, uptime, outVoting } = this.#parts;
     detector.down(peer);
     this.#parts.pacing.lost(peer);
-    this.#parts.reapedSync.peerDown(peer);
+    this.#parts.reapedAntiEntropy.peerDown(peer);
     this.#parts.olderBuilds.peerDown(peer);
     for (const part of [membership, crowd, topics, devices, runs, uptime, this.#parts.listedPeers]) part.lost(peer);
     this.#parts.confirmations.peerChanged(peer);
@@ -308,12 +308,12 @@ export class Reactions {
   }
 
   #outOfReach(peer: NodeId): void {
-    const { env, callers, refusing, outgoing, sync, pulls, handOff, gets } = this.#parts;
+    const { env, callers, refusing, outgoing, antiEntropy, pulls, handOff, gets } = this.#parts;
     env.out.notice({ kind: 'membership' });
     for (const { id, purpose } of env.calls.to(peer)) callers[purpose].suspected?.(peer, id);
     refusing.clear(peer);
     this.#parts.freshness.mayHaveChanged();
-    for (const part of [sync, this.#parts.syncAnswers, outgoing, handOff, gets, pulls]) part.forget(peer);
+    for (const part of [antiEntropy, this.#parts.antiEntropyAnswers, outgoing, handOff, gets, pulls]) part.forget(peer);
   }
 
   /** The signaling server lists these peers without a link. A node that is alone learns by the first list that its watches are complete. */
@@ -365,7 +365,7 @@ export class Reactions {
 
   /** In a crowd, a visitor may have other gateways now, and they may reach other members ([CROWD-3]). */
   #linksMayHaveChanged(): void {
-    const { env, links, gateways, relay, sync, watches } = this.#parts;
+    const { env, links, gateways, relay, antiEntropy, watches } = this.#parts;
     const before = gateways.routes;
     const { home } = env.reach;
     links.update();
@@ -373,7 +373,7 @@ export class Reactions {
     relay.reroute();
     for (const node of before.keys()) if (!env.reach.isUsable(node)) this.#outOfReach(node);
     const news = [...gateways.routes.keys()].filter((node) => !before.has(node));
-    for (const node of news) sync.due(node);
+    for (const node of news) antiEntropy.due(node);
     if (news.length > 0) env.out.notice({ kind: 'membership' });
     if (env.reach.home !== home) watches.renew();
     if (env.reach.home !== home) this.#parts.prefixWatches.update();
@@ -392,7 +392,7 @@ export class Reactions {
     forgetting.jumped(isLong ? before / 1000 : Number.POSITIVE_INFINITY, jump / 1000);
     // The entries get their dates before the disk has the new time: a node that stops in between would forget them.
     forgetting.catchUp();
-    this.#parts.reapedSync.offer();
+    this.#parts.reapedAntiEntropy.offer();
     this.noteAlive();
     // Peers that are behind catch up at once, and the others trust this node's dates again.
     if (isLong) for (const peer of env.reach.linked()) membership.greet(peer);
@@ -424,7 +424,7 @@ export class Reactions {
   }
 
   ringMayHaveChanged(): void {
-    const { env, membership, replica, handOff, hints, sync, watches } = this.#parts;
+    const { env, membership, replica, handOff, hints, antiEntropy, watches } = this.#parts;
     if (membership.digest === this.#digest) return;
     this.#digest = membership.digest;
     this.#parts.rest.letPass();
@@ -434,7 +434,7 @@ export class Reactions {
     this.#parts.unsynced.witnessesMayHaveChanged();
     this.#parts.freshness.mayHaveChanged();
     handOff.ringChanged();
-    sync.ringChanged();
+    antiEntropy.ringChanged();
     this.#parts.pulls.ringChanged(membership.withManyKeys());
     this.#groupMayHaveChanged();
     this.#linksMayHaveChanged();
@@ -445,7 +445,7 @@ export class Reactions {
     const partners = handOff.partners();
     for (const peer of env.reach.reached()) {
       if (toTell.has(peer)) membership.greet(peer);
-      if (partners.has(peer)) sync.due(peer);
+      if (partners.has(peer)) antiEntropy.due(peer);
     }
     watches.renew();
     this.#parts.feeds.update();
@@ -520,12 +520,12 @@ export class Reactions {
 
   /** Forgetting fills the reaped set before that is offered. A silent pull ends before anti-entropy, which skips pulled partitions. */
   #repair(): void {
-    const { membership, forgetting, reapedSync, pulls, sync } = this.#parts;
+    const { membership, forgetting, reapedAntiEntropy, pulls, antiEntropy } = this.#parts;
     membership.tick();
     forgetting.catchUp();
-    reapedSync.tick();
+    reapedAntiEntropy.tick();
     pulls.tick();
-    sync.tick();
+    antiEntropy.tick();
   }
 
   /**
@@ -591,14 +591,14 @@ export class Reactions {
   }
 
   /** A disk that refuses writes is tried again in each round, so its node skips none. */
-  syncIntervalPassed(): void {
+  antiEntropyDue(): void {
     const { env, busy, replica } = this.#parts;
     if (busy.takeRound(env.now) || replica.isRefusing) this.compareAll();
   }
 
   /** Compares with all peers that share partitions with this node, unless their links rest. */
   compareAll(): void {
-    const { env, replica, handOff, sync, answers } = this.#parts;
+    const { env, replica, handOff, antiEntropy, answers } = this.#parts;
     answers.sweep();
     if (replica.isRefusing) {
       // If the disk takes this write, what it has refused is asked for in the same round.
@@ -607,7 +607,7 @@ export class Reactions {
     }
     const partners = handOff.partners();
     const isDue = (peer: NodeId) => !env.rest.defers(peer) || (env.group.has(peer) && handOff.awaits(peer));
-    for (const peer of env.reach.reached()) if (partners.has(peer) && isDue(peer)) sync.due(peer);
+    for (const peer of env.reach.reached()) if (partners.has(peer) && isDue(peer)) antiEntropy.due(peer);
   }
 
   visibilityChanged(isHidden: boolean): void {
@@ -709,7 +709,7 @@ export class Reactions {
     // If this node was a visitor, peers need not know that it has left.
     const isTold = !known.has(env.self) || membership.isTold;
     // Remembered deletions are handed over as well ([XFER-3]), and so are forgotten ones ([REAP-3]).
-    if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedSync.isHandedOver)) return;
+    if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedAntiEntropy.isHandedOver)) return;
     for (const request of this.#leaving.splice(0)) env.out.reply(request, { kind: 'done' });
   }
 }

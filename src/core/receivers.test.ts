@@ -24,11 +24,11 @@ import { Subscriptions } from './prefix/subscriptions.ts';
 import { PresenceExchange } from './presence/presence-exchange.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
+import { AntiEntropy } from './repair/anti-entropy.ts';
+import { AntiEntropyAnswers } from './repair/anti-entropy-answers.ts';
 import { PullAnswers } from './repair/pull-answers.ts';
 import { Pulls } from './repair/pulls.ts';
-import { ReapedSync } from './repair/reaped-sync.ts';
-import { Sync } from './repair/sync.ts';
-import { SyncAnswers } from './repair/sync-answers.ts';
+import { ReapedAntiEntropy } from './repair/reaped-anti-entropy.ts';
 import { PageAnswers } from './replica/page-answers.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
 import { Confirmations } from './unsynced/confirmations.ts';
@@ -73,20 +73,20 @@ const receivers: {
   probed: [{ type: 'probed', target: peer, alive: true }, 'Detector'],
   absence: [{ type: 'absence', node: peer, ms: 1000 }, 'OutVoting'],
   'absence-vote': [{ type: 'absence-vote', node: peer, agrees: true }, 'OutVoting'],
-  compare: [{ type: 'compare', id: 1, uptime: 0, roots: [], strict: false }, 'SyncAnswers'],
-  descend: [{ type: 'descend', id: 1, partition: 0, branches: [] }, 'SyncAnswers'],
-  list: [{ type: 'list', id: 1, partition: 0, leaves: [], after: '', strict: false }, 'SyncAnswers'],
-  want: [{ type: 'want', id: 1, keys: [['k', []]] }, 'SyncAnswers'],
-  synced: [{ type: 'synced', partitions: [] }, 'SyncAnswers'],
+  compare: [{ type: 'compare', id: 1, uptime: 0, roots: [], strict: false }, 'AntiEntropyAnswers'],
+  descend: [{ type: 'descend', id: 1, partition: 0, branches: [] }, 'AntiEntropyAnswers'],
+  list: [{ type: 'list', id: 1, partition: 0, leaves: [], after: '', strict: false }, 'AntiEntropyAnswers'],
+  want: [{ type: 'want', id: 1, keys: [['k', []]] }, 'AntiEntropyAnswers'],
+  synced: [{ type: 'synced', partitions: [] }, 'AntiEntropyAnswers'],
   pull: [{ type: 'pull', id: 1, partitions: [0], after: '' }, 'PullAnswers'],
   page: [{ type: 'page', id: 1, states: [], done: 0, after: '' }, 'Pulls'],
-  reaped: [{ type: 'reaped', id: 1, digests: [], records: [] }, 'ReapedSync'],
-  'reaped-ack': [{ type: 'reaped-ack', id: 1, differ: [] }, 'ReapedSync'],
+  reaped: [{ type: 'reaped', id: 1, digests: [], records: [] }, 'ReapedAntiEntropy'],
+  'reaped-ack': [{ type: 'reaped-ack', id: 1, differ: [] }, 'ReapedAntiEntropy'],
   unsynced: [{ type: 'unsynced', states: [], copies: [] }, 'Confirmations'],
   confirmed: [{ type: 'confirmed', states: [], by: 'devices' }, 'Confirmations'],
-  compared: [{ type: 'compared', id: 1, differ: [], foreign: [] }, 'Sync'],
-  leaves: [{ type: 'leaves', id: 1, partition: 0, leaves: [] }, 'Sync'],
-  listed: [{ type: 'listed', id: 1, partition: 0, entries: [], more: false }, 'Sync'],
+  compared: [{ type: 'compared', id: 1, differ: [], foreign: [] }, 'AntiEntropy'],
+  leaves: [{ type: 'leaves', id: 1, partition: 0, leaves: [] }, 'AntiEntropy'],
+  listed: [{ type: 'listed', id: 1, partition: 0, entries: [], more: false }, 'AntiEntropy'],
 };
 
 /** One answer of each type. It goes to the part that has asked with this id. */
@@ -119,11 +119,11 @@ const messageParts = [
   Membership,
   Detector,
   OutVoting,
-  SyncAnswers,
-  Sync,
+  AntiEntropyAnswers,
+  AntiEntropy,
   PullAnswers,
   Pulls,
-  ReapedSync,
+  ReapedAntiEntropy,
   Confirmations,
 ];
 

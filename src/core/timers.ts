@@ -31,7 +31,7 @@ export type Timer =
   | { readonly kind: 'pull' }
   | { readonly kind: 'hints' }
   | { readonly kind: 'presence' }
-  | { readonly kind: 'sync' }
+  | { readonly kind: 'anti-entropy' }
   | { readonly kind: 'alive' }
   | { readonly kind: 'unsynced' }
   | { readonly kind: 'acks' }

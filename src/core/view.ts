@@ -84,7 +84,8 @@ export interface Explanation {
 }
 
 export function viewOf(parts: Subsystems): CoreView {
-  const { env, membership, lifecycle, replica, writer, sync, syncAnswers, alarms, crowd, gateways } = parts;
+  const { env, membership, lifecycle, replica, writer, antiEntropy, antiEntropyAnswers, alarms, crowd, gateways } =
+    parts;
   const { ring, self, options, times } = env;
   const { zone, weight } = ring.members.get(self) ?? options;
   const { actor } = writer;
@@ -119,7 +120,7 @@ export function viewOf(parts: Subsystems): CoreView {
       times,
     },
     hints: { held: replica.hints.size, bytes: replica.hints.bytes },
-    repair: { rounds: sync.rounds, sent: sync.sent + syncAnswers.sent + parts.pullAnswers.sent },
+    repair: { rounds: antiEntropy.rounds, sent: antiEntropy.sent + antiEntropyAnswers.sent + parts.pullAnswers.sent },
     keys: replica.size,
     extras: env.inventory.extras(),
     alarms: alarms.raised,

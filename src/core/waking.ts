@@ -11,7 +11,7 @@ import type { KeeperNote, RoomSummary } from './keeper-note.ts';
 import type { ReplicaFeeds } from './prefix/replica-feeds.ts';
 import type { Subscriptions } from './prefix/subscriptions.ts';
 import type { Forgetting } from './repair/forgetting.ts';
-import type { ReapedSync } from './repair/reaped-sync.ts';
+import type { ReapedAntiEntropy } from './repair/reaped-anti-entropy.ts';
 import type { EntryLoader } from './replica/entry-loader.ts';
 import type { Replica } from './replica/replica.ts';
 import { ReplicaSummary } from './replica/replica-summary.ts';
@@ -22,7 +22,7 @@ interface Parts {
   readonly replica: Replica;
   readonly loader: EntryLoader;
   readonly forgetting: Forgetting;
-  readonly reapedSync: Pick<ReapedSync, 'toStore' | 'resume'>;
+  readonly reapedAntiEntropy: Pick<ReapedAntiEntropy, 'toStore' | 'resume'>;
   readonly feeds: ReplicaFeeds;
   readonly subscriptions: Subscriptions;
   readonly holds: { readonly count: number };
@@ -38,13 +38,13 @@ export class Waking {
 
   /** The storage has left its entries unread. `isFirst`: the node has had no other storage before. */
   opened(summary: RoomSummary, isFirst: boolean): void {
-    const { replica, loader, forgetting, reapedSync, feeds, subscriptions } = this.#parts;
+    const { replica, loader, forgetting, reapedAntiEntropy, feeds, subscriptions } = this.#parts;
     loader.defer();
     replica.log.resume(summary.log ?? []);
     if (!isFirst || summary.log === undefined || !this.#ownsAll(summary.roots.length)) return loader.loadAll();
     replica.summary = new ReplicaSummary(summary);
     forgetting.resume(summary);
-    reapedSync.resume(summary);
+    reapedAntiEntropy.resume(summary);
     feeds.resume(summary.prefixes);
     subscriptions.resume(summary.subscriptions);
   }
@@ -59,7 +59,7 @@ export class Waking {
 
   /** A node with unfinished work on its entries leaves no summary, so the next node finds that work. */
   toStore(): Pick<KeeperNote, 'summary'> {
-    const { env, replica, forgetting, reapedSync, feeds, subscriptions, holds, runs } = this.#parts;
+    const { env, replica, forgetting, reapedAntiEntropy, feeds, subscriptions, holds, runs } = this.#parts;
     if (!runs.hasEnded || !this.#ownsAll(env.ring.partitions)) return {};
     const oldest = forgetting.finishedUpTo;
     const isBusy = replica.isRefusing || [...replica.underWay()].length + replica.hints.size + holds.count > 0;
@@ -74,7 +74,7 @@ export class Waking {
         oldest,
         ...forgetting.toStore(),
         log: replica.log.keys,
-        ...reapedSync.toStore(),
+        ...reapedAntiEntropy.toStore(),
         prefixes: feeds.toStore(),
         subscriptions: subscriptions.toStore(),
       },

@@ -1,4 +1,4 @@
-/** The state of a comparison that this node has begun ([AE-1]): plain data, which sync.ts takes from stage to stage. */
+/** The state of a comparison that this node has begun ([AE-1]): plain data, which anti-entropy.ts takes from stage to stage. */
 import type { NodeId, Partition } from '../ids.ts';
 import type { Listed } from '../message.ts';
 

@@ -7,7 +7,7 @@
  *   deletion      such a key was deleted at this date                     ─► the writes overwritten before count as deleted ([REAP-10])
  *
  * The invariant: only a delete removes a key's last value, and no version goes because other nodes lack it. The set covers the whole
- * room, whoever owns the keys, and two sets join by union (repair/reaped-sync.ts).
+ * room, whoever owns the keys, and two sets join by union (repair/reaped-anti-entropy.ts).
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/overwrites.test.ts.
  */
 import type { Actor, Dot } from '../ids.ts';

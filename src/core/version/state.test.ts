@@ -22,10 +22,15 @@ const version = (dot: Dot, size = 1, time = 0): VersionMetadata => ({ dot, size,
 const names = ({ live }: KeyState) => live.map(({ dot }) => dotName(dot));
 
 /** Three replicas and three clients; beside each replica the writes that it was told of, and those that are obsolete by that. */
-type Action = readonly [kind: 'get' | 'put' | 'delete' | 'sync' | 'part', one: number, other: number, pick: number];
+type Action = readonly [
+  kind: 'get' | 'put' | 'delete' | 'anti-entropy' | 'part',
+  one: number,
+  other: number,
+  pick: number,
+];
 const small = fc.nat({ max: 2 });
 const anyActions = fc.array(
-  fc.tuple(fc.constantFrom('get', 'put', 'delete', 'sync', 'part'), small, small, fc.nat({ max: 7 })),
+  fc.tuple(fc.constantFrom('get', 'put', 'delete', 'anti-entropy', 'part'), small, small, fc.nat({ max: 7 })),
   { maxLength: 40 },
 ) as fc.Arbitrary<Action[]>;
 
@@ -50,7 +55,8 @@ class World {
   #do([kind, one, other, pick]: Action): void {
     const [client, replica] = [this.#clients[one] ?? site(), this.replicas[other] ?? site()];
     if (kind === 'get') this.#comes(client, replica.state, replica.told, replica.obsolete);
-    else if (kind === 'sync') this.#comes(this.replicas[one] ?? site(), replica.state, replica.told, replica.obsolete);
+    else if (kind === 'anti-entropy')
+      this.#comes(this.replicas[one] ?? site(), replica.state, replica.told, replica.obsolete);
     else if (kind === 'part') {
       const some = replica.state.live.filter((_, at) => (pick >> (at % 3)) & 1);
       const left = replica.state.live.filter((each) => !some.includes(each)).map(({ dot }) => dotName(dot));

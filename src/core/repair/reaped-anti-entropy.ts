@@ -56,7 +56,7 @@ interface Neighbours {
 
 const summaryOf = (records: Seen): PeriodSummary => [records.length, digestOf(records)];
 
-export class ReapedSync {
+export class ReapedAntiEntropy {
   readonly #env: Env;
   readonly #replica: Replica;
   readonly #forgetting: Forgetting;

@@ -1,6 +1,6 @@
 /**
  * Anti-entropy between two nodes ([AE-1]), which also moves partitions ([XFER-1]).
- * The node that begins asks. The other one remembers nothing (see sync-answers.ts):
+ * The node that begins asks. The other one remembers nothing (see anti-entropy-answers.ts):
  *
  *   comparing roots ─► of some partitions that differ at a time:
  *     descending into differing branches ─► listing keys of differing leaves
@@ -59,7 +59,7 @@ const FEW_ROOTS = 16;
 /** For this many rounds in a row, a node with a summary takes a difference for a write that is on its way ([WAKE-3]). */
 const PATIENT_ROUNDS = 2;
 
-export class Sync {
+export class AntiEntropy {
   readonly #env: Env;
   readonly #replica: Replica;
   readonly #outgoing: Outgoing;

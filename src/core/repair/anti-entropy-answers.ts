@@ -25,7 +25,7 @@ type Env = Needs<'out' | 'clocks' | 'placement'>;
 /** In ms. For at most so long, the keeper's comparison waits for this node's lists. */
 const LISTS_FIRST_MS = 2000;
 
-export class SyncAnswers {
+export class AntiEntropyAnswers {
   readonly #env: Env;
   readonly #replica: Replica;
   readonly #outgoing: Outgoing;
