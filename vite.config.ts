@@ -47,7 +47,7 @@ const written = (): Plugin => {
   };
 };
 
-/** Gives the service worker the list of what it keeps ([HOST-2]). */
+/** Gives the service worker the list of what it keeps ([HOST-1]). */
 const delivery = (): Plugin => ({
   name: 'tabring-delivery',
   apply: 'build',

@@ -1,4 +1,4 @@
-/** [SIG-5], [SIG-10], [SIG-12] over real connections: which clients get a socket. */
+/** [SIG-2], [SIG-10], [SIG-12] over real connections: which clients get a socket. */
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';
@@ -39,7 +39,7 @@ async function silent(url: string, text = ''): Promise<Socket> {
 
 const refused = (url: string, reason: string) => metric(url, `tabring_refused_total{reason="${reason}"}`);
 
-describe('[SIG-5] connections before their upgrade', () => {
+describe('[SIG-2] connections before their upgrade', () => {
   it.each(['', 'GET / HTTP/1.1\r\nHost: x\r\n'])('a client that sends only %j is cut and counted', async (text) => {
     const url = await start({ limits: { headersTimeoutMs: 1000 } });
     const socket = await silent(url, text);
@@ -86,7 +86,7 @@ describe('[SIG-5] connections before their upgrade', () => {
 
   // Only Linux has every address of 127.0.0.0/8.
   it.runIf(process.platform === 'linux')(
-    '[SIG-15] an address that fills the server loses its own connections',
+    '[SIG-12] an address that fills the server loses its own connections',
     async () => {
       const url = await start({ limits: { requests: 4 } });
       const other = connect({ port: Number(new URL(url).port), host: '127.0.0.1', localAddress: '127.0.0.2' });
@@ -146,7 +146,7 @@ describe('[SIG-10] origins and hosts', () => {
   });
 });
 
-describe('[SIG-5] addresses', () => {
+describe('[SIG-2] addresses', () => {
   const from = (url: string, address: string) => TestClient.open(url, { Origin: url, 'X-Forwarded-For': address });
 
   it.each([

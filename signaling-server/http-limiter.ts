@@ -1,5 +1,5 @@
 /**
- * Limits HTTP connections, before they are sockets of tabs ([SIG-5]). Clients that send nothing, or send it slowly, must not use up the
+ * Limits HTTP connections, before they are sockets of tabs ([SIG-2]). Clients that send nothing, or send it slowly, must not use up the
  * files that the process may open. Invariant: there are never more such connections than the bounds allow. If a newcomer finds
  * no room, the server cuts a silent connection of the address that has the most.
  *

@@ -1,4 +1,4 @@
-/** [SIG-5] by https, where a request and its connection have different sockets. */
+/** [SIG-2] by https, where a request and its connection have different sockets. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { get } from 'node:https';
 import { connect, type Socket } from 'node:net';
@@ -35,7 +35,7 @@ const metricsOf = (url: string): Promise<string> =>
     );
   });
 
-it('[SIG-5] by https, too, sockets of tabs do not count as requests', async () => {
+it('[SIG-2] by https, too, sockets of tabs do not count as requests', async () => {
   const { url } = await start({ requests: 2 });
   const tabs: TestClient[] = [];
   for (const id of ['a', 'b', 'c', 'd']) {
@@ -47,7 +47,7 @@ it('[SIG-5] by https, too, sockets of tabs do not count as requests', async () =
   expect(tabs.map(({ socket }) => socket.readyState)).toEqual([1, 1, 1, 1]);
 });
 
-it('[SIG-5] by https, too, a silent client is cut in time, and counted', async () => {
+it('[SIG-2] by https, too, a silent client is cut in time, and counted', async () => {
   const { url, port } = await start({ headersTimeoutMs: 500, idleTimeoutMs: 20_000 });
   const socket = connect(port, '127.0.0.1');
   socket.on('error', () => undefined);
@@ -56,7 +56,7 @@ it('[SIG-5] by https, too, a silent client is cut in time, and counted', async (
   expect(await metricsOf(url)).toContain('tabring_refused_total{reason="late"} 1');
 });
 
-it('[SIG-15] 300 phones behind one address all get the page, though each opens six connections before it asks', async () => {
+it('[SIG-12] 300 phones behind one address all get the page, though each opens six connections before it asks', async () => {
   // Other tests share the processor, so the limits of time are not the subject here.
   const { port, url } = await start({ headersTimeoutMs: 60_000, requestTimeoutMs: 60_000, idleTimeoutMs: 60_000 });
   const open = async () => {

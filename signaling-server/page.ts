@@ -66,7 +66,7 @@ export function pageHandler(
     if (underWay > answersAtOnce) return;
     if (underWay === answersAtOnce) response.setHeader('Connection', 'close');
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
-    // A page that was refused a socket asks for this ([SIG-9]). Without a body, the answer only shows that a server is
+    // A page that was refused a socket asks for this ([SIG-3]). Without a body, the answer only shows that a server is
     // here.
     if (request.method === 'HEAD') response.setHeader('Cross-Origin-Resource-Policy', 'cross-origin');
     if (request.method !== 'GET' && request.method !== 'HEAD') {

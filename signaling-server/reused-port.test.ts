@@ -1,4 +1,4 @@
-/** [SIG-5] A client may use a port again before the server has seen the previous connection end. */
+/** [SIG-2] A client may use a port again before the server has seen the previous connection end. */
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -16,7 +16,7 @@ async function freePort(): Promise<number> {
   return address !== null && typeof address === 'object' ? address.port : 0;
 }
 
-it('[SIG-5] a client that reuses its ports at once is not shut out', async () => {
+it('[SIG-2] a client that reuses its ports at once is not shut out', async () => {
   server = await startServer({ limits: { requestsPerAddress: 4 } });
   const { port } = server;
   const localPort = await freePort();

@@ -1,4 +1,4 @@
-/** One process: the page, the signaling server that introduces its tabs, and STUN ([SIG-1], [SIG-5], [SIG-14]). */
+/** One process: the page, the signaling server that introduces its tabs, and STUN ([SIG-1], [SIG-2], [SIG-14]). */
 import { createServer, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { isIPv6, type ListenOptions } from 'node:net';

@@ -70,13 +70,13 @@ async function answererAt(address: string, port: number): Promise<string> {
   return sender.address;
 }
 
-onLinux('[SIG-19] the answer comes from the address by which the tab has reached the server', async () => {
+onLinux('[SIG-14] the answer comes from the address by which the tab has reached the server', async () => {
   const { server, stunPort } = await start({ HOST: '0.0.0.0' });
   await welcomeOf(`http://127.0.0.2:${server.port}`);
   for (const address of ['127.0.0.1', '127.0.0.2']) expect(await answererAt(address, stunPort)).toBe(address);
 });
 
-onLinux('[SIG-19] TABRING_UDP_HOST binds STUN to another address than HTTP', async () => {
+onLinux('[SIG-14] TABRING_UDP_HOST binds STUN to another address than HTTP', async () => {
   const { stunPort } = await start({ TABRING_STUN_PORT: '0', TABRING_UDP_HOST: '127.0.0.3' });
   expect(await answererAt('127.0.0.3', stunPort)).toBe('127.0.0.3');
   expect((await start({ TABRING_STUN_PORT: '0', TABRING_UDP_HOST: '192.0.2.77' })).notes).toContain('TABRING_UDP_HOST');

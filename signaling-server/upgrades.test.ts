@@ -61,7 +61,7 @@ it.each(['http', 'https'])('by %s, an offered upgrade other than WebSocket chang
   }
 });
 
-it('[SIG-5] a client that offers an upgrade and does not read the answer is cut, too', async () => {
+it('[SIG-2] a client that offers an upgrade and does not read the answer is cut, too', async () => {
   const { url, port } = await start({ limits: { idleTimeoutMs: 500 } });
   const socket = connect(port, '127.0.0.1');
   socket.on('error', () => undefined);
@@ -89,7 +89,7 @@ it('a connection stays open for longer than proxies keep it, while silent client
   agent.destroy();
 });
 
-it('[SIG-5] kept connections make room for newcomers', async () => {
+it('[SIG-2] kept connections make room for newcomers', async () => {
   const { url } = await start({ limits: { requests: 4 } });
   const agent = new Agent({ keepAlive: true });
   await Promise.all([1, 2, 3, 4].map(() => ask(`${url}/healthz`, { agent })));

@@ -1,6 +1,6 @@
 /**
- * Stores the page in the browser, which then opens it without the server ([HOST-2]). A worker takes over as soon as its build is whole, so
- * the next load has that build, even if no code of the page runs ([APP-21]). Open tabs keep theirs ([HOST-5]).
+ * Stores the page in the browser, which then opens it without the server ([HOST-1]). A worker takes over as soon as its build is whole, so
+ * the next load has that build, even if no code of the page runs ([APP-21]). Open tabs keep theirs ([HOST-1]).
  */
 import { answerRequest } from './offline/files.ts';
 import { worker } from './offline/globals.ts';

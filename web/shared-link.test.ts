@@ -128,7 +128,7 @@ describe('[HOST-6] a link leads into its room', () => {
   });
 });
 
-describe('[HOST-8] names that look the same are one name', () => {
+describe('[HOST-3] names that look the same are one name', () => {
   test.each([
     ['caf\u00E9', 'cafe\u0301'],
     ['kitchen', 'kitchen '],

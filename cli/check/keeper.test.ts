@@ -16,7 +16,7 @@ test.each<[Trial['reached'], string[], object, RegExp]>([
   ['met', [], {}, /^FAIL .*offers no address/],
   ['joined', [], {}, /^note .*earlier version/],
   ['nothing', [], {}, /^FAIL .*try again/],
-])('[SIG-18] a trial that ends as "%s" with %j and %j gives %s', (reached, addresses, more, line) => {
+])('[SIG-16] a trial that ends as "%s" with %j and %j gives %s', (reached, addresses, more, line) => {
   const candidates = addresses.map((address) => `candidate:1 1 UDP 1 ${address} 50000 typ host`);
   const evidence = { trial: { reached, candidates }, wasHelped: false, serverAddress: '203.0.113.7', hasTurn: false };
   expect(lineOf(judge({ ...evidence, ...more }))).toMatch(line);

@@ -1,4 +1,4 @@
-/** Links to the server's keeper by a WebSocket, as a tab does, and by WebRTC, as tabs of earlier versions do ([SIG-18]). */
+/** Links to the server's keeper by a WebSocket, as a tab does, and by WebRTC, as tabs of earlier versions do ([SIG-16]). */
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { UnsupportedError } from '../../src/api/errors.ts';

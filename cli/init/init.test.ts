@@ -246,7 +246,7 @@ test('the package ships each template, and the files that they share are equal',
   }
 });
 
-test('[INIT-4] a project for Cloudflare has a Worker whose deployment builds the page, and replaces none', async () => {
+test('[INIT-3] a project for Cloudflare has a Worker whose deployment builds the page, and replaces none', async () => {
   const root = await fromTarball();
   const name = `${'a'.repeat(53)} shop`;
   await createProject(root, 'list', join(folder, name), 'pnpm', { isForCloudflare: true });

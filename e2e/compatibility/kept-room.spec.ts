@@ -11,7 +11,7 @@ import { skip } from '../support/fixtures.ts';
 const builds: readonly PageBuild[] = ['tabring-1.0.0', 'this', ofProtocol9];
 
 for (const serverBuild of ['this', ofProtocol9] as const)
-  test(`[LINK-7] tabs of 1.0.0, of protocol 9 and of this build share a kept room; server: ${serverBuild}`, {
+  test(`[LINK-6] tabs of 1.0.0, of protocol 9 and of this build share a kept room; server: ${serverBuild}`, {
     tag: serverBuild === 'this' ? '@ci' : '@all',
   }, async ({ ring }) => {
     const node = findNewerNode();

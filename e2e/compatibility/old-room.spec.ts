@@ -46,7 +46,7 @@ const workIn = (page: Page): Promise<string[]> =>
   }, quietMs);
 
 for (const keeper of [undefined, 'this', lastRelease] as const)
-  test(`[REAP-2] [REAP-6] an old room with tabs of two builds converges and goes quiet (keeper: ${keeper ?? 'none'})`, {
+  test(`[REAP-2] [REAP-3] an old room with tabs of two builds converges and goes quiet (keeper: ${keeper ?? 'none'})`, {
     tag: keeper === lastRelease ? '@all' : '@ci',
   }, async ({ ring, deployment }) => {
     const newDevice = async () => (await ring.newContext()).newPage();

@@ -29,7 +29,7 @@ const databases = (page: Page): Promise<string[]> =>
 
 const alarmsOf = async (tab: Tab): Promise<string[]> => (await tab.view()).alarms.map(({ code }) => code);
 
-test('[ID-3] a tab that is reloaded five times is one node with its data, and leaves no ghost', async ({ cluster }) => {
+test('[ID-1] a tab that is reloaded five times is one node with its data, and leaves no ghost', async ({ cluster }) => {
   const [other] = await cluster.open(1);
   const [tab] = await cluster.open(1, { url: cluster.shop });
   const hasLocks = (): unknown => 'locks' in navigator;
@@ -53,7 +53,7 @@ test('[ID-3] a tab that is reloaded five times is one node with its data, and le
   await expect(tab.page.getByTestId('alarm')).toContainText('npm start -- --https');
 });
 
-test('[ID-3] tabs that open at the same moment, or with a copy of another session, are nodes of their own', async ({
+test('[ID-1] tabs that open at the same moment, or with a copy of another session, are nodes of their own', async ({
   cluster,
 }) => {
   const [original] = await cluster.open(2, { together: true });
@@ -68,7 +68,7 @@ test('[ID-3] tabs that open at the same moment, or with a copy of another sessio
   expect(new Set((await copy.view()).members.map(({ zone }) => zone)).size).toBe(1);
 });
 
-test('[ID-3] a tab that stood still keeps its node, and a tab with a copy of its session has another', async ({
+test('[ID-1] a tab that stood still keeps its node, and a tab with a copy of its session has another', async ({
   browser,
   cluster,
 }) => {
@@ -96,7 +96,7 @@ test('[ID-3] a tab that stood still keeps its node, and a tab with a copy of its
   expect((await still.put('key', 'after the sleep')).quorum).toBe('met');
 });
 
-test('[ID-3] [ID-2] the data of a closed and of a crashed tab are handed over, and their databases and locks go', async ({
+test('[ID-1] [ID-2] the data of a closed and of a crashed tab are handed over, and their databases and locks go', async ({
   cluster,
 }) => {
   const context = await cluster.newContext();

@@ -31,7 +31,7 @@ async function visit({ openStore, json }: typeof library): Promise<void> {
   location.search = 'reloaded';
 }
 
-test('[STO-17] after its network process has died, a WebKit tab asks for a reload or recovers, and loses nothing', async () => {
+test('[STO-6] after its network process has died, a WebKit tab asks for a reload or recovers, and loses nothing', async () => {
   const lacking = lackingPrograms();
   if (lacking.length > 0) return skip(`needs ${lacking.join(' and ')}`);
   const code = await bundleLibrary(fileURLToPath(new URL('../..', import.meta.url)));

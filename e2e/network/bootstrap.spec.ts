@@ -100,7 +100,7 @@ async function silentPresences(url: string, room: string, count: number): Promis
   };
 }
 
-test('[MEM-8] presences that never answer keep no tab from the others, and no tab founds a ring apart', async ({
+test('[MEM-27] presences that never answer keep no tab from the others, and no tab founds a ring apart', async ({
   cluster,
   server,
 }) => {
@@ -122,7 +122,7 @@ test('[MEM-8] presences that never answer keep no tab from the others, and no ta
   end();
 });
 
-test('[MEM-8] a tab that meets only presences that never answer founds its ring', async ({ cluster, server }) => {
+test('[MEM-27] a tab that meets only presences that never answer founds its ring', async ({ cluster, server }) => {
   const end = await silentPresences(server.url, cluster.room, 3);
   const from = performance.now();
   const [tab] = await cluster.open(1);

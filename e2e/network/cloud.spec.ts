@@ -66,13 +66,13 @@ async function expectLinks(internet: Internet, phone: Host, { router }: Host): P
   expect(await internet.output(phone.namespace, visit)).toContain('found tea');
 }
 
-test('[HOST-21] [SIG-18] a keeper behind a 1:1 NAT links without coturn', async ({ internet, cloud, phone }) => {
+test('[HOST-21] [SIG-16] a keeper behind a 1:1 NAT links without coturn', async ({ internet, cloud, phone }) => {
   await internet.allowUdpPortsIn(cloud.namespace, stunPort, udpPort);
   await serveKeeper(internet, cloud, onePort, { TABRING_STUN_PORT: `${stunPort}`, ...inCloud(cloud) });
   await expectLinks(internet, phone, cloud);
 });
 
-test('[HOST-21] [SIG-18] a keeper behind a 1:1 NAT links with coturn on its machine', async ({
+test('[HOST-21] [SIG-16] a keeper behind a 1:1 NAT links with coturn on its machine', async ({
   internet,
   cloud,
   phone,
@@ -85,7 +85,7 @@ test('[HOST-21] [SIG-18] a keeper behind a 1:1 NAT links with coturn on its mach
 /** The check would not trust coturn's certificate. */
 const withoutTls = (urls: string): string => urls.replace(/,turns:.*/, '');
 
-test('[HOST-21] [HOST-22] a keeper learns its address from a TURN server elsewhere, and passes over a dead STUN server', async ({
+test('[HOST-21] a keeper learns its address from a TURN server elsewhere, and passes over a dead STUN server', async ({
   internet,
   cloud,
   phone,
@@ -95,14 +95,14 @@ test('[HOST-21] [HOST-22] a keeper learns its address from a TURN server elsewhe
   await expectLinks(internet, phone, cloud);
 });
 
-test('[SIG-18] the check notes that the keeper lacks its public address', async ({ internet, cloud, phone }) => {
+test('[SIG-16] the check notes that the keeper lacks its public address', async ({ internet, cloud, phone }) => {
   await serveKeeper(internet, cloud, onePort);
   expect(await check(internet, phone, cloud.router.address)).toMatch(
     /accepts WebSocket connections.*\nnote +keeper .* offers only 10\.78\..*TABRING_PUBLIC_ADDRESS(?![\s\S]*^exit)/m,
   );
 });
 
-test('[SIG-18] the check notes that the firewall drops the keeper’s port', async ({ internet, cloud, phone }) => {
+test('[SIG-16] the check notes that the firewall drops the keeper’s port', async ({ internet, cloud, phone }) => {
   await internet.allowUdpPortsIn(cloud.namespace, port);
   await serveKeeper(internet, cloud, onePort, inCloud(cloud));
   expect(await check(internet, phone, cloud.router.address)).toMatch(
@@ -110,7 +110,7 @@ test('[SIG-18] the check notes that the firewall drops the keeper’s port', asy
   );
 });
 
-test('[SIG-19] STUN and the keeper answer from a further address of their machine', async ({ internet, phone }) => {
+test('[SIG-14] STUN and the keeper answer from a further address of their machine', async ({ internet, phone }) => {
   const address = await internet.addServerAddress();
   const keep = ['--keep', join(internet.folder, 'kept'), ...onePort];
   await serve(internet, internet.server, keep, { TABRING_UDP_HOST: address });
@@ -119,7 +119,7 @@ test('[SIG-19] STUN and the keeper answer from a further address of their machin
   expect(lines).not.toMatch(/FAIL|exit/);
 });
 
-test('[SIG-19] STUN answers from an address that its machine gets later', async ({ internet, phone }) => {
+test('[SIG-14] STUN answers from an address that its machine gets later', async ({ internet, phone }) => {
   await serve(internet, internet.server, [], {
     TABRING_STUN_PORT: `${stunPort}`,
     TABRING_STUN: `stun:198.51.100.2:${stunPort}`,

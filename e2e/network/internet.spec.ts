@@ -171,7 +171,7 @@ test('[SIG-16] tabring check names a missing STUN server, and a TURN server that
   expect(lines).toMatch(/^FAIL +TURN .*external-ip=198\.51\.100\./m);
 });
 
-test('[NET-13] a tab whose address changes during writes is linked again, and loses nothing', { tag: '@ci' }, async ({
+test('[NET-8] a tab whose address changes during writes is linked again, and loses nothing', { tag: '@ci' }, async ({
   internet,
   cluster,
 }) => {

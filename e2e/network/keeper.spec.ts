@@ -68,7 +68,7 @@ test('[LINK-6] tabs reach the keeper from a network that passes only one TCP por
   );
 });
 
-test('[KEEP-8] [LINK-7] tabs behind a symmetric NAT reach the keeper through its one UDP port', async ({
+test('[KEEP-8] [LINK-6] tabs behind a symmetric NAT reach the keeper through its one UDP port', async ({
   internet,
 }) => {
   await internet.allowUdpPorts(port, udpPort);

@@ -321,7 +321,7 @@ test('[NET-6] tabs use the relay that the signaling server names, with the crede
   await signaling.close();
 });
 
-test('[NET-9] malformed frames are counted by reason, and too many of them end the link', async ({ browser }) => {
+test('[NET-3] malformed frames are counted by reason, and too many of them end the link', async ({ browser }) => {
   const [first, second] = await pairOfPages(browser);
   await second.evaluate(() => harness.sendRaw(0, [[255, 255, 255], 'text']));
   await second.evaluate((peer) => harness.send(peer, 2, 10, 'control'), a);

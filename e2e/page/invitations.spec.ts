@@ -80,7 +80,7 @@ test('[HOST-3] [SEC-3] any tab can replace the secret: all address bars follow, 
   await hasPantry(again);
 });
 
-test('[HOST-7] for a link that was cut short, the page says how to get a whole one', async ({ cluster, server }) => {
+test('[HOST-6] for a link that was cut short, the page says how to get a whole one', async ({ cluster, server }) => {
   const link = await invitation(await host(cluster, server.url));
   const stranger = await (await cluster.newContext()).newPage();
   for (const length of [link.length - 1, link.length - 20, link.indexOf('?')]) {
@@ -118,7 +118,7 @@ test('[SEC-1] a room whose secret an earlier build has stored opens by its old a
 
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
 
-test('[HOST-2] [HOST-3] links with parameters, or with an encoded #, lead into the room, also without the server', async ({
+test('[HOST-1] [HOST-3] links with parameters, or with an encoded #, lead into the room, also without the server', async ({
   cluster,
   server,
 }) => {

@@ -1,4 +1,4 @@
-/** The page without its server, and a newer build of it ([HOST-2], [HOST-5]). */
+/** The page without its server, and a newer build of it ([HOST-1]). */
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ const add = (page: Page, product: string) => page.getByRole('button', { name: `A
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
 const idOf = (page: Page) => page.evaluate(() => globalThis.tabring.view().self.id);
 
-test('[HOST-2] a page that is reloaded without its server is the same node with its cart, and works on', async ({
+test('[HOST-1] a page that is reloaded without its server is the same node with its cart, and works on', async ({
   browser,
   page,
   server,
@@ -76,7 +76,7 @@ async function newerBuild(): Promise<string> {
   return folder;
 }
 
-test('[HOST-5] a newer build waits until the user asks for it, and the other tabs keep theirs', async ({
+test('[HOST-1] a newer build waits until the user asks for it, and the other tabs keep theirs', async ({
   context,
   server,
 }) => {

@@ -14,7 +14,7 @@ const hide = (page: Page, value: boolean) =>
     document.dispatchEvent(new Event('visibilitychange'));
   }, value);
 
-test('[CUT-4] the tab strip shows the sides, and each device opens a window on the other one', async ({ cluster }) => {
+test('[CUT-3] the tab strip shows the sides, and each device opens a window on the other one', async ({ cluster }) => {
   const [{ page: one }, { page: two }] = await cluster.open(2);
   await cluster.agreed();
   await hide(two, true);

@@ -71,7 +71,7 @@ test.describe('without a keeper', () => {
   });
 
   for (const isExposed of [true, false])
-    test(`[FIX-6] [FIX-3] a cut covers a later room, ${isExposed ? 'exposed' : 'not exposed'}`, async ({
+    test(`[FIX-2] [FIX-3] a cut covers a later room, ${isExposed ? 'exposed' : 'not exposed'}`, async ({
       ring,
       url,
     }) => {
@@ -87,7 +87,7 @@ test.describe('without a keeper', () => {
       expect(notes()).toEqual([]);
     });
 
-  test("[FIX-6] [FIX-7] unnamed tabs take their device's side, and a third device gets a note", async ({
+  test("[FIX-2] [FIX-7] unnamed tabs take their device's side, and a third device gets a note", async ({
     ring,
     url,
   }) => {
@@ -126,7 +126,7 @@ test.describe('without a keeper', () => {
     expect(await copy.store.evaluate((store) => new Set(store.view().members.map(({ zone }) => zone)).size)).toBe(2);
   });
 
-  test('[FIX-9] each call is one step, at the line of the test', async ({ ring, url }) => {
+  test('[FIX-4] each call is one step, at the line of the test', async ({ ring, url }) => {
     const [ada, ben] = await twoDevices(ring, { url });
     await ring.cut([ada], [ben]);
     await ring.heal();
@@ -139,20 +139,20 @@ test.describe('without a keeper', () => {
     );
   });
 
-  test('[FIX-9] a page without a store gets a hint', async ({ ring }) => {
+  test('[FIX-4] a page without a store gets a hint', async ({ ring }) => {
     const page = await (await ring.newContext()).newPage();
     page.setDefaultTimeout(100);
     await expect(ring.adopt(page)).rejects.toThrow('exposes no store. Set `globalThis.tabring = store`');
   });
 
-  test('[FIX-9] the hint has the error that has stopped the page', async ({ ring }) => {
+  test('[FIX-4] the hint has the error that has stopped the page', async ({ ring }) => {
     const page = await (await ring.newContext()).newPage();
     await Promise.all([page.waitForEvent('pageerror'), page.setContent('<script>start()</script>')]);
     page.setDefaultTimeout(100);
     await expect(ring.adopt(page)).rejects.toThrow('Its last uncaught error: start is not defined');
   });
 
-  test('[FIX-9] the hint has the error of openStore, even if a timeout closes the page', async ({ ring }) => {
+  test('[FIX-4] the hint has the error of openStore, even if a timeout closes the page', async ({ ring }) => {
     const page = await (await ring.newContext()).newPage();
     await page.evaluate(() => Reflect.set(globalThis, Symbol.for('tabring.failed-opening'), new Error('no secret')));
     await page.evaluate('var polls = 0; void Object.defineProperty(globalThis, "tabring", { get() { polls++ } })');

@@ -105,7 +105,7 @@ test('[SIG-30] offline tabs that open at once form a ring, and one of them comes
   expect(files.asked).toEqual([]);
 });
 
-test('[SIG-31] data without a server joins a room that exists at another host', async ({ browser, context, files }) => {
+test('[SIG-30] data without a server joins a room that exists at another host', async ({ browser, context, files }) => {
   const server = await startServer({ origins: [files.origin] });
   const signaling = server.url.replace('http', 'ws');
   const elsewhere = await browser.newContext();

@@ -286,7 +286,7 @@ export const rescueStories: Readonly<Record<string, Story>> = {
   }),
 
   '[SEC-21] a tab that dies during a revocation finds the room again': cutOff((page) => revokeInvitation(page.store)),
-  '[SEC-5] a tab that dies during a rotation finds the kept room again': cutOff((page) => page.store.rotate()),
+  '[SEC-3] a tab that dies during a rotation finds the kept room again': cutOff((page) => page.store.rotate()),
 
   '[SEC-21] [SEC-29] a revocation without an answer is unknown, and keeps the room on the device': kept(
     async (world) => {

@@ -131,7 +131,7 @@ export const wakeStories: Readonly<Record<string, Story>> = {
     assert.equal(await loadsOf(world, () => world.visit(ada, read)), 1);
   }),
 
-  '[WAKE-6] a new day loads the room only if a delete expires': kept(async (world) => {
+  '[WAKE-2] a new day loads the room only if a delete expires': kept(async (world) => {
     const [ada] = await regulars(world, 2);
     await rested(world);
     await world.visit(ada, (page) => page.delete(firstIdOf(page)).then(() => world.synced(page)));

@@ -1,4 +1,4 @@
-/** Bugs of pages of gets and puts ([PAGE-1] to [PAGE-4]). */
+/** Bugs of pages of gets and puts ([PAGE-1] to [PAGE-3]). */
 import type { Mutant } from './mutant.ts';
 
 const test = 'sim/scenarios/pages.test.ts';

@@ -1,4 +1,4 @@
-/** Bugs of keys with many writers or siblings ([VER-5], [VER-6], [VER-22], [VER-23]). */
+/** Bugs of keys with many writers or siblings ([VER-5], [VER-6], [VER-22]). */
 import type { Mutant, Needs } from './mutant.ts';
 
 const manyWriters: Needs = { events: 1500, plan: { workloads: ['newcomers'] }, limits: { writersMax: 12 } };

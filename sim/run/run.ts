@@ -250,8 +250,8 @@ function quiet(world: World): void {
 }
 
 /**
- * [XFER-8] All tabs leave at once. A leaver waits for no other leaver. It keeps its data for members that are out, since
- * they may come back, and says so by an alarm ([XFER-5]).
+ * [XFER-4] All tabs leave at once. A leaver waits for no other leaver. It keeps its data for members that are out, since
+ * they may come back, and says so by an alarm ([XFER-3]).
  */
 function allLeave(world: World): void {
   const leavers = world.live();

@@ -79,7 +79,7 @@ describe('a comparison', () => {
     }
   });
 
-  test('[AE-2] of equal owners moves no state', () => {
+  test('[AE-1] of equal owners moves no state', () => {
     const cluster = new Cluster(5);
     for (const key of keys) cluster.put(cluster.host(0), key, key);
     cluster.settle();

@@ -32,7 +32,7 @@ describe('if a partition comes back while the old owner’s disk still removes i
     return { cluster, old, heir, key };
   }
 
-  test('[XFER-9] a leaver hands its keys back', () => {
+  test('[XFER-1] a leaver hands its keys back', () => {
     const { cluster, old, heir, key } = removing();
     cluster.world.leave(heir);
     cluster.until(() => heir.state === 'gone', 'the leave');
@@ -40,7 +40,7 @@ describe('if a partition comes back while the old owner’s disk still removes i
     expect(cluster.read(old, key)).toEqual(['apple']);
   });
 
-  test('[XFER-9] [GET-7] a get finds its keys', () => {
+  test('[XFER-1] [GET-6] a get finds its keys', () => {
     const { cluster, old, heir, key } = removing();
     setCopies(cluster, heir, 2);
     cluster.wait(200);
@@ -61,7 +61,7 @@ describe('a comparison that began before the node', () => {
     expect(asked.map(({ message }) => message.strict)).toContain(true);
   });
 
-  test('[XFER-10] [GET-7] gained a partition does not make it complete', () => {
+  test('[XFER-10] [GET-6] gained a partition does not make it complete', () => {
     const { cluster, old, heir, key, neighbour } = twoOwners();
     cluster.isolate(old);
     cluster.put(old, key, 'pear');
@@ -78,7 +78,7 @@ describe('a comparison that began before the node', () => {
     expect(cluster.read(old, neighbour)).toEqual(['plum']);
   });
 
-  test('[XFER-10] [GET-7] lost and regained a partition does not make it complete, if the peer began it', () => {
+  test('[XFER-10] [GET-6] lost and regained a partition does not make it complete, if the peer began it', () => {
     const { cluster, old, heir, key } = twoOwners();
     const { partition } = must(old.core, 'a running node').explain(key);
     // The first and the last message of a long comparison.

@@ -159,7 +159,7 @@ describe('requests of a visitor', () => {
     expect(keys.filter((key) => crowd.read(visitor, key)[0] !== long)).toEqual([]);
   });
 
-  test('[CROWD-9] under way go on through another gateway when theirs closes', () => {
+  test('[CROWD-3] under way go on through another gateway when theirs closes', () => {
     const crowd = new SmallCrowd();
     const { visitor } = crowd;
     const key = crowd.keyFarFrom(visitor);
@@ -280,7 +280,7 @@ describe('watchers', () => {
     expect(crowd.sends('watch', since)).toEqual([]);
   });
 
-  test('[CROWD-9] a visitor hears from its other gateway that its home has crashed', () => {
+  test('[CROWD-3] a visitor hears from its other gateway that its home has crashed', () => {
     const { crowd, allHave, write } = watched(96);
     const home = crowd.homeOf(crowd.visitor);
     crowd.world.stop(home, 'crash');
@@ -339,7 +339,7 @@ describe('members', () => {
     expect(crowd.hosts.filter((host) => crowd.view(host).crowd?.gateways.length === 2)).toHaveLength(36);
   });
 
-  test('[CROWD-11] tabs that founded rings while the signaling server was away become visitors when they meet the crowd', () => {
+  test('[CROWD-13] tabs that founded rings while the signaling server was away become visitors when they meet the crowd', () => {
     const crowd = new SmallCrowd(0, { limits: { membersMax: 16 } });
     crowd.keepVisiting();
     crowd.arrive(8);
@@ -355,7 +355,7 @@ describe('members', () => {
     expect(strays.map((_, at) => crowd.read(crowd.host(0), `key${at}`))).toEqual([['tea'], ['tea'], ['tea']]);
   });
 
-  test('[CROWD-12] a newcomer that reaches none of the named members waits for other names, and founds no ring', () => {
+  test('[CROWD-13] a newcomer that reaches none of the named members waits for other names, and founds no ring', () => {
     const crowd = new SmallCrowd();
     const newcomer = crowd.world.addHost();
     crowd.cut([newcomer], crowd.members, 'wall');
@@ -392,7 +392,7 @@ describe('members', () => {
     expect(crowd.members).toHaveLength(8);
   });
 
-  test('[CROWD-8] visitors that lose their network do not join', () => {
+  test('[CROWD-6] visitors that lose their network do not join', () => {
     const crowd = new SmallCrowd();
     for (const host of crowd.visitors) crowd.isolate(host, 'wall');
     crowd.wait(90_000);
@@ -401,7 +401,7 @@ describe('members', () => {
     crowd.until(() => crowd.visitors.every((host) => crowd.gatewaysOf(host).length === 2), 'gateways', 5000);
   });
 
-  test('[CROWD-8] if all members close, a few visitors join, and the others find them', () => {
+  test('[CROWD-6] if all members close, a few visitors join, and the others find them', () => {
     const crowd = new SmallCrowd(32);
     for (const host of crowd.members) crowd.world.stop(host, 'close');
     const isServed = (): boolean => {

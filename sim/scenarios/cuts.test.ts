@@ -155,7 +155,7 @@ describe('a tab that loses its network', () => {
   } satisfies Record<string, (cluster: Cluster, host: Host) => void>;
 
   test.each(Object.entries(cuts))(
-    '[MEM-15] [REQ-1] suspects its 19 peers together, so that requests end in 2.5 s: %s',
+    '[MEM-3] [REQ-1] suspects its 19 peers together, so that requests end in 2.5 s: %s',
     (_, cut) => {
       const cluster = new Cluster(20, { partitions: 64 });
       const host = cluster.host(1);

@@ -180,7 +180,7 @@ describe('a deleted value does not come back', () => {
   });
 });
 
-test('[VER-5] [VER-28] a key with too many writers forgets the oldest, has an alarm, and can be written and read', () => {
+test('[VER-5] [VER-16] a key with too many writers forgets the oldest, has an alarm, and can be written and read', () => {
   const cluster = new Cluster(3, { limits: { writersMax: 10, writersAlarm: 10 } });
   const [host, other] = [cluster.host(0), cluster.host(1)];
   for (let load = 0; load < 20; load++) {

@@ -1,6 +1,6 @@
 /**
  * Keys that only former owners have, which are away. No node may say with a quorum that there never was such a key
- * ([GET-7], [GET-13]).
+ * ([GET-6], [GET-13]).
  */
 import { describe, expect, test } from 'vitest';
 import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
@@ -124,7 +124,7 @@ test('[GET-1] an owner that has lost its storage does not count a miss while an 
 });
 
 describe('with one copy of each key', () => {
-  test('[GET-7] a miss of a new owner is under quorum while the only node with the key is away', () => {
+  test('[GET-6] a miss of a new owner is under quorum while the only node with the key is away', () => {
     const cluster = new Cluster(3, { replication: one });
     const gone = cluster.host(0);
     const keys = many.filter((key) => cluster.owners(key)[0] === gone);
@@ -174,7 +174,7 @@ describe('with one copy of each key', () => {
   });
 });
 
-test('[GET-7] a new owner trusts a miss as soon as a cut ends in which the word of a peer was lost', () => {
+test('[GET-6] a new owner trusts a miss as soon as a cut ends in which the word of a peer was lost', () => {
   const cluster = new Cluster(3, { replication: one, times: { gossip: 600_000, outAfter: 0 } });
   const [owner, peer] = [cluster.host(0), cluster.host(1)];
   cluster.cut([peer], [owner], 'filter', true);
@@ -211,7 +211,7 @@ test('[GET-13] a node that joins after the only owner of a key went out does not
   expect(keys.filter((key) => cluster.get(cluster.host(1), key).quorum === 'met')).toEqual([]);
 });
 
-test('[GET-14] a node that has founded a ring apart does not count a miss in the ring that it meets', () => {
+test('[GET-9] a node that has founded a ring apart does not count a miss in the ring that it meets', () => {
   const cluster = new Cluster(3, { replication: one, times: { outAfter: 0 } });
   const gone = cluster.host(0);
   const keys = many.filter((key) => cluster.owners(key)[0] === gone);

@@ -101,7 +101,7 @@ test('[PUT-4] if the disks of the owner and of the next node are full, a further
   expect(new Set(cluster.read(owner, 'cart'))).toEqual(new Set(['apple']));
 });
 
-test('[PUT-14] [STO-2] a put of a node alone waits until its database is open again', () => {
+test('[PUT-13] [STO-2] a put of a node alone waits until its database is open again', () => {
   const cluster = new Cluster(1, { limits: { sliceKeys: 1 } });
   const [host] = cluster.hosts as [Host];
   for (let i = 0; i < 50; i++) cluster.put(host, `key${i}`, 'pear');
@@ -162,7 +162,7 @@ test.each([2, 5])('[XFER-1] leave() ends even if the node’s own disk refuses d
 test.each([
   ['the only node', 1],
   ['the only owner', 3],
-])('[STO-12] [GET-7] %s trusts its misses again a minute after its disk has refused a new key', (_, nodes) => {
+])('[STO-12] [GET-6] %s trusts its misses again a minute after its disk has refused a new key', (_, nodes) => {
   const cluster = new Cluster(nodes, { replication: { n: 1, r: 1, w: 1 }, partitions: 1 });
   const owner = must(cluster.owners('cart')[0], 'an owner');
   for (const host of cluster.hosts) host.disk.full = true;

@@ -52,7 +52,7 @@ describe('the answer to a get', () => {
     expect({ values: valuesOf(siblings), quorum }).toEqual({ values: ['apple'], quorum: 'met' });
   });
 
-  test('[GET-5] one value beats any number of misses', () => {
+  test('[GET-1] one value beats any number of misses', () => {
     const { cluster, first, second, third, outsider } = oneOwnerLacksIt();
     cluster.wipe(second);
     expect(cluster.read(outsider, 'cart', 3)).toEqual(['apple']);
@@ -113,7 +113,7 @@ describe('the answer to a get', () => {
     }
   });
 
-  test('[GET-8] an owner that has lost one of two siblings does not count for R', () => {
+  test('[GET-6] an owner that has lost one of two siblings does not count for R', () => {
     const cluster = new Cluster(5, { ...noAntiEntropy, seed: 4, limits: { cacheBytes: 0 } });
     const { first, second, outsider } = cluster.roles('cart');
     cluster.put(first, 'cart', 'apple', { w: 3 });
@@ -228,7 +228,7 @@ describe('repair and late replicas', () => {
     expect(cluster.world.now - since).toBeLessThan(4000);
   });
 
-  test('[GET-11] a silent replica delays one get, and later gets ask other nodes first', () => {
+  test('[GET-3] a silent replica delays one get, and later gets ask other nodes first', () => {
     const cluster = new Cluster(5);
     // While an owner is new, a get waits for all owners ([GET-9]).
     cluster.wait(5000);

@@ -48,7 +48,7 @@ describe('a hint', () => {
     expect(cluster.view(spare).hints).toEqual({ held: 0, bytes: 0 });
   });
 
-  test('[HINT-1] [HINT-2] is made after the receipt if an owner that missed the put reloads', () => {
+  test('[HINT-1] is made after the receipt if an owner that missed the put reloads', () => {
     const cluster = new Cluster(5, { times: { syncInterval: 1e9 } });
     const { first, third, spare } = cluster.roles('cart');
     cluster.cut([first], [third]);
@@ -122,7 +122,7 @@ describe('a hint', () => {
     expect(cluster.onDisk(third, 'cart')).toEqual(newer);
   });
 
-  test('[HINT-2] is delivered by the scan if its holder never lost the owner', () => {
+  test('[HINT-1] is delivered by the scan if its holder never lost the owner', () => {
     const cluster = new Cluster(5, { times: { syncInterval: 1e9 } });
     const { first, second, third, spare } = cluster.roles('cart');
     cluster.cut([first, second], [third]);
@@ -208,7 +208,7 @@ describe('an old hint', () => {
     cluster.settle();
   });
 
-  test('[HINT-5] stays while fewer than W owners can be reached, and raises an alarm', () => {
+  test('[HINT-4] stays while fewer than W owners can be reached, and raises an alarm', () => {
     const { cluster, first, third, spare } = hintHeld(times);
     const codes = () => cluster.view(spare).alarms.map(({ code }) => code);
     cluster.crash(first);

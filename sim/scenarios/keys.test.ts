@@ -9,7 +9,7 @@ function listed(cluster: Cluster, by: Host, prefix = '', after = '') {
   return reply.listed;
 }
 
-test('[KEY-5] a node lists all keys that it holds: also hints, deletions, and writes that are not on disk yet', () => {
+test('[KEY-3] a node lists all keys that it holds: also hints, deletions, and writes that are not on disk yet', () => {
   const cluster = new Cluster(5, { times: { syncInterval: 1e9 } });
   const { first, third, spare, outsider } = cluster.roles('cart');
   cluster.crash(third);

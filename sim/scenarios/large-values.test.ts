@@ -224,7 +224,7 @@ describe('on slow links', () => {
     expect(timed(cluster, [asked]).said).toEqual(new Set(['met 1']));
   });
 
-  test('[GET-10] [NET-1] 60 values of 1 MB are read beside an owner that was away, and no link overflows', () => {
+  test('[GET-2] [NET-1] 60 values of 1 MB are read beside an owner that was away, and no link overflows', () => {
     const cluster = new Cluster(3);
     const [reader, away, other] = cluster.hosts as [Host, Host, Host];
     cluster.world.stop(away, 'close');

@@ -141,7 +141,7 @@ test('[MEM-7] if the only member is gone, a tab that only visits joins in the en
   for (const { id } of [one, other]) expect(cluster.read(joined, id)).toEqual(['value']);
 });
 
-test('[XFER-8] leavers that have only told each other stay until the other linked nodes know', () => {
+test('[XFER-4] leavers that have only told each other stay until the other linked nodes know', () => {
   const cluster = new Cluster(5);
   const [quick, slow] = [cluster.hosts.slice(0, 3), cluster.hosts.slice(3)];
   // Hidden tabs are not suspected during the cut.

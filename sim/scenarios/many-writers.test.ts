@@ -74,7 +74,7 @@ test('[VER-9] a writer that goes when one owner has asked for more leaves its wr
   expect(cluster.read(third, 'cart', 3).toSorted()).toEqual(['apple', 'pear']);
 });
 
-test('[VER-21] a reader is not told again what its node or session has seen', () => {
+test('[VER-9] a reader is not told again what its node or session has seen', () => {
   const { cluster, first, outsider } = written();
   const session = cluster.get(outsider, 'cart', 3).context;
   const since = cluster.world.now;

@@ -296,7 +296,7 @@ describe('failure detection', () => {
     cluster.until(() => cluster.status(a, hidden) === 'up', 'the page to be shown', 500);
   });
 
-  test('[MEM-30] two hidden tabs ping each other less often, and a visible tab pings them as before', () => {
+  test('[MEM-4] two hidden tabs ping each other less often, and a visible tab pings them as before', () => {
     const cluster = new Cluster(3);
     const [shown, a, b] = [cluster.host(0), cluster.host(1), cluster.host(2)];
     for (const host of [a, b]) host.feed({ type: 'hidden', hidden: true });

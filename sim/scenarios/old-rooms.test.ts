@@ -1,4 +1,4 @@
-/** Rooms of short visits after months and years: their cost, and the deletions that must hold ([DEL-12], [REAP-6], [REAP-8]). */
+/** Rooms of short visits after months and years: their cost, and the deletions that must hold ([DEL-12], [REAP-3], [REAP-8]). */
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
@@ -87,7 +87,7 @@ describe.each(rooms)('a room $room', ({ isKept }) => {
     expect([room.phone, room.tablet].map(recordsOn)).toEqual([25, 25]);
   });
 
-  test('[REAP-6] sends no record that both devices have made on different days', () => {
+  test('[REAP-3] sends no record that both devices have made on different days', () => {
     const room = new Household(isKept);
     room.visit([room.phone, room.tablet], () => room.addAndDelete(5));
     for (const devices of [[room.phone], [room.phone, room.tablet]]) {
@@ -109,7 +109,7 @@ describe.each(rooms)('a room $room', ({ isKept }) => {
   });
 
   test.each([-50, 3])(
-    '[DEL-8] [DEL-12] forgets nothing early, and loses no write, if a clock is off by %i years',
+    '[DEL-3] [DEL-12] forgets nothing early, and loses no write, if a clock is off by %i years',
     (years) => {
       const room = new Household(isKept);
       const { phone, tablet } = room;

@@ -155,7 +155,7 @@ describe('a member of which no node has heard for `outAfterMs`', () => {
     expect(misses.filter(({ message }) => message.settled)).toEqual([]);
   });
 
-  test('[XFER-1] [XFER-5] takes over from the last member that leaves when it is back', () => {
+  test('[XFER-1] [XFER-3] takes over from the last member that leaves when it is back', () => {
     const cluster = ring(3, { replication: { n: 2, r: 1, w: 1 } });
     const [leaver, other, gone] = [cluster.host(0), cluster.host(1), cluster.host(2)];
     cluster.isolate(gone, 'wall');
@@ -185,7 +185,7 @@ describe('a member of which no node has heard for `outAfterMs`', () => {
     expect(cluster.status(newcomer, gone)).toBe('up');
   });
 
-  test('[RING-11] [XFER-1] says once more that it leaves if the history was folded meanwhile', () => {
+  test('[RING-16] [XFER-1] says once more that it leaves if the history was folded meanwhile', () => {
     const cluster = ring(5, { limits: { historyLength: 4 } });
     const gone = cluster.host(4);
     cluster.isolate(gone);
@@ -226,7 +226,7 @@ describe('a member of which no node has heard for `outAfterMs`', () => {
     expect(new Set(cluster.world.live().map((host) => cluster.view(host).ring.hash)).size).toBe(1);
   });
 
-  test('[MEM-22] waits longer each time before it is in again', () => {
+  test('[MEM-21] waits longer each time before it is in again', () => {
     const cluster = ring(5);
     const flapping = cluster.host(4);
     const pauses: number[] = [];
@@ -256,7 +256,7 @@ describe('a member of which no node has heard for `outAfterMs`', () => {
 });
 
 describe('a member that has said goodbye', () => {
-  test('[MEM-20] [NET-2] is out after a twentieth of the time', () => {
+  test('[MEM-6] [NET-2] is out after a twentieth of the time', () => {
     const outAfter = 200_000;
     const cluster = ring(5, { times: { outAfter } });
     const [closed, crashed] = [cluster.host(4), cluster.host(3)];

@@ -27,7 +27,7 @@ function loadOften(cluster: Cluster, host: Host): void {
 
 const writersOn = ({ disk }: Host): number => disk.entry('cart')?.seen.length ?? 0;
 
-test('[VER-26] [REAP-1] short visits leave a small entry, and a device that has missed them all brings nothing back', () => {
+test('[VER-5] [REAP-1] short visits leave a small entry, and a device that has missed them all brings nothing back', () => {
   const { cluster, phone, tablet } = room();
   cluster.crash(tablet);
   loadOften(cluster, phone);
@@ -75,7 +75,7 @@ test('[VER-27] an entry keeps more writers while a peer of an earlier build is l
 test.each([
   { dates: 'among the old ones', count: 10, date: 0, most: 1000 },
   { dates: 'after the old ones', count: 500, date: 1, most: 650 },
-])('[REAP-6] $count records with dates $dates cost a small part of the reaped set', ({ count, date, most }) => {
+])('[REAP-3] $count records with dates $dates cost a small part of the reaped set', ({ count, date, most }) => {
   const { cluster, phone, tablet } = room();
   addRecords(phone, tablet, 'old', 8000);
   cluster.until(() => recordsOn(tablet) === 8000, 'the whole set');
@@ -90,7 +90,7 @@ test.each([
   expect(sent.length).toBeLessThan(most);
 });
 
-test('[REAP-6] [NET-5] a peer that compares no periods gets all records', () => {
+test('[REAP-3] [NET-5] a peer that compares no periods gets all records', () => {
   const { cluster, phone, tablet } = room();
   const { network } = cluster.world;
   const send = network.send.bind(network);
@@ -105,7 +105,7 @@ test('[REAP-6] [NET-5] a peer that compares no periods gets all records', () => 
   expect(recordsOn(tablet)).toBe(1000);
 });
 
-test('[REAP-6] a set that keeps changing is offered less and less often', () => {
+test('[REAP-3] a set that keeps changing is offered less and less often', () => {
   const { cluster, phone, tablet } = room();
   for (let change = 0; change < 150; change++) {
     addRecords(phone, tablet, `change ${change}`, 1);

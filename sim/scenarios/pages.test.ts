@@ -1,4 +1,4 @@
-/** Gets and puts in bulk share pages, and end as they would have ended alone ([PAGE-1] to [PAGE-4]). */
+/** Gets and puts in bulk share pages, and end as they would have ended alone ([PAGE-1] to [PAGE-3]). */
 import { expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
 import { defaultTimes } from '../../src/core/config.ts';
@@ -170,7 +170,7 @@ test('[PAGE-3] an owner that has lost its disk does not answer with misses', () 
   expect(cluster.mark('get-left-page')).toBe(keys.length);
 });
 
-test('[PAGE-4] a node behind a relay gets a message for each key', () => {
+test('[PAGE-1] a node behind a relay gets a message for each key', () => {
   const cluster = ring(3, { missingLinks: 1 });
   const client = cluster.host(1);
   expect(putAll(cluster, client).every(isMet)).toBe(true);

@@ -137,7 +137,7 @@ test('[AE-9] [XFER-1] an old owner keeps a partition that was pulled until the n
   expect(keys.filter((key) => cluster.onDisk(cluster.host(0), key).length === 0)).toEqual([]);
 });
 
-test('[AE-10] a new owner pulls only from the node to which it has a direct link', () => {
+test('[AE-7] a new owner pulls only from the node to which it has a direct link', () => {
   const cluster = filled(2, { missingLinks: 1 });
   const since = cluster.world.now;
   const newcomer = pulling(cluster);
@@ -159,7 +159,7 @@ test('[AE-11] a pull asks for no page while a watch of its node loads, and goes 
   expect(singleCopies(cluster, since)).toEqual([]);
 });
 
-test('[AE-13] [HOLD-8] a new owner that holds a prefix gets its values once, and sends none back', () => {
+test('[AE-7] [HOLD-8] a new owner that holds a prefix gets its values once, and sends none back', () => {
   const cluster = new Cluster(1, { limits: { pageKeys: 4 } });
   fill(cluster, 120);
   cluster.put(cluster.host(0), 'other', 'tea');

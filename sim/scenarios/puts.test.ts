@@ -21,7 +21,7 @@ describe('a put', () => {
     expect(answers.map(({ from, to }) => [from, to]).sort()).toEqual(others.map((id) => [id, writer.id]));
   });
 
-  test('[PUT-5] that arrives twice is stored once', () => {
+  test('[PUT-1] that arrives twice is stored once', () => {
     const cluster = new Cluster(5);
     const { outsider, first } = cluster.roles('cart');
     cluster.world.network.duplicate = 1;
@@ -66,7 +66,7 @@ describe('a put', () => {
     expect([first, second, third].map((host) => cluster.onDisk(host, 'cart').length)).toEqual([1, 1, 1]);
   });
 
-  test('[PUT-7] is sent before its writer’s own disk has it, and each owner answers when its disk has it', () => {
+  test('[PUT-1] is sent before its writer’s own disk has it, and each owner answers when its disk has it', () => {
     const cluster = new Cluster(5);
     const { first, second, third } = cluster.roles('cart');
     expect(cluster.put(first, 'cart', 'apple', { w: 3 }).acks).toHaveLength(3);
@@ -179,7 +179,7 @@ describe('the quorum of a put', () => {
     [100, 2],
     [2000, 1],
   ])(
-    '[PUT-9] waits for an owner that takes %i ms, so that %i copies are durable, although a fallback node was faster',
+    '[PUT-8] waits for an owner that takes %i ms, so that %i copies are durable, although a fallback node was faster',
     (ms, durable) => {
       const cluster = new Cluster(5);
       const { first, second, third } = cluster.roles('cart');

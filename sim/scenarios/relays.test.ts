@@ -66,7 +66,7 @@ describe('a star of tabs around a kept node', () => {
     expect(star.mark('suspect')).toBe(0);
   });
 
-  test('[RELAY-8] says in its view through which member it reaches each peer', () => {
+  test('[RELAY-1] says in its view through which member it reaches each peer', () => {
     const star = new Star(3);
     const [tab, ...others] = star.tabs;
     const { relayed } = star.view(must(tab, 'a tab'));
@@ -128,7 +128,7 @@ describe('a star of tabs around a kept node', () => {
     star.until(() => star.onDisk(owner, key).length === 1, 'the repair');
   });
 
-  test('[RELAY-4] hears at once that a tab was closed', () => {
+  test('[RELAY-2] hears at once that a tab was closed', () => {
     const star = new Star(3);
     const [closed, other] = [star.tab(0), star.tab(1)];
     star.world.stop(closed, 'close');

@@ -162,7 +162,7 @@ describe('regulars', () => {
     expect(room.host(0).disk.uptime - before).toBeGreaterThan(75_000);
   });
 
-  test('[AE-12] check their disks in a short visit', () => {
+  test('[AE-6] check their disks in a short visit', () => {
     const room = new Family(1);
     expect(room.mark('scrubbed')).toBe(0);
     room.visit([room.host(0)]);

@@ -83,7 +83,7 @@ describe('a key with many siblings', () => {
     expect(cluster.view(host).alarms).toEqual([]);
   });
 
-  test('[VER-17] of 100 refuses the next put of a writer that has not read, and takes repairs', () => {
+  test('[VER-6] of 100 refuses the next put of a writer that has not read, and takes repairs', () => {
     const cluster = new Cluster(3);
     const [a, b, c] = [cluster.host(0), cluster.host(1), cluster.host(2)];
     cluster.isolate(a);
@@ -99,7 +99,7 @@ describe('a key with many siblings', () => {
     expect(cluster.read(b, 'cart', 3)).toEqual(['all']);
   });
 
-  test('[VER-17] [COPY-1] takes a copy in which one writer has more siblings than a put may pile up', () => {
+  test('[VER-6] [COPY-1] takes a copy in which one writer has more siblings than a put may pile up', () => {
     const origin = new Cluster(1);
     for (const value of ['apple', 'pear', 'plum']) origin.put(origin.host(0), 'cart', value);
     const { context, siblings } = origin.get(origin.host(0), 'cart');
@@ -112,7 +112,7 @@ describe('a key with many siblings', () => {
     expect(cluster.dots(cluster.host(2), 'cart')).toHaveLength(3);
   });
 
-  test('[VER-23] takes one put of each tab that writes at the same time, also above the limit for one writer', () => {
+  test('[VER-6] takes one put of each tab that writes at the same time, also above the limit for one writer', () => {
     const cluster = new Cluster(6, { limits: { siblingsMax: 2 } });
     const puts = cluster.hosts.map((host) => cluster.begin(host, 'cart', host.id));
     for (const put of puts) expect(cluster.outcome(put)).toMatchObject({ ok: true, quorum: 'met' });

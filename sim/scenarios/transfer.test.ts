@@ -285,7 +285,7 @@ describe('a leave', () => {
     expectAll(cluster);
   });
 
-  test('[XFER-7] ends at once for a node that was always alone', () => {
+  test('[XFER-6] ends at once for a node that was always alone', () => {
     const cluster = new Cluster(1);
     cluster.put(cluster.host(0), 'cart', 'apple');
     expect(cluster.answer(cluster.host(0), { kind: 'leave' })).toEqual({ kind: 'done' });

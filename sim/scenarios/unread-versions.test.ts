@@ -37,7 +37,7 @@ test('[GET-15] a put after a get without values leaves the earlier version', () 
   expect(cluster.read(reader, 'cart').toSorted()).toEqual(['apple', 'plum']);
 });
 
-test('[GET-16] read repair leaves the earlier version if it lacks the value of the new one', () => {
+test('[GET-2] read repair leaves the earlier version if it lacks the value of the new one', () => {
   const { cluster, reader } = lostBeforeLoad({ besideLongSibling: true });
   cluster.wait(1000);
   expect(cluster.read(reader, 'cart')).toEqual(['apple']);

@@ -20,7 +20,7 @@ const isMember = (cluster: Cluster, host: Host): boolean => cluster.status(clust
 const copiesSent = (cluster: Cluster): number => cluster.sends('store').length;
 
 describe('a new tab in a ring with enough members', () => {
-  test('[MEM-23] visits: it reads, writes and watches, and owns nothing', () => {
+  test('[MEM-7] visits: it reads, writes and watches, and owns nothing', () => {
     const cluster = room();
     cluster.settle();
     const [events, before] = [cluster.view(cluster.host(0)).ring.history, copiesSent(cluster)];

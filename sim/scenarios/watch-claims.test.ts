@@ -77,7 +77,7 @@ test('[WATCH-5] [GET-13] a new only owner whose disk has refused a write does no
 });
 
 test.each([1, 2])(
-  '[WATCH-5] [GET-7] if all members of a crowd close, no visitor is told that a key has no value (seed %i)',
+  '[WATCH-5] [GET-6] if all members of a crowd close, no visitor is told that a key has no value (seed %i)',
   (seed) => {
     const crowd = new SmallCrowd(6, { seed, times: { outAfter: 40_000 } });
     const keys = Array.from({ length: 24 }, (_, at) => `key${at}`);

@@ -86,7 +86,7 @@ describe('a watcher', () => {
     expect(cluster.world.now - since).toBeLessThan(1000);
   });
 
-  test('[WATCH-4] follows its key to new owners', () => {
+  test('[WATCH-1] follows its key to new owners', () => {
     const cluster = new Cluster(4);
     const key = 'cart';
     const watching = cluster.watch(cluster.host(0), key);

@@ -72,7 +72,7 @@ test('[VER-22] [VER-9] a write is dated after the writers in its context, so own
   expect(cluster.sends('refused', since)).toEqual([]);
 });
 
-test('[VER-5] [AE-2] owners whose dates differ end with the same writers, and then send nothing', () => {
+test('[VER-5] [AE-1] owners whose dates differ end with the same writers, and then send nothing', () => {
   const cluster = new Cluster(3, setup);
   for (const host of cluster.hosts) tell(cluster, host, [...writers(5, 0), ...writers(12, 10, 'b')]);
   // The same writes with later dates: the Merkle trees would not show that, but the owner forgets five writers.
@@ -86,7 +86,7 @@ test('[VER-5] [AE-2] owners whose dates differ end with the same writers, and th
 });
 
 test.each([0, 2])(
-  '[VER-5] [AE-2] owners end with the same writers if only the date of a live version differs (owner %i)',
+  '[VER-5] [AE-1] owners end with the same writers if only the date of a live version differs (owner %i)',
   (at) => {
     const cluster = new Cluster(3, setup);
     cluster.put(cluster.host(1), 'cart', 'apple', { w: 3 });

@@ -240,7 +240,7 @@ test('[AE-1] an endless list of keys is read only once in a comparison', () => {
   expect(asked.length).toBeLessThan(30);
 });
 
-describe('[DEL-8] a member that claims more running time', () => {
+describe('[DEL-3] a member that claims more running time', () => {
   const boasts = (cluster: Cluster, liar: Host, uptime: () => number): void =>
     cluster.world.lies.begin(liar.id, {
       says: (message) => ['uptime' in message ? { ...message, uptime: uptime() } : message],

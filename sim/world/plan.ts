@@ -140,7 +140,7 @@ export interface Plan {
   readonly goodbye: number;
   /** Whether one host stays dead after the faults, until the others are at rest without it. */
   readonly leavesOneDead: boolean;
-  /** Whether all tabs leave at once at the end ([XFER-8]). */
+  /** Whether all tabs leave at once at the end ([XFER-4]). */
   readonly allLeave: boolean;
   /** How many members lie until the faults end, and how; undefined if none does ([VER-8]). */
   readonly liars?: { readonly count: number; readonly kinds: readonly (LieKind | 'circles')[]; readonly often: number };

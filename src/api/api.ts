@@ -57,7 +57,7 @@ export interface StoreOptions<T> {
    * without a secret belongs to this host and path: with another address, the tab is a new node.
    *
    * With `false`, the store contacts no server, and the room has the tabs of this browser profile alone ([SIG-30]). If the page later
-   * opens that room with a server, its data joins the room there ([SIG-31]).
+   * opens that room with a server, its data joins the room there ([SIG-30]).
    *
    * If the address has a token that expires, pass a function. The store calls it before each new socket ([SIG-43]).
    */
@@ -110,7 +110,7 @@ export interface StoreOptions<T> {
    * 'one-strict': one replica does so, the others commit without waiting for the disk. 'relaxed': none waits for the disk.
    */
   durability?: 'strict' | 'one-strict' | 'relaxed';
-  /** Whether a put resolves ('accept', the default) or rejects if fewer than W nodes have stored it ([PUT-4], [PUT-11]). */
+  /** Whether a put resolves ('accept', the default) or rejects if fewer than W nodes have stored it ([PUT-4]). */
   underQuorum?: 'accept' | 'reject';
   /**
    * STUN and TURN servers; default: those that the signaling server names. A hosted service's JSON reply `{ iceServers }` is taken as
@@ -196,7 +196,7 @@ export interface StoreEvents {
  * have been applied. Methods also work apart from the store, as in `const { get } = store`.
  *
  * At most 1,000 requests with 16 MiB are under way; further ones wait in order. While 64 MiB wait, new requests reject with an
- * OverloadedError ([OVR-1], [OVR-3]). A request counts 512 bytes, two bytes for each character of its key, and 256 bytes for each writer that its
+ * OverloadedError ([OVR-1]). A request counts 512 bytes, two bytes for each character of its key, and 256 bytes for each writer that its
  * context names.
  */
 export interface Store<T> extends EventTarget, AsyncDisposable {
@@ -248,9 +248,9 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   putCopy(key: string, copy: KeyCopy, options?: RequestOptions & { w?: number }): Promise<Receipt>;
   /**
    * Deletes the versions that the `context` has seen. Without a context it reads the key first. Versions written at the same time
-   * elsewhere survive ([DEL-4], [DEL-5]).
+   * elsewhere survive ([DEL-4], [DEL-1]).
    *
-   * Rejects like `put`, and with an UnreachableError if that read finds nothing and is `under`, as when the tab is offline ([DEL-9]).
+   * Rejects like `put`, and with an UnreachableError if that read finds nothing and is `under`, as when the tab is offline ([DEL-4]).
    */
   delete(key: string, options?: RequestOptions & { context?: Context; w?: number }): Promise<Receipt>;
   /**
@@ -335,7 +335,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    * ends the wait.
    */
   leave(): Promise<void>;
-  /** Aborts when the store has ended: after `close` or `leave`, or because it had to stop, as its alarms say ([ID-6]). */
+  /** Aborts when the store has ended: after `close` or `leave`, or because it had to stop, as its alarms say ([ID-4]). */
   readonly closed: AbortSignal;
   /**
    * Closes the store. The node stays in the ring, and the next `openStore` of this browser resumes it. If collections have edits without

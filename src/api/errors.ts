@@ -18,7 +18,7 @@ abstract class HalfReadError extends TabringError {
   }
 }
 
-/** The encoded value has more than 1,048,576 bytes ([KEY-4]). Nothing was sent. */
+/** The encoded value has more than 1,048,576 bytes ([KEY-1]). Nothing was sent. */
 export class ValueTooLargeError extends TabringError {
   override readonly name = 'ValueTooLargeError';
   readonly code = 'value-too-large';
@@ -60,7 +60,7 @@ export class SiblingsTooLargeError extends HalfReadError {
   readonly code = 'siblings-too-large';
 }
 
-/** Fewer than W nodes have committed the write. It stays where it is stored, and may still spread ([PUT-11]). */
+/** Fewer than W nodes have committed the write. It stays where it is stored, and may still spread ([PUT-4]). */
 export class QuorumError extends TabringError {
   override readonly name = 'QuorumError';
   readonly code = 'quorum';
@@ -87,7 +87,7 @@ export class UnknownOutcomeError extends TabringError {
 }
 
 /**
- * A delete without a context has found no version of its key, and nodes that may have one are out of reach ([DEL-9]). Nothing was
+ * A delete without a context has found no version of its key, and nodes that may have one are out of reach ([DEL-4]). Nothing was
  * written. Delete the key again later, or pass the context of an earlier get. A script in memory also gets it if it reaches no
  * node from which to load data, or to which to hand its own.
  */
@@ -96,7 +96,7 @@ export class UnreachableError extends TabringError {
   readonly code = 'unreachable';
 }
 
-/** Too many requests wait ([OVR-3]), or the key has too many unmerged versions ([VER-6]). Nothing was written. */
+/** Too many requests wait ([OVR-1]), or the key has too many unmerged versions ([VER-6]). Nothing was written. */
 export class OverloadedError extends TabringError {
   override readonly name = 'OverloadedError';
   readonly code = 'overloaded';
@@ -121,7 +121,7 @@ export class StorageError extends TabringError {
   }
 }
 
-/** The store was closed, has left the ring, or had to stop, for example because another tab has its node ([ID-6]). */
+/** The store was closed, has left the ring, or had to stop, for example because another tab has its node ([ID-4]). */
 export class ClosedError extends TabringError {
   override readonly name = 'ClosedError';
   readonly code = 'closed';
@@ -134,7 +134,7 @@ export class ClosedError extends TabringError {
   }
 }
 
-/** The signaling server does not admit this tab ([SIG-9]). The message says why, and what to do. Nothing was opened. */
+/** The signaling server does not admit this tab ([SIG-3]). The message says why, and what to do. Nothing was opened. */
 export class SignalingError extends TabringError {
   override readonly name = 'SignalingError';
   readonly code = 'signaling';
@@ -152,7 +152,7 @@ export class SignalingError extends TabringError {
   }
 }
 
-/** `keep()` or `revokeInvitation` has failed, or the room's keeper has not confirmed `rotate()` ([KEEP-5]). The message says what to do. The store goes on. */
+/** `keep()` or `revokeInvitation` has failed, or the room's keeper has not confirmed `rotate()` ([KEEP-4]). The message says what to do. The store goes on. */
 export class KeepError extends TabringError {
   override readonly name = 'KeepError';
   readonly code = 'keep';

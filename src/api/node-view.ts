@@ -37,7 +37,7 @@ export interface RingConfig {
   reapMemoryMs: number;
   /**
    * A node that no other node has heard from for this time is out: others take over its data until it is back. Default 10 minutes; 0: never.
-   * After a goodbye the time is a twentieth, and if few members are left a tenth ([MEM-6], [MEM-20]).
+   * After a goodbye the time is a twentieth, and if few members are left a tenth ([MEM-6]).
    * In a room of short visits, members wait longer ([MEM-33]).
    */
   outAfterMs: number;
@@ -53,7 +53,7 @@ export interface RingConfig {
 export interface NodeView {
   /**
    * This node. `actor` is its name in the dots of versions that it writes now. `epoch` grows with each opening. `visits`: whether it is
-   * a visitor, which owns nothing ([MEM-23]).
+   * a visitor, which owns nothing ([MEM-7]).
    */
   self: { id: NodeId; actor: string; epoch: number; zone: string; weight: number; visits: boolean };
   /** Set while this device came by an invitation, and has met nobody who has the room ([INV-3]). */
@@ -100,7 +100,7 @@ export interface NodeView {
   /** The connections of this tab. */
   links: { peer: NodeId; state: 'open' | 'connecting' | 'closed' | 'cut' }[];
   /**
-   * The peers to which this tab has no connection, and the member through which it reaches each ([RELAY-8]). All other peers that
+   * The peers to which this tab has no connection, and the member through which it reaches each ([RELAY-1]). All other peers that
    * are up are reached directly. Left out if there is no such peer.
    */
   relayed?: { peer: NodeId; via: NodeId }[];

@@ -41,7 +41,7 @@ export interface TransportPort {
   /**
    * Resolves when it is known who else is in the room: the ids of present peers (empty: nobody). While the
    * signaling server is away, these are the peers that can be met without it ([SIG-7]). Rejects with SignalingError if it is
-   * there, and goes on refusing this tab ([SIG-9]).
+   * there, and goes on refusing this tab ([SIG-3]).
    */
   introduced(): Promise<readonly NodeId[]>;
   /** Keeps links to these peers: missing ones are dialled with backoff, for ever. */
@@ -83,7 +83,7 @@ export interface TransportPort {
   isCrowd?(): boolean;
   /**
    * The transport's present problems, in words. Each is an alarm while it lasts: a signaling server that can be reached refuses this
-   * tab ([SIG-9]), no link opens though other tabs are there ([NET-11]), or the keeper says that the secret was replaced ([KEEP-20]).
+   * tab ([SIG-3]), no link opens though other tabs are there ([NET-11]), or the keeper says that the secret was replaced ([KEEP-20]).
    */
   troubles?(): {
     readonly signaling: string | undefined;

@@ -11,7 +11,7 @@ export interface ReplicaState<T = unknown> {
   reachable: boolean;
   versions: {
     /**
-     * The version's name, `actor:number`: its writer, and the count of this writer's writes of the key ([VER-10]). A node takes a new writer
+     * The version's name, `actor:number`: its writer, and the count of this writer's writes of the key ([VER-1]). A node takes a new writer
      * name at each opening. For a deletion, the last write that is known.
      */
     dot: string;

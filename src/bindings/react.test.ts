@@ -402,7 +402,7 @@ test('[BIND-1] a component that comes while the last writes are under way keeps 
   expect((await opened(app.now()).get('key')).values).toEqual([2]);
 });
 
-test('[BIND-4] more components than a store has watchers can use one key', async () => {
+test('[BIND-2] more components than a store has watchers can use one key', async () => {
   const ports = portsOf();
   const states: string[] = [];
   const row = ({ at }: { at: number }) => {

@@ -1,5 +1,5 @@
 /**
- * One watcher for all components that use a key of a store ([BIND-4]). The invariant: it runs while it has a listener,
+ * One watcher for all components that use a key of a store ([BIND-2]). The invariant: it runs while it has a listener,
  * and begins again after an error that another tab can mend. Listeners get its readings with the edits of all components.
  */
 import type { Context, Receipt, Versions } from '../api/api.ts';

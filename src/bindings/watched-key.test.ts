@@ -63,7 +63,7 @@ test('an invalid key and a closed store are errors, and a write before the openi
   await expect(new WatchedKey(undefined, 'list').update(() => json())).rejects.toThrow('not open yet');
 });
 
-test('[BIND-4] followers of a key share one watcher, which ends with the last of them', async () => {
+test('[BIND-2] followers of a key share one watcher, which ends with the last of them', async () => {
   const store = await open(new MemoryHub());
   await store.put('list', ['tea']);
   const watch = vi.spyOn(store, 'watch');

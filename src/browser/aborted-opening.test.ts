@@ -176,7 +176,7 @@ async function abortedAt(k: number, room: string) {
 }
 
 test.each(['Web Locks', 'none'])(
-  '[API-3] [ID-3] with %s: aborted at any call to the browser, an opening leaves no lock, socket, worker, connection, timer',
+  '[API-3] [ID-1] with %s: aborted at any call to the browser, an opening leaves no lock, socket, worker, connection, timer',
   async (which) => {
     if (which === 'none') vi.stubGlobal('navigator', {});
     const nothing = { locks: [], sockets: 0, workers: 0, connections: 0, listeners: [], timers: 0 };

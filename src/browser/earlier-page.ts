@@ -1,6 +1,6 @@
 /**
  * The service worker of the template `board` of 1.1.0 takes the page from the network, and shows an earlier copy while offline. That copy
- * cannot open a database that this build has upgraded. So the present page replaces it before a database opens ([APP-25]).
+ * cannot open a database that this build has upgraded. So the present page replaces it before a database opens ([APP-1]).
  */
 
 const cacheName = 'board';

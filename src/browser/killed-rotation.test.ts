@@ -28,7 +28,7 @@ test.each([
   [1, 'after the first write, when the members have been told'],
   [2, 'after the last write'],
 ])(
-  '[SEC-5] a browser killed after %i writes of a rotation finds its data, by the old secret and the new one',
+  '[SEC-3] a browser killed after %i writes of a rotation finds its data, by the old secret and the new one',
   async (writes) => {
     const made = vi.spyOn(RotatingTransport.prototype, 'rotate');
     const room = { room: `killed after ${writes}`, signaling };

@@ -63,7 +63,7 @@ for (const isNew of [true, false])
     },
   );
 
-test('[ID-5] of two stores of a page, the open one is at once the heir of the closed one', async () => {
+test('[ID-2] of two stores of a page, the open one is at once the heir of the closed one', async () => {
   const options = { room: 'moved', signaling };
   const first = await openStore(options);
   const second = await openStore(options);

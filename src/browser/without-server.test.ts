@@ -58,7 +58,7 @@ test('[SIG-30] [SEC-3] only tabs with the secret link, and they follow a new one
   expect(stranger.view().links).toEqual([]);
 });
 
-test('[SIG-30] [KEEP-5] keep() says that there is no keeper', async () => {
+test('[SIG-30] [KEEP-4] keep() says that there is no keeper', async () => {
   for (const secret of [{}, { secret: createSecret() }]) {
     const store = await open({ room: 'unkept', ...secret });
     await expect(store.keep()).rejects.toMatchObject({ name: 'KeepError', reason: 'no-keeper' });
@@ -87,7 +87,7 @@ test('[SIG-30] [ID-2] an open tab takes over the data of a closed one', async ()
 });
 
 test.each([{}, { app: 'shop' }, { secret: createSecret() }])(
-  '[SIG-31] a node without a server continues in its room at any server, and in no other room: %j',
+  '[SIG-30] a node without a server continues in its room at any server, and in no other room: %j',
   async (more) => {
     const room = { room: 'later', ...more };
     const alone = await open(room);
@@ -100,7 +100,7 @@ test.each([{}, { app: 'shop' }, { secret: createSecret() }])(
   },
 );
 
-test('[SIG-31] [SEC-3] that node is found after its secret was replaced, without a server and with one', async () => {
+test('[SIG-30] [SEC-3] that node is found after its secret was replaced, without a server and with one', async () => {
   const alone = await open({ room: 'moved', secret: createSecret() });
   await alone.put('k', 'early');
   const second = await alone.rotate();
@@ -112,7 +112,7 @@ test('[SIG-31] [SEC-3] that node is found after its secret was replaced, without
   expect(await valuesIn({ room: 'moved', secret: third, signaling })).toEqual(['early']);
 });
 
-test('[SIG-31] a node that began at a server is not opened without one', async () => {
+test('[SIG-30] a node that began at a server is not opened without one', async () => {
   const served = await open({ room: 'served', signaling });
   await served.put('k', 'shared');
   await served.close();

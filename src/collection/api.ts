@@ -103,7 +103,7 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   /**
    * Deletes the item. If another tab edits it concurrently, the whole item stays ([COLL-8]).
    *
-   * Rejects with an UnreachableError if the tab is offline and has never seen the item ([DEL-9]).
+   * Rejects with an UnreachableError if the tab is offline and has never seen the item ([DEL-4]).
    */
   delete(id: string): Promise<Receipt>;
   /**

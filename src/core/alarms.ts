@@ -54,7 +54,7 @@ export interface Condition {
   readonly isAlone: boolean;
   /** Whether this node is leaving the ring, and still has data to hand over. */
   readonly isLeaving: boolean;
-  /** The absent members without which it cannot leave ([XFER-5]). */
+  /** The absent members without which it cannot leave ([XFER-3]). */
   readonly leaveWaitsFor: readonly NodeId[];
   /** Whether this node had no contact with other members for longer than entries remember deletions ([DEL-7]). */
   readonly isLate: boolean;

@@ -9,7 +9,7 @@ export const isStoreId = (id: string): boolean => /^[a-z2-7]{12}$/.test(id);
 /** A writer: one opening of a node, 10 characters of `a-z2-7` (see coordinator/writer.ts). */
 export type Actor = string;
 
-/** One write of a key: its writer, and the count of that writer's writes of this key, from 1 ([VER-10]). */
+/** One write of a key: its writer, and the count of that writer's writes of this key, from 1 ([VER-1]). */
 export type Dot = readonly [actor: Actor, seq: number];
 
 /** One of the Q equal arcs of the ring, 0 … Q-1 ([RING-1]). */

@@ -19,7 +19,7 @@ export interface RoomSummary {
   readonly roots: readonly string[];
   /** The second before which all deleted keys are forgotten ([DEL-2]). */
   readonly oldest: number;
-  /** No entry has anything to forget from before this second. Left out if none ever will ([WAKE-6]). */
+  /** No entry has anything to forget from before this second. Left out if none ever will ([WAKE-2]). */
   readonly nextToExpire?: number;
   /** The keys that have changed last, the oldest first. Earlier builds leave it out, and `nextToExpire` and `ranges` too. */
   readonly log?: readonly string[];

@@ -2,7 +2,7 @@
 export const limits = {
   /** [KEY-1] */
   keyBytes: 1024,
-  /** [KEY-4] */
+  /** [KEY-1] */
   valueBytes: 1_048_576,
   /** [SEAL-2] Nonce and tag of a sealed value or presence. Messages and disks take this much beyond `valueBytes` and `presenceBytes`. */
   sealBytes: 40,
@@ -12,14 +12,14 @@ export const limits = {
   siblingsMax: 100,
   siblingsBytes: 4_194_304,
   /**
-   * [VER-23] Beside this many siblings, or bytes, no writer can add one. The number is twice the tabs of the largest room. The
+   * [VER-6] Beside this many siblings, or bytes, no writer can add one. The number is twice the tabs of the largest room. The
    * bytes are less than a third of `readBytes`, so that a key stays readable if three owners have taken different puts.
    */
   concurrentMax: 2000,
   concurrentBytes: 20_971_520,
   /** [VER-5] How many writers the entry of a key has. Above it, those that have not written for longest go to the reaped set. */
   writersMax: 50,
-  /** [VER-28] A key with this many writers at once raises an alarm. */
+  /** [VER-16] A key with this many writers at once raises an alarm. */
   writersAlarm: 500,
   /** [REAP-4] Records of the reaped set, one for each forgotten writer of a key. Above it, the oldest ones go. */
   reapedMax: 64_000,
@@ -89,10 +89,10 @@ export const limits = {
   /** Characters of a zone, and of a room's name as the signaling server takes it ([SIG-1]). */
   zoneLength: 256,
   roomLength: 128,
-  /** The longest time that may be configured, ten years in ms ([CFG-2]). */
+  /** The longest time that may be configured, ten years in ms ([CFG-1]). */
   timeMax: 315_576_000_000,
   partitionsMax: 4096,
-  /** The most copies of a key that a ring is configured to ([CFG-2]). */
+  /** The most copies of a key that a ring is configured to ([CFG-1]). */
   copiesMax: 16,
   /** [CROWD-1] A room with visitors, and with more tabs than this, is a crowd. */
   crowdAbove: 12,

@@ -12,7 +12,7 @@ import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
 /**
- * Why a state is sent. Only a put may be refused because of siblings ([VER-17]); otherwise the reason is for counters and traces.
+ * Why a state is sent. Only a put may be refused because of siblings ([VER-6]); otherwise the reason is for counters and traces.
  * Messages and counters say `sync` for anti-entropy, as earlier builds do.
  */
 export type StoreReason = 'put' | 'repair' | 'hint' | 'sync';
@@ -199,7 +199,7 @@ export type Relayed =
    * receiver is to send its puts one by one.
    */
   | { readonly type: 'refused'; readonly id: number; readonly why?: 'siblings' | 'seen' | 'page' }
-  /** `brief`: without any values. `knows`: digest of the dots that the asker has seen, which the answer need not repeat ([VER-21]). */
+  /** `brief`: without any values. `knows`: digest of the dots that the asker has seen, which the answer need not repeat ([VER-9]). */
   | {
       readonly type: 'fetch';
       readonly id: number;
@@ -216,7 +216,7 @@ export type Relayed =
       /** As in `store`. */
       readonly all?: string;
       readonly live: readonly Told[];
-      /** False while this node may lack what other nodes have ([GET-7]). */
+      /** False while this node may lack what other nodes have ([GET-6]). */
       readonly settled: boolean;
       /** Set if the answer does not count towards R: the sender has lost some of the key, or only holds it ([HOLD-4]). */
       readonly lost?: true;
@@ -330,7 +330,7 @@ export type Relayed =
       readonly announces?: number;
     }
   | { readonly type: 'pong'; readonly seq: number }
-  /** Asks a third node whether it has a working link to `target` ([MEM-14]). */
+  /** Asks a third node whether it has a working link to `target` ([MEM-3]). */
   | { readonly type: 'probe'; readonly target: NodeId }
   | { readonly type: 'probed'; readonly target: NodeId; readonly alive: boolean }
   /** Asks a member whether it has not heard of `node` for so many ms either ([MEM-19]). */
@@ -422,7 +422,7 @@ export type Relayed =
       readonly id: number;
       readonly partitions: readonly Partition[];
       readonly after: string;
-      /** The prefixes whose keys the sender gets as a holder ([AE-13]). An earlier build sends these keys all the same. */
+      /** The prefixes whose keys the sender gets as a holder ([AE-7]). An earlier build sends these keys all the same. */
       readonly except?: readonly string[];
     }
   | {

@@ -454,7 +454,7 @@ export class Reactions {
     this.noteAlive();
   }
 
-  /** A node that has founded a ring apart had all data of that ring. It has little of the larger ring that it has now met ([GET-14]). */
+  /** A node that has founded a ring apart had all data of that ring. It has little of the larger ring that it has now met ([GET-9]). */
   #ringsMayHaveUnited(): void {
     const { env, membership, handOff } = this.#parts;
     const before = this.#ring;

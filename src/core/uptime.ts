@@ -65,7 +65,7 @@ export class Uptime {
     this.#confirmedOffset ??= Math.abs(own - theirs) < AGREEMENT_MS ? own - now : Number.POSITIVE_INFINITY;
   }
 
-  /** The wall time by the clock of another device, to the minute ([BLOB-14]). */
+  /** The wall time by the clock of another device, to the minute ([BLOB-13]). */
   otherWall(now: number): number | undefined {
     return this.#otherOffset === undefined ? undefined : this.#otherOffset + now;
   }

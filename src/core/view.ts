@@ -27,7 +27,7 @@ export interface CoreView {
   readonly isWaiting: boolean;
   /** The linked nodes that are no members: they own nothing. */
   readonly visitors: readonly NodeId[];
-  /** The peers that this node reaches through a member ([RELAY-8]). */
+  /** The peers that this node reaches through a member ([RELAY-1]). */
   readonly relayed: readonly { readonly peer: NodeId; readonly via: NodeId }[];
   /** In a crowd: the members within reach, and the gateways of this node if it is a visitor ([CROWD-1]). */
   readonly crowd: { readonly members: readonly GatewayLoad[]; readonly gateways: readonly NodeId[] } | undefined;

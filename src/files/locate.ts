@@ -5,7 +5,7 @@ import { linksMade } from './download.ts';
 import { bytesOfChunks, checked, chunksOf, recordKey } from './keys.ts';
 import { withTransfer } from './transfer.ts';
 
-/** Asks the nodes within reach how much they have of a file, and lists those that have some. It fetches no chunk ([BLOB-12]). */
+/** Asks the nodes within reach how much they have of a file, and lists those that have some. It fetches no chunk ([BLOB-11]). */
 export async function locateFile(
   store: Store<unknown>,
   reference: FileReference,

@@ -28,7 +28,7 @@ export function openFiles(store: Store<unknown>): Files {
   return open(store).files;
 }
 
-/** The files on their way from or to this tab, for a badge or a progress bar ([BLOB-12]). It opens the store's files. */
+/** The files on their way from or to this tab, for a badge or a progress bar ([BLOB-11]). It opens the store's files. */
 export function openTransfers(store: Store<unknown>): Transfers {
   return open(store).transfers;
 }

@@ -56,7 +56,7 @@ test.each([0.3, 2])(
   },
 );
 
-test('[PUT-17] [BLOB-12] put waits for no link, and the upload goes on at the next visit, with its progress', async () => {
+test('[PUT-17] [BLOB-11] put waits for no link, and the upload goes on at the next visit, with its progress', async () => {
   const { hub, a, b, kept } = await keptRoom();
   await close(a);
   const first = await device(hub, a.disk, withBandwidth(hub, a.disk, 1));

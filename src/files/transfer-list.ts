@@ -1,4 +1,4 @@
-/** The uploads and downloads under way ([BLOB-12]). The invariant: it stores nothing, and derives the uploads from the sync state. */
+/** The uploads and downloads under way ([BLOB-11]). The invariant: it stores nothing, and derives the uploads from the sync state. */
 import { Subscribers } from '../async/subscribers.ts';
 import { fileOf } from '../core/file-keys.ts';
 import type { Store } from '../index.ts';

@@ -42,7 +42,7 @@ test('[BLOB-13] a value that may hide references keeps all files, until the appl
   expect(warn).toHaveBeenCalledWith(expect.stringContaining('"zipped/1"'));
 });
 
-test('[BLOB-14] one wrong clock, or the mark of an earlier build, frees no file early', async () => {
+test('[BLOB-13] one wrong clock, or the mark of an earlier build, frees no file early', async () => {
   const { a, file, free } = await household();
   const start = Date.now();
   const freeAt = (own: number, other: number) => {
@@ -55,7 +55,7 @@ test('[BLOB-14] one wrong clock, or the mark of an earlier build, frees no file 
   expect(await freeAt(1.1, 1.1)).toEqual([file]);
 });
 
-test('[BLOB-15] the files that a user has chosen go at once, unless they are in use again or the tab is offline', async () => {
+test('[BLOB-13] the files that a user has chosen go at once, unless they are in use again or the tab is offline', async () => {
   const { b, file, add, free, find } = await household();
   const returns = await add();
   await pass(3000);

@@ -101,7 +101,7 @@ const isOfItems = (prefix: unknown): boolean =>
 
 /**
  * The time by this device and by another one. A mark gets the later, and is judged by the earlier, so one wrong clock only delays
- * ([BLOB-14]). Undefined if the room has other devices, and none has told its time.
+ * ([BLOB-13]). Undefined if the room has other devices, and none has told its time.
  */
 function timeByTwoClocks({ store, port }: Transfer) {
   const [own, told] = [Date.now(), port.otherWall()];

@@ -1,4 +1,4 @@
-/** Decides whether the keeper takes a new room ([KEEP-5], [KEEP-6]). The invariant: a refused request costs its address nothing. */
+/** Decides whether the keeper takes a new room ([KEEP-4], [KEEP-6]). The invariant: a refused request costs its address nothing. */
 
 import type { Account } from '../server/admit.ts';
 import type { KeepRequest } from '../wire/signaling/client-messages.ts';

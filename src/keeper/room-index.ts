@@ -10,7 +10,7 @@ import { derivedOf, keyOf, lineageIn, nameAtServer } from './same-room.ts';
 type Term = `${'name' | 'handle' | 'replaced' | 'token' | 'owner'} ${string}`;
 
 export class RoomIndex<Room extends ListedRoom> {
-  /** Names and handles of earlier secrets whose rooms are at another keeper ([KEEP-56]). */
+  /** Names and handles of earlier secrets whose rooms are at another keeper ([KEEP-55]). */
   readonly replacedElsewhere = new Set<string>();
   readonly #rooms = new Map<Term, Room[]>();
   readonly #terms = new Map<Room, readonly Term[]>();

@@ -1,4 +1,4 @@
-/** The keeper's settings, from the environment ([KEEP-5]). If a value is wrong, the server does not start. */
+/** The keeper's settings, from the environment ([KEEP-4]). If a value is wrong, the server does not start. */
 
 export interface KeeperSettings {
   /** The most kept rooms, and the most that are open at a time. */

@@ -1,4 +1,4 @@
-/** The keeper's end of a socket link from `tabring check` ([SIG-18]). Any client can begin such a trial, so they are few and short. */
+/** The keeper's end of a socket link from `tabring check` ([SIG-16]). Any client can begin such a trial, so they are few and short. */
 
 import type { Connection, ConnectionEvents } from '../network/links/connection.ts';
 import type { Callee } from '../network/webrtc/connection.ts';

@@ -241,7 +241,7 @@ test('[SIG-13] a visitor whose contact is a new page load now links to it again'
   expect(visitor.linked).toContain(contact.id);
 });
 
-test('[CROWD-8] a visitor whose contacts are all gone asks the signaling server for other names', async () => {
+test('[CROWD-6] a visitor whose contacts are all gone asks the signaling server for other names', async () => {
   const { members, visitors } = await openHall(20);
   const visitor = visitors.at(-1);
   if (!visitor) throw new Error('there are visitors');
@@ -253,7 +253,7 @@ test('[CROWD-8] a visitor whose contacts are all gone asks the signaling server 
   expect(members.filter((tab) => !gone.includes(tab) && visitor.linked.includes(tab.id))).not.toEqual([]);
 });
 
-test('[CROWD-12] a newcomer that reaches none of the named members asks for other names', async () => {
+test('[CROWD-13] a newcomer that reaches none of the named members asks for other names', async () => {
   const { members } = await openHall(20);
   const [newcomer] = open(1);
   if (!newcomer) throw new Error('one tab');

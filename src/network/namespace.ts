@@ -5,7 +5,7 @@
  * no name, of this build or of 0.1.0, can be written in another's place. A room with a secret is named after its keys
  * ([SEC-4]), in a form that no other room has: with that name alone, it cannot be opened as a room without a secret.
  *
- * The server makes no difference to a room with a secret ([ID-20]). A node that began without a server belongs to none, so the same room at any server may open it ([SIG-31]).
+ * The server makes no difference to a room with a secret ([ID-20]). A node that began without a server belongs to none, so the same room at any server may open it ([SIG-30]).
  */
 
 import { sha256 } from '@noble/hashes/sha2.js';

@@ -310,7 +310,7 @@ export class LinkTransport implements RevocableTransport {
 
   /**
    * If this node's address has changed, its socket to the signaling server is dead too, and the heartbeat would need seconds to
-   * find that out. A new socket costs little, and its welcome makes the interrupted links ask again ([NET-13]).
+   * find that out. A new socket costs little, and its welcome makes the interrupted links ask again ([NET-8]).
    */
   #linkInterrupted(): void {
     this.#rendezvous.signalingClient?.hurry();
@@ -338,7 +338,7 @@ export class LinkTransport implements RevocableTransport {
     this.#running?.handlers.changed();
   }
 
-  /** All members that this node knows may be gone ([CROWD-8]), or out of its reach ([CROWD-12]). */
+  /** All members that this node knows may be gone ([CROWD-6]), or out of its reach ([CROWD-13]). */
   #askAgainIfAlone(): void {
     const isAlone = this.#roster.isSample && this.#links.neighbours().length === 0;
     if (isAlone && !this.#stopped.signal.aborted)

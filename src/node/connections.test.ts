@@ -33,7 +33,7 @@ async function endWith(port: number) {
   return { make, sockets, self: gate.self };
 }
 
-test('[HOST-23] of two ends with one port each, the responder takes a free port, and after a failure the initiator', async () => {
+test('[HOST-20] of two ends with one port each, the responder takes a free port, and after a failure the initiator', async () => {
   const [initiator, responder] = [await endWith(20_311), await endWith(20_312)];
 
   /** Resolves when the connection is open. If it is blocked, no candidate passes, and it resolves with the answer. */

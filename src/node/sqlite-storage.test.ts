@@ -137,7 +137,7 @@ if (openSqlite === undefined) {
       await expectOfflineList(() => new SqliteStorage(path, openSqlite));
     });
 
-    test('[HOST-10] soon after a write, the file alone has it', async () => {
+    test('[HOST-9] soon after a write, the file alone has it', async () => {
       const [path, copy] = [join(folder(), 'node.sqlite'), join(folder(), 'copy.sqlite')];
       const storage = new SqliteStorage(path, openSqlite);
       await storage.open(() => undefined);

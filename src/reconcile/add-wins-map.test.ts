@@ -107,7 +107,7 @@ describe('an add-wins map', () => {
     );
   });
 
-  test('[MAP-2] merges commutatively, associatively and idempotently', () => {
+  test('[MAP-1] merges commutatively, associatively and idempotently', () => {
     fc.assert(
       fc.property(anyVersions, fc.nat(), fc.nat(), fc.nat(), (versions, i, j, k) => {
         const pick = (n: number) => versions[n % versions.length]?.map ?? emptyMap();
@@ -254,7 +254,7 @@ describe('an add-wins map', () => {
     expect(setQuantity(removed, 'apple', 1, 'ann#1')).toBe(removed);
   });
 
-  test('[MAP-3] does not grow with presses, nor with removals: it has one count per editor and item', () => {
+  test('[MAP-1] does not grow with presses, nor with removals: it has one count per editor and item', () => {
     const size = (map: AddWinsMap): number => JSON.stringify(map).length;
     let map = five;
     for (let i = 1; i <= 1000; i++) map = press(i % 3 === 0 ? -1 : 1, i % 2 ? 'ann' : 'bob', Math.ceil(i / 2))(map);

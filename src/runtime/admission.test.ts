@@ -35,7 +35,7 @@ test('[OVR-1] so do bytes over their bound, and a small request does not overtak
   expect(begun).toEqual(['large', 'b', 'c', 'small']);
 });
 
-test('[OVR-3] a request is refused only if it would wait over the bound of bytes', () => {
+test('[OVR-1] a request is refused only if it would wait over the bound of bytes', () => {
   const { admission, enter } = queue();
   expect(() => admission.check(1000)).not.toThrow();
   enter('a');

@@ -19,7 +19,7 @@ async function digests() {
   return { is: new DigestExchange(new Deadlines(timerClock()), transport, own), sendPayload, own };
 }
 
-test('[MON-7] a peer that asks all the time is answered four times a second at most', async () => {
+test('[MON-3] a peer that asks all the time is answered four times a second at most', async () => {
   const { is, sendPayload, own } = await digests();
   for (let ms = 0; ms < 1000; ms += 10) {
     expect(is.hear(peer, whatDoYouSee)).toBe(true);

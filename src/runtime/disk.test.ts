@@ -268,7 +268,7 @@ test('[API-4] an opening without an answer fails after 60 s, with a named cause'
   expect(await opening).toMatch(/does not open \(no answer for 60 s\): close other tabs/);
 });
 
-test('[STO-2] [STO-17] an opening after a loss does not wait for ever either', async () => {
+test('[STO-2] [STO-6] an opening after a loss does not wait for ever either', async () => {
   const { storage, disk, alarms, write, ended } = await overBad();
   storage.bad = 'all';
   write();

@@ -364,7 +364,7 @@ export class DriverDisk {
         (opened) => this.#reopened(opened),
         (error: unknown) => {
           if (this.#state !== 'lost') return;
-          // After its network process has died, an older WebKit opens no database until the page is loaded again ([STO-17]).
+          // After its network process has died, an older WebKit opens no database until the page is loaded again ([STO-6]).
           const { message } = StorageFailure.of(error);
           this.#alarms.raise(
             'storage-lost',

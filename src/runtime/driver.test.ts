@@ -274,7 +274,7 @@ test('a node that breaks an invariant stops, and an alarm says why', async () =>
   expect(halted).toHaveBeenCalledTimes(1);
 });
 
-test('[ID-6] a node that another tab has taken stops, and an alarm says so', async () => {
+test('[ID-4] a node that another tab has taken stops, and an alarm says so', async () => {
   for (const isClosed of [false, true]) {
     let lose = (): void => undefined;
     const lost = new Promise<void>((resolve) => {

@@ -238,7 +238,7 @@ export class Driver {
 
   /**
    * Resolves with the peers in the room, once it is known which of them this node can talk with ([NET-5]).
-   * Rejects with SignalingError ([SIG-9]), and with ClosedError at `close`, since no peer may be there to answer.
+   * Rejects with SignalingError ([SIG-3]), and with ClosedError at `close`, since no peer may be there to answer.
    */
   async introduced(): Promise<readonly NodeId[]> {
     const present = await abortable(Promise.race([this.#transport.introduced(), this.#reached]), this.closed);
@@ -401,7 +401,7 @@ export class Driver {
     return this.#disk.destroy();
   }
 
-  /** Raises the claim's alarms. If another tab takes the node, this one stops ([ID-6]). */
+  /** Raises the claim's alarms. If another tab takes the node, this one stops ([ID-4]). */
   #watchClaim(): void {
     this.#alarms.update(this.#claim?.alarms ?? {});
     void this.#claim?.lost.then(() => this.halt('taken', taken, new ClosedError(taken)));
@@ -439,7 +439,7 @@ export class Driver {
     });
     if (message.type === 'rejected') return message.reason === 'unknown-type' && this.#greetings.isNewer(peer);
     if (message.type === 'history' || unsound > 0) this.#faults.history(peer, unsound);
-    // Of a relayed message, the transport sees only the relay ([RELAY-9]).
+    // Of a relayed message, the transport sees only the relay ([CUT-1]).
     if (message.type === 'relay' && this.cuts.drops(message.from, 'receive')) return true;
     this.#inputs.feed({ type: 'message', from: peer, message });
     return true;

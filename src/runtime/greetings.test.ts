@@ -45,7 +45,7 @@ test('[NET-5] a link is up for the core when the peer has greeted, and down afte
   expect(greetings.talksWith(peer)).toBe(false);
 });
 
-test('[RELAY-6] a node relays only between peers whose protocols match each other', () => {
+test('[RELAY-2] a node relays only between peers whose protocols match each other', () => {
   const { greetings, hears } = station();
   for (const id of [peer, other]) greetings.up(id);
   hears({ protocol: 5, oldest: 3, heard: false });

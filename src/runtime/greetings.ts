@@ -93,7 +93,7 @@ export class Greetings {
     return this.#peers.get(peer)?.kind === 'talks';
   }
 
-  /** Whether two peers could talk with each other. They never greet each other if this node relays between them ([RELAY-6]). */
+  /** Whether two peers could talk with each other. They never greet each other if this node relays between them ([RELAY-2]). */
   mayRelay(from: NodeId, to: NodeId): boolean {
     const sender = this.#peers.get(from);
     const receiver = this.#peers.get(to);

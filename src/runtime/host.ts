@@ -80,7 +80,7 @@ export interface SetAsideNodes {
   joinBranches(): Promise<void>;
 }
 
-/** A host's claim to its node ([ID-1], [ID-6]). */
+/** A host's claim to its node ([ID-1], [ID-4]). */
 export interface NodeClaim {
   /** The weak points of the claim, each an alarm with its code, for as long as the node runs. */
   readonly alarms: Readonly<Partial<Record<AlarmCode, string>>>;

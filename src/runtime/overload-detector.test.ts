@@ -59,7 +59,7 @@ function watched() {
   return { half };
 }
 
-test('[MON-5] an alarm says that requests are slow after a slow minute, and ends with a better half', () => {
+test('[MON-1] an alarm says that requests are slow after a slow minute, and ends with a better half', () => {
   const { half } = watched();
   expect(half(200, { request: 500 })).toEqual([]);
   expect(half(200, { request: 500 })).toHaveLength(1);

@@ -120,7 +120,7 @@ test.each([
   ['less than 128 MiB of a large one are left', 1e6 * mb, 999_900 * mb, true],
   ['more is stored than may be', 100 * mb, 120 * mb, true],
   ['the browser does not say how much may be stored', 0, 0, false],
-])('[STO-16] whether storage is nearly full: %s', async (_, quotaBytes, usage, isNearlyFull) => {
+])('[STO-5] whether storage is nearly full: %s', async (_, quotaBytes, usage, isNearlyFull) => {
   const { browser, quota, codes } = overBrowser();
   browser.isPersisted = true;
   Object.assign(browser, { quota: quotaBytes, usage });

@@ -1,5 +1,5 @@
 /**
- * Asks the application's hook about each socket, and knows the sockets of each owner ([KEEP-51], [KEEP-53]).
+ * Asks the application's hook about each socket, and knows the sockets of each owner ([KEEP-51]).
  * The invariant: a socket that an owner has or waits for at `disconnect` does not stay.
  */
 

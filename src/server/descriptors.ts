@@ -1,4 +1,4 @@
-/** Fits the limits of the server to the file descriptors that the system gives the process ([SIG-5]). */
+/** Fits the limits of the server to the file descriptors that the system gives the process ([SIG-2]). */
 
 /** Sockets that were cut take a moment to close, so the server accepts this many more than the limits allow. */
 export const closingSocketsMax = 32;

@@ -1,5 +1,5 @@
 /**
- * All bounds of the signaling server ([SIG-2], [SIG-5], [SIG-12]). Each has an environment variable: `peersPerRoom` is
+ * All bounds of the signaling server ([SIG-2], [SIG-12]). Each has an environment variable: `peersPerRoom` is
  * `TABRING_PEERS_PER_ROOM`. If a value is out of range, the server does not start.
  */
 import * as v from '../wire/validation/valibot.ts';
@@ -16,7 +16,7 @@ const schema = v.strictObject({
   joinBurst: bound(512, 1, 100_000),
   /**
    * Connections that are no sockets of tabs, in all and from one address. Above that, a silent one is cut. A browser
-   * opens up to six for a page, and a class of 300 may share one address ([SIG-15]).
+   * opens up to six for a page, and a class of 300 may share one address ([SIG-12]).
    */
   requests: bound(2_560, 1, 100_000),
   requestsPerAddress: bound(2_048, 1, 100_000),

@@ -97,7 +97,7 @@ test.each<[string, () => unknown]>([
   expect(logged).toHaveBeenCalledOnce();
 });
 
-test("[KEEP-53] disconnect ends an owner's sockets, also one that the hook is admitting", async () => {
+test("[KEEP-51] disconnect ends an owner's sockets, also one that the hook is admitting", async () => {
   const admit = vi.fn(byCookie);
   const { service, openAs } = await application({ admit });
   const [ada, ben] = [await openAs('ada'), await openAs('ben')];

@@ -59,7 +59,7 @@ export function withInlineValues(sqlite: Sqlite, write: KeyWrite, row: unknown):
     if (!fits || values.length === 0 || Date.now() - changed >= burstMs) return write;
     sqlite.prepare("insert or ignore into meta values (?, '')").run(mark + JSON.stringify(key));
   }
-  // A faulty node may use a dot twice ([VER-19]).
+  // A faulty node may use a dot twice ([VER-8]).
   const replaced = [...drop, ...values.map(([dot]) => dot)];
   const inline = { ...before };
   for (const dot of replaced) delete inline[dotName(dot)];

@@ -209,7 +209,7 @@ export function keepForSnapshots(sqlite: Sqlite, writes: readonly Write[]): void
   const shared = sqlite.prepare('select 1 from day_values where key = ? and dot = ? and bytes is null');
   const leaving = writes.filter(isChange).flatMap(({ key, entry, values, drop }) => {
     const name = utf8Of(key);
-    // A faulty node may use a dot twice ([VER-19]).
+    // A faulty node may use a dot twice ([VER-8]).
     const dots = entry
       ? [...drop, ...values.map(([dot]) => dot)].map(dotName)
       : stored.all(name).map((row) => Object(row).dot);

@@ -30,7 +30,7 @@ test.each(['read', 'written'])(
   },
 );
 
-test('[VER-23] updates of large values all count, though their siblings are more than one writer may leave', async () => {
+test('[VER-6] updates of large values all count, though their siblings are more than one writer may leave', async () => {
   const { opened, a } = await ring(7);
   const padding = 'x'.repeat(limits.valueBytes - 1000);
   const vote = (voter: number) => (siblings: CartItems[]) => [...new Set([padding, `${voter}`, ...siblings.flat()])];

@@ -9,7 +9,7 @@ import { newDisk, open, optionsOn, until, within } from './store.fixture.ts';
 
 const full = new SignalingError('full', 'the signaling server has no place');
 
-test('[SIG-9] a signaling server that refuses this tab ends the opening, with a named error', async () => {
+test('[SIG-3] a signaling server that refuses this tab ends the opening, with a named error', async () => {
   const hub = new MemoryHub();
   const transport = hub.transport();
   transport.introduced = () => Promise.reject(full);
@@ -32,7 +32,7 @@ test('[SIG-3] a signaling server that refuses an open store is an alarm, for as 
   await until(() => store.view().alarms.length === 0);
 });
 
-test('[API-10] an opening says what it waits for', async () => {
+test('[API-4] an opening says what it waits for', async () => {
   const waitsFor: string[] = [];
   const hub = new MemoryHub();
   const disk = newDisk();

@@ -135,7 +135,7 @@ test.each([
   [Object.create({ singal: 1 }), 'openStore: options must not have "singal": did you mean signal?'],
   [{ iceservers: [] }, 'openStore: options must not have "iceservers": did you mean iceServers?'],
   [{ underquorum: 'reject' }, 'openStore: options must not have "underquorum": did you mean underQuorum?'],
-])('[API-6] [SEC-1] an option that is none is refused, with the nearest that there is: %j', (more, message) => {
+])('[API-1] [SEC-1] an option that is none is refused, with the nearest that there is: %j', (more, message) => {
   expect(() => asGiven(Object.assign(more, good))).toThrow(new TypeError(message));
 });
 

@@ -47,7 +47,7 @@ describe('input from users', () => {
     },
   );
 
-  test('[API-8] a promise is refused as a value, and nothing is written', async () => {
+  test('[API-7] a promise is refused as a value, and nothing is written', async () => {
     const lax: Codec<unknown> = { encode: (value) => new TextEncoder().encode(JSON.stringify(value)), decode: () => 1 };
     const [store] = await three(lax);
     await expect(store.put('cart', Promise.resolve(['milk']))).rejects.toThrow(TypeError);
@@ -79,7 +79,7 @@ describe('input from users', () => {
     { n: '3' },
     { patienceMs: 900_000 },
     { version: 9 },
-  ])('[API-1] [CFG-2] configure(%j) is a RangeError, and says nothing to the ring', async (change) => {
+  ])('[API-1] [CFG-1] configure(%j) is a RangeError, and says nothing to the ring', async (change) => {
     const [store] = await three(json<number>());
     const { history } = store.view().ring;
     await expect(store.configure(JSON.parse(JSON.stringify(change)))).rejects.toThrow(RangeError);
@@ -289,7 +289,7 @@ describe('an opening that is aborted', () => {
     expect(start).not.toHaveBeenCalled();
   });
 
-  test('[API-9] a signal that lives on does not hold a closed store', async () => {
+  test('[API-3] a signal that lives on does not hold a closed store', async () => {
     const stop = new AbortController();
     const remove = vi.spyOn(stop.signal, 'removeEventListener');
     const add = vi.spyOn(stop.signal, 'addEventListener');

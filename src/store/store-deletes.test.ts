@@ -37,7 +37,7 @@ async function offlineVisitor() {
   return { a, visitor, all };
 }
 
-test('[DEL-9] a delete of a key that no reachable node knows rejects, and works when the owners are back', async () => {
+test('[DEL-4] a delete of a key that no reachable node knows rejects, and works when the owners are back', async () => {
   const { a, visitor, all } = await offlineVisitor();
   await expect(within(visitor.delete('cart'))).rejects.toMatchObject({ name: 'UnreachableError', code: 'unreachable' });
   expect(visitor.view().keys).toBe(0);
@@ -47,18 +47,18 @@ test('[DEL-9] a delete of a key that no reachable node knows rejects, and works 
   expect((await within(a.get('cart'))).found).toBe('deleted');
 });
 
-test('[DEL-9] an offline tab deletes its own write, also twice', async () => {
+test('[DEL-4] an offline tab deletes its own write, also twice', async () => {
   const { visitor } = await offlineVisitor();
   await within(visitor.put('note', ['mine']));
   for (let times = 0; times < 2; times++) expect((await within(visitor.delete('note'))).quorum).toBe('under');
 });
 
-test('[DEL-9] a key that its owners do not know can be deleted', async () => {
+test('[DEL-4] a key that its owners do not know can be deleted', async () => {
   const { a } = await ring(3);
   expect((await within(a.delete('cart'))).quorum).toBe('met');
 });
 
-test('[DEL-9] a delete right after a reload waits for the links to the owners', async () => {
+test('[DEL-4] a delete right after a reload waits for the links to the owners', async () => {
   const { a, opened, hub, disks } = await ring(5, { join: 'now' });
   await within(a.put('cart', ['tea']));
   const before = stranger(opened, 'cart');
@@ -73,7 +73,7 @@ test('[DEL-9] a delete right after a reload waits for the links to the owners', 
   expect((await within(store.get('cart'))).values).toEqual([]);
 });
 
-test('[DEL-5] an offline update of a key that the tab does not hold becomes a sibling', async () => {
+test('[DEL-1] an offline update of a key that the tab does not hold becomes a sibling', async () => {
   const { a, visitor, all } = await offlineVisitor();
   await within(visitor.update('cart', (carts) => [...carts.flat(), 'rum']));
   heal(all);

@@ -189,7 +189,7 @@ test('[MEM-9] a member that is gone for good is removed by another', async () =>
 test.each([
   ['to take over what it holds', [['tea']]],
   ['to know of it, though it holds nothing', []],
-])('[XFER-5] who is to leave, where too few are there %s, says for whom it waits', async (_, values) => {
+])('[XFER-3] who is to leave, where too few are there %s, says for whom it waits', async (_, values) => {
   const { a, b, c } = await ring(3);
   for (const value of values) await within(a.put('cart', value));
   const gone = idOf(c);

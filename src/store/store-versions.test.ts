@@ -81,7 +81,7 @@ test('[NET-5] when the other tab is loaded again, as the same node of this build
   expect(store.view().links).toEqual([{ peer: id, state: 'open' }]);
 });
 
-test('[NET-10] a newer peer that can talk with this build may send unknown messages', async () => {
+test('[NET-5] a newer peer that can talk with this build may send unknown messages', async () => {
   const hub = new MemoryHub();
   const newer = peerOf(hub, { protocol: protocol + 1, oldest: protocol });
   const store = await open(hub);

@@ -88,7 +88,7 @@ test('[DEL-6] a deleted key says so, and can be written again with its context',
   expect(await within(a.get('cart'))).toMatchObject({ found: 'value', values: [['milk']] });
 });
 
-test('[DEL-5] a put that the deletion has not seen survives it', async () => {
+test('[DEL-1] a put that the deletion has not seen survives it', async () => {
   const { a, b } = await ring(3);
   const { context } = await within(a.put('cart', ['tea']));
   await within(b.put('cart', ['milk']));
@@ -168,7 +168,7 @@ test('r and w out of 1 … n are TypeErrors', async () => {
   await expect(a.put('cart', [], { w: 0 })).rejects.toThrow(TypeError);
 });
 
-test('[PUT-11] under quorum a put is accepted and says so, or rejects with a QuorumError, as opened', async () => {
+test('[PUT-4] under quorum a put is accepted and says so, or rejects with a QuorumError, as opened', async () => {
   for (const underQuorum of ['accept', 'reject'] as const) {
     const { opened, a } = await ring(3, { underQuorum });
     isolate(opened, a);

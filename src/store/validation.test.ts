@@ -12,7 +12,7 @@ test.each(['', 'k'.repeat(1025), 'é'.repeat(513), '\ud800', 'a\udc00b', '\udc00
   (key) => expect(() => checkKey(key)).toThrow(KeyError),
 );
 
-test('[KEY-4] a value has at most 1,048,576 bytes', () => {
+test('[KEY-1] a value has at most 1,048,576 bytes', () => {
   expect(() => checkValue(new Uint8Array(1_048_576))).not.toThrow();
   expect(() => checkValue(new Uint8Array(1_048_577))).toThrow(ValueTooLargeError);
 });

@@ -181,7 +181,7 @@ const stamp = v.strictTuple([lamport, nodeId]);
 export const weight = v.pipe(v.number(), v.minValue(limits.weightMin), v.maxValue(limits.weightMax));
 const isPowerOfTwo = (count: number): boolean => (count & (count - 1)) === 0;
 
-/** Only settings that a user could ask for ([CFG-2]). */
+/** Only settings that a user could ask for ([CFG-1]). */
 const ofAll = v.pipe(copies, v.minValue(1), v.maxValue(limits.copiesMax));
 const copiesOfAll = { n: ofAll, r: ofAll, w: ofAll };
 const ms = (name: keyof RingTimes) => {

@@ -1,6 +1,6 @@
 /**
  * One schema for each type of message. It accepts only a `Message`, and every `Message` within the bounds. Unknown
- * fields are of a later build, and are left out ([NET-10]). A change of any schema is a new protocol: see version.ts.
+ * fields are of a later build, and are left out ([NET-5]). A change of any schema is a new protocol: see version.ts.
  */
 
 import { limits } from '../core/limits.ts';

@@ -80,7 +80,7 @@ test.each([
     [`${a} 1-1`, `${b} 2-2`],
     [dot(a, 1), dot(b, 2)],
   ],
-])('[STO-15] a context that 0.2.0 has made goes on to be good: of %s', (_, key, token, seen, live) => {
+])('[STO-4] a context that 0.2.0 has made goes on to be good: of %s', (_, key, token, seen, live) => {
   const context = decodeToken(token, key);
   expect(context?.seen.map(([actor, , spans]) => `${actor} ${spans.join('-')}`)).toEqual(seen);
   expect(context?.live).toEqual(live);

@@ -18,7 +18,7 @@ async function add(page: Page, title: string): Promise<void> {
 const titlesOf = (page: Page): Promise<string[]> =>
   page.getByLabel('Title').evaluateAll((inputs: HTMLInputElement[]) => inputs.map(({ value }) => value));
 
-test('[EDGE-5] the board runs on workerd', ({ ring }) =>
+test('[EDGE-1] the board runs on workerd', ({ ring }) =>
   emptyFolder(async (folder) => {
     await run(folder, 'npm', 'install', '--prefer-offline', tarball());
     const main = join(folder, wranglerSetting('main'));

@@ -68,7 +68,7 @@ test('[APP-1] [APP-2] a page opens without an answer of its server, and takes a 
   await expect(badgeOf(page)).not.toContainText('new version');
 });
 
-test('[APP-1] [APP-25] a board of 336c95d3 runs unchanged, and its users get the new worker with their cards', async ({
+test('[APP-1] a board of 336c95d3 runs unchanged, and its users get the new worker with their cards', async ({
   page,
 }) => {
   let answer = filesOf(await buildEarlier('board'));
@@ -116,7 +116,7 @@ for (const version of ['1.2.0', '1.4.0'])
     await expect(badgeOf(page)).toContainText('Saved on this device');
   });
 
-test('[APP-4] [APP-5] [APP-9] the menu invites, saves a backup, and takes a pasted invitation, also in German', {
+test('[APP-4] [APP-5] [APP-7] the menu invites, saves a backup, and takes a pasted invitation, also in German', {
   tag: '@ci',
 }, async ({ page }) => {
   await using server = await serveFolder(await buildList());

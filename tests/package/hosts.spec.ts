@@ -78,7 +78,7 @@ app.delete('/users/:id', ({ params }, response) => {
 if (!server.listening) await new Promise((resolve) => server.once('listening', resolve));
 console.log('http://127.0.0.1:' + server.address().port);`;
 
-test('[KEEP-50] [KEEP-53] two phones share the board inside Express, until an account ends', { tag: '@ci' }, async ({
+test('[KEEP-50] [KEEP-51] two phones share the board inside Express, until an account ends', { tag: '@ci' }, async ({
   ring,
 }) => {
   if (node === undefined) return skip(withoutNewerNode);
@@ -110,7 +110,7 @@ test('[KEEP-50] [KEEP-53] two phones share the board inside Express, until an ac
   await expect(badgeOf(ada.page)).toContainText(/log in/i, { timeout: 60_000 });
 });
 
-test('[INIT-4] two phones share the board on workerd, across a deployment and hibernation', { tag: '@ci' }, async ({
+test('[INIT-3] two phones share the board on workerd, across a deployment and hibernation', { tag: '@ci' }, async ({
   ring,
 }) => {
   const folder = await mkdtemp(join(project(), 'worker-'));

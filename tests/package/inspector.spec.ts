@@ -267,7 +267,7 @@ test('[INSP-6] a file and a document are one row each, a value is whole, and the
   await expect(page.getByTestId('holders').locator('.node')).toHaveCount(2);
 });
 
-test('[INSP-8] a table of 20,000 items renders few rows, sorts, searches, and works by keyboard', async ({ ring }) => {
+test('[INSP-6] a table of 20,000 items renders few rows, sorts, searches, and works by keyboard', async ({ ring }) => {
   await using served = await serveFolder(project());
   const [{ page, store }] = await ring.open(1, { url: `${served.url}/inspector.html#many` });
   await store.evaluate(async (store) => {
@@ -375,7 +375,7 @@ test('[INSP-9] [INSP-10] [INSP-11] in a kept room, the inspector explains an off
   await expect(page.getByRole('searchbox')).toHaveValue('tea');
 });
 
-test("[INSP-7] the inspector's button covers no button of a bar, or of a list that fills a phone", async ({ page }) => {
+test("[INSP-5] the inspector's button covers no button of a bar, or of a list that fills a phone", async ({ page }) => {
   await using served = await serveFolder(project());
   await asPhone(page);
   await page.goto(`${served.url}/inspector.html#spot`);

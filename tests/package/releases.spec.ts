@@ -94,7 +94,7 @@ async function verdictOnBuild({ url }: Host): Promise<string | undefined> {
 const rewritten = (html = ''): string => `${html.replaceAll('"', '')}<script>/* ${Math.random()} */</script>`;
 const toLogin = { status: 302, headers: { location: '/login' } };
 
-test('[APP-20] [SIG-46] a build is installed whole or not at all, also from a host that rewrites', {
+test('[APP-20] [SIG-16] a build is installed whole or not at all, also from a host that rewrites', {
   tag: '@ci',
 }, async ({ page, host }) => {
   const [a, b] = [await release('A'), await release('B')];
@@ -137,7 +137,7 @@ for (const [which, asBuilt] of [
   ['this worker', (files: Files) => files],
   ['the worker of 1.2.0', withWorkerOf120],
 ] as const) {
-  test(`[APP-21] [APP-22] after ${which}, reloads mend a broken release, and open tabs keep their files`, async ({
+  test(`[APP-21] after ${which}, reloads mend a broken release, and open tabs keep their files`, async ({
     page,
     context,
     host,
@@ -177,7 +177,7 @@ for (const [which, asBuilt] of [
   });
 }
 
-test('[APP-20] [APP-25] a wrong file of the worker of 1.2.0 is replaced, also after an installation that broke off', async ({
+test('[APP-20] [APP-1] a wrong file of the worker of 1.2.0 is replaced, also after an installation that broke off', async ({
   page,
   host,
 }) => {
@@ -194,7 +194,7 @@ test('[APP-20] [APP-25] a wrong file of the worker of 1.2.0 is replaced, also af
   expect(await lazyParts(page, 'B')).toEqual(['A', 'B']);
 });
 
-test('[APP-22] files go with their last tab, and an application in a subfolder keeps its own', async ({
+test('[APP-21] files go with their last tab, and an application in a subfolder keeps its own', async ({
   page,
   context,
   host,

@@ -151,7 +151,7 @@ const clockUntil = (today: string): string => `
 const [now, { existsSync }] = [Date.now, require('node:fs')];
 Date.now = () => now() - (existsSync(${JSON.stringify(today)}) ? 0 : 86_400_000);`;
 
-test('[DAY-6] one phone wipes a sealed board, another one gets yesterday back, and it stays', async ({ ring }) => {
+test('[DAY-4] one phone wipes a sealed board, another one gets yesterday back, and it stays', async ({ ring }) => {
   test.setTimeout(300_000);
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);

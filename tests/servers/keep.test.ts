@@ -73,7 +73,7 @@ const status = (): Promise<string> => tabring('status', '--data', data);
 const databases = async (): Promise<string[]> => (await readdir(data)).filter((name) => /\.sqlite(-wal)?$/.test(name));
 
 describe('a kept node', { timeout: 180_000 }, () => {
-  test('[HOST-10] outlives its terminal and the reader of its log, and ends with one file', async () => {
+  test('[HOST-9] outlives its terminal and the reader of its log, and ends with one file', async () => {
     const link = linkWith(createSecret());
     const { child, stop } = await keep(link);
     child.stdout.destroy();
@@ -86,7 +86,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
     expect(await databases()).toHaveLength(1);
   });
 
-  test('[HOST-10] outlives the npm script that has started it in the background', async () => {
+  test('[HOST-9] outlives the npm script that has started it in the background', async () => {
     const log = join(data, 'log');
     const link = `${server.url}/#/r/deployed`;
     const script = `"${node}" "${main}" keep '${link}' --data "${data}" > "${log}" 2>&1 & echo $!; read line`;

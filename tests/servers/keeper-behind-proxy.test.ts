@@ -31,7 +31,7 @@ afterAll(() => rm(folder, { recursive: true }));
 afterEach(() => void vi.unstubAllEnvs());
 
 for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
-  test(`[LINK-6] [SIG-18] behind ${name}, check, import and export reach the keeper without WebRTC`, async ({
+  test(`[LINK-6] [SIG-16] behind ${name}, check, import and export reach the keeper without WebRTC`, async ({
     skip,
   }) => {
     if (node === undefined) return skip(withoutNewerNode);

@@ -91,7 +91,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     expect(tab.view().ring.config.n).toBe(5);
   });
 
-  test('[KEEP-5] [KEEP-6] a token keeps one room, and rooms are limited in size and number', async () => {
+  test('[KEEP-4] [KEEP-6] a token keeps one room, and rooms are limited in size and number', async () => {
     const key = 'the secret of the backend';
     const limited = await startOwn({
       TABRING_KEEPER_ROOMS: '2',
@@ -117,7 +117,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     await expect(keep({ room: 'third' }, tokenFor('third'))).rejects.toMatchObject({ reason: 'full' });
   });
 
-  test('[KEEP-5] [KEEP-11] an address gets few new rooms in an hour, and an unused room is forgotten', async () => {
+  test('[KEEP-4] [KEEP-11] an address gets few new rooms in an hour, and an unused room is forgotten', async () => {
     const limited = await startOwn({ TABRING_KEEPER_ROOMS_PER_HOUR: '1', TABRING_KEEPER_UNUSED_DAYS: '0.00001' });
     await keepKeys(limited, { room: 'kitchen' }, ['darjeeling']);
     await expect(keepKeys(limited, { room: 'garden' }, [])).rejects.toMatchObject({ reason: 'rate' });
@@ -190,7 +190,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     await expect.poll(() => list.snapshot().items.get('tea')).toEqual({ title: 'tea' });
   });
 
-  test('[SIG-18] tabring check links to the keeper', async () => {
+  test('[SIG-16] tabring check links to the keeper', async () => {
     expect(await trySocketLink(new URL(host.url.replace('http', 'ws')), new URL(host.url))).toBe('returned');
   });
 }

@@ -286,7 +286,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
     expect(await tabring.run('export', `${second.url}/#/r/~kitchen?s=${old.secret}`)).toMatch(/was replaced.*exit 1$/s);
   });
 
-  test('[KEEP-5] [KEEP-6] refuses with a reason', async () => {
+  test('[KEEP-4] [KEEP-6] refuses with a reason', async () => {
     const key = 'the secret of the backend';
     const tokenFor = (room: string): string =>
       `9999999999.${createHmac('sha256', key).update(`9999999999\n\n${room}`).digest('hex')}\n`;
@@ -406,7 +406,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
   });
 });
 
-test('[KEEP-5] keep() says so if the server has no keeper, and checks its options', async () => {
+test('[KEEP-4] keep() says so if the server has no keeper, and checks its options', async () => {
   const server = await startServer({});
   try {
     await using tab = await openTab(server, { room: 'kitchen' });

@@ -66,7 +66,7 @@ test('[HOST-20] a node links to two others through one UDP port, and warns once 
   ]);
 });
 
-test('[HOST-23] two hosts with one UDP port each link in several rooms', async () => {
+test('[HOST-20] two hosts with one UDP port each link in several rooms', async () => {
   const server = await startServer();
   onTestFinished(() => server.close());
   const ports = [await freePortFrom(20_100), await freePortFrom(20_200)];

@@ -146,7 +146,7 @@ test('[HOST-32] close delivers the hints of a visitor, and rejects if their owne
   expect(apart.closed.aborted).toBe(true);
 });
 
-test('[HOST-33] [SIG-32] a server that is away, or no signaling server, is a SignalingError', async () => {
+test('[HOST-30] [SIG-32] a server that is away, or no signaling server, is a SignalingError', async () => {
   const files = createServer((_, response) => response.writeHead(404).end());
   await once(files.listen(0, '127.0.0.1'), 'listening');
   const signaling = `127.0.0.1:${(files.address() as AddressInfo).port}`;

@@ -60,7 +60,7 @@ beforeAll(() => {
 });
 afterAll(() => fs.rmSync(built, { recursive: true }));
 
-test("[KEEP-52] [KEEP-53] rooms have their owners' quotas, and an ended account loses its links", async ({ skip }) => {
+test("[KEEP-52] [KEEP-51] rooms have their owners' quotas, and an ended account loses its links", async ({ skip }) => {
   if (node === undefined) return skip(withoutNewerNode);
   const tabring = new Tabring(node, join(built, 'main.js'));
   await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
@@ -134,7 +134,7 @@ test("[KEEP-60] a backend deletes an account's room, whose place no device takes
   expect((await first.get('tea')).values).toEqual(['green']);
 });
 
-test('[KEEP-80] [KEEP-81] a second process takes over when the HTTP server of the first closes', async ({ skip }) => {
+test('[KEEP-50] [KEEP-81] a second process takes over when the HTTP server of the first closes', async ({ skip }) => {
   if (node === undefined) return skip(withoutNewerNode);
   const start = async () => {
     const server = await new Tabring(node, join(built, 'application.mjs')).serve([]);

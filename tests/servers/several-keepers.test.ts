@@ -104,7 +104,7 @@ test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, sn
   expect([roomsIn(restored), labelsOf(restored)]).toEqual([['garden'], lower]);
 });
 
-test('[KEEP-56] an invitation that 1.2.0 has replaced stays void at the keeper of its label', async () => {
+test('[KEEP-55] an invitation that 1.2.0 has replaced stays void at the keeper of its label', async () => {
   await using first = await serve(one);
   async function revokeAs120(room: Room, successor: Room) {
     const client = await joinAt(first, room);

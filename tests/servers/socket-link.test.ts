@@ -143,7 +143,7 @@ test('[SIG-4] the next page of a node gets its dead link, with all that it has s
   await expect.poll(() => room.keeper.log).toEqual(['up', 'down', 'up', 'buy tea']);
 });
 
-test('[LINK-5] a tab replaces a socket on which its messages get no answer', async () => {
+test('[LINK-4] a tab replaces a socket on which its messages get no answer', async () => {
   await using room = await startRoom();
   const tab = await linkedTab(room);
   tab.first.die();
@@ -170,7 +170,7 @@ test.each(['resume', 'visibilitychange', 'online'])(
   },
 );
 
-test('[LINK-5] the server cuts a link that answers no ping', async () => {
+test('[LINK-4] the server cuts a link that answers no ping', async () => {
   await using room = await startRoom({ limits: { pingIntervalMs: 300, closeTimeoutMs: 10 } });
   (await linkedTab(room)).first.die();
   await expect.poll(() => room.keeper.log.slice(0, 2)).toEqual(['up', 'down']);

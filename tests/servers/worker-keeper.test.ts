@@ -53,7 +53,7 @@ test('[EDGE-7] the object of another label does not keep a room', async () => {
   expect(await client.hear()).toMatchObject({ refusal: 'other-room' });
 });
 
-test('[EDGE-9] a quiet room hibernates under an open tab, whose next edit needs no new socket', async () => {
+test('[EDGE-7] a quiet room hibernates under an open tab, whose next edit needs no new socket', async () => {
   const [workerd, place] = [await run(), newRoom()];
   await using tab = await openTab(workerd, place, { keep: true });
   const list = await openCollection(tab, 'todo/');
@@ -140,7 +140,7 @@ test('[EDGE-6] a Worker gets a keeper by a deployment, under an open tab', async
   expect(await valuesIn(workerd, place)).toEqual(['tea']);
 });
 
-test('[KEEP-51] [KEEP-52] [KEEP-53] [KEEP-60] the hook gives rooms their owners and quotas, and an account can be ended', async () => {
+test('[KEEP-51] [KEEP-52] [KEEP-60] the hook gives rooms their owners and quotas, and an account can be ended', async () => {
   const workerd = await run();
   await keepKeys(workerd, { room: 'kitchen' }, ['darjeeling']);
   await workerd.deploy({

@@ -229,7 +229,7 @@ describe('[EDGE-4] dead sockets', () => {
   });
 });
 
-describe('[EDGE-5] the page', () => {
+describe('[EDGE-1] the page', () => {
   async function pageFolder(): Promise<string> {
     const folder = await mkdtemp(join(tmpdir(), 'tabring-page-'));
     onTestFinished(() => rm(folder, { recursive: true }));

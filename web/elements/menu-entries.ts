@@ -1,4 +1,4 @@
-/** The entries of the room's menu: the state in which each works, and its action ([APP-9]). */
+/** The entries of the room's menu: the state in which each works, and its action ([APP-7]). */
 
 import { openRoomName, openSync, openUserName, pageRooms, type Store } from '../../src/index.ts';
 import { offersSnapshots } from '../../src/store/extensions/snapshot-offer.ts';

@@ -58,7 +58,7 @@ test.for([
   },
 );
 
-test('[BACK-23] nothing is preselected, and "Select all" leaves out unused files', () => {
+test('[BACK-6] nothing is preselected, and "Select all" leaves out unused files', () => {
   const missing = { name: '', state: 'missing' as const, files: [] };
   const picker = restorePicker([
     { ...missing, kind: 'item', key: 'note', documents: ['text'] },

@@ -17,7 +17,7 @@ const bounds = {
   oneTimers: 12,
   /** Rings that were founded apart each bring their one-timers, and a node removes none before its third roll call ([MEM-34]). */
   rollCalls: 3,
-  /** Above `writersMax`: each node that edits apart from the others can have so many writers within the grace ([VER-26]). */
+  /** Above `writersMax`: each node that edits apart from the others can have so many writers within the grace ([VER-5]). */
   writersPerEditor: 32,
   itemBytes: { fixed: 3000, perEditor: 600 },
   /** The traffic that one node may send to one other node. `copies`: how often it may send a key that has changed. */

@@ -152,7 +152,7 @@ describe('a backup', () => {
   test.each([
     ['108 siblings', 108, 1],
     ['six siblings of 0.9 MB', 6, 900_000],
-  ])('[COPY-1] [VER-17] with %s is imported whole', async (_, count, length) => {
+  ])('[COPY-1] [VER-6] with %s is imported whole', async (_, count, length) => {
     const siblings = Array.from({ length: count }, (_, at) => ({ text: `${at}`.repeat(length) }));
     const [room, other] = [await newRoom(), await newRoom()];
     expect(await take(room, JSON.stringify({ key: 'photos', siblings }))).toEqual(['added']);
@@ -224,7 +224,7 @@ describe('characters', () => {
     1251: (file) => readAs('windows-1251', file),
   };
 
-  test.each(Object.entries(garbled))('[FILE-8] that code page %s has garbled are repaired', async (_, garble) => {
+  test.each(Object.entries(garbled))('[FILE-4] that code page %s has garbled are repaired', async (_, garble) => {
     const [room, other] = [await newRoom(), await newRoom()];
     await set(room, 'größe', '5 €');
     const file = await fileOf(room);
@@ -233,7 +233,7 @@ describe('characters', () => {
     expect(await take(other, garble(file.replace('5 €', '6 €')))).toEqual([expect.stringContaining('code page')]);
   });
 
-  test('[FILE-8] that have become question marks are refused, and edits of them are not', async () => {
+  test('[FILE-4] that have become question marks are refused, and edits of them are not', async () => {
     const room = await newRoom();
     await set(room, 'größe', 'L');
     await set(room, 'question', 'Привет?');
@@ -246,7 +246,7 @@ describe('characters', () => {
   });
 });
 
-test('[FILE-9] a number keeps its digits, or its line is refused', async () => {
+test('[FILE-3] a number keeps its digits, or its line is refused', async () => {
   const room = await newRoom();
   const line = (number: string): string => `{"key":"${number}","value":{"id":${number}}}`;
   for (const number of ['9007199254740993', '12345678901234567890', '0.12345678901234567890', '1e400', '-1e-400'])
@@ -268,6 +268,6 @@ test.each([
   ['gzip', new Uint8Array([0x1f, 0x8b, 8, 0, 10, 200, 10, 7])],
   ['binary data', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0])],
   ['other text', 'Dear all, here it is.\n'.repeat(5000)],
-])('[FILE-7] a file of another kind has one outcome: %s', async (kind, file) => {
+])('[FILE-3] a file of another kind has one outcome: %s', async (kind, file) => {
   expect(await take(await newRoom(), [file])).toEqual([expect.stringMatching(`^this is no export.*${kind}`)]);
 });

@@ -110,7 +110,7 @@ export const withFormer = (namespace: Namespace, former: readonly string[]): Nam
   prefixes: [...new Set([...namespace.prefixes, ...former])],
 });
 
-/** The prefixes of the room's nodes that began without a server, under this secret or an earlier one ([SIG-31]). */
+/** The prefixes of the room's nodes that began without a server, under this secret or an earlier one ([SIG-30]). */
 export function serverlessPrefixes(options: StoreOptions<unknown>, records?: Records): readonly string[] {
   const { prefix } = namespaceOf({ ...options, signaling: false });
   return [prefix, ...(records?.get(prefix)?.former ?? [])];

@@ -1,6 +1,6 @@
 /**
  * Decides which of the room's nodes this tab is ([ID-1]). A node is a database, whose name ends with the node's id, and the exclusive
- * lock of the same name: a Web Lock, or its stand-in if the page came by plain http ([ID-3]). The invariant: while a tab holds a node, no
+ * lock of the same name: a Web Lock, or its stand-in if the page came by plain http ([ID-1]). The invariant: while a tab holds a node, no
  * other tab can. So two tabs never write one database, not even if one is a duplicate of the other. A node with a history comes first: it
  * opens without other nodes, and has the data. A node that never joined has nothing, and its database is deleted as soon as it is found.
  */
@@ -36,7 +36,7 @@ export interface ClaimedNode {
   readonly token: string;
   /** Lets other tabs have the node. The browser does so when the tab ends. */
   release(): void;
-  /** Resolves if another tab has taken the node ([ID-6]). */
+  /** Resolves if another tab has taken the node ([ID-4]). */
   readonly lost: Promise<void>;
 }
 
@@ -76,7 +76,7 @@ const newProfileMs = 10_000;
 /** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
 export const zoneName = 'tabring/zone';
 const secretName = 'tabring/secret';
-/** A note in sessionStorage: a tab that has no node yet makes one with this id, even if another is free. The demo writes it ([CUT-4]). */
+/** A note in sessionStorage: a tab that has no node yet makes one with this id, even if another is free. The demo writes it ([CUT-3]). */
 export const newNodeNote = 'tabring/new-node';
 export const nodePattern = /^[a-z2-7]{12}$/;
 const secretPattern = /^[a-z2-7]{24}$/;

@@ -1,4 +1,4 @@
-/** [ID-3] Without Web Locks, a tab takes a lock by deleting a database. Here, the disk is slow to do that. */
+/** [ID-1] Without Web Locks, a tab takes a lock by deleting a database. Here, the disk is slow to do that. */
 import 'fake-indexeddb/auto';
 import { afterEach, expect, test, vi } from 'vitest';
 import { namespaceOf } from '../../network/namespace.ts';
@@ -23,7 +23,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test('[ID-3] [ID-6] a lock that the browser closes under a tab is taken again, even if that is slow', async () => {
+test('[ID-1] [ID-4] a lock that the browser closes under a tab is taken again, even if that is slow', async () => {
   let connection: IDBDatabase | undefined;
   const { open } = indexedDB;
   const opening = vi.spyOn(indexedDB, 'open').mockImplementation((...of) => {
@@ -48,7 +48,7 @@ test('[ID-3] [ID-6] a lock that the browser closes under a tab is taken again, e
   held?.release();
 });
 
-test('[ID-6] a tab keeps its Web Lock while a slow disk delays the stand-in, also if it asks twice', async () => {
+test('[ID-4] a tab keeps its Web Lock while a slow disk delays the stand-in, also if it asks twice', async () => {
   vi.stubGlobal('navigator', { locks: new FakeLocks() });
   const standIn = new DatabaseLocks();
   const locks = new LastingWebLocks(standIn);
@@ -63,7 +63,7 @@ test('[ID-6] a tab keeps its Web Lock while a slow disk delays the stand-in, als
   held?.release();
 });
 
-test('[ID-1] [ID-2] [ID-3] two tabs are two nodes, even if the first lock took 3 s', async () => {
+test('[ID-1] [ID-2] two tabs are two nodes, even if the first lock took 3 s', async () => {
   const namespace = namespaceOf({ room: 'room', signaling: 'ws://signaling.example/' });
   const local = fakeStorage();
   const tab = () => {

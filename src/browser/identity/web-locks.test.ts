@@ -83,7 +83,7 @@ test('[ID-1] a lock is lost if another tab has it by then', async () => {
   other?.release();
 });
 
-test('[ID-6] a lock is not lost if the browser is slow to grant it again', async () => {
+test('[ID-4] a lock is not lost if the browser is slow to grant it again', async () => {
   const tab = newTab();
   const held = await hold(tab, 'node', now);
   vi.spyOn(browser, 'request').mockImplementationOnce(

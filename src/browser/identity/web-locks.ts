@@ -4,7 +4,7 @@
  * - WebKit does so when the page enters the back/forward cache. Once the page is back it asks for its lock again, and has lost
  *   it only if another tab holds it.
  * - When the site's data are cleared, the browser forgets which locks open tabs hold. A tab that opens its database again then
- *   takes a stand-in first, as pages without Web Locks do ([ID-3]). If there is a stand-in, no tab gets the lock without it.
+ *   takes a stand-in first, as pages without Web Locks do ([ID-1]). If there is a stand-in, no tab gets the lock without it.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
@@ -34,7 +34,7 @@ const ask = (name: string, options: LockOptions, granted: (lock: Lock | null) =>
     throw error;
   });
 
-/** For a lock that this tab has held. A timeout does not prove that another tab has it, so the browser has to say so ([ID-6]). */
+/** For a lock that this tab has held. A timeout does not prove that another tab has it, so the browser has to say so ([ID-4]). */
 function askAgain(name: string, granted: (lock: Lock | null) => Promise<unknown>): Promise<unknown> {
   const signal = AbortSignal.timeout(handoverMs);
   return ask(name, { signal }, granted).catch((error: unknown) => {

@@ -79,7 +79,7 @@ function rowsIn(prefix: string, record: unknown): Row[] {
   return typeof rows === 'string' && checksum === (checksumOf(rows) ^ checksumOf(prefix)) ? JSON.parse(rows) : [];
 }
 
-/** Undefined if a value was no text, of which the copy kept nothing. A node that has the write keeps its own time ([VER-19]). */
+/** Undefined if a value was no text, of which the copy kept nothing. A node that has the write keeps its own time ([VER-8]). */
 function stateOf(prefix: string, [id, texts, dots, context]: Row): PagedState | undefined {
   const key = prefix + id;
   const state = decodeToken(context, key);

@@ -39,7 +39,7 @@ afterEach(async () => {
   await vi.waitFor(async () => expect(await databases()).toEqual([]));
 });
 
-test('[ID-3] only one tab holds a lock, and a released one leaves no database', async () => {
+test('[ID-1] only one tab holds a lock, and a released one leaves no database', async () => {
   const [a, b] = [new DatabaseLocks(), new DatabaseLocks()];
   const held = await take(a, 'let go', atOnce);
   expect(held).toBeDefined();
@@ -55,13 +55,13 @@ test('[ID-3] only one tab holds a lock, and a released one leaves no database', 
   await vi.waitFor(async () => expect(await databases()).toEqual([]));
 });
 
-test('[ID-3] of tabs that are opened at the same moment, one gets the lock', async () => {
+test('[ID-1] of tabs that are opened at the same moment, one gets the lock', async () => {
   const tabs = Array.from({ length: 6 }, () => new DatabaseLocks());
   const holds = await Promise.all(tabs.map((tab) => take(tab, 'at once', atOnce)));
   expect(holds.filter((held) => held !== undefined)).toHaveLength(1);
 });
 
-test('[ID-3] a reloaded page waits for the closing one, and a crashed tab holds nothing', async () => {
+test('[ID-1] a reloaded page waits for the closing one, and a crashed tab holds nothing', async () => {
   const [before, after] = [new DatabaseLocks(), new DatabaseLocks()];
   await take(before, 'reloaded', atOnce);
   const waiting = take(after, 'reloaded', within(20_000));
@@ -70,7 +70,7 @@ test('[ID-3] a reloaded page waits for the closing one, and a crashed tab holds 
   expect(await waiting).toBeDefined();
 });
 
-test('[ID-3] a tab that stands still keeps its locks', async () => {
+test('[ID-1] a tab that stands still keeps its locks', async () => {
   const [still, other] = [new DatabaseLocks(), new DatabaseLocks()];
   const held = await take(still, 'still', atOnce);
   // The tab that stands still does not hear of the deletion.
@@ -85,7 +85,7 @@ test('[ID-3] a tab that stands still keeps its locks', async () => {
   held?.release();
 });
 
-test('[ID-3] tabs say what they hold, and a tab that has ended holds nothing', async () => {
+test('[ID-1] tabs say what they hold, and a tab that has ended holds nothing', async () => {
   const [a, b] = [new DatabaseLocks(), new DatabaseLocks()];
   expect(await heldBy(b)).toEqual([]);
   const [one, two] = [await take(a, 'one', atOnce), await take(b, 'two', atOnce)];
@@ -95,7 +95,7 @@ test('[ID-3] tabs say what they hold, and a tab that has ended holds nothing', a
   two?.release();
 });
 
-test('[ID-3] a lock that the browser closes under a tab is taken again at once', async () => {
+test('[ID-1] a lock that the browser closes under a tab is taken again at once', async () => {
   const [a, b] = [new DatabaseLocks(), new DatabaseLocks()];
   const lost = vi.fn();
   const held = await take(a, 'cleared', atOnce);
@@ -107,7 +107,7 @@ test('[ID-3] a lock that the browser closes under a tab is taken again at once',
   expect(lost).not.toHaveBeenCalled();
 });
 
-test('[ID-3] [STO-6] a lock is not lost while the browser clears the site’s data', async () => {
+test('[ID-1] [STO-6] a lock is not lost while the browser clears the site’s data', async () => {
   const lost = vi.fn();
   const held = await take(new DatabaseLocks(), 'clearing', atOnce);
   void held?.lost.then(lost);
@@ -120,7 +120,7 @@ test('[ID-3] [STO-6] a lock is not lost while the browser clears the site’s da
   expect(lost).not.toHaveBeenCalled();
 });
 
-test('[ID-3] a tab that stood still learns on waking that another one has its lock', async () => {
+test('[ID-1] a tab that stood still learns on waking that another one has its lock', async () => {
   const [still, other] = [new DatabaseLocks(), new DatabaseLocks()];
   const lost = vi.fn();
   const held = await take(still, 'woken', atOnce);
@@ -132,7 +132,7 @@ test('[ID-3] a tab that stood still learns on waking that another one has its lo
   expect(await heldBy(other)).toEqual(['woken']);
 });
 
-test('[ID-3] a page that is back from the back/forward cache learns whether it still has its lock', async () => {
+test('[ID-1] a page that is back from the back/forward cache learns whether it still has its lock', async () => {
   const [page, other] = [new DatabaseLocks(), new DatabaseLocks()];
   await take(page, 'cached', atOnce);
   await page.renew('cached');

@@ -1,5 +1,5 @@
 /**
- * Locks for a page that has no Web Locks, since it came by plain http ([ID-3]). A lock is a database that is
+ * Locks for a page that has no Web Locks, since it came by plain http ([ID-1]). A lock is a database that is
  * held open. It is deleted only when no tab has it open, and the browser closes the databases of a tab when
  * that ends, however it ends. The invariant: a tab that has deleted the database, and has then made it, is
  * alone with it. This needs no clock and no heartbeat: a tab that was frozen for hours still has its locks.
@@ -46,7 +46,7 @@ export class DatabaseLocks {
 
   /**
    * As `navigator.locks.request`. Rejects with an AbortError if the lock is lost.
-   * With both `ifAvailable` and `signal`, it waits for proof that the lock is free or held, until the signal aborts ([ID-6]).
+   * With both `ifAvailable` and `signal`, it waits for proof that the lock is free or held, until the signal aborts ([ID-4]).
    */
   async request<R>(name: string, options: LockOptions, granted: (lock: Lock | null) => R): Promise<Awaited<R>> {
     const database = await this.#take(name, options);

@@ -194,7 +194,7 @@ test('[STO-4] damaged records of version 1 stop no upgrade, and are kept', async
   expect(entries.filter((entry) => !isSound(entry)).map(([key]) => key)).toEqual(damaged.map(([key]) => key).sort());
 });
 
-test('[STO-13] a database of a newer build is left alone: opening says to reload the page', async () => {
+test('[STO-4] a database of a newer build is left alone: opening says to reload the page', async () => {
   const name = 'tabring/newer/aaaaaaaaaaaa';
   const newer = await openDB(name, 9, { upgrade: (database) => void database.createObjectStore('of nine') });
   newer.close();

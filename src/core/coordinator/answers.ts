@@ -25,10 +25,10 @@ export type Finding = Pick<MessageOf<'fetched'>, 'seen' | 'live' | 'settled' | '
 export function countsTowardsR({ primary, isFormer }: Target, { seen, settled, lost }: Finding): boolean {
   // An old owner is asked in addition to the N nodes, and is not one of them.
   if (isFormer) return false;
-  // The node has lost a version of the key, which other nodes may have ([GET-8]). Or it only holds the key ([HOLD-4]).
+  // The node has lost a version of the key, which other nodes may have ([GET-6]). Or it only holds the key ([HOLD-4]).
   if (lost) return false;
   if (seen.length > 0) return true;
-  // The node knows nothing of the key. That is evidence only if it is an owner with all data of the partition ([GET-6], [GET-7]).
+  // The node knows nothing of the key. That is evidence only if it is an owner with all data of the partition ([GET-6]).
   return primary && settled;
 }
 
@@ -90,7 +90,7 @@ export class Answers {
   valueOf({ dot, size }: Told): Uint8Array | undefined {
     if (size === 0) return new Uint8Array(0);
     const value = this.#values.get(dotName(dot));
-    // A value of another length belongs to another write, to which a faulty member gave the same name ([VER-19]).
+    // A value of another length belongs to another write, to which a faulty member gave the same name ([VER-8]).
     return value?.length === size ? value : undefined;
   }
 

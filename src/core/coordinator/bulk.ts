@@ -34,7 +34,7 @@ export class Bulk {
     this.#ofGets = ofGets;
   }
 
-  /** Returns false for a request that never goes in a page. A copied write has rules of its own ([VER-17]). */
+  /** Returns false for a request that never goes in a page. A copied write has rules of its own ([VER-6]). */
   gather(client: number, request: ClientRequest): boolean {
     const { pageKeys, pageBytes, answerBytes } = this.#limits;
     if (request.kind === 'get') this.#gets.push({ client, request });

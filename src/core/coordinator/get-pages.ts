@@ -68,7 +68,7 @@ export class GetPages implements CallOwner {
   }
 
   /**
-   * R owners, this node first ([GET-11]), and the keeper ([KEEP-14]). Undefined if there are too few, or if other nodes may have the key
+   * R owners, this node first ([GET-3]), and the keeper ([KEEP-14]). Undefined if there are too few, or if other nodes may have the key
    * as well ([GET-9]).
    */
   #readersOf({ key, r }: GetRequest): readonly NodeId[] | undefined {

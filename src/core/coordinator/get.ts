@@ -36,7 +36,7 @@ interface Get {
   readonly id: number;
   readonly client: number;
   readonly key: string;
-  /** The dots that the session and this node have seen of the key. Answers need not repeat them ([VER-21]). */
+  /** The dots that the session and this node have seen of the key. Answers need not repeat them ([VER-9]). */
   readonly known: Seen;
   readonly fanout: Fanout;
   /** When each node was asked. If the request may wait, this is the end of the longest wait: a node is not late for it ([BATCH-3]). */
@@ -60,7 +60,7 @@ interface Get {
    * `replied`: it waits for late answers, so that read repair reaches their owners too.
    */
   stage: 'asking' | 'loading' | 'replied';
-  /** Whether an owner has answered that it may lack data, as a new owner does while a partition moves ([GET-7]). */
+  /** Whether an owner has answered that it may lack data, as a new owner does while a partition moves ([GET-6]). */
   isUnsettled: boolean;
   /** Whether the whole preference list was asked. */
   isWidened: boolean;
@@ -122,7 +122,7 @@ export class Gets implements CallOwner {
     this.#settle(get);
   }
 
-  /** The order in which nodes are asked: this node if it is an owner, the other owners, fallback nodes, and last the late nodes ([GET-11]). */
+  /** The order in which nodes are asked: this node if it is an owner, the other owners, fallback nodes, and last the late nodes ([GET-3]). */
   #rank({ node, primary }: Target, beyondN: readonly NodeId[], kept: readonly NodeId[]): number {
     // A kept node is asked in any case. As one of the R, it saves a message, and otherwise it must take no owner's place.
     if (kept.includes(node)) return beyondN.includes(node) ? 4 : 0;
@@ -136,7 +136,7 @@ export class Gets implements CallOwner {
     const { calls, out, limits, now, self } = this.#env;
     askedAt.set(node, now + gatheredMs);
     calls.asked(id, node);
-    // A long `seen` is sent as a digest. An owner that has the same one leaves it out of its answer ([VER-21]).
+    // A long `seen` is sent as a digest. An owner that has the same one leaves it out of its answer ([VER-9]).
     const hasManyWriters = node !== self && known.length > limits.writersTold;
     const knows = hasManyWriters && { knows: digestOf(known) };
     out.send(node, { type: 'fetch', id, key, ...knows, ...(gatheredMs > 0 && { mayWait: true }) });

@@ -35,7 +35,7 @@ interface Put {
   readonly client: number;
   readonly key: string;
   readonly write: KeyState<Version>;
-  /** A copied write goes as a repair: it is no new sibling, so the limits on siblings do not refuse it ([VER-17]). */
+  /** A copied write goes as a repair: it is no new sibling, so the limits on siblings do not refuse it ([VER-6]). */
   readonly reason: 'put' | 'repair';
   readonly isCopy: boolean;
   /**
@@ -59,7 +59,7 @@ interface Put {
   isDoubtful: boolean;
   /** Whether an owner has refused the write because of too many siblings ([VER-6]). */
   hasTooManySiblings: boolean;
-  /** Whether the put waits for this node's own disk, which is being opened again ([PUT-14]). */
+  /** Whether the put waits for this node's own disk, which is being opened again ([PUT-13]). */
   awaitsDisk: boolean;
 }
 

@@ -15,7 +15,7 @@ describe('the tally', () => {
     expect(tally.acks).toEqual(['a', 'b']);
   });
 
-  test('[PUT-10] a fallback and a relaxed commit count for the quorum, and not as durable', () => {
+  test('[PUT-3] a fallback and a relaxed commit count for the quorum, and not as durable', () => {
     const tally = new Tally(3);
     tally.acked('fallback', { primary: false, strict: true });
     tally.acked('relaxed', { primary: true, strict: false });

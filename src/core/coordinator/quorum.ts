@@ -44,7 +44,7 @@ export class Tally {
   }
 }
 
-/** If the policy is 'reject', a put under quorum fails. It is not rolled back ([PUT-11]). */
+/** If the policy is 'reject', a put under quorum fails. It is not rolled back ([PUT-4]). */
 export function underPolicy(outcome: PutOutcome, policy: 'accept' | 'reject'): PutOutcome {
   if (policy === 'accept' || !outcome.ok || outcome.quorum === 'met') return outcome;
   return { ok: false, error: 'quorum', acks: outcome.acks, needed: outcome.needed };

@@ -20,7 +20,7 @@ export function readRepair(
 ): void {
   const { out, calls, limits, options } = env;
   const { state } = answers;
-  // Long values are left to anti-entropy, which limits the bytes under way ([GET-10]).
+  // Long values are left to anti-entropy, which limits the bytes under way ([GET-2]).
   if (bytesOf(state.live) > Math.min(limits.answerBytes, limits.partBytes)) return;
   for (const { node, primary } of asked) {
     const found = answers.found.get(node);
@@ -31,7 +31,7 @@ export function readRepair(
     const isCarried = lacking.some((version) => env.pacing.carried.has(node, key, version));
     if (bytesOf(lacking) > limits.frameBytes && (isCarried || env.now > askedAt(node) + OUTDATED_MS)) continue;
     const versions = answers.withValues(lacking);
-    // The owner would drop a replaced version without getting the new one, which may never reach a disk ([GET-16]).
+    // The owner would drop a replaced version without getting the new one, which may never reach a disk ([GET-2]).
     if (versions.length < lacking.length) continue;
     out.mark('read-repair');
     out.send(node, {

@@ -10,7 +10,7 @@ function open(epoch = 1, seed = 1, most = 3): Writer {
   return writer;
 }
 
-test('[VER-10] a writer numbers its writes of each key from 1', () => {
+test('[VER-1] a writer numbers its writes of each key from 1', () => {
   const writer = open();
   const dots = ['a', 'a', 'b', 'a'].map((key) => writer.next(key, []));
   expect(dots).toEqual([1, 2, 1, 3].map((seq) => [writer.actor, seq]));

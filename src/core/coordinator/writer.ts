@@ -1,5 +1,5 @@
 /**
- * Names the writes of this node's clients ([VER-1], [VER-10]): the writer, and how many writes of that key it has made. The
+ * Names the writes of this node's clients ([VER-1]): the writer, and how many writes of that key it has made. The
  * invariant: no two writes have one name. The counts are only in memory. So the node takes a new name after each opening
  * of the storage, and when there are too many keys to count. Names need no disk, and a copied database cannot repeat them.
  */

@@ -81,7 +81,7 @@ export class Gateways {
   receive(from: NodeId, { members, moveTo, join }: GatewayStatus): void {
     if (!this.usable.includes(from)) return;
     const { now, times } = this.#env;
-    // Pings are rare in a crowd. So the other gateways tell a visitor that one may be gone ([CROWD-9]).
+    // Pings are rare in a crowd. So the other gateways tell a visitor that one may be gone ([CROWD-3]).
     for (const [node] of this.#loadsFrom(from)) {
       const isLost = !members.some(([other]) => other === node);
       if (isLost && this.usable.includes(node)) this.#detector.doubt(node);

@@ -20,7 +20,7 @@ const [a = '', b = '', c = '', d = '', e = ''] = nodes;
 const found: RingEvent = { stamp: [1, a], kind: 'found', partitions: 256, n: 3, r: 2, w: 2 };
 const history: MembershipHistory = [found, join(2, a), join(3, b)];
 
-test('[MEM-12] the events since a digest are those of all later changes, in the order of stamps', () => {
+test('[MEM-2] the events since a digest are those of all later changes, in the order of stamps', () => {
   const deltaLog = new DeltaLog();
   const [late, early] = [join(9, c), join(5, d)];
   deltaLog.add('one', history, [...history, late]);

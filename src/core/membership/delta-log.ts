@@ -1,5 +1,5 @@
 /**
- * The recent changes of the history, each under the digest that the history had before it ([MEM-12]). So a peer that is a
+ * The recent changes of the history, each under the digest that the history had before it ([MEM-2]). So a peer that is a
  * little behind gets only the events that it has missed.
  *
  * The invariant: a peer that has the history of a digest in this log, and takes the events since, has all that this node has.

@@ -80,7 +80,7 @@ describe('the failure detector', () => {
     expect(of.status('a')).toBe('suspect');
   });
 
-  test('[MEM-14] calls a node unreachable if no other reaches it either, until a round trip', () => {
+  test('[MEM-3] calls a node unreachable if no other reaches it either, until a round trip', () => {
     const of = watched('a', 'b');
     of.pass(3000, ['b']);
     of.step({ type: 'message', from: 'b', message: { type: 'probed', target: 'a', alive: false } });

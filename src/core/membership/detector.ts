@@ -327,7 +327,7 @@ export class Detector {
   /**
    * The ticks between two pings of this peer. Between a member and its visitors they have no upper bound, so that a larger
    * crowd sends the member no more pings ([CROWD-7]). Two hidden tabs rest longer, since no user waits for their
-   * verdicts ([MEM-30]).
+   * verdicts ([MEM-4]).
    */
   #turnTicks(node: NodeId): number {
     const { crowd, group, self, times } = this.#env;
@@ -372,7 +372,7 @@ export class Detector {
       // One slow answer is no reason to wake the keeper.
       const mayBeAlone = aloneMs >= (this.#env.rest.isAsleep(node) ? times.suspectAfter : times.ping);
       if (isAsked || (!isVouchedFor && (this.#hasTurn(node, peer) || mayBeAlone))) this.#ping(node, peer, patience);
-      // If all peers fell silent together, this node is cut off: each owes its answer from that moment ([MEM-15]).
+      // If all peers fell silent together, this node is cut off: each owes its answer from that moment ([MEM-3]).
       if (isAsked && aloneMs > times.suspectAfter) peer.owesSince = Math.min(peer.owesSince ?? now, now - aloneMs);
       if (now - (peer.owesSince ?? now) <= patience) continue;
       this.#suspect(node, peer);

@@ -49,7 +49,7 @@ const meetIntervals = 4;
 const crowdWaitMs = 45_000;
 /** The most tabs that a signaling server admits to a room. */
 const largestCrowd = 1000;
-/** In ms. The longest pause before a node that goes out repeatedly joins again ([MEM-22]). */
+/** In ms. The longest pause before a node that goes out repeatedly joins again ([MEM-21]). */
 const longestPause = 3_600_000;
 
 /** The most regulars of a ring. Each may stay a member for a month after its last visit. */
@@ -128,7 +128,7 @@ export class Lifecycle {
     this.#outside();
   }
 
-  /** Adds the leave event while the ring still lists this node. So it is repeated if a checkpoint has dropped it ([RING-11]). */
+  /** Adds the leave event while the ring still lists this node. So it is repeated if a checkpoint has dropped it ([RING-16]). */
   #outside(): void {
     const { self, ring, leaves } = this.#env;
     const isKnown = ring.members.has(self) || ring.out.has(self);
@@ -261,7 +261,7 @@ export class Lifecycle {
   }
 
   /**
-   * If a crowd has lost all its members, its visitors join at random times, about one a second, until they hear of each other ([CROWD-8]).
+   * If a crowd has lost all its members, its visitors join at random times, about one a second, until they hear of each other ([CROWD-6]).
    * A visitor without any link does not join: most likely it is the one that is cut off.
    */
   #isFirstToJoin(): boolean {
@@ -283,7 +283,7 @@ export class Lifecycle {
   #stepsDown(): boolean {
     const { now, self, ring, times } = this.#env;
     if (!this.#isBounded) return false;
-    // This node founded a ring only because it could not reach the crowd in time, and the crowd does not need it ([CROWD-11]).
+    // This node founded a ring only because it could not reach the crowd in time, and the crowd does not need it ([CROWD-13]).
     const isSpare = ring.members.get(self)?.onProbation && ring.members.size > ring.n + spareMembers;
     if (this.#isInCrowd && this.#hasFounded && isSpare && this.#crowd.usableVisitors().length === 0) return true;
     const present = [...ring.members].filter(([node]) => this.#env.reach.isUsable(node));
@@ -366,7 +366,7 @@ export class Lifecycle {
     return facts;
   }
 
-  /** The facts of a member that opens again with another weight or zone ([RING-15]). */
+  /** The facts of a member that opens again with another weight or zone ([RING-14]). */
   #resumeFacts(): Fact[] {
     const { self, options, ring } = this.#env;
     const known = ring.members.get(self);

@@ -320,7 +320,7 @@ export class Membership {
 
   /**
    * Whether enough linked peers are known to have this node's history on disk: two, a kept node, or one in a ring of one member. If all
-   * of them leave as well, none may pass it on. Then each usable peer must have it ([XFER-8]).
+   * of them leave as well, none may pass it on. Then each usable peer must have it ([XFER-4]).
    */
   get isTold(): boolean {
     const told = this.#env.reach.linked().filter((peer) => this.#hasStored(peer));
@@ -459,7 +459,7 @@ export class Membership {
     const extras = this.#env.inventory.isReading ? [] : this.#env.inventory.extras();
     const { leaves } = this.#env;
     const hints = new Set(this.#env.inventory.partitionsOutsideTrees());
-    // Until absent owners hear that these hints are gone, they do not trust a miss ([GET-7]).
+    // Until absent owners hear that these hints are gone, they do not trust a miss ([GET-6]).
     const hasAllHints = [...this.#hinted].every((partition) => hints.has(partition));
     const hasSameData = hasAllHints && leaves === this.#leaves && extras.join() === this.#extras.join();
     if (hasSameData && hidden === this.#hidden) return false;

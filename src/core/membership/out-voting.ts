@@ -36,7 +36,7 @@ interface Question {
   readonly waitsFor: Set<NodeId>;
 }
 
-/** By how much `outAfter` is divided ([MEM-20]). */
+/** By how much `outAfter` is divided ([MEM-6]). */
 const SOONER = {
   /** The node has said goodbye: few closed tabs are opened again soon. */
   closed: 20,

@@ -4,7 +4,7 @@ import { RingNode } from '../node.ts';
 
 const self = 'aaaaaaaaaaaa';
 
-test('[RING-15] a node that is opened again says its new weight or zone, and nothing else', () => {
+test('[RING-14] a node that is opened again says its new weight or zone, and nothing else', () => {
   const joined = [
     { stamp: [1, self], kind: 'found', partitions: 256, n: 3, r: 2, w: 2 },
     { stamp: [2, self], kind: 'join', node: self, weight: 1, zone: 'home' },
@@ -21,7 +21,7 @@ test('[RING-15] a node that is opened again says its new weight or zone, and not
   expect(resume(2, 'away')).toEqual({ weight: 2, zone: 'away', events: 4 });
 });
 
-test('[MEM-10] a running member that hears of its removal, or of an earlier leave, joins again', () => {
+test('[MEM-9] a running member that hears of its removal, or of an earlier leave, joins again', () => {
   const other = 'bbbbbbbbbbbb';
   const joined = [
     { stamp: [1, self], kind: 'found', partitions: 256, n: 3, r: 2, w: 2 },

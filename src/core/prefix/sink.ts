@@ -45,7 +45,7 @@ export const hasValue = (version: Told): version is Version => version.value !==
 export const missingValues = (own: KeyState, told: KeyState<Told>): Told[] =>
   merge<Told>(own, told).live.filter((version) => !hasValue(version) && versionAt(own.live, version.dot) !== version);
 
-/** The state with the values that `others` have. A faulty member may have given one name to two writes ([VER-19]). */
+/** The state with the values that `others` have. A faulty member may have given one name to two writes ([VER-8]). */
 export function withValuesOf({ seen, live }: KeyState<Told>, others: readonly Told[]): KeyState<Told> {
   const filled = (version: Told): Told => {
     const other = hasValue(version) ? undefined : versionAt(others, version.dot);

@@ -92,7 +92,7 @@ export class Relay {
     return true;
   }
 
-  /** Repeats the calls whose relay is gone: a request that arrives twice changes nothing ([CROWD-9], [RELAY-3]). */
+  /** Repeats the calls whose relay is gone: a request that arrives twice changes nothing ([CROWD-3], [RELAY-3]). */
   reroute(): void {
     for (const [name, { id, via, send }] of this.#open) {
       const isOpen = this.#env.calls.purpose(id) !== undefined;

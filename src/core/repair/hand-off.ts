@@ -173,7 +173,7 @@ export class HandOff {
     for (const partition of partitions) if (!this.#whole.has(partition)) this.#partial.add(partition);
   }
 
-  /** Whether a miss at this node proves that there is nothing: all owners may have changed while none was there ([GET-7]). */
+  /** Whether a miss at this node proves that there is nothing: all owners may have changed while none was there ([GET-6]). */
   isWhole(partition: Partition): boolean {
     const isWholeForGood = this.#isKept && (this.#whole.has(partition) || this.#had.has(partition));
     if (isWholeForGood && this.#replica.losses.of(partition) === 0) return true;

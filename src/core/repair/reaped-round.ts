@@ -1,5 +1,5 @@
 /**
- * Finds the records of the reaped set that one peer lacks ([REAP-6]). A node lacks those of the days that it has missed, so the
+ * Finds the records of the reaped set that one peer lacks ([REAP-3]). A node lacks those of the days that it has missed, so the
  * records are compared in the order of their dates, in ever shorter *periods*. The invariant: each answer settles or splits a period.
  */
 

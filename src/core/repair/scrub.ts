@@ -48,7 +48,7 @@ export class Scrub {
     this.#hasBegun = false;
   }
 
-  /** A node that comes back may never stay for a whole pass. So its first pass begins at once, at a random key ([AE-12]). */
+  /** A node that comes back may never stay for a whole pass. So its first pass begins at once, at a random key ([AE-6]). */
   #beginAnywhere(): void {
     this.#hasBegun = true;
     this.#left = this.#replica.keys();

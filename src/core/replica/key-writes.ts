@@ -87,7 +87,7 @@ export class KeyWrites {
     return this.#pending.keys();
   }
 
-  /** The value, if it is in memory. One of another length belongs to a write to which a faulty member gave the same name ([VER-19]). */
+  /** The value, if it is in memory. One of another length belongs to a write to which a faulty member gave the same name ([VER-8]). */
   value(key: string, { dot, size }: VersionMetadata): Uint8Array | undefined {
     const value = size === 0 ? new Uint8Array(0) : this.#values.get(key, dot);
     return value?.length === size ? value : undefined;
@@ -195,7 +195,7 @@ export class KeyWrites {
 /** For the ring, a key that the node only holds is not there. */
 const isGivenUp = (entry: Entry | undefined): boolean => entry === undefined || entry.heldOnly === true;
 
-/** Whether both are the same write. A faulty member can give one dot to two writes ([VER-19]). */
+/** Whether both are the same write. A faulty member can give one dot to two writes ([VER-8]). */
 const isCopy = (a: VersionMetadata | undefined, b: VersionMetadata): boolean =>
   a !== undefined && a.size === b.size && a.time === b.time;
 

@@ -36,7 +36,7 @@ export function nameOf(state: KeyState): string {
   return name;
 }
 
-/** What this node may lack of a partition ([GET-7]), as repair/hand-off.ts knows it. */
+/** What this node may lack of a partition ([GET-6]), as repair/hand-off.ts knows it. */
 interface Completeness {
   isWhole(partition: Partition): boolean;
   hasAllThatIsLeft(partition: Partition): boolean;
@@ -146,7 +146,7 @@ export class ReplicaAnswers {
     this.#tell(key, brief === true, (told) => {
       const { partition } = this.#replica.place(key);
       const settled = this.#completeness.isWhole(partition);
-      // `isLost`: the disk has lost values of the key, and anti-entropy has not brought them back yet ([GET-8]). `isBehind`: the
+      // `isLost`: the disk has lost values of the key, and anti-entropy has not brought them back yet ([GET-6]). `isBehind`: the
       // disk has refused a write that may concern the key. In both cases a miss could be false, so the node refuses instead.
       const isLost = !settled && this.#replica.losses.has(key, partition);
       const isBehind = this.#env.reach.linked().length > 0 && this.#replica.lacksRefused(key, settled, this.#env.now);

@@ -22,16 +22,16 @@ test('[VER-6] a writer cannot add a second sibling to too many or too large ones
     expect([refuses(held, 'w10000'), refuses(held, 'w10000', held)]).toEqual([true, false]);
 });
 
-test('[VER-23] each tab of the largest room can add its first sibling', () => {
+test('[VER-6] each tab of the largest room can add its first sibling', () => {
   expect(refuses(siblings(1000, 10_000), 'new')).toBe(false);
 });
 
-test('[VER-23] no writer can add a sibling to a key that would become unreadable', () => {
+test('[VER-6] no writer can add a sibling to a key that would become unreadable', () => {
   for (const held of [siblings(limits.concurrentMax), siblings(20, limits.valueBytes)])
     expect([refuses(held, 'new'), refuses(held, 'new', held)]).toEqual([true, false]);
 });
 
-test('[VER-17] a delete is never refused', () => {
+test('[VER-6] a delete is never refused', () => {
   const deletion: KeyState = { seen: seenOf([['w10000', 2]], 0), live: [] };
   expect(hasTooManySiblings(siblings(limits.concurrentMax), deletion, limits)).toBe(false);
 });

@@ -1,6 +1,6 @@
 /**
  * When an owner refuses a put because of the key's siblings. The invariant: a writer that piles up siblings
- * is stopped early ([VER-6]), but all tabs of a room can write one key at the same time ([VER-23]).
+ * is stopped early ([VER-6]), but all tabs of a room can write one key at the same time.
  * Scenarios: sim/scenarios/siblings.test.ts.
  */
 import type { Limits } from '../limits.ts';

@@ -2,7 +2,7 @@
  * What the disk has of each partition: its Merkle tree, how often it has changed, and whether it survives a power cut.
  *
  * The invariant: a tree has only what is on disk and stays there, because other nodes drop their copies if it matches. So a key
- * enters its tree when its write is complete, and leaves it when its removal begins ([XFER-9]).
+ * enters its tree when its write is complete, and leaves it when its removal begins ([XFER-1]).
  */
 import { isChunk } from '../file-keys.ts';
 import type { Partition } from '../ids.ts';

@@ -103,7 +103,7 @@ describe('growing and shrinking the ring', () => {
     }
   });
 
-  test('[RING-13] a leave moves only what the leaving node had', () => {
+  test('[RING-4] a leave moves only what the leaving node had', () => {
     let history = grown(256, 41);
     for (let i = 0; i < 36; i++) {
       const leaver = named((i * 7) % 41);
@@ -297,7 +297,7 @@ describe('what events mean', () => {
     expect(new Set(ring.owners)).toEqual(new Set(['']));
   });
 
-  test('[RING-6] the first founding in stamp order counts', () => {
+  test('[RING-5] the first founding in stamp order counts', () => {
     const late: MembershipHistory = [{ stamp: [1, 'b'], kind: 'found', partitions: 32, n: 2, r: 1, w: 1 }];
     expect(foldHistory(unite(late, found(16))).partitions).toBe(16);
   });

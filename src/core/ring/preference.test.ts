@@ -147,7 +147,7 @@ describe('any ring', () => {
     );
   });
 
-  test('[RING-12] the primaries are of as many zones as there are owners for', () => {
+  test('[RING-3] the primaries are of as many zones as there are owners for', () => {
     fc.assert(
       fc.property(anyRing, fc.nat({ max: 63 }), (ring, partition) => {
         const { primaries } = preferenceOf(ring, partition);

@@ -12,7 +12,7 @@ export interface CopiedWrite {
   readonly isCopy: true;
   readonly deleted: boolean;
   readonly context: KeyContext;
-  /** A copy does not know when it was written. A node that has the write itself keeps its own time ([VER-19]). */
+  /** A copy does not know when it was written. A node that has the write itself keeps its own time ([VER-8]). */
   readonly time: 0;
 }
 

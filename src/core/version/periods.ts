@@ -1,4 +1,4 @@
-/** The order of the records of the reaped set, and the periods in which nodes compare them ([REAP-4], [REAP-6]). */
+/** The order of the records of the reaped set, and the periods in which nodes compare them ([REAP-4], [REAP-3]). */
 
 /** A record, or an end of a period. */
 type Dated = readonly [fingerprint: string, at: number, ...unknown[]];

@@ -94,7 +94,7 @@ describe('states of a key', () => {
     );
   });
 
-  test('[VER-12] [AE-1] become equal when they are merged, in any order, and stay so', () => {
+  test('[VER-2] [AE-1] become equal when they are merged, in any order, and stay so', () => {
     fc.assert(
       fc.property(anyActions, (actions) => {
         const world = new World(actions);
@@ -127,7 +127,7 @@ describe('states of a key', () => {
     expect(merge(deleted, first)).toBe(deleted);
   });
 
-  test('[VER-19] if a dot names two writes, all nodes keep the same one', () => {
+  test('[VER-8] if a dot names two writes, all nodes keep the same one', () => {
     const [one, other] = [version(['a', 1], 5, 10), version(['a', 1], 3, 20)];
     const states = [one, other].map((each) => writeOf(nothing, each.dot, each, 0));
     const [a = nothing, b = nothing] = states;

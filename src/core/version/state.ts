@@ -84,7 +84,7 @@ export function merge<T extends Dotted>(a: KeyState<T>, b: KeyState<T>): KeyStat
   return { seen, live };
 }
 
-/** Merges two copies of a version. If a faulty node has used the dot for two writes, all nodes keep the same one ([VER-19]). */
+/** Merges two copies of a version. If a faulty node has used the dot for two writes, all nodes keep the same one ([VER-8]). */
 function oneOf<T extends Dotted>(a: T, b: T): T {
   if (a.time === undefined || b.time === undefined || (a.time === b.time && a.size === b.size)) return a;
   return isLater(b, a) ? b : a;

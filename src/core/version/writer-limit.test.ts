@@ -55,7 +55,7 @@ describe('the date of a write', () => {
     expect(dateAfter(writers(20, (index) => (index < 7 ? 9999 : 100)))).toBe(101);
   });
 
-  test('[VER-26] keeps a key under 80 writers that follow each other, whatever their clocks say', () => {
+  test('[VER-5] keeps a key under 80 writers that follow each other, whatever their clocks say', () => {
     const clocks = fc.array(fc.oneof(fc.constant(0), fc.nat(100), fc.nat(1e6)), { minLength: 200, maxLength: 300 });
     const check = (seconds: number[]): void => {
       let state: KeyContext = nothing;

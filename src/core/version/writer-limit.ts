@@ -21,7 +21,7 @@ export const WRITERS_CEILING = 2500;
 const NEWEST_FEW = 8;
 
 /**
- * In seconds: how far a new writer moves the dates of its key ([VER-26]). In a room of short visits the room's time hardly
+ * In seconds: how far a new writer moves the dates of its key ([VER-5]). In a room of short visits the room's time hardly
  * passes, so without this step hundreds of page loads would lie within the grace.
  */
 const NEW_WRITER_STEP = 20;

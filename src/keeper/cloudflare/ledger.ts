@@ -1,5 +1,5 @@
 /**
- * The one object that counts all kept rooms, for the limits on new ones ([KEEP-5], [KEEP-6]). It has no secret of a room.
+ * The one object that counts all kept rooms, for the limits on new ones ([KEEP-4], [KEEP-6]). It has no secret of a room.
  * The invariant: no visit of a room that keeps its owner, or without a hook, needs it. So it does not limit the keeper's traffic.
  */
 

@@ -1,6 +1,6 @@
 /**
  * The object of one kept room: the host of its KeeperRoom, with the room's SQLite and the sockets of its links ([EDGE-7]).
- * The invariant: while the node sleeps, the object has no timer, and needs nothing that is only in memory ([EDGE-9]).
+ * The invariant: while the node sleeps, the object has no timer, and needs nothing that is only in memory ([EDGE-7]).
  */
 
 import { webRtcConnections } from '../../network/webrtc/connection.ts';
@@ -167,7 +167,7 @@ export class RoomObject implements RoomCalls {
     return room?.name === name && disk?.listing.version === version && !disk?.listing.isTwin ? room : undefined;
   }
 
-  /** All trials of `tabring check` share one object, which has no room ([SIG-18]). */
+  /** All trials of `tabring check` share one object, which has no room ([SIG-16]). */
   #trial(caller: Caller, name: string, protocol: string): Response | undefined {
     const [link, response] = (this.links.all.length < trialsMax && this.links.accept(caller, protocol)) || [];
     if (link === undefined) return undefined;

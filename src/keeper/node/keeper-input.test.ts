@@ -39,7 +39,7 @@ test('[KEEP-6] the function in OPERATION makes a token that the keeper takes', a
   expect(tokenRefusal({ app: '', room: '~notes', token }, secret, Date.now())).toBeUndefined();
 });
 
-test('[KEEP-5] each address has its own allowance of new rooms, and a refused request takes none of it', () => {
+test('[KEEP-4] each address has its own allowance of new rooms, and a refused request takes none of it', () => {
   const admission = new Admission(keeperSettings({ TABRING_KEEPER_ROOMS: '1', TABRING_KEEPER_ROOMS_PER_HOUR: '1' }));
   const request = { app: '', room: 'kitchen' };
   const none = { rooms: 0, roomsOf: () => 0, hasToken: () => false };
@@ -55,7 +55,7 @@ test.each([
   ['TABRING_KEEPER_OPEN_ROOMS', '0'],
   ['TABRING_KEEPER_UNUSED_DAYS', '0'],
   ['TABRING_KEEPER_SECRET', ''],
-])('[KEEP-5] %s="%s" is refused by its name', (name, text) => {
+])('[KEEP-4] %s="%s" is refused by its name', (name, text) => {
   expect(() => keeperSettings({ [name]: text })).toThrow(name);
 });
 

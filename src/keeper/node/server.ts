@@ -102,7 +102,7 @@ export async function attachKeeper(server: Server, options: KeeperOptions): Prom
 }
 
 /**
- * Makes `server.close` close the keeper too ([KEEP-80]), and returns a function that undoes this. The event `close` alone would
+ * Makes `server.close` close the keeper too ([KEEP-50]), and returns a function that undoes this. The event `close` alone would
  * not do: the server emits it only after the sockets of tabs have ended.
  */
 function closeWith(server: Server, closeKeeper: () => Promise<void>): () => void {

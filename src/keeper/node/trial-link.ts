@@ -1,5 +1,5 @@
 /**
- * A trial: one WebRTC connection between `tabring check` and a keeper ([SIG-18]). They meet in a room of their own, which has no node
+ * A trial: one WebRTC connection between `tabring check` and a keeper ([SIG-16]). They meet in a room of their own, which has no node
  * and no file. The check sends one message, and the keeper returns it.
  */
 

@@ -1,4 +1,4 @@
-/** Decides how many connections this node initiates at once, and which first: members before strangers ([MEM-8]). */
+/** Decides how many connections this node initiates at once, and which first: members before strangers ([MEM-27]). */
 import type { PeerLink } from './peer-link.ts';
 
 /** Attempts at once. More would slow each other down, until none opens in time. */

@@ -97,7 +97,7 @@ test('[NET-15] the window stays open through an injected cut', async () => {
   expect([...b.arrivals.keys()]).toEqual([400_000]);
 });
 
-test('[NET-13] a part of a message answers a check, and silence does not', async () => {
+test('[NET-8] a part of a message answers a check, and silence does not', async () => {
   const [a, b] = await connection(1, 100);
   b.stream.send(new Uint8Array(2_000_000), 'bulk');
   await vi.advanceTimersByTimeAsync(3000);

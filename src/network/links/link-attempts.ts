@@ -1,5 +1,5 @@
 /**
- * The timing of the attempts to link one peer ([NET-8], [MEM-8]): how long an attempt may take, and how long to wait before the next.
+ * The timing of the attempts to link one peer ([NET-8], [MEM-27]): how long an attempt may take, and how long to wait before the next.
  *
  * Setting up a connection is costly. The invariant: a stranger cannot make this node set up more failing connections than the
  * backoff allows, however often it asks or the signaling server lists it.

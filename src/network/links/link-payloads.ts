@@ -1,4 +1,4 @@
-/** Payloads between the ends of a link, beside the core's messages. A build ignores those that it does not know ([NET-10]). */
+/** Payloads between the ends of a link, beside the core's messages. A build ignores those that it does not know ([NET-5]). */
 import { jsonBytes } from '../../core/utf8.ts';
 import type { ToldLineage } from '../../wire/signaling/protocol.ts';
 

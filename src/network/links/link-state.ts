@@ -33,7 +33,7 @@ export interface LinkHost {
   call(peer: NodeId): void;
   /** Whether this link may set up a connection now. If not, the link is queued until its `resume` is called. */
   mayStart(link: { readonly isStranger: boolean; readonly failures: number }): boolean;
-  /** Whether the peer is a member of the ring, as far as this node knows ([MEM-8]). */
+  /** Whether the peer is a member of the ring, as far as this node knows ([MEM-27]). */
   isMember(peer: NodeId): boolean;
   /** Whether the keeper, or another relay, carries the messages to the peer. */
   hasRelay(peer: NodeId): boolean;

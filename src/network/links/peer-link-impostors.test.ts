@@ -60,7 +60,7 @@ describe('[SIG-4] a claim never ends a link that answers', () => {
   });
 });
 
-describe('[MEM-8] listed tabs that never answer', () => {
+describe('[MEM-27] listed tabs that never answer', () => {
   const count = async (side: Side, ms: number): Promise<number> => {
     side.take();
     await vi.advanceTimersByTimeAsync(ms);

@@ -337,7 +337,7 @@ test('[NET-3] a peer that sent malformed data is dialled again only after the lo
   expect(a.links).toHaveLength(2);
 });
 
-describe('[NET-13] a connection on which no packets pass', () => {
+describe('[NET-8] a connection on which no packets pass', () => {
   test.each([0, 1])('is replaced as soon as the peer hears end %i', async (end) => {
     const sides = await open();
     const [a, b] = sides;

@@ -3,7 +3,7 @@
  *
  * The node with the smaller id is the *initiator*: it numbers the attempts and sends each offer. The other node is the
  * *responder*. So two nodes that dial each other at once make one connection. An *ask* is a signal without data, which means
- * "I am here, and want a link". It costs far less than a connection, so it comes first while the peer may be gone ([MEM-8]).
+ * "I am here, and want a link". It costs far less than a connection, so it comes first while the peer may be gone ([MEM-27]).
  *
  *                   ┌── initiator, and the peer is known to be alive ───┐
  *                   │                                                   ▼
@@ -385,7 +385,7 @@ export class PeerLink {
   }
 
   /**
-   * One end may have a new address, which this connection never learns ([NET-13]). If the peer gets this ask, it begins a
+   * One end may have a new address, which this connection never learns ([NET-8]). If the peer gets this ask, it begins a
    * new attempt. Until then the connection stays, since it may recover, and no other can be made without signals.
    */
   #askToReplace(): void {

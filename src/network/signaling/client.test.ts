@@ -373,7 +373,7 @@ test('[SIG-2] too many steps for one signal travel in several, in their order', 
   expect(Math.max(...sent.map((steps) => steps.length))).toBe(stepsMax);
 });
 
-test('[MEM-8] signals that link a peer do not wait behind mere asks', async () => {
+test('[MEM-27] signals that link a peer do not wait behind mere asks', async () => {
   const { signaling, socket } = opened();
   for (let i = 0; i < 200; i++) signaling.send(`peer ${i}`, step(''));
   signaling.send(peer.id, step('[1]'));
@@ -610,7 +610,7 @@ describe('[SIG-3] a signaling server that refuses this tab', () => {
   });
 });
 
-test('[LINK-7] a socket that fails with an offer is made again at once without it, and counts as no failure', () => {
+test('[LINK-6] a socket that fails with an offer is made again at once without it, and counts as no failure', () => {
   const { events } = client();
   const offer = vi.fn(() => ({ protocols: ['tabring'], takes: () => false }));
   const signaling = new SignalingClient(new ServerAddress(new URL('ws://127.0.0.1/')), { ...events, offer });

@@ -1,6 +1,6 @@
 /**
  * The client of the signaling server ([SIG-1]): one WebSocket, which reconnects until `stop`. A heartbeat finds a dead socket. If
- * connecting fails, the client finds out whether the server is away or refuses this tab ([SIG-9]).
+ * connecting fails, the client finds out whether the server is away or refuses this tab ([SIG-3]).
  *
  * The invariant: every period of being `open` begins with `welcome`, and no peer is reported outside of such a period.
  *
@@ -82,7 +82,7 @@ const mergedBytes = 32_768;
 /** A refusal may pass, as when a tab of a full room closes. It is final only after this number of refusals, over this many ms. */
 const refusalsMin = 3;
 const refusedMs = 6000;
-/** In ms. The least delay while the server's hook refuses the tab: each try may cost the application two queries ([RETRY-10]). */
+/** In ms. The least delay while the server's hook refuses the tab: each try may cost the application two queries ([RETRY-4]). */
 const hookRetryMs = 6000;
 /** A host counts as having no signaling server after this number of answers in a row. One may come just as a server is back. */
 const missingMin = 2;
@@ -379,7 +379,7 @@ export class SignalingClient {
   #drainWaiting(): void {
     this.#drainTimer = undefined;
     while (this.#waiting.length > 0 && this.#bucket.take(performance.now())) {
-      // Signals that set up a link come before those that only ask whether a peer is there ([MEM-8]).
+      // Signals that set up a link come before those that only ask whether a peer is there ([MEM-27]).
       const at = this.#waiting.findIndex(({ payload }) => payload.data !== '');
       for (const message of this.#waiting.splice(Math.max(0, at), 1)) transmit(this.#socket, message);
     }

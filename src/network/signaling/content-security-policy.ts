@@ -1,5 +1,5 @@
 /**
- * Sockets that the page's Content-Security-Policy forbids ([SIG-9]). Such a socket looks as if
+ * Sockets that the page's Content-Security-Policy forbids ([SIG-3]). Such a socket looks as if
  * no server were there, and Chromium does not even close it. Only an event names the cause.
  */
 

@@ -18,7 +18,7 @@ export type HostAnswer =
 
 const answerMs = 3000;
 
-/** Each request calls the server's hook. So if that has refused the tab before, one request finds out whether it still does ([RETRY-10]). */
+/** Each request calls the server's hook. So if that has refused the tab before, one request finds out whether it still does ([RETRY-4]). */
 export async function askHost(url: URL, wasRefusedByHook = false): Promise<HostAnswer> {
   const address = httpAddressOf(url);
   if (wasRefusedByHook && kindOf(await ask(address, { redirect: 'manual', credentials: 'include' })) === 'hook')

@@ -96,7 +96,7 @@ test.each<[string, string, Proxy]>([
 });
 
 test.each(['https://old.example/', 'https://app.example/'])(
-  '[RETRY-10] a logged-out page at %s calls the hook at most 20 times in 30 s',
+  '[RETRY-4] a logged-out page at %s calls the hook at most 20 times in 30 s',
   async (page) => {
     vi.stubGlobal('location', new URL(page));
     const hook = vi.fn(says(403, probeHeaders));

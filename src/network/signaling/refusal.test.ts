@@ -1,4 +1,4 @@
-/** [SIG-9] The message to a page whose browser opens no socket, although the server answers. */
+/** [SIG-3] The message to a page whose browser opens no socket, although the server answers. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { blockedByBrowser, diagnose } from './refusal.ts';
 import { ServerAddress } from './server-address.ts';

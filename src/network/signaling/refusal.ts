@@ -1,5 +1,5 @@
 /**
- * Explains why a signaling server that can be reached refuses this tab ([SIG-9]). A page learns little of that:
+ * Explains why a signaling server that can be reached refuses this tab ([SIG-3]). A page learns little of that:
  * the code with which a socket was closed, and, if none was opened, how its host answers by HTTP.
  */
 import { SignalingError } from '../../api/errors.ts';

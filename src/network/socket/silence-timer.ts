@@ -1,4 +1,4 @@
-/** Says when a tab has not heard its keeper for too long ([LINK-5]). A browser reports a dead socket only after minutes. */
+/** Says when a tab has not heard its keeper for too long ([LINK-4]). A browser reports a dead socket only after minutes. */
 
 /** In ms. This is below the time after which proxies and NATs forget an idle connection, and below that of the server's own ping. */
 const restMs = 25_000;

@@ -23,7 +23,7 @@ export interface SecretRecord extends Lineage {
   readonly intended?: string;
   /** The time of that, in ms of `serverClock`. 1.2.0 has noted none. */
   readonly intendedAt?: number;
-  /** The admission of the secret of the last rotation that this device has begun. Perhaps only the keeper has heard it ([SEC-5]). */
+  /** The admission of the secret of the last rotation that this device has begun. Perhaps only the keeper has heard it ([SEC-3]). */
   readonly announced?: string;
 }
 

@@ -75,7 +75,7 @@ export class SecretAtKeeper {
     return keeper?.tell([this.#secrets.keyOf()], async () => told);
   }
 
-  /** Asks whether the room has gone on to the secret of a `rotate()` during which a tab has died ([SEC-5]). */
+  /** Asks whether the room has gone on to the secret of a `rotate()` during which a tab has died ([SEC-3]). */
   async verifyRotation(secret: string): Promise<Answer> {
     const told = { ...this.#secrets.named, secret: admissionOf(secret), isRepeated: true };
     return this.#requests()?.tell([this.#secrets.keyOf()], async () => told);

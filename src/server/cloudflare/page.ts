@@ -1,4 +1,4 @@
-/** The HTTP side of the Worker. It serves Cloudflare's static assets as `tabring serve --static` serves a folder ([EDGE-5]). */
+/** The HTTP side of the Worker. It serves Cloudflare's static assets as `tabring serve --static` serves a folder ([EDGE-1]). */
 import { probeHeaders, probeType } from '../../wire/signaling/probe.ts';
 import { decodeFragment } from '../encoded-fragment.ts';
 import type { Fetcher } from './platform.ts';
@@ -29,7 +29,7 @@ function withHeaders(request: Request, original: Response): Response {
   // The headers of a fetched response cannot be changed.
   const response = new Response(original.body, original);
   response.headers.set('X-Content-Type-Options', 'nosniff');
-  // A page that was refused a socket asks for this ([SIG-9]).
+  // A page that was refused a socket asks for this ([SIG-3]).
   if (request.method === 'HEAD') response.headers.set('Cross-Origin-Resource-Policy', 'cross-origin');
   return response;
 }

@@ -1,5 +1,5 @@
 /**
- * A UDP port with a socket for each address of the machine ([SIG-19]). An answer must come from the address that was asked
+ * A UDP port with a socket for each address of the machine ([SIG-14]). An answer must come from the address that was asked
  * (RFC 8489, section 6.3.1.2), or NATs drop it. A socket on 0.0.0.0 cannot do that in Node.js: the system chooses its source address.
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';

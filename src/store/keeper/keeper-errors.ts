@@ -1,4 +1,4 @@
-/** The errors of `keep()`, in words ([KEEP-5]). */
+/** The errors of `keep()`, in words ([KEEP-4]). */
 import { KeepError } from '../../api/errors.ts';
 import { linkReplaced } from '../../api/link-replaced.ts';
 

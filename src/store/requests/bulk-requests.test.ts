@@ -175,7 +175,7 @@ test('[API-5] an iterator with invalid steps does not go on for ever', async () 
   expect(await all(outcomesOf(nonsense, manyOf().many))).toMatchObject({ told: [], error: expect.any(TypeError) });
 });
 
-test('[API-13] an invalid entry has an outcome, and stops no other', async () => {
+test('[API-5] an invalid entry has an outcome, and stops no other', async () => {
   const { many, answer } = manyOf();
   const take: typeof many.take = (key) => {
     if (key === 'bad') throw new TypeError('no entry');

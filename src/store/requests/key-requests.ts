@@ -174,7 +174,7 @@ export class KeyRequests {
     }
   }
 
-  /** Reads the key. A delete removes only versions that it names, so it fails if it knows none and there may be some ([DEL-9]). */
+  /** Reads the key. A delete removes only versions that it names, so it fails if it knows none and there may be some ([DEL-4]). */
   async contextToDelete(key: string, signal: AbortSignal | undefined): Promise<Context> {
     // The session also knows versions that only absent nodes have.
     const seen = this.session.seen(key);

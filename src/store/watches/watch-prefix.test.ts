@@ -98,7 +98,7 @@ test('[PREFIX-9] refuses one watch too many, and takes it when another has ended
   expect((await first(a.watchPrefix('note/'))).value.status).toBe('live');
 });
 
-test('[PREFIX-10] is offline if too many owners ignore its messages', async () => {
+test('[PREFIX-4] is offline if too many owners ignore its messages', async () => {
   const { a, b, c } = await ring(3);
   const isForCore = Greetings.prototype.isForCore;
   const silent = [idOf(b), idOf(c)];

@@ -1,5 +1,5 @@
 /**
- * Says which pages and nodes are on which side of one cut ([FIX-6]). A side is the index of a group. The invariant: a node never changes
+ * Says which pages and nodes are on which side of one cut ([FIX-2]). A side is the index of a group. The invariant: a node never changes
  * its side, since it would take its data along.
  */
 import type { Page } from '@playwright/test';

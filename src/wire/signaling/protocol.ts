@@ -1,7 +1,7 @@
 /**
  * The messages between a tab and the signaling server ([SIG-1]), as JSON text frames. The signaling server relays `signal` within a room and
  * knows nothing else. It sets `from` itself. Introductions come before any greeting, so all builds must understand each other
- * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-10]).
+ * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-5]).
  * client-messages.ts has those that only the signaling server reads.
  */
 import { parseJson } from '../validation/parse.ts';

@@ -6,7 +6,7 @@ import { siege } from './siege.ts';
 const isEnough = ({ cut, joined }: Besieged, { joins }: Times) => cut > 100 && joined > 50 && joins.length > 4;
 
 // `npm run siege` measures how fast the room is meanwhile.
-test('[SIG-5] an honest room works while more connections are silent than the server may open files', async () => {
+test('[SIG-2] an honest room works while more connections are silent than the server may open files', async () => {
   const figures = await siege({
     idle: 40,
     silent: 400,

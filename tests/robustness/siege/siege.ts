@@ -1,5 +1,5 @@
 /**
- * A siege of the signaling server on this machine ([SIG-5]). The server, the besiegers and the honest room each have
+ * A siege of the signaling server on this machine ([SIG-2]). The server, the besiegers and the honest room each have
  * their own process. The siege has a time limit, and leaves no process behind.
  */
 import { type ChildProcess, spawn } from 'node:child_process';

@@ -32,7 +32,7 @@ export interface Source {
   itemOf(row: Row): Item | undefined;
 }
 
-/** Reads the application's own list, so it sends no request, and has what the application has ([INSP-8]). */
+/** Reads the application's own list, so it sends no request, and has what the application has ([INSP-6]). */
 export class CollectionSource implements Source {
   readonly prefix: string;
   readonly collection: OpenCollection;

@@ -137,7 +137,7 @@ export function snapshotTests(): void {
     expect(snapshotsIn(path)).toHaveLength(4);
   });
 
-  test('[DAY-8] a snapshot reads and writes only what has changed, also after all others have expired', async () => {
+  test('[DAY-3] a snapshot reads and writes only what has changed, also after all others have expired', async () => {
     await write(
       path,
       Array.from({ length: 200 }, (_, at) => writeOf(`${at}`, 1, 'tea')),
