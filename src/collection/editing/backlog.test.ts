@@ -68,3 +68,32 @@ test('[COLL-12] a flush sends the whole backlog, and a stop takes it back', () =
   expect(stopped.dropQueued()).toEqual(ids.slice(putsAtOnce));
   expect([stopped.items.size, stopped.ready(0, true).puts]).toEqual([putsAtOnce, []]);
 });
+
+test.each([
+  ['[COLL-6] a later patch', patch({ title: 'late' }), 'late'],
+  ['[COLL-8] a delete', deletion, 'early'],
+])('%s of another tab is concurrent with a patch in the backlog', (_, edit, title) => {
+  const [model, other] = [editAll(), new CollectionModel<string>('', 'other')];
+  const { puts } = model.ready(0, true);
+  for (const each of [model, other]) save(each, puts);
+  editAll(model, patch({ title: 'early' })).ready(1000);
+  other.edit(last, edit, '');
+  save(model, other.ready(2000).puts, 'second');
+  expect(model.items.get(last)).toEqual({ done: false, title });
+  expect(model.ready(3000)).toMatchObject({ puts: [{ id: last }], refused: [] });
+});
+
+test('[COLL-6] the wait in the backlog does not make a write later', () => {
+  const [prompt, delayed] = [editAll(), editAll()];
+  delayed.ready(1000);
+  expect(delayed.ready(9000, true).puts.at(-1)).toEqual(prompt.ready(1000, true).puts.at(-1));
+});
+
+test('[COLL-3] items stay in the backlog if the watch repeats their versions', () => {
+  const model = editAll();
+  const { puts } = model.ready(0, true);
+  save(model, puts);
+  editAll(model, deletion).ready(0);
+  save(model, puts);
+  expect(model.ready(0).puts).toEqual([]);
+});

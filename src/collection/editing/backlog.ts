@@ -5,8 +5,8 @@
 import { collectionLimits as limits } from '../limits.ts';
 
 export class Backlog {
-  /** Oldest first. */
-  readonly ids = new Set<string>();
+  /** Oldest first, each with the wall time at which it was due. Its writes get that time ([COLL-6]). */
+  readonly ids = new Map<string, number>();
   readonly #isUnsaved: (id: string) => boolean;
   /** The items that have left, and may not be saved yet. */
   #underWay: string[] = [];
@@ -16,15 +16,15 @@ export class Backlog {
   }
 
   /** Removes as many items as there is room for, or all in a flush, and returns the puts that `send` makes of them. */
-  release<Put>(isFlush: boolean, send: (id: string) => Put[]): Put[] {
+  release<Put>(isFlush: boolean, send: (id: string, dueAt: number) => Put[]): Put[] {
     this.#underWay = this.ids.size === 0 ? [] : this.#underWay.filter(this.#isUnsaved);
     const room = limits.putsAtOnce - this.#underWay.length;
     const puts: Put[] = [];
-    for (const id of this.ids) {
+    for (const [id, dueAt] of this.ids) {
       if (!isFlush && puts.length >= room) break;
       this.ids.delete(id);
       this.#underWay.push(id);
-      puts.push(...send(id));
+      puts.push(...send(id, dueAt));
     }
     return puts;
   }

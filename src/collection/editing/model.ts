@@ -16,7 +16,7 @@ import { conflictsOf } from '../item/item.ts';
 import { readFields, readItem } from '../item/item-format.ts';
 import { isMarker } from '../item/markers.ts';
 import type { Stamp } from '../item/stamp.ts';
-import { differingFields, type Fields, frozen, isDeeperThan, patched } from '../json.ts';
+import { differingFields, type Fields, frozen, isDeeperThan, isSameJson, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { Backlog } from './backlog.ts';
 import { type Edit, editedFields } from './edit.ts';
@@ -94,7 +94,9 @@ export class CollectionModel<Ticket> {
   readonly #sizes = new ItemSizes(this.#items);
   readonly #unreadable = new Set<string>();
   #changed = new Set<string>();
-  readonly #retries: ItemPut[] = [];
+  /** Puts for the next `ready`: repeats, and those that have left the backlog early. */
+  readonly #outbox: ItemPut[] = [];
+  readonly #refused: { ticket: Ticket; error: unknown }[] = [];
   #pending = 0;
 
   /** `editor`: a name that no other model has, ever. */
@@ -145,11 +147,20 @@ export class CollectionModel<Ticket> {
   watched(key: string, versions: KeyVersions): void {
     const id = key.slice(this.#prefix.length);
     const stored = storedItemOf(key, versions);
+    this.#leaveBacklogBefore(id, stored);
     this.#sizes.loaded(stored.texts);
     if (isForgotten(key, stored)) this.#stored.delete(id);
     else this.#stored.set(id, stored);
     for (const flight of unsavedOf(this.#editing.get(id))) if (isSavedIn(stored, flight)) flight.stage = 'saved';
     this.#show(id);
+  }
+
+  /** A put that was due before other versions arrived is concurrent with them, so it is made without them ([COLL-6], [COLL-8]). */
+  #leaveBacklogBefore(id: string, { dots }: StoredItem): void {
+    const dueAt = this.#backlog.ids.get(id);
+    if (dueAt === undefined || isSameJson(dots, this.#stored.get(id)?.dots ?? [])) return;
+    this.#backlog.ids.delete(id);
+    this.#outbox.push(...this.#send(id, dueAt));
   }
 
   /** The fields that the item would have after the edit. Throws what `edit` would throw. */
@@ -212,7 +223,6 @@ export class CollectionModel<Ticket> {
   /** Call it after each input. `now`: wall time in ms. A flush sends all that can be sent, because the tab is about to close. */
   ready(now: number, isFlush = false): CollectionReady<Ticket> {
     const due: string[] = [];
-    const refused: { ticket: Ticket; error: unknown }[] = [];
     let wakeAt = Number.POSITIVE_INFINITY;
     for (const id of this.#queued) {
       const editing = this.#editingOf(id);
@@ -221,10 +231,13 @@ export class CollectionModel<Ticket> {
       else due.push(id);
     }
     for (const id of due) this.#queued.delete(id);
-    if (due.length > limits.putsAtOnce) for (const id of due.splice(0)) this.#backlog.ids.add(id);
-    const send = (id: string): ItemPut[] => this.#send(id, now, refused);
-    const puts = [...this.#retries.splice(0), ...due.flatMap(send), ...this.#backlog.release(isFlush, send)];
-    return { puts, refused, wakeAt };
+    if (due.length > limits.putsAtOnce) for (const id of due.splice(0)) this.#backlog.ids.set(id, now);
+    const puts = [
+      ...this.#outbox.splice(0),
+      ...due.flatMap((id) => this.#send(id, now)),
+      ...this.#backlog.release(isFlush, (id, dueAt) => this.#send(id, dueAt)),
+    ];
+    return { puts, refused: this.#refused.splice(0), wakeAt };
   }
 
   /** The put has a receipt with this context. Returns the edits that have succeeded. */
@@ -245,14 +258,14 @@ export class CollectionModel<Ticket> {
     if (!(error instanceof UnknownOutcomeError) || !mayRepeat) return this.#takeBack(flight);
     flight.stage = 'sent';
     flight.attempts += 1;
-    this.#retries.push(put);
+    this.#outbox.push(put);
     // Later edits of the item wait for the repeat.
     if (this.#backlog.ids.delete(put.id)) this.#queued.add(put.id);
     return [];
   }
 
   /** Takes back the edits of these items that have not been sent, and returns them. */
-  dropQueued(ids = [...this.#backlog.ids, ...this.#queued]): Ticket[] {
+  dropQueued(ids = [...this.#backlog.ids.keys(), ...this.#queued]): Ticket[] {
     const tickets = ids.flatMap((id) => {
       this.#queued.delete(id);
       this.#backlog.ids.delete(id);
@@ -264,14 +277,14 @@ export class CollectionModel<Ticket> {
     return tickets;
   }
 
-  #send(id: string, now: number, refused: { ticket: Ticket; error: unknown }[]): ItemPut[] {
+  #send(id: string, now: number): ItemPut[] {
     const editing = this.#editingOf(id);
     const queue = editing.queue.splice(0);
     const edits = queue.map(({ edit }) => edit);
     const { text, errors } = editing.writer.write(this.siblingsOf(id), edits, now);
     const tickets: Ticket[] = [];
     for (const [at, { ticket }] of queue.entries()) {
-      if (errors.has(at)) refused.push({ ticket, error: errors.get(at) });
+      if (errors.has(at)) this.#refused.push({ ticket, error: errors.get(at) });
       else tickets.push(ticket);
     }
     this.#pending -= errors.size;
