@@ -262,11 +262,12 @@ export class KeeperRoom {
     return this.#mayBeBlank;
   }
 
-  /** Writes the record if it is old, or if the disk has refused it. */
+  /** Writes the record if it is old, if the disk has refused it, or if it would list a room with keys as empty after a crash. */
   saveIfDue(): void {
     if (this.isAwake || this.hasSleepingTabs) this.usedAt = Date.now();
     const dueMs = this.hasSleepingTabs && !this.isAwake ? sleepingSaveMs : saveMs;
-    if (this.#unsaved !== undefined || this.usedAt - this.record.usedAt >= dueMs) this.#save();
+    const hasFirstKeys = this.record.keys === 0 && (this.view()?.keys ?? 0) > 0;
+    if (this.#unsaved !== undefined || hasFirstKeys || this.usedAt - this.record.usedAt >= dueMs) this.#save();
   }
 
   /** Returns whether it has looked at the file. It does not while the node opens or closes. */

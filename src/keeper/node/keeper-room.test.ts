@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -7,6 +7,7 @@ import { OpenRooms } from '../open-rooms.ts';
 import { newRoomId } from '../record.ts';
 import { ClockWatch } from './clock-watch.ts';
 import { KeeperFolder } from './folder.ts';
+import { listingOf } from './listing.ts';
 import { RoomFiles } from './room-files.ts';
 
 // The node fails to open, so it needs neither SQLite nor WebRTC.
@@ -21,9 +22,10 @@ function brokenRoom(hasClients: boolean) {
   const path = mkdtempSync(join(tmpdir(), 'tabring-'));
   onTestFinished(() => rmSync(path, { recursive: true }));
   const record = { app: '', room: 'kitchen', usedAt: 0, keys: 0 };
+  const folder = new KeeperFolder(path);
   const failed = vi.fn();
   const room = new KeeperRoom(newRoomId(), record, {
-    diskOf: (id) => new RoomFiles(new KeeperFolder(path), id, vi.fn()),
+    diskOf: (id) => new RoomFiles(folder, id, vi.fn()),
     natives: Object(),
     clock: new ClockWatch(undefined),
     roomBytes: 100_000,
@@ -36,7 +38,7 @@ function brokenRoom(hasClients: boolean) {
     forget: vi.fn(),
     log: vi.fn(),
   });
-  return { room, failed };
+  return { room, failed, folder };
 }
 
 test('[KEEP-10] a tab that waits for the node keeps its room from being closed as idle', async () => {
@@ -46,6 +48,19 @@ test('[KEEP-10] a tab that waits for the node keeps its room from being closed a
   expect(room.hasTabs()).toBe(true);
   await joining;
   expect(room.hasTabs()).toBe(false);
+});
+
+test('the first keys of a room are listed without a running keeper, and later keys cost no write', () => {
+  const { room, folder } = brokenRoom(true);
+  mkdirSync(join(folder.path, 'rooms'));
+  room.rewrite();
+  const save = vi.spyOn(folder, 'save');
+  for (const keys of [0, 2, 3]) {
+    vi.spyOn(room, 'view').mockReturnValue({ keys, alarms: [] });
+    room.saveIfDue();
+  }
+  expect(listingOf(folder).rooms).toMatchObject([{ keys: 2 }]);
+  expect(save).toHaveBeenCalledOnce();
 });
 
 test('[RETRY-9] the keeper backs off from a database that does not open, until a tab asks', async () => {
