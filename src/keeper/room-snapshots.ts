@@ -15,7 +15,7 @@ const sweepMs = 3_600_000;
 const valuesAtOnce = 4096;
 
 export interface SnapshotHost {
-  /** The value of `--keep-days`. Without it, no snapshot begins, and those that a room has run out. */
+  /** The value of `--keep-days`. Without it, the keeper takes no snapshots, and the existing ones expire. */
   readonly days?: number | undefined;
   readonly clock: { jumpedAt(): number | undefined };
 }
@@ -27,7 +27,7 @@ export class RoomSnapshots {
   readonly #log: (line: string) => void;
   #restoredAt = 0;
   #sweptAt = Number.NEGATIVE_INFINITY;
-  /** Whether the last sweep has found snapshots in the file, or one may have begun since; undefined before the first. */
+  /** Whether the last sweep has found snapshots in the file, or one may have been taken since; undefined before the first. */
   #hasSnapshots: boolean | undefined;
   #problem: string | undefined;
 
@@ -43,7 +43,7 @@ export class RoomSnapshots {
     return Boolean(this.#host.days ?? this.#hasSnapshots);
   }
 
-  /** For a change of the room, as of now; undefined if no snapshot is to begin. */
+  /** For a change of the room, as of now; undefined if no snapshot is to be taken. */
   rules(): SnapshotRules | undefined {
     const { days } = this.#host;
     if (days) this.#hasSnapshots = true;

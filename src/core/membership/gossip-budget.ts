@@ -9,7 +9,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 
-/** In ms. A peer with a shorter round trip has no slow connection. */
+/** In ms. A peer with a shorter round trip is not on a slow connection. */
 const NEAR_MS = 50;
 /** The messages without events, and the events, that each tick allows. Together they take about a fifth of 0.5 Mbit/s. */
 const PER_TICK = { digests: 8, events: 40 };

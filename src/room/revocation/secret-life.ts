@@ -11,7 +11,7 @@
  *   └────┬─────┘              └───────────┘
  *        └─ accepted, after an interrupted `rotate()` ──► valid, with the new secret
  *
- *   any state ─rotated─► rotating ─relinked─► valid        `began` and `retired` leave `rotating` as they leave `valid`
+ *   any state ─rotated─► rotating ─relinked─► valid        In `rotating`, `began` and `retired` act as in `valid`.
  *
  * The invariant: once a new secret has left this device, the device asks again until the keeper has answered, also in later visits.
  */
@@ -32,7 +32,7 @@ export type SecretState =
 export type SecretEvent =
   /** `revokeInvitation` has stored this new secret: in this tab, in another tab of the device, or in an earlier visit. */
   | { readonly kind: 'began'; readonly secret: string }
-  /** The keeper has stored this device's new secret, or the room has no keeper. */
+  /** The keeper has stored this device's new secret, or the room has no keeper. In `replaced`, it is that of an interrupted `rotate()`. */
   | { readonly kind: 'accepted' }
   /** The keeper will never take that secret: another member was first, or the server is too old. A full disk is no refusal. */
   | { readonly kind: 'refused' }
@@ -40,7 +40,7 @@ export type SecretEvent =
   | { readonly kind: 'retired' }
   /** This tab has taken the new secret of a `rotate()`. */
   | { readonly kind: 'rotated' }
-  /** The last link that used the secret before that has ended. */
+  /** After a `rotate()`, the last link with an earlier secret has ended. */
   | { readonly kind: 'relinked' };
 
 function transition(state: SecretState, event: SecretEvent): SecretState {
@@ -66,7 +66,7 @@ function transition(state: SecretState, event: SecretEvent): SecretState {
 /** When the work of a state is next due: only after a `wake`, after a growing delay, or after so many ms. */
 export type Due = 'on-wake' | 'retry' | number;
 
-/** A rejection counts as 'retry'. */
+/** The work of each state. If a method rejects, that counts as 'retry'. */
 export interface SecretWork {
   /** Runs first in every state, and reports what the keeper and the other tabs have said as events. */
   readNews(): Promise<void>;
@@ -76,7 +76,7 @@ export interface SecretWork {
   revoke(secret: string): Promise<Due>;
   /** In `verifying`. Asks the keeper whether it has taken the secret. */
   verify(secret: string): Promise<Due>;
-  /** In `replaced`. Another tab of this device may have stored the new secret. */
+  /** In `replaced`. Another tab may have stored the new secret, or the keeper may have followed a `rotate()` whose tab died. */
   findNewSecret(): Promise<Due>;
 }
 
@@ -103,6 +103,7 @@ export class SecretLife {
     return 'secret' in this.#state ? this.#state.secret : undefined;
   }
 
+  /** Only changes the state. Its work starts at the next `wake` or retry. */
   on(event: SecretEvent): void {
     this.#state = transition(this.#state, event);
   }
