@@ -18,7 +18,7 @@ test.each(['storage', 'pageshow', 'resume', 'visibilitychange'])(
     const { prefix } = namespaceOf(options);
     const intended = createSecret();
     await changeRecord(prefix, (record) => ({ ...record, intended, intendedAt: Date.now() }));
-    contactNotesOf(prefix).noteRevoking?.(true);
+    localStorage.setItem(`tabring/revoking/${prefix}`, 'true');
     const emit = (name: string, key: string) => page.dispatchEvent(Object.assign(new Event(name), { key }));
 
     emit('storage', `tabring/met/${prefix}`);
@@ -28,3 +28,14 @@ test.each(['storage', 'pageshow', 'resume', 'visibilitychange'])(
     await expect.poll(() => revocationOf(store)).toEqual({ secret: intended, isConfirmed: true });
   },
 );
+
+test('[SEC-21] a store completes a revocation that another store of its own page has begun', async () => {
+  const options = { room: 'one page', signaling, secret: createSecret() };
+  const store = await openStore(options);
+  onTestFinished(() => store.close());
+  const { prefix } = namespaceOf(options);
+  const intended = createSecret();
+  await changeRecord(prefix, (record) => ({ ...record, intended, intendedAt: Date.now() }));
+  contactNotesOf(prefix).noteRevoking?.(true);
+  await expect.poll(() => revocationOf(store)).toEqual({ secret: intended, isConfirmed: true });
+});

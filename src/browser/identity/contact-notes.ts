@@ -14,14 +14,21 @@ import { serverClock } from '../../room/revocation/server-clock.ts';
 import { recall, remember } from './web-storage.ts';
 
 type Kind = 'retired' | 'revoking' | 'met' | 'writers';
+type Watcher = (event: Pick<StorageEvent, 'key'>) => void;
 
 /** One for each opening. After a revocation, the user is asked about the writes of older ones. */
 const writersMax = 200;
 
 const local = (): Storage => localStorage;
 const read = (kind: Kind, prefix: string): string | undefined => recall(local, `tabring/${kind}/${prefix}`, /./);
-const write = (kind: Kind, prefix: string, text: string): void =>
-  void remember(local, `tabring/${kind}/${prefix}`, text);
+
+/** The page that writes a note gets no `storage` event, but may have a second store of the room. */
+const watchers = new Set<Watcher>();
+
+function write(kind: Kind, prefix: string, text: string): void {
+  const key = `tabring/${kind}/${prefix}`;
+  if (read(kind, prefix) !== text && remember(local, key, text)) for (const watcher of watchers) watcher({ key });
+}
 
 export const contactNotesOf = (prefix: string): ContactNotes => ({
   isRetired: () => read('retired', prefix) !== undefined,
@@ -32,11 +39,14 @@ export const contactNotesOf = (prefix: string): ContactNotes => ({
   noteRevoking: (isRevoking) => write('revoking', prefix, String(isRevoking)),
 });
 
-/** Calls the listener when another tab writes a note `retired` or `revoking`, and when this page may have slept through that. */
+/** Calls the listener when any tab changes a note `retired` or `revoking`, and when this page may have slept through that. */
 export function watchNotes(listener: () => void, signal: AbortSignal): void {
-  const written = ({ key }: StorageEvent): void => {
+  if (signal.aborted) return;
+  const written: Watcher = ({ key }) => {
     if (/^tabring\/(retired|revoking)\//.test(key ?? '')) listener();
   };
+  watchers.add(written);
+  signal.addEventListener('abort', () => watchers.delete(written));
   globalThis.addEventListener?.('storage', written, { signal });
   // `capture` also catches the events of the document.
   for (const type of ['pageshow', 'resume', 'visibilitychange'])
