@@ -216,7 +216,7 @@ export class CollectionModel<Ticket> {
 
   /** Whether an item whose id begins like this waits in the backlog. */
   hasBacklog(idPrefix: string): boolean {
-    for (const id of this.#backlog.ids) if (id.startsWith(idPrefix)) return true;
+    for (const id of this.#backlog.ids.keys()) if (id.startsWith(idPrefix)) return true;
     return false;
   }
 
