@@ -2,6 +2,7 @@
 import { allFiles, isChunk } from '../core/file-keys.ts';
 import type { KeyChange } from '../index.ts';
 import { allDocuments, Documents, documentTools } from '../store/extensions/document-tools.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { isError } from './errors.ts';
 import { inOrder, type Transfer } from './transfer.ts';
 
@@ -42,6 +43,15 @@ export class ReferenceSearch {
     for await (const _ of inOrder(plain, (key) => this.#readKey(key))) if (this.unnamed.size === 0) return;
     // An item may have come meanwhile.
     for (const prefix of prefixes) await this.#readHeld(prefix);
+    this.#readOpenCollections();
+  }
+
+  /** A watch shows only what is saved, and the puts of a bulk edit may still be on their way to the disk ([COLL-3]). */
+  #readOpenCollections(): void {
+    for (const collection of attachmentsOf(this.#transfer.store)?.collections() ?? []) {
+      collection.beforeRead?.(collection.prefix);
+      for (const id of collection.snapshot().items.keys()) this.#search([id, ...collection.siblings(id)].join(' '));
+    }
   }
 
   /** It reads the stored bytes. So it also finds the ids in siblings, and in fields that this version does not know. */

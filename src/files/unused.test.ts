@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
 import { Uptime } from '../core/uptime.ts';
+import { openCollection } from '../index.ts';
 import { within } from '../store/store.fixture.ts';
 import { TabringProvider } from '../yjs/index.ts';
 import { close, pass, photo, room } from './files.fixture.ts';
@@ -68,4 +69,21 @@ test('[BLOB-13] the files that a user has chosen go at once, unless they are in 
   await close(b);
   await pass(1000);
   expect([await find(), await free({ now: [later] })]).toEqual([undefined, []]);
+});
+
+test('[BLOB-13] a file stays if an item names it whose put is not saved yet', async () => {
+  const { a, file, free, find } = await household();
+  const cards = await within(openCollection(a.store, 'card/'));
+  expect(await find()).toEqual([file]);
+  const { put } = a.store.bytes;
+  const slowPut = vi.spyOn(a.store.bytes, 'put').mockImplementation(async (...given) => {
+    await new Promise((resolve) => setTimeout(resolve, 5000));
+    return put(...given);
+  });
+  for (let at = 0; at < 300; at++) void cards.set(`${at}`, at === 299 ? { file } : {});
+  const freed = await free({ now: [file] });
+  expect(slowPut).toHaveBeenCalled();
+  expect(cards.snapshot().pending).toBe(300);
+  await pass(6000);
+  expect(freed).toEqual([]);
 });
