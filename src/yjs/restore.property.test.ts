@@ -18,7 +18,7 @@ afterAll(() => void Object.assign(limits, usual));
 const shownBy = ({ doc }: Device): string => jsonOf(doc);
 const versionsOn = ({ provider }: Device): string[] => provider.conflicts.map((each) => jsonOf(each.doc())).sort();
 
-/** What a user's edit has done to a nested text, and the restores that the user knew. */
+/** A nested text before and after a user's edit, and the restores that the user knew. */
 interface TextEdit {
   readonly id: string;
   readonly before: string | undefined;

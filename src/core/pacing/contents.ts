@@ -1,4 +1,4 @@
-/** What a message carries, as far as pacing has to know. */
+/** Pacing reads these facts about a message's content. */
 import type { Message, Told } from '../message.ts';
 import type { KeyedState } from '../prefix-messages.ts';
 import type { KeyState } from '../version/state.ts';

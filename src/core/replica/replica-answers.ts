@@ -36,7 +36,7 @@ export function nameOf(state: KeyState): string {
   return name;
 }
 
-/** What this node may lack of a partition ([GET-6]), as repair/hand-off.ts knows it. */
+/** The data of a partition that this node may lack ([GET-6]), according to repair/hand-off.ts. */
 interface Completeness {
   isWhole(partition: Partition): boolean;
   hasAllThatIsLeft(partition: Partition): boolean;

@@ -1,5 +1,5 @@
 /**
- * What a tab tells the keeper about the room's secret. Each method makes one attempt, and may be repeated.
+ * A tab's requests to the keeper about the room's secret. Each method makes one attempt, and may be repeated.
  * A room's *lineage* lists its earlier secrets, so that the keeper can refuse their invitations.
  */
 import { retryDelay } from '../../core/retry-policy.ts';
