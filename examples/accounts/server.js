@@ -91,4 +91,8 @@ app.post('/api/logout', ({ user, headers }, response) => {
 });
 
 server.listen(process.env.PORT ?? 3000, '127.0.0.1', () => console.log(`http://127.0.0.1:${server.address().port}`));
-process.once('SIGTERM', () => server.close());
+process.once('SIGTERM', () => {
+  server.close();
+  // Node.js serves a busy connection for as long as its client uses it.
+  setTimeout(() => server.closeAllConnections(), 5000).unref();
+});

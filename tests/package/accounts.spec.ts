@@ -1,4 +1,6 @@
 /** examples/accounts in real tabs, used only through its page and its routes. */
+import { once } from 'node:events';
+import { request } from 'node:http';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
@@ -186,4 +188,19 @@ test('a shared list syncs off screen, and outlasts a removed guest and a deleted
     await deleteAccount(ada);
     await expect(notShared(ben)).toBeVisible();
   });
+});
+
+test('the server stops although a client keeps its connection busy', async () => {
+  if (node === undefined) return skip(withoutNewerNode);
+  let hasEnded = false;
+  {
+    using server = await (await buildExample(node)).start('0');
+    const headers = { 'Content-Type': 'application/json', Expect: '100-continue' };
+    const unfinished = request(`${server.url}/api/login`, { method: 'POST', headers });
+    await once(unfinished, 'continue');
+    unfinished.on('error', () => {
+      hasEnded = true;
+    });
+  }
+  await expect.poll(() => hasEnded).toBe(true);
 });
