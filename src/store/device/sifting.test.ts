@@ -38,6 +38,14 @@ test.each([
   expect(writersOf(merge(room, sifter(key, write(room, 'ben', kind)).trusted))).toBe(inRoom);
 });
 
+test('[SEC-22] the room keeps a key that both have deleted, which looks like a foreign delete of an own edit', () => {
+  const deleted = (state: KeyState, writer: string) => writeOf<never>(state, [writer, 1], undefined, 0);
+  const edited = writeOf(room, ['ben', 1], { dot: ['ben', 1], size: 1, time: 0 } as const, 0);
+  const byBoth = merge(deleted(room, 'ben'), deleted(room, 'thief'));
+  expect(byBoth).toEqual(deleted(edited, 'thief'));
+  expect(writersOf(merge(room, sift(byBoth).trusted))).toBe('ada');
+});
+
 test('[SEC-22] no foreign version enters unasked, none is lost, and only an own write drops one of the room', () => {
   const step = fc.tuple(fc.constantFrom('ben', 'thief'), fc.constantFrom('replace', 'append', 'delete'));
   const property = fc.property(fc.array(step), (steps) => {
