@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Cluster } from '../scenarios/cluster.ts';
 import { allFaultKinds } from '../world/plan.ts';
 import { faults } from './faults.ts';
@@ -24,4 +24,20 @@ test.each(allFaultKinds)('after the end of %s, the ring is as whole as before', 
     for (const host of world.live()) expect(cluster.read(host, `key${at}`, 3)).toEqual(['apple']);
   }
   expect(world.violations).toEqual([]);
+});
+
+test.each([
+  [2, 1],
+  [3, 0],
+])('a restored profile in a ring of %i makes a user remove %i nodes whose leave is forgotten', (size, removals) => {
+  const cluster = new Cluster(size);
+  const { world } = cluster;
+  const [witness, leaver] = [cluster.host(0), cluster.host(1)];
+  const copy = witness.disk.backup();
+  world.leave(leaver);
+  cluster.until(() => leaver.state === 'gone', 'the leave');
+  const remove = vi.spyOn(world, 'remove');
+  world.stop(witness, 'close');
+  world.restore(witness, copy);
+  expect(remove).toHaveBeenCalledTimes(removals);
 });

@@ -7,6 +7,7 @@ import type { ClientReply, ClientRequest } from '../../src/core/client-requests.
 import type { Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
+import { foldHistory } from '../../src/core/ring/fold.ts';
 import type { Opened } from '../../src/core/storage.ts';
 import { Discovery } from './discovery.ts';
 import type { Backup } from './disk.ts';
@@ -327,8 +328,15 @@ export class World {
   /** Replaces the data of a node that is not running by an older copy. */
   restore(host: Host, copy: Backup): void {
     this.note(`restored ${shortName(host.id)}`);
+    const leavers = this.hosts.filter((each) => each.state === 'gone' && this.#isKnownToHaveLeft(each));
     this.#losing(host, 'restored', () => host.disk.restore(copy));
     this.mark('profile restored');
+    // Without any record of its leave, a node looks like a lost device. A quiet room waits for it ([MEM-33]) until a user removes it.
+    for (const leaver of leavers) if (!this.#isKnownToHaveLeft(leaver)) this.remove(leaver);
+  }
+
+  #isKnownToHaveLeft({ id }: Host): boolean {
+    return this.hosts.some(({ disk }) => foldHistory(disk.history).left.has(id));
   }
 
   #losing(host: Host, loss: Loss, lose: () => void): void {
