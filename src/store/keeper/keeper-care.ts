@@ -63,6 +63,8 @@ export class KeeperCare {
   #isAtLimit = false;
   /** Since when the keeper has been linked, or not, without a key becoming synced. */
   #standstill = { since: 0, isReached: false, unsynced: 0 };
+  /** The secret that the keeper has refused as replaced. */
+  #replacedSecret: string | undefined;
   trouble: Trouble | undefined;
 
   constructor(host: Host, wish: KeepWish) {
@@ -90,12 +92,8 @@ export class KeeperCare {
     if (keeper === undefined) return;
     const isReached = host.reachesKeeper();
     this.#isAtLimit &&= isReached;
+    this.#dropOutdatedRefusal(keeper);
     if (host.transport.signaling() !== 'open' || keeper.state === 'none') return this.#disconnected(keeper);
-    // These refusals are of a room that the keeper lacks. It may have been restored, or kept by another device.
-    if (this.trouble?.refusal && keeper.state === 'kept') {
-      this.#askAt = 0;
-      this.#report(undefined);
-    }
     const stillMs = this.#stillMs(isReached);
     // After a new secret, the server may say so before the linked keeper has followed.
     const isUnkept = keeper.state === 'offered' && !isReached;
@@ -109,6 +107,17 @@ export class KeeperCare {
       ? keeper.state === 'kept' && stillMs >= wait.progress && !this.#isAtLimit
       : isWished(this.#wish) && (isUnkept ? this.#isWorthKeeping : stillMs >= wait.link);
     if (isDue && host.now() >= this.#askAt) void this.#ask(keeper, isReached);
+  }
+
+  #dropOutdatedRefusal({ state }: KeeperLink): void {
+    const { transport } = this.#host;
+    const hasNewSecret = this.#replacedSecret !== undefined && this.#replacedSecret !== transport.secret?.();
+    // These refusals are of a room that the keeper lacks. It may have been restored, or kept by another device.
+    const isKeptNow = this.trouble?.refusal && state === 'kept' && transport.signaling() === 'open';
+    if (!hasNewSecret && !isKeptNow) return;
+    this.#replacedSecret = undefined;
+    this.#askAt = 0;
+    this.#report(undefined);
   }
 
   /** With 'auto', a visit without a write costs the server nothing. Other programs may wait for the keeper before they write. */
@@ -144,11 +153,12 @@ export class KeeperCare {
 
   async #ask(keeper: KeeperLink, isReached: boolean): Promise<void> {
     const host = this.#host;
+    const secret = host.transport.secret?.();
     this.#askAt = host.now() + wait.answer;
     const answer = await (isReached ? keeper.ask(undefined) : this.#token().then((token) => keeper.ask(token))).catch(
       (error: unknown) => ({ refusal: undefined, overflows: 0, error: noToken(error) }),
     );
-    if (answer === undefined) {
+    if (answer === undefined || secret !== host.transport.secret?.()) {
       this.#askAt = 0;
       return;
     }
@@ -162,6 +172,7 @@ export class KeeperCare {
       error = keepError('too-large');
       this.#isAtLimit = true;
     }
+    this.#replacedSecret = refusal === 'replaced' ? secret : undefined;
     const isFinal = refusal === 'replaced' || refusal === 'deleted';
     this.#askAt = isFinal ? Number.POSITIVE_INFINITY : host.now() + this.#nextDelay(isReached);
     this.#report(error, refusal === 'quota' || refusal === 'deleted' ? refusal : undefined);
