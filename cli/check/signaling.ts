@@ -12,8 +12,8 @@ export interface SignalingResult {
 
 export async function checkSignaling(server: URL, page: URL): Promise<SignalingResult> {
   const outcome = await probeServer(server, { origin: page.origin, timeoutMs: answerTimeoutMs });
-  const reached: Finding = { verdict: 'ok', subject: 'WebSocket', text: `${server.href} is reached` };
   if (outcome.kind === 'welcome') {
+    const reached: Finding = { verdict: 'ok', subject: 'WebSocket', text: `${server.href} is reached` };
     const allowed: Finding = { verdict: 'ok', subject: 'origin', text: `pages of ${page.origin} may connect` };
     const iceServers = isIceServers(outcome.iceServers) ? outcome.iceServers : [];
     return { findings: [reached, allowed], iceServers, hasKeeper: outcome.hasKeeper === true };
@@ -23,16 +23,11 @@ export async function checkSignaling(server: URL, page: URL): Promise<SignalingR
       server.host === page.host
         ? `set TABRING_HOSTS=${page.hostname}, and let a proxy pass on the Host header`
         : `set TABRING_ORIGINS=${page.origin}`;
-    return {
-      findings: [
-        reached,
-        {
-          verdict: 'FAIL',
-          subject: 'origin',
-          text: `pages of ${page.origin} are refused: ${fix}. If the server needs a login, pass an address with a key as --signaling URL`,
-        },
-      ],
-    };
+    // The answer does not say whether it comes from the server.
+    const text =
+      `pages of ${page.origin} are refused (403 at ${server.href}): ${fix}. ` +
+      'If the server needs a login, pass an address with a key as --signaling URL. If neither helps, a proxy or firewall may block WebSockets';
+    return { findings: [{ verdict: 'FAIL', subject: 'origin', text }] };
   }
   return { findings: [{ verdict: 'FAIL', subject: 'WebSocket', text: `${server.href} ${explain(outcome)}` }] };
 }

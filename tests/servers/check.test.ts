@@ -94,6 +94,12 @@ test('[SIG-16] a page from elsewhere is told which origin to allow', async () =>
   expect(failures(await linesOf(page, await start({ origins: [page] })))).toEqual([]);
 });
 
+test('[SIG-16] a 403 may come from a proxy, so the WebSocket does not count as reached', async () => {
+  const lines = await linesOf(await plainServer(200), await plainServer(403));
+  expect(failures(lines)).toEqual([expect.stringContaining('a proxy or firewall may block WebSockets')]);
+  expect(lines.join()).not.toContain('is reached');
+});
+
 test.each([
   [200, ['let the proxy pass on the Upgrade header']],
   [404, ['serve the page with', 'opens no WebSocket']],
