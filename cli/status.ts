@@ -55,6 +55,10 @@ function printKeeper(folder: KeeperFolder, asJson: boolean, owner: string | unde
   const faults = [diskProblem(folder.path), move && adviceOn(move)].filter((fault) => fault !== undefined);
   if (isSilent) faults.push(noReport);
   printRooms(rooms, faults, runs, asJson);
+  if (!asJson && !runs && rooms.length > 0 && folder.report?.hasEnded === false)
+    print([
+      "It did not stop cleanly, so a room's key count can lack its last hour of writes until the room opens again",
+    ]);
   const asideKb = Math.ceil(asideBytes(folder) / 1000);
   if (!asJson && asideKb > 0)
     print([

@@ -415,6 +415,17 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     expect(await run('status')).toMatch(/^The keeper does not run: .*\nexit 1$/);
   });
 
+  test.each([
+    ['SIGKILL', true],
+    ['SIGTERM', false],
+  ] as const)('[KEEP-34] after %s, the status doubts its key counts: %s', async (signal, doubts) => {
+    await using server = await serve();
+    await visit(server, 'kitchen', 'tea');
+    await server.stop(signal);
+    await expect.poll(() => run('status'), patience).toContain('does not run');
+    expect((await run('status')).includes('did not stop cleanly')).toBe(doubts);
+  });
+
   test('[RETRY-9] a room whose database did not open takes the keys of its idle tab after the repair', async () => {
     await using first = await serve();
     await using tab = await openTab(first);
