@@ -14,9 +14,11 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 export const ofProtocol9 = 'tabring-336c95d3';
 export const ofProtocol11 = 'tabring-1.2.0';
 export const ofProtocol12 = 'tabring-1.3.0';
-export const lastRelease = 'tabring-1.4.0';
+/** The last release whose overwrites expire like deletes. */
+export const beforeOverwriteRecords = 'tabring-1.4.0';
+export const lastRelease = 'tabring-1.5.0';
 
-const withCommand = [ofProtocol9, ofProtocol11, ofProtocol12, lastRelease] as const;
+const withCommand = [ofProtocol9, ofProtocol11, ofProtocol12, beforeOverwriteRecords, lastRelease] as const;
 
 export type ServerBuild = (typeof withCommand)[number] | 'this';
 export type PageBuild = ServerBuild | 'tabring-1.0.0';
@@ -47,6 +49,7 @@ export async function prepareDeployment(node: string): Promise<Deployment> {
     [ofProtocol9]: await recorded(ofProtocol9),
     [ofProtocol11]: await recorded(ofProtocol11),
     [ofProtocol12]: await recorded(ofProtocol12),
+    [beforeOverwriteRecords]: await recorded(beforeOverwriteRecords),
     [lastRelease]: await recorded(lastRelease),
     this: await bundleLibrary(root, [withFilesAndYjs]),
   } satisfies Record<PageBuild, string>);

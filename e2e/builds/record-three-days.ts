@@ -1,7 +1,7 @@
 /**
- * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 1.4.0:
+ * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 1.5.0:
  *
- *   npx tsx e2e/builds/record-three-days.ts <checkout of 1.4.0, with lib/ built>
+ *   npx tsx e2e/builds/record-three-days.ts <checkout of 1.5.0, with lib/ built>
  */
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -21,7 +21,7 @@ import { addressOf } from './served.ts';
 import { type Backup, fileOf, names, type PackedList, packedList, type ThreeDays } from './three-days.ts';
 
 const [, , checkout] = process.argv;
-if (checkout === undefined) throw new Error('Name a checkout of 1.4.0.');
+if (checkout === undefined) throw new Error('Name a checkout of 1.5.0.');
 const worker = resolve(checkout, 'lib/src/keeper/cloudflare/index.js');
 const node = findNewerNode();
 if (node === undefined) throw new Error(withoutNewerNode);

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import type { Served } from '../../tests/servers/keeper.fixture.ts';
 import { readDatabases } from '../builds/databases.ts';
-import { lastRelease } from '../builds/deployment.ts';
+import { beforeOverwriteRecords } from '../builds/deployment.ts';
 import { clockAt, withClock } from '../builds/keeper-hosts.ts';
 import { itemsIn, itemsOf, openList, setAll } from '../builds/list-page.ts';
 import { addressOf } from '../builds/served.ts';
@@ -45,9 +45,9 @@ const workIn = (page: Page): Promise<string[]> =>
     return names;
   }, quietMs);
 
-for (const keeper of [undefined, 'this', lastRelease] as const)
+for (const keeper of [undefined, 'this', beforeOverwriteRecords] as const)
   test(`[REAP-2] [REAP-3] an old room with tabs of two builds converges and goes quiet (keeper: ${keeper ?? 'none'})`, {
-    tag: keeper === lastRelease ? '@all' : '@ci',
+    tag: keeper === beforeOverwriteRecords ? '@all' : '@ci',
   }, async ({ ring, deployment }) => {
     const newDevice = async () => (await ring.newContext()).newPage();
     const [older, upgraded, absent] = [await newDevice(), await newDevice(), await newDevice()];
@@ -61,7 +61,7 @@ for (const keeper of [undefined, 'this', lastRelease] as const)
     async function visit(day: number, ofRelease: readonly Page[], ofThis: readonly Page[] = []): Promise<void> {
       await Promise.all(pages.map((page) => page.evaluate(() => tabring.close())));
       const clock = clockAt(Date.now() + day * dayMs);
-      const build = ofThis.length > 0 ? (keeper ?? 'this') : lastRelease;
+      const build = ofThis.length > 0 ? (keeper ?? 'this') : beforeOverwriteRecords;
       server = await deployment.serve(build, {
         ...(rooms && { rooms }),
         ...(server && { after: server }),
@@ -70,7 +70,7 @@ for (const keeper of [undefined, 'this', lastRelease] as const)
       pages = [...ofRelease, ...ofThis];
       for (const page of pages) {
         await page.addInitScript(clock);
-        const address = addressOf(server, ofThis.includes(page) ? 'this' : lastRelease);
+        const address = addressOf(server, ofThis.includes(page) ? 'this' : beforeOverwriteRecords);
         await openList(page, address, { room: 'pantry', ...(keeper ? { keep: true } : { join: 'now' }) });
       }
     }

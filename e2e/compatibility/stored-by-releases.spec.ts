@@ -1,7 +1,7 @@
-/** Everything that 1.3.0 and 1.4.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
+/** Everything that 1.3.0 to 1.5.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
 import { expect, type Page } from '@playwright/test';
 import type { TabRing } from '../../src/testing/playwright.ts';
-import { lastRelease, ofProtocol12 } from '../builds/deployment.ts';
+import { beforeOverwriteRecords, lastRelease, ofProtocol12 } from '../builds/deployment.ts';
 import { restored } from '../builds/devices.ts';
 import { restoreFolder } from '../builds/family.ts';
 import {
@@ -61,7 +61,7 @@ async function expectShutOut(ring: TabRing, site: Site, { formerInvitations }: T
   }
 }
 
-for (const build of [ofProtocol12, lastRelease] as const) {
+for (const build of [ofProtocol12, beforeOverwriteRecords, lastRelease] as const) {
   test(`[STO-4] [INV-2] each profile of ${build} opens whole by itself`, async ({ ring, deployment }) => {
     await using server = await deployment.serve('this');
     const { at, laptop, phone } = recordedDays(build, 'node', server.url);

@@ -107,7 +107,7 @@ test('a list of 336c95d3 runs unchanged', async ({ page }) => {
   await expect(page.getByRole('status')).toHaveText('Saved on this device');
 });
 
-for (const version of ['1.2.0', '1.4.0'])
+for (const version of ['1.2.0', '1.4.0', '1.5.0'])
   test(`a board of ${version} runs unchanged`, { tag: '@ci' }, async ({ page }) => {
     await using server = await serveFolder(await buildEarlier('board', version));
     await page.goto(server.url);
