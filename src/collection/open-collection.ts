@@ -2,6 +2,7 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { OverloadedError } from '../api/errors.ts';
 import { limits } from '../core/limits.ts';
+import { checkVersions } from '../store/extensions/versions.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
 import type { CollectionOptions, FullCollection } from './api.ts';
@@ -73,12 +74,6 @@ function checkedOptions(options: CollectionOptions<unknown>): CollectionOptions<
     if (given !== undefined && typeof given !== 'function')
       throw new TypeError(`openCollection: ${name} must be a function, not ${describeValue(given)}`);
   const [version = 1, minVersion = 1] = [optionOf(options, 'version'), optionOf(options, 'minVersion')];
-  for (const [name, given] of Object.entries({ version, minVersion }))
-    if (!Number.isSafeInteger(given) || given < 1)
-      throw new TypeError(`openCollection: ${name} must be a whole number from 1, not ${describeValue(given)}`);
-  if (minVersion > version)
-    throw new TypeError(
-      `openCollection: minVersion ${minVersion} would outdate this page: pass a version of at least ${minVersion}`,
-    );
+  checkVersions('openCollection', version, minVersion);
   return { schema, onError, migrate, version, minVersion };
 }

@@ -49,6 +49,7 @@ export interface ForElements {
   readonly copied?: AbortSignal | undefined;
   freeOffer?: FreeOffer;
   conflicts?: DocumentConflicts;
+  outdated?: AbortController;
 }
 
 /** A stand-in for a store, as in a test, has only some internals, or none. */
@@ -68,6 +69,13 @@ export const forElementsOf = (store: object): ForElements => internalsOf(store).
 
 export const selfOf = (store: Pick<Store<unknown>, 'view'>): string =>
   attachmentsOf(store)?.self() ?? store.view().self.id;
+
+/** A provider aborts it when its page turns out to be outdated ([YJS-15]). */
+export function outdatedOf(store: object): AbortController {
+  const shared = forElementsOf(store);
+  shared.outdated ??= new AbortController();
+  return shared.outdated;
+}
 
 export function conflictsOf(store: object): DocumentConflicts {
   const shared = forElementsOf(store);

@@ -2,12 +2,13 @@
 import type { Doc } from 'yjs';
 import { retryDelay } from '../core/retry-policy.ts';
 import { ValueTooLargeError } from '../index.ts';
+import type { AppVersion } from './app-version.ts';
 import { excerptOf } from './excerpt.ts';
 import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
 import { impliedDeletions } from './restores/deletions.ts';
-import { groupedByStamps, hasStamps, restoresOf, stamped, withoutStamps } from './restores/stamps.ts';
+import { groupedByStamps, hasStamps, restoresOf, stampedBy, withoutStamps } from './restores/stamps.ts';
 import type { Entry, UpdateLog } from './update-log.ts';
 
 interface Listener {
@@ -22,6 +23,7 @@ interface Listener {
 export class Batches {
   readonly #log: UpdateLog;
   readonly #doc: Doc;
+  readonly #version: AppVersion;
   readonly #listener: Listener;
   #edits: Uint8Array[] = [];
   #offers: Uint8Array[] = [];
@@ -40,7 +42,8 @@ export class Batches {
   #pause: ReturnType<typeof setTimeout> | undefined;
   #retries = 0;
 
-  constructor(log: UpdateLog, doc: Doc, listener: Listener) {
+  constructor(log: UpdateLog, doc: Doc, version: AppVersion, listener: Listener) {
+    this.#version = version;
     this.#doc = doc;
     this.#log = log;
     this.#listener = listener;
@@ -48,14 +51,14 @@ export class Batches {
 
   /** Stores an edit of this tab. The edits of one task share a batch. */
   add(update: Uint8Array): void {
-    if (this.#edits.push(stamped(update, restoresOf(this.#doc))) === 1) queueMicrotask(() => this.#sendIfFree());
+    if (this.#edits.push(stampedBy(this.#doc, update)) === 1) queueMicrotask(() => this.#sendIfFree());
     this.#listener.busy();
   }
 
   /** Stores those changes of an update that the log lacks. It may have them if the update comes from another provider. */
   offer(update: Uint8Array): void {
-    if (isEmpty(extentOf(update))) return;
-    if (this.#offers.push(stamped(update, restoresOf(this.#doc))) === 1) queueMicrotask(() => this.#sendIfFree());
+    if (isEmpty(withoutStamps(extentOf(update), this.#doc))) return;
+    if (this.#offers.push(stampedBy(this.#doc, update)) === 1) queueMicrotask(() => this.#sendIfFree());
     this.#listener.busy();
   }
 
@@ -77,6 +80,7 @@ export class Batches {
 
   /** Offers the changes that the document keeps until earlier ones come. Yjs has no event for them. */
   offerPending(): void {
+    if (this.#version.isOutdated()) return;
     const { pendingStructs, pendingDs } = this.#doc.store;
     // Most of them have come from the log, and must not count as unsynced even for a moment.
     for (const rest of this.#lacking([pendingStructs?.update ?? [], pendingDs ?? []].flat(), this.#unkept))
@@ -158,11 +162,12 @@ export class Batches {
       ...[...this.#edits, ...this.#underWay.values()].map(extentOf),
     ]);
     return offers.flatMap((update) => {
-      const rest = withoutStamps(without(extentOf(update), stored));
+      const rest = withoutStamps(without(extentOf(update), stored), this.#doc);
       if (isEmpty(rest)) return [];
-      // If a restore has arrived since the offer, the document may have freed the offer's content.
-      const excerpt = hasStamps(update, restores) ? excerptOf(this.#doc, rest) : undefined;
-      return [excerpt ? stamped(excerpt, restores) : update];
+      // If a restore or a newer version has arrived since the offer, the document may have freed the offer's content.
+      const isIntact = hasStamps(update, restores) && !this.#version.isOutdated();
+      const excerpt = isIntact ? excerptOf(this.#doc, rest) : undefined;
+      return [excerpt ? stampedBy(this.#doc, excerpt, restores) : update];
     });
   }
 

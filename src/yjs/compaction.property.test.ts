@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { applyUpdate, applyUpdateV2, Doc, encodeStateAsUpdate, equalSnapshots, snapshot } from 'yjs';
 import type { ByteStore } from '../index.ts';
 import { heal, isolate, nobody, open, ring, until, within } from '../store/store.fixture.ts';
+import { clientIds } from './client-ids.fixture.ts';
 import { contains, extentOf, unionOf, without } from './extent.ts';
 import { merged } from './merge.ts';
 import { type Editor, editorOf, longText, newDoc, textOn } from './provider.fixture.ts';
@@ -27,24 +28,25 @@ class Device {
   /** Writes until the tab's store answers no more. */
   writesLeft = Number.POSITIVE_INFINITY;
 
-  async start(store: Editor['store']): Promise<this> {
+  async start(store: Editor['store'], clientID: number): Promise<this> {
     this.writesLeft = Number.POSITIVE_INFINITY;
     const counted =
       <A extends unknown[], R>(write: (...given: A) => Promise<R>) =>
       (...given: A): Promise<R> =>
         this.writesLeft-- > 0 ? write(...given) : new Promise(() => undefined);
     const bytes: Partial<ByteStore> = { put: counted(store.bytes.put), delete: counted(store.bytes.delete) };
-    this.editor = await editorOf(store, bytes);
+    this.editor = await editorOf(store, bytes, Object.assign(new Doc(), { clientID }));
     return this;
   }
 }
 
 test('[YJS-3] [YJS-4] no stored edit is lost through partitions, long updates and tabs that close while they compact', async () => {
   let halfways = 0;
+  const drawClient = clientIds(78);
   const law = fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 20 }), async (steps) => {
     const { hub, opened, disks } = await ring(3);
     const devices: Device[] = [];
-    for (const store of opened) devices.push(await new Device().start(store));
+    for (const store of opened) devices.push(await new Device().start(store, drawClient()));
     const stored = new Doc();
     const note = ({ doc }: Editor): void => applyUpdate(stored, encodeStateAsUpdate(doc));
 
@@ -71,7 +73,7 @@ test('[YJS-3] [YJS-4] no stored edit is lost through partitions, long updates an
       note(editor);
       await within(store.faults.crash());
       opened[step.device] = await open(hub, disks[step.device]);
-      await device.start(opened[step.device] ?? nobody());
+      await device.start(opened[step.device] ?? nobody(), drawClient());
     }
 
     heal(opened);

@@ -8,7 +8,9 @@ import { excerptOf } from './excerpt.ts';
 import { contains, extentOf, rangesOf } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
+import { isOfOtherCopy } from './other-copy.ts';
 import { groupedByStamps, hasStamps, knownTo, restoresOf } from './restores/stamps.ts';
+import { docOf } from './stored-document.ts';
 import { bytesAfter, bytesIn, type Entry, isFull, type UpdateLog } from './update-log.ts';
 
 export class Compaction {
@@ -31,6 +33,7 @@ export class Compaction {
 
   /** This tab has stored a batch. Tabs that only read leave compaction to the writers. */
   wrote(batch: Uint8Array, slot: Entry | undefined): void {
+    if (this.#isEnded) return;
     if (slot && isMergeDue(slot)) this.#run(slot, () => this.#merge(slot));
     this.#isSweepDue ||= rangesOf(extentOf(batch), '-').length > 0;
     if (this.#isSweepDue) this.#sweepSoon();
@@ -65,7 +68,8 @@ export class Compaction {
   async #merge(slot: Entry): Promise<void> {
     const extent = slot.extent();
     if (extent === undefined || groupedByStamps(slot.updates).length > 1) return;
-    const excerpt = this.#afterRestores([slot]).length > 0 ? excerptOf(this.#doc, extent) : undefined;
+    const mayFree = this.#afterRestores([slot]).length > 0 && !isOfOtherCopy(this.#doc);
+    const excerpt = mayFree ? excerptOf(this.#doc, extent) : undefined;
     // The deletions of other slots are left to the sweep.
     await this.#log.replace(slot, excerpt && contains(extent, extentOf(excerpt)) ? excerpt : merged(slot.updates));
   }
@@ -90,16 +94,18 @@ export class Compaction {
     if (!isSynced) this.#sweepSoon();
     if (!isSynced && !this.#isSweepDue) return;
     this.#isSweepDue = false;
-    const wasteful = this.#afterRestores(this.#log.entries()).flatMap((entry) => this.#wasteOf(entry) ?? []);
+    // A document of another copy of Yjs takes some text for deleted.
+    const doc = isOfOtherCopy(this.#doc) ? docOf(this.#log.updates()) : this.#doc;
+    const wasteful = this.#afterRestores(this.#log.entries()).flatMap((entry) => this.#wasteOf(entry, doc) ?? []);
     const isUrgent = wasteful.reduce((sum, { bytes }) => sum + bytes, 0) >= limits.wasteBytes;
     if (!isSynced && !isUrgent) return;
     for (const { entry, rest } of wasteful) this.#run(entry, () => this.#log.replace(entry, rest));
   }
 
   /** Undefined unless the entry would shrink by a third. */
-  #wasteOf(entry: Entry): { entry: Entry; rest: Uint8Array; bytes: number } | undefined {
+  #wasteOf(entry: Entry, doc: Doc): { entry: Entry; rest: Uint8Array; bytes: number } | undefined {
     const extent = entry.bytes >= limits.sweptBytes ? entry.extent() : undefined;
-    const rest = extent && excerptOf(this.#doc, extent);
+    const rest = extent && excerptOf(doc, extent);
     const bytes = rest ? entry.bytes - bytesAfter(entry, rest) : 0;
     return rest && bytes >= entry.bytes / 3 ? { entry, rest, bytes } : undefined;
   }

@@ -46,7 +46,8 @@ function* piecesOf(doc: Doc, client: number, ranges: readonly Range[]): Generato
 /** Leaves the document's struct as it is. */
 function shortened(struct: Item | GC, length: number): Item | GC {
   if (struct.length <= length) return struct;
-  if (!(struct instanceof Item)) return new GC(struct.id, length);
+  // The items of another copy of Yjs have another class.
+  if (!('content' in struct)) return new GC(struct.id, length);
   const { id, origin, rightOrigin, parent, parentSub } = struct;
   const content = struct.content.copy();
   content.splice(length);

@@ -1,14 +1,17 @@
 /** Brings the changes of the log into the document. */
-import { type Doc, type Transaction, transact } from 'yjs';
+import type { Doc, Transaction } from 'yjs';
+import type { AppVersion } from './app-version.ts';
 import type { Batches } from './batches.ts';
+import type { DocChanges } from './doc-changes.ts';
 import { excerptOf } from './excerpt.ts';
 import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { applyAll } from './merge.ts';
 import { migrationOf } from './migration/on-demand.ts';
+import { copyBeatenValues } from './restores/beaten-values.ts';
 import { deleteInsertions, deletionsBefore } from './restores/deletions.ts';
 import { insertionsUpTo, restoresIn } from './restores/notes.ts';
 import { dropBeatenCopies } from './restores/rivals.ts';
-import { authorsOf, restoresOf, stamped, withoutStamps } from './restores/stamps.ts';
+import { authorsOf, restoresOf, stampedBy, withoutStamps } from './restores/stamps.ts';
 import { seedUpdate } from './seed.ts';
 import { docOf } from './stored-document.ts';
 import type { News, UpdateLog } from './update-log.ts';
@@ -17,16 +20,25 @@ export class Incoming {
   readonly #doc: Doc;
   readonly #log: UpdateLog;
   readonly #batches: Batches;
-  readonly #origin: unknown;
+  readonly #changes: DocChanges;
+  readonly #version: AppVersion;
   readonly #report: (error: unknown) => void;
   /** The insertions that the document had when the restore of a deleted document arrived. */
   #beforeRestore: Extent = {};
 
-  constructor(doc: Doc, log: UpdateLog, batches: Batches, origin: unknown, report: (error: unknown) => void) {
+  constructor(
+    doc: Doc,
+    log: UpdateLog,
+    batches: Batches,
+    changes: DocChanges,
+    version: AppVersion,
+    report: (error: unknown) => void,
+  ) {
     this.#doc = doc;
     this.#log = log;
     this.#batches = batches;
-    this.#origin = origin;
+    this.#changes = changes;
+    this.#version = version;
     this.#report = report;
   }
 
@@ -40,7 +52,7 @@ export class Incoming {
       this.#dropDeletedContent(transaction, unkept.length > 0);
     };
     try {
-      if (added.length + unkept.length > 0) transact(this.#doc, apply, this.#origin, false);
+      if (added.length + unkept.length > 0) this.#changes.fromStore(apply);
     } catch (error) {
       // An observer of the application has thrown. The document has the updates.
       this.#report(error);
@@ -63,13 +75,13 @@ export class Incoming {
 
   #storeExcerpt(changes: Extent, known?: readonly number[]): void {
     const update = isEmpty(changes) ? undefined : excerptOf(this.#doc, changes);
-    if (update) this.#store(stamped(update, known ?? restoresOf(this.#doc)));
+    if (update) this.#store(stampedBy(this.#doc, update, known));
   }
 
   /** It is no error if the write fails, as a viewer's does. The next edit then stores it. */
   #store(update: Uint8Array): void {
     this.#batches.unkept([extentOf(update)]);
-    this.#log.append(update).catch(() => undefined);
+    if (!this.#version.isOutdated()) this.#log.append(update).catch(() => undefined);
   }
 
   /** A restore cannot remove what only an open editor still has of the deleted document, so that editor does ([BACK-14]). */
@@ -81,11 +93,17 @@ export class Incoming {
     const lost = this.#batches.lost();
     const deletions = deleteInsertions(transaction, without(lost, without(lost, this.#beforeRestore)));
     this.#batches.unkept([deletions]);
-    if (isEmpty(lost) || !this.#hasUnreadableEdits()) return;
-    // These edits have missed the deletion. Others need the content on which they build, to see them and their conflict.
+    const copies = copyBeatenValues(transaction, this.#beforeRestore, () => docOf(this.#log.updates()));
+    if (!isEmpty(lost) && this.#hasUnreadableEdits()) this.#storeDeletedContent(transaction, lost, deletions);
+    // The copies build on the deleted content.
+    if (!isEmpty(copies)) this.#storeExcerpt(withoutStamps(unionOf([lost, deletions, copies]), this.#doc));
+  }
+
+  /** This editor's edits have missed the deletion. Others need the content on which they build, to see them and their conflict. */
+  #storeDeletedContent(transaction: Transaction, lost: Extent, deletions: Extent): void {
     const known = restoresOf(this.#doc).filter((client) => `+${client}` in this.#beforeRestore);
     this.#storeExcerpt(deletions);
-    this.#storeExcerpt(withoutStamps(unionOf([lost, deletionsBefore(transaction)])), known);
+    this.#storeExcerpt(withoutStamps(unionOf([lost, deletionsBefore(transaction)]), this.#doc), known);
   }
 
   /** Whether the log has insertions of this editor, but lacks what they build on. */

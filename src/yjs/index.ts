@@ -15,5 +15,6 @@ export {
   type ProviderStatus,
   type RestoreEvents,
   TabringProvider,
+  type VersionEvents,
 } from './provider.ts';
 export type { RestoreConflict } from './restores/open-conflicts.ts';

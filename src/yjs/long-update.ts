@@ -8,9 +8,23 @@ const mark = new TextEncoder().encode('\0tabring remnant\0');
 
 export const asRemnant = (update: Uint8Array): Uint8Array => concatenated([update, mark]);
 
+const endsWithMark = (value: Uint8Array): boolean => mark.every((byte, at) => value.at(at - mark.length) === byte);
+
+/** Cuts an update into parts of up to this length. No part looks like a remnant, whatever bytes the document has. */
+export function partsOf(update: Uint8Array, length: number): Uint8Array[] {
+  const parts: Uint8Array[] = [];
+  for (let at = 0; at < update.length; ) {
+    const longest = update.subarray(at, at + length);
+    const part = endsWithMark(longest) ? longest.subarray(0, -1) : longest;
+    parts.push(part);
+    at += part.length;
+  }
+  return parts;
+}
+
 /** The updates of the remnants among these values, one of each length. */
 export function remnantsIn(values: readonly Uint8Array[]): Uint8Array[] {
-  const remnants = values.filter((value) => mark.every((byte, at) => value.at(at - mark.length) === byte));
+  const remnants = values.filter(endsWithMark);
   return [...new Map(remnants.map((value) => [value.length, value.subarray(0, -mark.length)])).values()];
 }
 

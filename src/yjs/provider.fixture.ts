@@ -6,7 +6,7 @@ import { internalsOf } from '../store/internals.ts';
 import { type CartItems, open, within } from '../store/store.fixture.ts';
 import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
-import { TabringProvider } from './index.ts';
+import { type ProviderOptions, TabringProvider } from './index.ts';
 
 let count = 0;
 
@@ -28,7 +28,12 @@ export function newDoc(): Doc {
 }
 
 /** `bytes` replaces methods of the store, to watch or break them. */
-export async function editorOf(store: Store<CartItems>, bytes: Partial<ByteStore> = {}, doc = newDoc()) {
+export async function editorOf(
+  store: Store<CartItems>,
+  bytes: Partial<ByteStore> = {},
+  doc = newDoc(),
+  options: ProviderOptions = {},
+) {
   const { view, closed } = store;
   const { get, put, watchPrefix, delete: remove } = store.bytes;
   const changed = {
@@ -41,7 +46,7 @@ export async function editorOf(store: Store<CartItems>, bytes: Partial<ByteStore
     Object.keys(bytes).length === 0
       ? store
       : { ...changed, bytes: { get, put, watchPrefix, delete: remove, ...bytes } };
-  const provider = new TabringProvider(given, 'notes', doc);
+  const provider = new TabringProvider(given, 'notes', doc, options);
   const errors: Error[] = [];
   provider.on('error', (error) => errors.push(error));
   await within(provider.whenSynced);

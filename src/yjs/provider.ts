@@ -1,19 +1,25 @@
 /** The provider as an application sees it: it ties a document to its log, and tells its state ([YJS-1]). */
 
 import { Awareness } from 'y-protocols/awareness';
-import { type Doc, encodeStateAsUpdateV2, type Transaction } from 'yjs';
+import { type Doc, encodeStateAsUpdateV2 } from 'yjs';
 import type { PrefixChanges, Store } from '../index.ts';
 import { announceRestore } from '../store/extensions/announce-restore.ts';
-import { conflictsOf, selfOf } from '../store/internals.ts';
+import { checkVersions } from '../store/extensions/versions.ts';
+import { conflictsOf, outdatedOf, selfOf } from '../store/internals.ts';
+import { AppVersion } from './app-version.ts';
 import { SharedAwareness } from './awareness.ts';
 import { Batches } from './batches.ts';
 import { Compaction } from './compaction.ts';
+import { type Change, DocChanges } from './doc-changes.ts';
+import { contains, isEmpty, rangesOf, without } from './extent.ts';
 import { Incoming } from './incoming.ts';
 import { Listeners } from './listeners.ts';
 import { lacksMigration, loadMigration } from './migration/on-demand.ts';
 import { prefixOf, watchDocument } from './names.ts';
+import { hasInsertionsOf, isOfOtherCopy, otherCopyError } from './other-copy.ts';
 import { plainTextOf } from './plain-text.ts';
 import { OpenConflicts, type RestoreConflict } from './restores/open-conflicts.ts';
+import { versionClient, withoutStamps } from './restores/stamps.ts';
 import { stopUndoAtRestores } from './undo-barrier.ts';
 import { UnsyncedEdits } from './unsynced-edits.ts';
 import { type News, UpdateLog } from './update-log.ts';
@@ -30,7 +36,7 @@ export interface ProviderEvents {
   synced: { synced: boolean };
   /** `status` has changed. */
   status: { status: ProviderStatus; connected: boolean };
-  /** A write has failed and will be repeated, or stored data or an awareness state is unusable. Without a listener, the console gets it. */
+  /** A write has failed and will be repeated, the page is outdated, or stored data, the `Doc` or an awareness state is unusable. Without a listener, the console gets it. */
   error: Error;
 }
 
@@ -52,7 +58,13 @@ export interface RestoreEvents {
   conflicts: readonly RestoreConflict[];
 }
 
-type Events = EditorEvents & RestoreEvents;
+/** The events of a provider about versions of the application. */
+export interface VersionEvents {
+  /** `outdated` has become true. Make the editor read-only, and ask the user to reload. */
+  outdated: true;
+}
+
+type Events = EditorEvents & RestoreEvents & VersionEvents;
 
 /** The options of `TabringProvider`. */
 export interface ProviderOptions {
@@ -65,6 +77,10 @@ export interface ProviderOptions {
    * and stores it with the first edit. Devices whose seeds write the same content get it once ([YJS-13]).
    */
   readonly seed?: ((doc: Doc) => void) | undefined;
+  /** The version of this page's schema of the document, a whole number. Default: 1. */
+  readonly version?: number | undefined;
+  /** Once this page has edited the document, pages with a lower `version` are outdated, and store no further edits ([YJS-15]). */
+  readonly minVersion?: number | undefined;
 }
 
 type ProviderStore = Pick<Store<unknown>, 'bytes' | 'view' | 'closed' | 'addEventListener'>;
@@ -80,6 +96,8 @@ export class TabringProvider {
   readonly whenSynced: Promise<void>;
   readonly #store: ProviderStore;
   readonly #log: UpdateLog;
+  readonly #version: AppVersion;
+  readonly #changes: DocChanges;
   readonly #batches: Batches;
   readonly #compaction: Compaction;
   readonly #incoming: Incoming;
@@ -94,8 +112,13 @@ export class TabringProvider {
   #watch: AbortController | undefined;
   /** Set from `connect` to `disconnect`. */
   #shared: SharedAwareness | undefined;
-  /** Whether the document was edited after the provider's end. */
+  /** Set once the document has a change that will not be stored, since the provider had ended or was outdated. */
+  #refusal: { readonly reason: unknown } | undefined;
+  /** Whether such a change may be a user's work. */
   #hasMissedEdit = false;
+  #hasToldOutdated = false;
+  /** Why the document misreads stored text, until the listeners have got it. */
+  #copyError: Error | undefined;
   /** Whether the application has called `destroy`. Until then, it expects edits to be stored. */
   #isGivenUp = false;
   #destroyed: Promise<void> | undefined;
@@ -109,22 +132,31 @@ export class TabringProvider {
    *
    * Throws a TypeError for wrong arguments, and a ClosedError if the store is closed.
    */
-  constructor(store: ProviderStore, name: string, doc: Doc, { awareness, connect = true, seed }: ProviderOptions = {}) {
+  constructor(store: ProviderStore, name: string, doc: Doc, options: ProviderOptions = {}) {
+    const { awareness, connect = true, seed, version = 1, minVersion = 1 } = options;
     const call = "new TabringProvider(store, 'notes', doc)";
     this.prefix = prefixOf(store, name, 'TabringProvider', call);
     if (typeof doc?.transact !== 'function')
       throw new TypeError(`TabringProvider: the third argument is no Y.Doc: write \`${call}\``);
     if (seed !== undefined && typeof seed !== 'function')
       throw new TypeError('TabringProvider: seed must be a function that writes into the Doc that it gets');
+    checkVersions('TabringProvider', version, minVersion);
     store.closed.throwIfAborted();
     const { signal } = this.#ending;
     this.#store = store;
     this.doc = doc;
     this.#seed = seed;
+    this.#copyError = isOfOtherCopy(doc) ? otherCopyError() : undefined;
+    if (this.#copyError) console.error(this.#copyError);
+    this.#version = new AppVersion(doc, this, version, minVersion);
+    this.#changes = new DocChanges(doc, this, {
+      changed: (change) => this.#changed(change),
+      mayHavePending: () => this.#destroyed || this.#batches.offerPending(),
+    });
     this.#log = new UpdateLog(store.bytes, this.prefix, selfOf(store));
     this.#unsynced = new UnsyncedEdits(store, this.prefix);
     this.#compaction = new Compaction(this.#log, doc, this.#unsynced.areNone);
-    this.#batches = new Batches(this.#log, doc, {
+    this.#batches = new Batches(this.#log, doc, this.#version, {
       busy: () => {
         this.#unsynced.begin(this.#flushQuietly);
         if (!this.#watch && !this.#destroyed) this.#beginWatch();
@@ -133,13 +165,14 @@ export class TabringProvider {
       wrote: (batch, slot) => this.#compaction.wrote(batch, slot),
       failed: this.#report,
     });
-    this.#incoming = new Incoming(doc, this.#log, this.#batches, this, this.#report);
+    this.#incoming = new Incoming(doc, this.#log, this.#batches, this.#changes, this.#version, this.#report);
     this.#conflicts = new OpenConflicts(this.#log, {
       doc,
       flush: this.flush,
       announceRestore: () => announceRestore(store, signal),
       assertConnected: () => {
         signal.throwIfAborted();
+        if (this.outdated) throw this.#version.error();
         if (!this.#shared) throw new Error('the provider is disconnected: call `connect()` before you end a conflict');
       },
       changed: () => {
@@ -156,9 +189,9 @@ export class TabringProvider {
       signal.addEventListener('abort', () => reject(signal.reason));
     });
     this.whenSynced.catch(() => undefined);
-    this.#batches.offer(encodeStateAsUpdateV2(doc));
+    if (this.outdated) queueMicrotask(() => this.#tellIfOutdated());
+    else this.#batches.offer(encodeStateAsUpdateV2(doc));
     stopUndoAtRestores(doc);
-    doc.on('updateV2', this.#updated);
     doc.on('destroy', this.destroy);
     store.addEventListener('membership', () => this.#showStatus(), { signal });
     // A hidden page may be ended without a further event.
@@ -181,6 +214,11 @@ export class TabringProvider {
     return this.#status === 'connected';
   }
 
+  /** Whether a newer page has edited the document, and its `minVersion` is above this page's `version`. Later edits are not stored. */
+  get outdated(): boolean {
+    return this.#version.isOutdated();
+  }
+
   /** The versions with edits that were concurrent with a restore, until a member restores or dismisses them ([BACK-10]). */
   get conflicts(): readonly RestoreConflict[] {
     return this.#conflicts.all;
@@ -188,6 +226,7 @@ export class TabringProvider {
 
   on<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
   on<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
+  on<E extends keyof VersionEvents>(name: E, listener: (event: VersionEvents[E]) => void): void;
   on<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
   on<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
     this.#listeners.of(name).set(listener, 'on');
@@ -195,6 +234,7 @@ export class TabringProvider {
 
   once<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
   once<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
+  once<E extends keyof VersionEvents>(name: E, listener: (event: VersionEvents[E]) => void): void;
   once<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
   once<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
     this.#listeners.of(name).set(listener, 'once');
@@ -202,6 +242,7 @@ export class TabringProvider {
 
   off<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
   off<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
+  off<E extends keyof VersionEvents>(name: E, listener: (event: VersionEvents[E]) => void): void;
   off<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
   off<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
     this.#listeners.of(name).delete(listener);
@@ -232,14 +273,17 @@ export class TabringProvider {
 
   /**
    * Resolves when all edits so far are stored, at least on this device. Rejects like `put`; the provider then tries again by itself. If
-   * the document was edited after the provider's end, it rejects with the reason of that end.
+   * the document was edited after the provider's end, it rejects with the reason of that end; on an outdated page, with an OutdatedError.
    */
   readonly flush = async (): Promise<void> => {
     // Within a transaction, the update is yet to come.
     await Promise.resolve();
-    if (this.#hasMissedEdit) throw this.#ending.signal.reason;
+    this.#changes.check();
     if (!this.#destroyed) this.#batches.offerPending();
-    await this.#batches.flush();
+    this.#reportVanished();
+    const refusal = this.#refusal;
+    await (refusal ? this.#flushQuietly() : this.#batches.flush());
+    if (refusal) throw refusal.reason;
   };
 
   /**
@@ -255,6 +299,7 @@ export class TabringProvider {
 
   #end(reason: unknown): Promise<void> {
     if (this.#destroyed) return this.#destroyed;
+    this.#changes.check();
     this.#batches.end();
     this.#destroyed = Promise.all([this.#flushQuietly(), this.#compaction.end()]).then(() => undefined);
     this.#ending.abort(reason);
@@ -263,22 +308,33 @@ export class TabringProvider {
     return this.#destroyed;
   }
 
-  readonly #updated = (update: Uint8Array, origin: unknown, _doc: Doc, { local }: Transaction): void => {
-    if (origin === this) return;
-    if (!this.#destroyed) this.#batches.offerUnkept();
-    if (this.#destroyed) this.#missed();
-    else if (local) this.#batches.add(update);
-    else this.#batches.offer(update);
-  };
+  #changed({ update, extent, kind }: Change): void {
+    if (kind === 'edit' || !isEmpty(withoutStamps(extent, this.doc))) {
+      if (this.#destroyed) this.#refuse(this.#ending.signal.reason, true);
+      // An outdated editor deletes blocks by itself, and a deletion that is not stored loses no text.
+      else if (this.outdated)
+        this.#refuse(this.#version.error(), kind !== 'applied' && rangesOf(extent, '+').length > 0);
+      else this.#keep(update, kind);
+    }
+    this.#tellIfOutdated();
+  }
 
-  #missed(): void {
-    this.doc.off('updateV2', this.#updated);
-    this.#hasMissedEdit = true;
-    if (!this.#isGivenUp) this.#unsynced.begin(this.#flushQuietly);
+  #keep(update: Uint8Array, kind: Change['kind']): void {
+    this.#batches.offerUnkept();
+    if (kind === 'edit') this.#batches.add(update);
+    else this.#batches.offer(update);
+  }
+
+  #refuse(reason: unknown, isUsersWork: boolean): void {
+    this.#refusal ??= { reason };
+    this.#hasMissedEdit ||= isUsersWork;
+    if (this.#destroyed) this.#changes.stop();
+    if (isUsersWork && !this.#isGivenUp) this.#unsynced.begin(this.#flushQuietly);
   }
 
   /** The listeners of `error` hear of a failure. */
   readonly #flushQuietly = (): Promise<void> => {
+    this.#changes.check();
     this.#batches.offerPending();
     return this.#batches.flush().catch(() => undefined);
   };
@@ -321,9 +377,11 @@ export class TabringProvider {
   #take({ changes, status }: PrefixChanges<Uint8Array>, news: News): void {
     const wasOnlyForOffers = !this.#shared && this.#batches.needsLog;
     this.#watchStatus = status;
-    const hadContent = this.doc.isLoaded && this.doc.store.clients.size > 0;
+    const hadContent = this.doc.isLoaded && this.#hasContent();
     for (const { error } of changes.values()) if (error) this.#report(error);
+    if (this.#shared) this.#tellIfMisread(news);
     if (this.#shared) this.#incoming.take(news);
+    this.#tellIfOutdated();
     if (this.#shared) this.#guarded(() => this.#conflicts.took(news));
     if (this.#shared && status !== 'loading' && !this.#hasOpened) this.#guarded(() => this.#opened());
     this.#batches.loaded();
@@ -337,9 +395,41 @@ export class TabringProvider {
   #opened(): void {
     this.#hasOpened = true;
     this.#compaction.freeLeftovers();
-    const isEmpty =
-      this.doc.store.clients.size === 0 && this.#log.entries().every((entry) => this.#log.isEarlier(entry));
-    if (this.#seed && isEmpty) this.#incoming.seed(this.#seed);
+    const isNew = !this.#hasContent() && this.#log.entries().every((entry) => this.#log.isEarlier(entry));
+    if (this.#seed && isNew) this.#incoming.seed(this.#seed);
+  }
+
+  #hasContent(): boolean {
+    const { clients } = this.doc.store;
+    return clients.size > (clients.has(versionClient) ? 1 : 0);
+  }
+
+  #tellIfOutdated(): void {
+    if (this.#hasToldOutdated || !this.outdated || this.#destroyed) return;
+    this.#hasToldOutdated = true;
+    void this.#compaction.end();
+    outdatedOf(this.#store).abort();
+    this.#listeners.emit('outdated', true);
+    this.#report(this.#version.error());
+  }
+
+  /** A program that only gets its own edits back reads nothing wrong. */
+  #tellIfMisread({ added }: News): void {
+    const error = this.#copyError;
+    if (!error || added.every(({ update }) => hasInsertionsOf(this.doc, update))) return;
+    this.#copyError = undefined;
+    this.#listeners.emit('error', error);
+  }
+
+  /** To store such text again unasked would undo a deletion whose note is still on its way. */
+  #reportVanished(): void {
+    const vanished = this.#log.takeVanished();
+    if (isEmpty(vanished) || contains(without(vanished, this.#batches.lost()), vanished)) return;
+    this.#report(
+      new Error(
+        `keys of ${JSON.stringify(this.prefix)} were deleted, and their text is not stored: the next edit stores it again`,
+      ),
+    );
   }
 
   /** Runs listeners of the application. */

@@ -9,7 +9,7 @@ import { limits } from './limits.ts';
 import { applyAll } from './merge.ts';
 import { insertionsUpTo, noteDismissal, noteRestore, restoresIn, type Unseen } from './restores/notes.ts';
 import { dropBeatenCopies, rankOf } from './restores/rivals.ts';
-import { firstRestoreClient, restoresOf, stamped, withoutStamps } from './restores/stamps.ts';
+import { firstRestoreClient, restoresOf, stampedBy, withoutStamps } from './restores/stamps.ts';
 import { revert } from './revert.ts';
 import { isBlank, jsonOf, rootsOf, wordsOf } from './shown-content.ts';
 import { docOf, isWhole, logOf } from './stored-document.ts';
@@ -40,7 +40,7 @@ export async function writeRestore(log: UpdateLog, backup: Doc, conflict?: Unsee
   const { doc, brought } = withBackup(log, saved);
   const lacking = (): Uint8Array => {
     const all = encodeStateAsUpdateV2(doc);
-    return stamped(excerptOf(doc, withoutStamps(without(extentOf(all), stored))) ?? all, restoresOf(doc));
+    return stampedBy(doc, excerptOf(doc, withoutStamps(without(extentOf(all), stored), doc)) ?? all);
   };
   // If the room only lacks updates, as a new one does, the backup's own updates are enough.
   if (!isAnew && !conflict && brought.length === 0 && jsonOf(doc) === jsonOf(backup))
@@ -62,7 +62,7 @@ export async function writeRestore(log: UpdateLog, backup: Doc, conflict?: Unsee
   restoreIn(doc, client, rankOf(client, generation, keptLength));
   await log.append(lacking(), log.slotOf(client));
   // Edits that have missed the deletion build on the old ids, and so does the version of their conflict.
-  if (isAnew && saved.length <= limits.secondCopyBytes) await log.append(stamped(saved, restoresOf(backup)));
+  if (isAnew && saved.length <= limits.secondCopyBytes) await log.append(stampedBy(backup, saved));
 }
 
 /** The log's document with the backup's updates, and the restores that these add to a document that was not empty. */

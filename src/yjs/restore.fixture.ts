@@ -15,6 +15,7 @@ export interface Version {
 }
 
 let count = 0;
+let drawClient: (() => number) | undefined;
 const open = new Set<Device>();
 
 /** Tests run in Node.js, but fixtures get the types of a browser. */
@@ -29,7 +30,13 @@ export async function closeDevices(): Promise<void> {
   open.clear();
   await Promise.all(devices.map(({ provider }) => provider.destroy()));
   count = 0;
+  drawClient = undefined;
   for (const { errors } of devices) if (errors[0]) throw errors[0];
+}
+
+/** The next devices get their client ids from `draw`, until `closeDevices`. */
+export function drawClients(draw: () => number): void {
+  drawClient = draw;
 }
 
 class ListStore {
@@ -87,7 +94,7 @@ export class Device {
     closed: new AbortController().signal,
     addEventListener: () => undefined,
   } as never;
-  readonly doc = Object.assign(new Doc(), { clientID: Math.imul(++count, 2_654_435_761) >>> 0 });
+  readonly doc = Object.assign(new Doc(), { clientID: drawClient?.() ?? Math.imul(++count, 2_654_435_761) >>> 0 });
   provider = this.#newProvider();
 
   text = (): string => plainTextOf(this.doc);

@@ -2,9 +2,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs';
 import { Random } from '../core/random.ts';
+import { clientIds } from './client-ids.fixture.ts';
 import { limits } from './limits.ts';
 import { applyAll } from './merge.ts';
-import { closeDevices, Device, settled } from './restore.fixture.ts';
+import { closeDevices, Device, drawClients, settled } from './restore.fixture.ts';
 import { type Editor, editors, wordOf, xmlTextsOf } from './restores/editors.fixture.ts';
 import { restoresOf } from './restores/stamps.ts';
 import { jsonOf } from './shown-content.ts';
@@ -191,7 +192,9 @@ const stories: Record<string, Story> = {
   },
 };
 
-async function play(story: Story, history: History): Promise<void> {
+async function play(story: Story, editor: Editor, seed: number): Promise<void> {
+  const history = new History(editor, seed);
+  drawClients(clientIds(seed));
   const ada = new Device();
   for (const times of [3, 1, 2]) history.save(await history.edit(ada, times));
   await history.edit(ada);
@@ -204,7 +207,7 @@ describe.each(Object.entries(editors))('with %s', (_, editor) => {
     async (_, story) => {
       const failures: string[] = [];
       for (let seed = firstSeed; seed < firstSeed + seeds; seed++)
-        await play(story, new History(editor, seed)).catch((error) => failures.push(`seed ${seed}: ${error}`));
+        await play(story, editor, seed).catch((error) => failures.push(`seed ${seed}: ${error}`));
       expect(failures).toEqual([]);
     },
     seeds * 6000,

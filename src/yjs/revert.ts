@@ -2,21 +2,23 @@
  * Makes a document show exactly what a backup shows ([BACK-4]). Content that both share keeps its ids, so the edits of an offline device
  * still find their place. Later content is deleted, and deleted content is copied, since Yjs cannot undo a deletion.
  */
-import { createID, type Doc, getItemCleanEnd, getItemCleanStart, getState, Item, type Transaction } from 'yjs';
+import { createID, type Doc, getItemCleanEnd, getItemCleanStart, type Item, type Transaction } from 'yjs';
+import { Copier } from './copier.ts';
 import { entriesOf, listOf, rootsOf, type Type, typeIn } from './shown-content.ts';
 
 /** The transaction's document has all updates of the backup. `valueClient` writes the values of maps. Returns the length of the content that stays. */
 export function revert(transaction: Transaction, backup: Doc, valueClient: number): number {
   const { doc } = transaction;
+  const copier = new Copier(transaction, doc.clientID, valueClient);
   let keptLength = 0;
 
   function revertType(saved: Type, present: Type): void {
     const entries = entriesOf(present).map(([, item]) => item);
     const wanted = new Set<Item>();
     const place = (piece: Item, content: Item['content'], of: Item, left: Item | null): Item => {
-      const placed = piece.deleted ? insert(content, present, left, of.parentSub) : piece;
+      const placed = piece.deleted ? copier.copy(of, content, present, left) : piece;
       const [inSaved, inPlaced] = [typeIn(of), typeIn(placed)];
-      if (inSaved && inPlaced) (piece.deleted ? copyType : revertType)(inSaved, inPlaced);
+      if (inSaved && inPlaced && placed === piece) revertType(inSaved, inPlaced);
       if (!piece.deleted) keptLength += piece.length;
       wanted.add(placed);
       return placed;
@@ -41,24 +43,6 @@ export function revert(transaction: Transaction, backup: Doc, valueClient: numbe
       if (clock <= lastId.clock) rest = own.splice(length);
       yield [piece, own];
     }
-  }
-
-  function copyType(saved: Type, empty: Type): void {
-    let left: Item | null = null;
-    for (const item of [...listOf(saved), ...entriesOf(saved).map(([, entry]) => entry)]) {
-      left = insert(item.content.copy(), empty, item.parentSub === null ? left : null, item.parentSub);
-      const [inSaved, inCopy] = [typeIn(item), typeIn(left)];
-      if (inSaved && inCopy) copyType(inSaved, inCopy);
-    }
-  }
-
-  function insert(content: Item['content'], parent: Type, left: Item | null, key: string | null): Item {
-    const right = key === null ? (left ? left.right : parent._start) : null;
-    const client = key === null ? doc.clientID : valueClient;
-    const id = createID(client, getState(doc.store, client));
-    const item = new Item(id, left, left?.lastId ?? null, right, right?.id ?? null, parent, key, content);
-    item.integrate(transaction, 0);
-    return item;
   }
 
   for (const name of new Map([...rootsOf(backup), ...rootsOf(doc)]).keys()) revertType(backup.get(name), doc.get(name));

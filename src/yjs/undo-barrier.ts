@@ -4,7 +4,7 @@
  */
 import { type Doc, type Snapshot, snapshot, type Transaction, UndoManager } from 'yjs';
 import { restoresName } from './restores/notes.ts';
-import { isRestore } from './restores/stamps.ts';
+import { isRestoreId } from './restores/stamps.ts';
 
 type Step = UndoManager['undoStack'][number];
 
@@ -27,7 +27,7 @@ export function stopUndoAtRestores(doc: Doc): void {
   if (guarded.has(doc)) return;
   guarded.add(doc);
   const countRestores = (): number =>
-    [...(doc.share.get(restoresName)?._map.keys() ?? [])].map(Number).filter(isRestore).length;
+    [...(doc.share.get(restoresName)?._map.keys() ?? [])].map(Number).filter(isRestoreId).length;
   let restores = countRestores();
   let barrier: Snapshot | undefined;
   doc.on('beforeTransaction', ({ origin }: Transaction) => {

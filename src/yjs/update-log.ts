@@ -12,7 +12,7 @@
 import type { ByteStore, Context, KeyChange } from '../index.ts';
 import { contains, type Extent, extentOf, unionOf } from './extent.ts';
 import { limits } from './limits.ts';
-import { asRemnant, concatenated, remnantsIn } from './long-update.ts';
+import { asRemnant, concatenated, partsOf, remnantsIn } from './long-update.ts';
 import { groupedByStamps } from './restores/stamps.ts';
 
 /** A slot, or all keys of one long update. */
@@ -51,6 +51,8 @@ export class UpdateLog {
   readonly #entries = new Map<string, Entry>();
   readonly #series: number;
   #generation = 0;
+  /** Changes that have left their entry although the document was not deleted. Another entry may have them. */
+  #vanished: Extent = {};
   /** The updates on their way into slots. */
   readonly #underWay = new Set<{ readonly slot: string; readonly update: Uint8Array }>();
 
@@ -81,6 +83,7 @@ export class UpdateLog {
   /** Returns the changes that the log had. */
   clear(): Extent[] {
     const had = extentsOf(this.entries());
+    this.#vanished = unionOf([this.#vanished, this.extent()]);
     this.#keys.clear();
     this.#entries.clear();
     return had;
@@ -96,10 +99,20 @@ export class UpdateLog {
       const [before, now] = [this.#entries.get(name), this.#renew(name)];
       news.added.push(...onlyIn(now, before).map((update) => ({ key: this.#prefix + name, update })));
       const had = onlyIn(before, now).length > 0 ? before?.extent() : undefined;
-      if (had && !(now?.updates.length && contains(now.extent() ?? {}, had))) news.unkept.push(had);
+      const isGone = had && !(now?.updates.length && contains(now.extent() ?? {}, had));
+      if (isGone) news.unkept.push(had);
+      if (isGone && before && !this.isEarlier(before)) this.#vanished = unionOf([this.#vanished, had]);
       if (now && this.isEarlier(now)) news.unkept.push(...extentsOf([now]));
     }
+    if (isDeleted) this.#vanished = {};
     return news;
+  }
+
+  /** The changes that have left their entry since the last call, other than by a merge or by the document's deletion. */
+  takeVanished(): Extent {
+    const vanished = this.#vanished;
+    this.#vanished = {};
+    return vanished;
   }
 
   /** Returns the names of the entries that have changed. */
@@ -189,11 +202,8 @@ export class UpdateLog {
 
   async #writeParts(update: Uint8Array): Promise<void> {
     const base = this.#prefix + randomName();
-    const count = Math.ceil(update.length / limits.partBytes);
-    const values = Array.from({ length: count }, (_, at): [string, Uint8Array] => [
-      partKey(base, at, count),
-      update.subarray(at * limits.partBytes, (at + 1) * limits.partBytes),
-    ]);
+    const parts = partsOf(update, limits.partBytes);
+    const values = parts.map((part, at): [string, Uint8Array] => [partKey(base, at, parts.length), part]);
     const extent = new TextEncoder().encode(JSON.stringify(extentOf(update)));
     if (extent.length <= 4 * limits.partBytes) values.unshift([`${base}/extent`, extent]);
     const outcomes = await Promise.allSettled(

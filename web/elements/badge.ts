@@ -3,7 +3,7 @@ import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { takeFailure } from '../../src/api/failed-opening.ts';
 import { formatInvitation, goToLogin, openSync, pageRooms } from '../../src/index.ts';
-import { forElementsOf } from '../../src/store/internals.ts';
+import { forElementsOf, outdatedOf } from '../../src/store/internals.ts';
 import { PageUpdate } from '../room-parts/page-update.ts';
 import type { BadgeElement, ShownTransfer } from './api.ts';
 import { Drafts } from './drafts.ts';
@@ -51,6 +51,7 @@ export class Badge extends RoomElement implements BadgeElement {
     this.#drafts.follow(() => Boolean(store && openSync(store).snapshot().saving), signal);
     if (store) {
       forElementsOf(store).copied?.addEventListener('abort', this.refresh, { signal });
+      outdatedOf(store).signal.addEventListener('abort', this.#foundOutdated, { signal });
       addEventListener('input', () => this.#reloadIfCopied(), { signal });
       this.#report = new StoreReport(store, this.refresh, signal);
       if (this.#error === this.#openingError) this.#error = undefined;
@@ -68,6 +69,11 @@ export class Badge extends RoomElement implements BadgeElement {
     });
     signal.addEventListener('abort', () => stopTransfers?.());
   }
+
+  readonly #foundOutdated = (): void => {
+    this.#newVersion.askServer();
+    this.refresh();
+  };
 
   readonly #openingFailed = (event: Event): void => {
     this.#openingError = takeFailure() ?? Reflect.get(event, 'detail');
@@ -133,6 +139,7 @@ export class Badge extends RoomElement implements BadgeElement {
       alarms: report?.alarms ?? [],
       isClosed: report?.isClosed ?? false,
       hasNewVersion: this.#newVersion.isThere,
+      isOutdated: this.store ? outdatedOf(this.store).signal.aborted : false,
       hasOtherRooms: this.#hasOtherRooms,
       hasConflict: report?.hasConflict,
       isCopied: this.store ? forElementsOf(this.store).copied?.aborted : false,

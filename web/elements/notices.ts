@@ -46,6 +46,8 @@ export interface Situation {
   readonly alarms: readonly AlarmCode[];
   readonly isClosed: boolean;
   readonly hasNewVersion: boolean;
+  /** Whether a document needs a newer version ([YJS-15]). */
+  readonly isOutdated?: boolean | undefined;
   readonly hasOtherRooms?: boolean | undefined;
   readonly hasConflict?: boolean | undefined;
   /** Whether the browser profile has turned out to be a copy ([ID-21]). */
@@ -55,8 +57,8 @@ export interface Situation {
 
 /** In the order in which they get a place. */
 export function noticesOf(situation: Situation): Notice[] {
-  const { state, alarms, isClosed, hasNewVersion, hasConflict, options } = situation;
-  const notices = hasNewVersion ? [notice('newVersion', 'line', 'reload')] : [];
+  const { state, alarms, isClosed, hasConflict, options } = situation;
+  const notices = versionNotices(situation);
   const problem = state && problemOf(state, alarms);
   // A closed store is offline too, but nobody can go on working with it. Neither can a viewer.
   const isMoot = isClosed
@@ -67,6 +69,11 @@ export function noticesOf(situation: Situation): Notice[] {
   if (hasConflict) notices.push(notice('conflictNotice', 'card', 'compareTexts'));
   if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));
   return notices;
+}
+
+function versionNotices({ hasNewVersion, isOutdated }: Situation): Notice[] {
+  if (isOutdated) return [{ ...notice('newVersion', 'serious', 'reload'), additions: ['outdatedText'] }];
+  return hasNewVersion ? [notice('newVersion', 'line', 'reload')] : [];
 }
 
 function problemNotice(problem: Problem, state: SyncState, { hasOtherRooms, isCopied }: Situation): Notice {

@@ -30,6 +30,15 @@ export class PageUpdate implements ReactiveController {
     this.#watching?.abort();
   }
 
+  /** Has the browser look for a newer build. */
+  readonly askServer = (): void => {
+    if (document.hidden) return;
+    navigator.serviceWorker
+      ?.getRegistration()
+      .then((found) => found?.update())
+      .catch(() => undefined);
+  };
+
   /** Resolves when a reload brings the newer build. */
   async activate(): Promise<void> {
     const waiting = this.#registration?.waiting;
@@ -51,13 +60,7 @@ export class PageUpdate implements ReactiveController {
     askWorker();
 
     // An installed app is seldom loaded again, and browsers look for a newer worker only then.
-    const askServer = (): void => {
-      if (document.hidden) return;
-      workers
-        .getRegistration()
-        .then((found) => found?.update())
-        .catch(() => undefined);
-    };
+    const { askServer } = this;
     document.addEventListener('visibilitychange', askServer, { signal });
     addEventListener('online', askServer, { signal });
     const timer = setInterval(askServer, askMs);

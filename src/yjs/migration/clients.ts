@@ -1,7 +1,10 @@
-/** The Yjs client ids that the readers of 1.4.0 use. Yjs gives users ids below all of them, and orders concurrent insertions by id. */
+/**
+ * The Yjs client ids that the readers of 1.4.0 use. Yjs orders concurrent insertions by id. 1.4.0 takes each id in these ranges for its own,
+ * even a user's, and the migration must show what 1.4.0 shows.
+ */
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { ID } from 'yjs';
-import { isRestore } from '../restores/stamps.ts';
+import { isRestoreId } from '../restores/stamps.ts';
 
 /** One for each run of text that readers put back (passages.ts). */
 export const firstRevivedClient = 2 ** 33;
@@ -13,7 +16,7 @@ export const isRevived = (client: number): boolean => client >= firstRevivedClie
 /** Ranks and stamps have higher ids than any copy of a block. */
 export const isReader = (client: number): boolean => client >= firstRevivedClient && client < 2 ** 51;
 
-export const isUser = (client: number): boolean => !isRestore(client) && !isRevived(client);
+export const isUser = (client: number): boolean => !isRestoreId(client) && !isRevived(client);
 
 /** 40 bits. */
 export const hashOf = ({ client, clock }: ID, reason = ''): number =>

@@ -1,7 +1,7 @@
 /** A document does not record who has deleted an item. The stored updates do, since a restore has a slot of its own. */
 import { ContentDeleted, decodeUpdateV2, GC, Item } from 'yjs';
 import { deletionsOf, type Extent, extentOf, unionOf, without } from '../extent.ts';
-import { isRestore } from '../restores/stamps.ts';
+import { isRestoreId } from '../restores/stamps.ts';
 
 interface Changes {
   /** The clients with insertions. */
@@ -25,7 +25,7 @@ function changesOf(update: Uint8Array): Changes {
     const all = without(extentOf(update), deletionsOf(structs.filter((struct) => struct instanceof GC)));
     const freed = structs.filter((struct) => struct instanceof Item && struct.content instanceof ContentDeleted);
     const authors = new Set(structs.map(({ id }) => id.client));
-    changes = { authors, restores: [...authors].filter(isRestore), all, certain: without(all, deletionsOf(freed)) };
+    changes = { authors, restores: [...authors].filter(isRestoreId), all, certain: without(all, deletionsOf(freed)) };
     known.set(update, changes);
   }
   return changes;

@@ -1,11 +1,11 @@
 /** Loads the rest of this folder only for a document that 1.4.0 has restored ([BACK-15]). */
-import { authorsOf, hasStamps, isRestore } from '../restores/stamps.ts';
+import { hasStamps, restoresMadeBy } from '../restores/stamps.ts';
 
 let reader: typeof import('./migrate.ts') | undefined;
 
 /** A restore of 1.4.0 lacks its own stamp. */
 const oldRestoresIn = (updates: readonly Uint8Array[]): number[] =>
-  updates.flatMap((update) => authorsOf(update).filter((client) => isRestore(client) && !hasStamps(update, [client])));
+  updates.flatMap((update) => restoresMadeBy(update).filter((client) => !hasStamps(update, [client])));
 
 export const lacksMigration = (updates: readonly Uint8Array[]): boolean => !reader && oldRestoresIn(updates).length > 0;
 

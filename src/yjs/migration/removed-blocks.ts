@@ -20,7 +20,7 @@ import {
 } from 'yjs';
 import { excerptOf } from '../excerpt.ts';
 import { contains, deletionsOf, type Extent, isEmpty, rangesOf, unionOf, without } from '../extent.ts';
-import { isRestore } from '../restores/stamps.ts';
+import { isRestoreId } from '../restores/stamps.ts';
 import { firstBlockClient, hashOf, isUser } from './clients.ts';
 
 /** It is stored in the restore's note. */
@@ -94,7 +94,7 @@ export function reviveBlock({ doc }: Transaction, block: Item, stored: Extent): 
 /** A key of a map has one value. The copy replaces the backup's value, but not one that a user has written. */
 function isKeyTaken({ parentSub, right }: Item): boolean {
   if (parentSub === null || right === null) return false;
-  return right.right !== null || [right, ...itemsIn(right)].some(({ id }) => !isRestore(id.client));
+  return right.right !== null || [right, ...itemsIn(right)].some(({ id }) => !isRestoreId(id.client));
 }
 
 /** The result is only for encoding. Clocks that an author has used outside the block become garbage. */

@@ -6,7 +6,7 @@ import { compareIDs, Doc, Item, type Transaction } from 'yjs';
 import { excerptOf } from '../excerpt.ts';
 import { deletionsOf, type Extent, extentOf, isEmpty, unionOf, without } from '../extent.ts';
 import { applyReadable } from '../merge.ts';
-import { isRestore } from '../restores/stamps.ts';
+import { isRestoreId } from '../restores/stamps.ts';
 import { type ChangesBesides, changesIn } from './deletions.ts';
 import { type Conflict, conflictOf, giveWay, keepTexts } from './passages.ts';
 import { itemsIn, parentOf, returningOf, reviveBlock } from './removed-blocks.ts';
@@ -19,7 +19,7 @@ function conflictsOf(doc: Doc, all: readonly Restore[], besides: ChangesBesides)
   const conflicts: Conflict[] = [];
   // The note is a restore's last item, so users' edits of its text can arrive before it.
   const partial = [...doc.store.clients.keys()].filter(
-    (each) => isRestore(each) && !all.some(({ client }) => client === each),
+    (each) => isRestoreId(each) && !all.some(({ client }) => client === each),
   );
   for (const { client, after, passages } of all) {
     const others = all.filter((other) => other.client !== client && !after.includes(other.client));

@@ -17,7 +17,7 @@ import {
   type Transaction,
 } from 'yjs';
 import { deletes, type Extent, extentOfItem } from '../extent.ts';
-import { isRestore } from '../restores/stamps.ts';
+import { isRestoreId } from '../restores/stamps.ts';
 import { firstRevivedClient } from './clients.ts';
 import type { ChangesBesides } from './deletions.ts';
 import { type Conflict, endMarkerId, isIn, markEnd, type Passage, restoredRun, runsToCopy } from './passages.ts';
@@ -56,7 +56,7 @@ function isEdited(doc: Doc, clients: readonly (number | undefined)[], isDeleted:
     [item.origin, item.rightOrigin].every((id) => clients.includes(id?.client)) ||
     // It replaces the first or last word.
     [item.origin, item.rightOrigin].some((id) => id && clients.includes(id.client) && isDeleted(id));
-  const users = [...doc.store.clients.keys()].filter((client) => client < firstRevivedClient && !isRestore(client));
+  const users = [...doc.store.clients.keys()].filter((client) => client < firstRevivedClient && !isRestoreId(client));
   // A deleted edit counts too, since an open editor may have seen it, and Yjs deletes an edit that arrives in a dropped block.
   return users.some((client) => itemsBy(doc, client).some(isInside));
 }

@@ -7,7 +7,7 @@ import { jsonOf } from '../shown-content.ts';
 import { docOf } from '../stored-document.ts';
 import type { UpdateLog } from '../update-log.ts';
 import { changesSettledBy, type Restore, restoresIn, type Unseen } from './notes.ts';
-import { authorsOf, groupedByStamps, hasStamps, isRestore, knownTo, knowsOnly, withoutStamps } from './stamps.ts';
+import { authorsOf, groupedByStamps, hasStamps, knownTo, knowsOnly, restoresOf, withoutStamps } from './stamps.ts';
 
 /** The changes of all authors who knew the same restores, and have missed `restores`. */
 export interface Conflict extends Unseen {
@@ -40,7 +40,7 @@ export function conflictsIn(doc: Doc, log: UpdateLog): Conflict[] {
     const known = knownTo(group);
     const unknown = restores.filter(({ client }) => !known.includes(client));
     if (unknown.length === 0) return [];
-    const changes = withoutStamps(unionOf(group.map(extentOf)));
+    const changes = withoutStamps(unionOf(group.map(extentOf)), doc);
     const missed = unknown
       .map((restore) => ({ ...restore, unseen: without(changes, restore.settled) }))
       .filter(({ unseen }) => !isEmpty(unseen));
@@ -82,12 +82,13 @@ function completed(version: Doc, all: readonly Uint8Array[]): Doc {
 
 function awaitedBy({ store }: Doc, whole: Doc): Extent {
   const structs = store.pendingStructs ? decodeUpdateV2(store.pendingStructs.update).structs : [];
+  const restores = restoresOf(whole);
   const ids = structs
     .flatMap((each) => (each instanceof Item ? [each.id, each.origin, each.rightOrigin, each.parent] : [each.id]))
     .filter((id) => id instanceof ID)
     .filter(
       ({ client, clock }) =>
-        !isRestore(client) && clock >= getState(store, client) && clock < getState(whole.store, client),
+        !restores.includes(client) && clock >= getState(store, client) && clock < getState(whole.store, client),
     );
   return unionOf(ids.map(({ client, clock }) => ({ [`+${client}`]: [[getState(store, client), clock + 1]] })));
 }

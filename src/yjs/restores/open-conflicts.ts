@@ -5,7 +5,7 @@ import { writeRestore } from '../restore-document.ts';
 import type { News, UpdateLog } from '../update-log.ts';
 import { type Conflict, conflictsIn } from './conflicts.ts';
 import { countNotes, noteDismissal } from './notes.ts';
-import { authorsOf, hasStamps, isRestore, restoresOf } from './stamps.ts';
+import { authorsOf, hasStamps, restoresOf } from './stamps.ts';
 
 /** A version of a document with edits that were concurrent with a restore. The document may hide them, or mix them with restored text. */
 export interface RestoreConflict {
@@ -48,7 +48,8 @@ export class OpenConflicts {
     const { doc } = this.#editor;
     if (countNotes(doc) === 0) return;
     const restores = restoresOf(doc);
-    const follows = (update: Uint8Array): boolean => hasStamps(update, restores) && !authorsOf(update).some(isRestore);
+    const follows = (update: Uint8Array): boolean =>
+      hasStamps(update, restores) && !authorsOf(update).some((author) => restores.includes(author));
     const hasLost = isDeleted || unkept.length > 0;
     if (hasLost || this.#notes !== countNotes(doc) || !added.every(({ update }) => follows(update))) this.#search();
   }

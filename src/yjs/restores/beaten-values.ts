@@ -1,0 +1,30 @@
+/**
+ * Of concurrent values in a map, Yjs keeps that of the highest client, and a user's id may be higher than a restore's. So in an editor that
+ * stayed open across a deletion, a deleted value may have beaten the restored one. That editor copies the restored value ([BACK-14]).
+ */
+import { Doc, findRootTypeKey, getState, Item, type Transaction } from 'yjs';
+import { Copier } from '../copier.ts';
+import { type Extent, includes } from '../extent.ts';
+import { restoresIn } from './notes.ts';
+
+/** `deleted`: the insertions of the deleted document. `stored` makes the document that the log has. Returns the copies. */
+export function copyBeatenValues(transaction: Transaction, deleted: Extent, stored: () => Doc): Extent {
+  const { doc } = transaction;
+  const values = restoresIn(doc).flatMap(({ rank, isAnew }) => (isAnew && doc.store.clients.get(rank)) || []);
+  // Such a restore has made all nested types anew, so only the keys of the roots have earlier values.
+  const beaten = values.flatMap((value) => {
+    const root = value instanceof Item ? [...doc.share.values()].find((type) => type === value.parent) : undefined;
+    const last = value instanceof Item ? root?._map.get(value.parentSub ?? '') : undefined;
+    return root && last?.deleted && includes(deleted, '+', last.id) ? [{ root, last }] : [];
+  });
+  if (beaten.length === 0) return {};
+  const [source, { clientID }] = [stored(), new Doc()];
+  const copier = new Copier(transaction, clientID, clientID);
+  for (const { root, last } of beaten) {
+    const key = last.parentSub ?? '';
+    const value = source.share.get(findRootTypeKey(root))?._map.get(key);
+    if (value && !value.deleted && root._map.get(key) === last) copier.copy(value, value.content.copy(), root, last);
+  }
+  const length = getState(doc.store, clientID);
+  return length === 0 ? {} : { [`+${clientID}`]: [[0, length]] };
+}
