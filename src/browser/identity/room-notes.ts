@@ -1,4 +1,5 @@
 /** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
+import { replaceAddress } from '../../room/invitations/address.ts';
 import { isDangling, tabFolder } from '../../room/invitations/keyring.ts';
 import { isSecret, keysOf } from '../../room/secret/keys.ts';
 import { nodeOf, nodePattern } from './identity.ts';
@@ -28,7 +29,7 @@ export function forgetRoom(here: RoomHere): void {
   }
   // With its link in the address, a tab that the browser restores would enter the room again.
   if (globalThis.history !== undefined && (leadsTo(here, location.hash) || isDangling(location.hash)))
-    history.replaceState(history.state, '', location.pathname + location.search);
+    replaceAddress({ hash: '' });
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The way to a proxy's login, and back to the room ([SIG-41]). */
+import { replaceAddress } from './address.ts';
 
 /** The page's service worker asks the server for an address with this parameter. */
 const parameter = 'tabring-login';
@@ -35,7 +36,7 @@ export function returnFromLogin(): void {
   if (!hash && search === location.search) return;
   // Some logins add a hash of their own.
   const isKept = !hash || location.hash.startsWith('#/r/');
-  history.replaceState(history.state, '', location.pathname + search + (isKept ? location.hash : hash));
+  replaceAddress({ search, hash: isKept ? location.hash : hash });
 }
 
 function takeNote(): string | null {

@@ -51,6 +51,25 @@ test('[INV-2] the maker of a room is not invited after a reload, and another bro
   expect(visit(address.hash)).toMatchObject({ secret, invited: true });
 });
 
+test.each([
+  ['https://a.example//', 'https://a.example//'],
+  ['https://a.example//app/?lang=de', 'https://a.example//app/?lang=de'],
+  ['https://a.example/app/', 'https://cdn.example/'],
+  ['https://ada:word@a.example/app/', 'https://ada:word@a.example/app/'],
+])('[INV-2] [SIG-41] the page %s with the base %s keeps its address', (page, base) => {
+  const shown = new URL(page);
+  shown.searchParams.append('tabring-login', '1');
+  const document = { URL: shown.href };
+  vi.stubGlobal('document', document);
+  vi.stubGlobal('location', Object.assign(shown, { username: '', password: '' }));
+  const replaceState = (_: unknown, __: string, to: string): void => {
+    document.URL = new URL(to, base).href;
+  };
+  vi.stubGlobal('history', { replaceState });
+  const invitation = pageInvitation('board');
+  expect(document.URL).toBe(formatInvitation(invitation, page));
+});
+
 test.each(['', '#/', '#settings'])('[INV-2] the hash %j leads to the last room, with its newest secret', (hash) => {
   const secret = createSealedSecret();
   visit('').onSecret(secret);

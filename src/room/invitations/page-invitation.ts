@@ -6,6 +6,7 @@
 import { noteFailure } from '../../api/failed-opening.ts';
 import { withAdmission } from '../revocation/rotation.ts';
 import { isKeeperSecret, isSealed } from '../secret/sealed-secret.ts';
+import { replaceAddress } from './address.ts';
 import { checksumIn } from './checksum.ts';
 import {
   createInvitation,
@@ -73,7 +74,7 @@ export function pageInvitation(
     // Without storage, the address has the only copy of the secret.
     const short = isStored ? link.replace(/&s=.*/, '') : link;
     keyring.setOfTab(short);
-    history.replaceState(history.state, '', location.pathname + location.search + (secretInAddress ? link : short));
+    replaceAddress({ hash: secretInAddress ? link : short });
   };
   enter(found);
   let current: RoomOfLink = found;
