@@ -10,7 +10,9 @@ import { editGuardOf } from '../browser/edit-guard.ts';
 import type { Collection, CollectionOptions, FullCollection } from '../collection/api.ts';
 import { newId } from '../collection/editing/new-id.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
-import { onMoment } from '../store/awaited-rooms.ts';
+import { onMoment, StoreWait } from '../store/awaited-rooms.ts';
+import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
+import { isSameRoom, type NamedRoom, noRoom, roomNamedBy } from './named-room.ts';
 import {
   type CollectionName,
   type CollectionUser,
@@ -19,7 +21,6 @@ import {
   notOpen,
   SharedCollection,
 } from './shared-collection.ts';
-import { StoreWait } from './store-wait.ts';
 
 /** The methods of a collection that a component has. It may call them before the collection has opened, and ignore their promises. */
 export type CollectionMethods<T, Input = T> = Pick<
@@ -33,10 +34,21 @@ export type FullCollectionMethods<T, Input = T> = CollectionMethods<T, Input> &
 
 type Fields = Record<string, unknown>;
 
+/** Why an edit reaches no collection. */
+const refusals = {
+  left: 'the component had gone, or had another room or prefix, before its store was open; repeat the edit once its store is ready',
+  noRoom:
+    'the component had no room, since the options or the secret of its store were undefined; repeat the edit once it has a room',
+  unnamed:
+    'the component had no store, and the edit may have been meant for another room; repeat it. To name the room while it opens, pass the result of useStore or the StoreController in place of `store`',
+};
+
 export class CollectionUse implements CollectionUser {
   options: CollectionOptions<unknown>;
   changed = (): void => undefined;
   readonly #store: CollectionStore | undefined;
+  /** Undefined if the component passes a store, or `undefined`. */
+  readonly #room: NamedRoom | undefined;
   readonly #prefix: string;
   /** A schema that is written within a component is new at each render. So the options of the first render name the collection. */
   readonly #name: CollectionName | undefined;
@@ -48,6 +60,7 @@ export class CollectionUse implements CollectionUser {
   /** The replaced uses whose edits belong to this one's room and prefix. */
   #earlier: CollectionUse[] = [];
   #hadStore = false;
+  /** Only if the room is not named. */
   #wait: StoreWait | undefined;
   /** The edits that wait for the store. */
   readonly #early: (() => void)[] = [];
@@ -57,18 +70,22 @@ export class CollectionUse implements CollectionUser {
   #refusal: ClosedError | undefined;
   #withRefusal: { readonly of: object; readonly values: FullCollectionValues<unknown> } | undefined;
 
-  constructor(store: CollectionStore | undefined, prefix: string, options: CollectionOptions<unknown>) {
+  constructor(source: StoreSource<CollectionStore>, prefix: string, options: CollectionOptions<unknown>) {
+    const store = storeOf(source);
     this.#store = store;
+    this.#room = roomNamedBy(source);
     this.#prefix = prefix;
     this.#name = store && { store, prefix, options };
     this.options = options;
   }
 
   /** This use, if it is of the same store and prefix, and waits for the same room; else another one. */
-  next(store: CollectionStore | undefined, prefix: string, options: CollectionOptions<unknown>): CollectionUse {
+  next(source: StoreSource<CollectionStore>, prefix: string, options: CollectionOptions<unknown>): CollectionUse {
+    const store = storeOf(source);
     if (store === undefined) this.#wait?.narrow();
-    if (store === this.#store && prefix === this.#prefix && !this.#wait?.isOutdated) return this;
-    const next = new CollectionUse(store, prefix, options);
+    const hasSameRoom = store !== undefined || (isSameRoom(this.#room, roomNamedBy(source)) && !this.#wait?.isOutdated);
+    if (store === this.#store && prefix === this.#prefix && hasSameRoom) return this;
+    const next = new CollectionUse(source, prefix, options);
     next.#hadStore = this.#hadStore || this.#store !== undefined;
     if (this.#store === undefined) next.#before = this;
     return next;
@@ -115,8 +132,9 @@ export class CollectionUse implements CollectionUser {
     newId: () => this.#opened()?.newId() ?? newId(),
   };
 
-  /** If the page changes its room, the component renders again, and gets methods for that room. */
+  /** If the page changes its room, a component that has named none renders again, and gets methods for that room. */
   #followWait(): () => void {
+    if (this.#room !== undefined) return () => undefined;
     this.#wait ??= new StoreWait(this.#hadStore);
     return onMoment(() => this.#wait?.isOutdated && this.#showWaiting());
   }
@@ -134,17 +152,21 @@ export class CollectionUse implements CollectionUser {
     // A function of an earlier render may be called late.
     if (this.#after !== undefined) return this.#after.#edit(id, call, madeIn);
     this.#takeOver();
-    if (madeIn !== this && !this.#earlier.includes(madeIn)) return this.#refuse(id);
+    if (madeIn.#room === noRoom) return this.#refuse(id, 'noRoom');
+    if (madeIn !== this && !this.#earlier.includes(madeIn)) {
+      const isUnnamed = madeIn.#room === undefined && madeIn.#prefix === this.#prefix;
+      return this.#refuse(id, isUnnamed ? 'unnamed' : 'left');
+    }
     if (this.#name === undefined) return this.#waitForStore(id, call, madeIn);
     if (madeIn === this) this.#showRefusal(undefined);
     return SharedCollection.of(this.#name).edit(call);
   }
 
   #waitForStore<Result>(id: string | undefined, call: EditCall<Result>, madeIn: CollectionUse): Promise<Result> {
-    this.#wait ??= new StoreWait(this.#hadStore);
-    this.#wait.narrow();
+    if (this.#room === undefined) this.#wait ??= new StoreWait(this.#hadStore);
+    this.#wait?.narrow();
     const receipt = new Promise<Result>((resolve) => {
-      this.#early.push(() => resolve(this.#after ? this.#edit(id, call, madeIn) : this.#refuse(id)));
+      this.#early.push(() => resolve(this.#after ? this.#edit(id, call, madeIn) : this.#refuse(id, 'left')));
     });
     // The collection or `#refuse` reports a failure.
     receipt.catch(() => undefined);
@@ -161,12 +183,15 @@ export class CollectionUse implements CollectionUser {
     // React may have replaced that use before it was followed.
     before.#takeOver();
     before.#after = this;
-    const store = this.#store;
-    this.#earlier = [...before.#earlier, before].filter(
-      (use) => use.#prefix === this.#prefix && (store === undefined || use.#wait?.isFor(store)),
-    );
+    const hasLeftRoom = before.#room !== undefined && !isSameRoom(before.#room, this.#room);
+    this.#earlier = hasLeftRoom ? [] : [...before.#earlier, before].filter((use) => this.#mayTakeEditsOf(use));
     this.#showRefusal(before.#refusal);
     before.#endWaiting();
+  }
+
+  #mayTakeEditsOf(use: CollectionUse): boolean {
+    if (use.#prefix !== this.#prefix) return false;
+    return use.#room !== undefined || this.#store === undefined || use.#wait?.isFor(this.#store) === true;
   }
 
   /** Passes the waiting edits to the next use. Without one, they fail. */
@@ -176,10 +201,8 @@ export class CollectionUse implements CollectionUser {
     this.#withoutStore = notOpen;
   }
 
-  #refuse(id: string | undefined): Promise<never> {
-    const error = new ClosedError(
-      'nothing was written: the component had gone, or had another room or prefix, before its store was open; repeat the edit once its store is ready',
-    );
+  #refuse(id: string | undefined, reason: keyof typeof refusals): Promise<never> {
+    const error = new ClosedError(`nothing was written: ${refusals[reason]}`);
     this.#showRefusal(error);
     const { onError = () => console.warn('Tabring:', error) } = this.options;
     callListener(() => onError(error, id), undefined);

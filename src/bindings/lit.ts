@@ -8,6 +8,8 @@ import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
+import { openingsOfControllers, SourceReader } from '../store/extensions/source-reader.ts';
+import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import type { SyncState } from '../store/sync/api.ts';
 import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
 import type { KeyStore } from './key-store.ts';
@@ -35,18 +37,21 @@ export type {
 class Following<F extends { follow(changed: () => void): () => void }> implements ReactiveController {
   protected followed: F | undefined;
   readonly #host: ReactiveControllerHost;
-  readonly #next: (followed: F | undefined) => F;
+  readonly #reader: SourceReader;
+  readonly #next: () => F;
   #isConnected = false;
   #stop = (): void => undefined;
 
-  constructor(host: ReactiveControllerHost, next: (followed: F | undefined) => F) {
+  constructor(host: ReactiveControllerHost, next: (followed: F | undefined, reader: SourceReader) => F) {
     this.#host = host;
-    this.#next = next;
+    this.#reader = new SourceReader(host);
+    this.#next = () => next(this.followed, this.#reader);
     host.addController(this);
   }
 
   hostConnected(): void {
     this.#isConnected = true;
+    this.#reader.connect();
     this.#follow();
     // Lit does not render an element again when it comes back, and it may have missed news ([BIND-3]).
     this.#host.requestUpdate();
@@ -58,7 +63,7 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
 
   /** Follows the object that the host names now, and returns it. */
   protected refresh(): F {
-    const next = this.#next(this.followed);
+    const next = this.#next();
     if (next === this.followed) return next;
     this.#stop();
     this.followed = next;
@@ -68,11 +73,12 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
 
   /** A controller that is declared after this one may have changed what this one should follow. */
   hostUpdated(): void {
-    if (this.#next(this.followed) !== this.followed) this.#host.requestUpdate();
+    if (this.#next() !== this.followed) this.#host.requestUpdate();
   }
 
   hostDisconnected(): void {
     this.#isConnected = false;
+    this.#reader.disconnect();
     this.#stop();
   }
 
@@ -85,15 +91,32 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
  * Opens the store of a room while its host is connected. Components with the same `room`, `app`, `signaling` and `secret` share one store,
  * and each uses it with its own codec. The first component sets its other options. It closes after the last component has gone and its
  * calls have ended. `options` is called at each update of the host, so a component can change its room.
+ *
+ * Pass the controller to the other controllers, also those of other elements. It opens nothing and stays 'opening' while `options` returns
+ * undefined, or while a room whose name begins with ~ has a property `secret` that is undefined.
  */
 export class StoreController<T = Uint8Array> extends Following<StoreUse<T>> {
-  constructor(host: ReactiveControllerHost, options: () => SharedStoreOptions<T>) {
+  readonly #readers = new Set<SourceReader>();
+  /** The opening at the host's last update. */
+  #shown: Opening<T> | undefined;
+
+  constructor(host: ReactiveControllerHost, options: () => SharedStoreOptions<T> | undefined) {
     super(host, (use) => {
       const now = options();
       const next = use?.next(now) ?? new StoreUse(now);
       next.commit(now);
       return next;
     });
+    // An edit may come before the first update, and needs its room.
+    const now = () => this.followed?.now() ?? new StoreUse(options()).unopened;
+    openingsOfControllers.set(this, { host, readers: this.#readers, now });
+  }
+
+  override hostUpdate(): void {
+    super.hostUpdate();
+    if (this.opening === this.#shown) return;
+    this.#shown = this.opening;
+    for (const reader of [...this.#readers]) reader.host.requestUpdate();
   }
 
   /** `state`, `store`, `error` and `retry` as one object, which TypeScript can narrow by its state. */
@@ -123,18 +146,22 @@ export class StoreController<T = Uint8Array> extends Following<StoreUse<T>> {
 }
 
 /**
- * Follows a key while its host is connected. `what` is called at each update of the host, and returns the store, or undefined while it
- * opens, and the key. `merge`, such as `union.union`, gets an empty list while the key loads, and for a key without a value.
+ * Follows a key while its host is connected. `what` is called at each update of the host, and returns a `StoreController` or a
+ * store, and the key. `merge`, such as `union.union`, gets an empty list while the key loads, and for a key without a value.
  */
 export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> implements KeyValues<T> {
   readonly #merge: (siblings: T[]) => V;
 
   constructor(
     host: ReactiveControllerHost,
-    what: () => readonly [store: KeyStore<T> | undefined, key: string],
+    what: () => readonly [source: StoreSource<KeyStore<T>>, key: string],
     merge: (siblings: T[]) => V = () => undefined as V,
   ) {
-    super(host, (watched) => watched?.next(...what()) ?? new WatchedKey(...what()));
+    super(host, (watched, reader) => {
+      const [source, key] = what();
+      const store = storeOf(reader.read(source));
+      return watched?.next(store, key) ?? new WatchedKey(store, key);
+    });
     this.#merge = merge;
   }
 
@@ -181,7 +208,7 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
 
 /**
  * Follows the items under a prefix while its host is connected, as `openCollection` does. `what` is called at each update of the host, and
- * returns the store, or undefined while it opens, and the prefix. Edits wait for the store.
+ * returns a `StoreController` or a store, and the prefix. Edits wait until the store is open.
  */
 export class CollectionController<T = Record<string, unknown>, Input = T>
   extends Following<CollectionUse>
@@ -189,10 +216,14 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
 {
   constructor(
     host: ReactiveControllerHost,
-    what: () => readonly [store: Store<unknown> | undefined, prefix: string],
+    what: () => readonly [source: StoreSource<Store<unknown>>, prefix: string],
     options: CollectionOptions<T> & { schema?: StandardSchemaV1<Input, T> | undefined } = {},
   ) {
-    super(host, (use) => use?.next(...what(), options) ?? new CollectionUse(...what(), options));
+    super(host, (use, reader) => {
+      const [given, prefix] = what();
+      const source = reader.read(given);
+      return use?.next(source, prefix, options) ?? new CollectionUse(source, prefix, options);
+    });
   }
 
   /** The valid items with this tab's edits, in the order of their ids. */
@@ -295,26 +326,29 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
 }
 
 /**
- * Shows who is here while its host is connected. `what` is called at each update of the host. It returns the store, or undefined while
- * it opens, and the state that other tabs see. For a state that changes with each event, such as a cursor, leave it out and call `set`.
+ * Shows who is here while its host is connected. `what` is called at each update of the host. It returns a `StoreController` or a
+ * store, and the state that other tabs see. For a state that changes with each event, such as a cursor, leave it out and call `set`.
  */
 export class PresenceController<T extends object = Record<string, unknown>>
   extends Following<PresenceUse<T>>
   implements PresenceValues<T>
 {
+  /** The state that was set before the first update. */
+  #early: T | undefined;
+
   constructor(
     host: ReactiveControllerHost,
-    what: () => readonly [store: Store<unknown> | undefined, state?: T | undefined],
+    what: () => readonly [source: StoreSource<Store<unknown>>, state?: T | undefined],
     options: PresenceOptions<T> = {},
   ) {
-    super(host, (use) => {
-      const [store, state] = what();
-      const next = use?.next(store, options) ?? new PresenceUse(store, options);
+    super(host, (use, reader) => {
+      const [given, state] = what();
+      const source = reader.read(given);
+      const next = use?.next(source, options) ?? new PresenceUse(source, options);
+      if (use === undefined) next.set(this.#early);
       next.commit(state, options);
       return next;
     });
-    // `set` may be called before the first update.
-    this.followed = new PresenceUse(undefined, options);
   }
 
   /** The state of each tab within reach, also of this tab, by node id. Empty while the store opens. */
@@ -333,17 +367,20 @@ export class PresenceController<T extends object = Record<string, unknown>>
   }
 
   /** Replaces the state of this tab; undefined takes it back. */
-  readonly set = (state: T | undefined): void => this.followed?.set(state);
+  readonly set = (state: T | undefined): void => {
+    if (this.followed) this.followed.set(state);
+    else this.#early = state;
+  };
 
   get #now(): PresenceValues<T> {
     return this.followed?.now() ?? nobody;
   }
 }
 
-/** Follows the sync state while its host is connected. `store` is called at each update of the host, and returns undefined while the store opens. */
+/** Follows the sync state while its host is connected. `source` is called at each update of the host, and returns a `StoreController` or a store. */
 export class SyncController extends Following<SyncUse> {
-  constructor(host: ReactiveControllerHost, store: () => Store<unknown> | undefined) {
-    super(host, () => syncUseOf(store()));
+  constructor(host: ReactiveControllerHost, source: () => StoreSource<Store<unknown>>) {
+    super(host, (_, reader) => syncUseOf(storeOf(reader.read(source()))));
   }
 
   /** The snapshot of `openSync`. While the store opens, `saved` is 'checking'. */

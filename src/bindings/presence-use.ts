@@ -4,8 +4,10 @@
  */
 import type { NodeId, Store } from '../api/api.ts';
 import { openPresence, type Presence, type PresenceOptions } from '../presence/open-presence.ts';
+import { StoreWait } from '../store/awaited-rooms.ts';
+import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
+import { isSameRoom, type NamedRoom, roomNamedBy } from './named-room.ts';
 import { isSame } from './same.ts';
-import { StoreWait } from './store-wait.ts';
 
 /** Presence in a component. */
 export interface PresenceValues<T> {
@@ -24,33 +26,47 @@ type AnyStore = Pick<Store<unknown>, 'view' | 'closed'>;
 
 export class PresenceUse<T extends object> {
   readonly #store: AnyStore | undefined;
+  /** Undefined if the component passes a store, or `undefined`. */
+  readonly #room: NamedRoom | undefined;
   #options: PresenceOptions<T>;
   #presence: Presence<T> | undefined;
   #state: T | undefined;
   /** The state that the component has passed at its last render. */
   #declared: T | undefined;
-  /** Since `set` was last called without a store. */
+  /** Since `set` was last called without a store or a named room. */
   #wait: StoreWait | undefined;
   #hadStore = false;
   #now: PresenceValues<T> = nobody;
   #changed = (): void => undefined;
 
-  constructor(store: AnyStore | undefined, options: PresenceOptions<T>) {
-    this.#store = store;
+  constructor(source: StoreSource<AnyStore>, options: PresenceOptions<T>) {
+    this.#store = storeOf(source);
+    this.#room = roomNamedBy(source);
     this.#options = options;
   }
 
-  /** This use, if it is of the same store and name; else another one. */
-  next(store: AnyStore | undefined, options: PresenceOptions<T>): PresenceUse<T> {
-    if (store === this.#store && options.name === this.#options.name) return this;
-    const next = new PresenceUse(store, options);
+  /** This use, if it is of the same store and name, and waits for the same room; else another one. */
+  next(source: StoreSource<AnyStore>, options: PresenceOptions<T>): PresenceUse<T> {
+    const store = storeOf(source);
+    const hasSameName = options.name === this.#options.name;
+    const hasSameRoom = store !== undefined || isSameRoom(this.#room, roomNamedBy(source));
+    if (store === this.#store && hasSameName && hasSameRoom) return this;
+    const next = new PresenceUse(source, options);
     next.#hadStore = this.#hadStore || this.#store !== undefined;
     // A state that was set for one room or name is not shown in another.
-    if (store && options.name === this.#options.name && this.#wait?.isFor(store)) {
+    if (hasSameName && this.#mayWaitFor(next)) {
       next.#state = this.#state;
       next.#declared = this.#declared;
+      if (store === undefined) next.#wait = this.#wait;
     }
     return next;
+  }
+
+  #mayWaitFor(next: PresenceUse<T>): boolean {
+    if (this.#store !== undefined) return false;
+    if (this.#room !== undefined && !isSameRoom(this.#room, next.#room)) return false;
+    if (this.#wait === undefined) return this.#room !== undefined;
+    return next.#store === undefined || this.#wait.isFor(next.#store);
   }
 
   /** A state that is written within a component is new at each render, so only other contents count. */
@@ -82,7 +98,7 @@ export class PresenceUse<T extends object> {
 
   /** As `Presence.set`, but it may be called before the store has opened, and a refusal becomes `error`. */
   readonly set = (state: T | undefined): void => {
-    if (this.#store === undefined) this.#wait = new StoreWait(this.#hadStore);
+    this.#wait = this.#store === undefined && this.#room === undefined ? new StoreWait(this.#hadStore) : undefined;
     try {
       if (!this.#store?.closed.aborted) this.#presence?.set(state);
       this.#state = state;

@@ -5,17 +5,19 @@
  */
 'use client';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { useEffect, useInsertionEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useInsertionEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
 import { openUserName } from '../room/names/user-name.ts';
+import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import type { SyncState } from '../store/sync/api.ts';
 import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
+import { ConflictsReader } from './conflicts-reader.ts';
 import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
 import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
-import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
+import type { Opening, SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { checking, syncUseOf } from './sync-use.ts';
 import { type KeyValues, loading, WatchedKey } from './watched-key.ts';
@@ -42,27 +44,35 @@ export type UsedKey<T> = KeyValues<T> & Pick<WatchedKey<T>, 'update' | 'delete'>
 /**
  * Opens the store of a room. Components with the same `room`, `app`, `signaling` and `secret` share one store, and each uses it with its own
  * codec. The first component sets its other options. It closes after the last component has gone and its calls have ended.
+ *
+ * Pass the result to the other hooks. It opens nothing and stays 'opening' while `options` is undefined, or while a room whose name begins
+ * with ~ has a property `secret` that is undefined.
  */
-export function useStore<T = Uint8Array>(options: SharedStoreOptions<T>): Opening<T> {
+export function useStore<T = Uint8Array>(options: SharedStoreOptions<T> | undefined): Opening<T> {
   const [held, hold] = useState(() => new StoreUse(options));
   const use = held.next(options);
   if (use !== held) hold(use);
   // Before all other effects, also those of children: they may write with this render's codec.
   useInsertionEffect(() => use.commit(options));
-  return useSyncExternalStore(use.follow, use.now, () => notYet);
+  return useSyncExternalStore(use.follow, use.now, () => use.unopened);
 }
 
 /**
- * Follows a key. `store` is undefined while the store opens. With `merge`, such as `union.union`, the result also has a `value`: all
+ * Follows a key. `source` is the result of `useStore`, or a store. With `merge`, such as `union.union`, the result also has a `value`: all
  * versions merged into one. `merge` gets an empty list while the key loads, and for a key without a value.
  */
-export function useKey<T>(store: KeyStore<T> | undefined, key: string): UsedKey<T>;
+export function useKey<T>(source: StoreSource<KeyStore<T>>, key: string): UsedKey<T>;
 export function useKey<T, V>(
-  store: KeyStore<T> | undefined,
+  source: StoreSource<KeyStore<T>>,
   key: string,
   merge: (siblings: T[]) => V,
 ): UsedKey<T> & { readonly value: V };
-export function useKey<T>(store: KeyStore<T> | undefined, key: string, merge?: (siblings: T[]) => unknown): UsedKey<T> {
+export function useKey<T>(
+  source: StoreSource<KeyStore<T>>,
+  key: string,
+  merge?: (siblings: T[]) => unknown,
+): UsedKey<T> {
+  const store = storeOf(source);
   const [held, hold] = useState(() => new WatchedKey(store, key));
   const watched = held.next(store, key);
   if (watched !== held) hold(watched);
@@ -74,61 +84,66 @@ export function useKey<T>(store: KeyStore<T> | undefined, key: string, merge?: (
 /** The basic members of a `FullUsedCollection`: a type for props and test doubles. */
 export type UsedCollection<T, Input = T> = CollectionValues<T> & CollectionMethods<T, Input>;
 
-/** The result of `useCollection`. Its methods change only with the store, the room that is opening, or the prefix. */
+/**
+ * The result of `useCollection`. Its methods change only with the store, the room that is opening, or the prefix. `conflicts` also changes
+ * when it would give another answer than before.
+ */
 export type FullUsedCollection<T, Input = T> = FullCollectionValues<T> & FullCollectionMethods<T, Input>;
 
 /**
- * Follows the items under a prefix, as `openCollection` does. `store` is undefined while the store opens; edits wait for it. The options may
- * be written within the component. It keeps the schema, `migrate` and the versions that it had when it got this store and prefix.
+ * Follows the items under a prefix, as `openCollection` does. `source` is the result of `useStore`, or a store. Edits wait until the store is
+ * open. The options may be written within the component. It keeps the schema, `migrate` and the versions that it had when it got this store
+ * and prefix.
  */
 export function useCollection<Schema extends StandardSchemaV1>(
-  store: Store<unknown> | undefined,
+  source: StoreSource<Store<unknown>>,
   prefix: string,
   options: CollectionOptions<unknown> & { schema: Schema },
 ): FullUsedCollection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>;
 export function useCollection<T = Record<string, unknown>, Input = T>(
-  store: Store<unknown> | undefined,
+  source: StoreSource<Store<unknown>>,
   prefix: string,
   options?: CollectionOptions<T>,
 ): FullUsedCollection<T, Input>;
 export function useCollection(
-  store: Store<unknown> | undefined,
+  source: StoreSource<Store<unknown>>,
   prefix: string,
   options: CollectionOptions<unknown> = {},
 ): unknown {
-  const [held, hold] = useState(() => new CollectionUse(store, prefix, options));
-  const use = held.next(store, prefix, options);
+  const [held, hold] = useState(() => new CollectionUse(source, prefix, options));
+  const use = held.next(source, prefix, options);
   if (use !== held) hold(use);
   useInsertionEffect(() => {
     use.options = options;
   });
   const now = useSyncExternalStore(use.follow, use.now, () => notOpen);
-  return { ...now, ...use.methods };
+  const conflicts = useMemo(() => new ConflictsReader(use.methods.conflicts), [use]);
+  return { ...now, ...use.methods, conflicts: conflicts.now() };
 }
 
-/** The result of `usePresence`. `set` changes only with the store or the name. */
+/** The result of `usePresence`. `set` changes only with the store, the room that is opening, or the name. */
 export type UsedPresence<T extends object> = PresenceValues<T> & Pick<PresenceUse<T>, 'set'>;
 
 /**
- * Shows who is here. `store` is undefined while the store opens. Other tabs see `state` while the component is mounted; it may be
+ * Shows who is here. `source` is the result of `useStore`, or a store. Other tabs see `state` while the component is mounted; it may be
  * written within the component. For a state that changes with each event, such as a cursor, leave it undefined and call `set`.
  */
 export function usePresence<T extends object = Record<string, unknown>>(
-  store: Store<unknown> | undefined,
+  source: StoreSource<Store<unknown>>,
   state?: T,
   options: PresenceOptions<T> = {},
 ): UsedPresence<T> {
-  const [held, hold] = useState(() => new PresenceUse(store, options));
-  const use = held.next(store, options);
+  const [held, hold] = useState(() => new PresenceUse(source, options));
+  const use = held.next(source, options);
   if (use !== held) hold(use);
   useEffect(() => use.commit(state, options));
   const now = useSyncExternalStore(use.follow, use.now, () => nobody);
   return { ...now, set: use.set };
 }
 
-/** Follows the sync state, as `openSync` gives it. `store` is undefined while the store opens, and `saved` is 'checking' then. */
-export function useSync(store: Store<unknown> | undefined): SyncState {
-  const { follow, now } = syncUseOf(store);
+/** Follows the sync state, as `openSync` gives it. `source` is the result of `useStore`, or a store. While it opens, `saved` is 'checking'. */
+export function useSync(source: StoreSource<Store<unknown>>): SyncState {
+  const { follow, now } = syncUseOf(storeOf(source));
   return useSyncExternalStore(follow, now, () => checking);
 }
 

@@ -13,6 +13,7 @@ import { openStore } from '../store/open-store.ts';
 import { serverOfPage } from '../store/server-of-page.ts';
 import { isCodec } from '../store/settings.ts';
 import type { CodecSlot } from './codec-slot.ts';
+import { naming } from './named-room.ts';
 import { PendingCalls } from './pending-calls.ts';
 import { Registry } from './registry.ts';
 import { handleOf } from './store-handle.ts';
@@ -22,14 +23,17 @@ export type SharedStoreOptions<T> = Omit<StoreOptions<T>, 'signal'>;
 
 type Options = SharedStoreOptions<unknown>;
 
-/** The state of a component's store. `retry` opens the store again if its state is 'failed'. */
+/**
+ * The state of a component's store. `retry` opens the store again if its state is 'failed'. Pass the whole object to other hooks and
+ * controllers: it names its room before the store is open.
+ */
 export type Opening<T> = { readonly retry: () => void } & (
   | { readonly state: 'opening'; readonly store: undefined; readonly error: undefined; readonly waitsFor: WaitsFor }
   | { readonly state: 'ready'; readonly store: Store<T>; readonly error: undefined }
   | { readonly state: 'failed'; readonly store: undefined; readonly error: unknown }
 );
 
-/** Also the state that a server renders, which opens nothing. */
+/** The state before anything is opened. It names no room. */
 export const notYet = {
   state: 'opening',
   store: undefined,
@@ -94,7 +98,7 @@ export class SharedStore {
   constructor(options: Options) {
     this.names = new Set([nameOf(options)]);
     this.#options = options;
-    this.#opening = { ...notYet, retry: this.#retry };
+    this.#opening = { ...notYet, retry: naming(this.names, this.#retry) };
     shared.add(this);
     void this.#open();
   }

@@ -1,46 +1,16 @@
 // @vitest-environment happy-dom
-/** Components that change their room while it opens. */
+/** Components that pass `store`, which names no room while it opens. */
 import { LitElement } from 'lit';
 import { act, createElement, memo, useEffect, useState } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Store } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
 import { openStore } from '../store/open-store.ts';
-import { MemoryStorage } from '../testing/memory-storage.ts';
-import { MemoryHub } from '../testing/memory-transport.ts';
 import { CollectionController, StoreController } from './lit.ts';
 import { render, using } from './react.fixture.ts';
 import { useCollection, usePresence, useStore } from './react.ts';
+import { type Room, slowRoom, until } from './rooms.fixture.ts';
 
-const until = (check: () => void) =>
-  vi.waitFor(
-    async () => {
-      await act(() => new Promise((resolve) => setTimeout(resolve, 5)));
-      check();
-    },
-    { interval: 1, timeout: 20_000 },
-  );
-
-let rooms = 0;
-
-/** Its stores open only after `admit`. */
-function slowRoom() {
-  let admit = (): void => undefined;
-  const admitted = new Promise<void>((resolve) => {
-    admit = resolve;
-  });
-  onTestFinished(() => admit());
-  const room = `room ${++rooms}`;
-  const newOptions = () => {
-    const storage = new MemoryStorage();
-    const open = storage.open.bind(storage);
-    storage.open = (...given) => admitted.then(() => open(...given));
-    return { room, signaling: 'ws://127.0.0.1:7420', ports: { transport: new MemoryHub().transport(), storage } };
-  };
-  return { admit, newOptions, options: newOptions() };
-}
-
-type Room = ReturnType<typeof slowRoom>;
 type Props = { room: Room };
 const quiet = { onError: () => undefined };
 
@@ -158,4 +128,67 @@ test('[BIND-9] a controller takes no edit to its next room or prefix', async () 
   team.admit();
   await Promise.allSettled(edits);
   expect([[...element.todos.items.keys()], element.todos.error]).toEqual([['edit 2'], expect.any(ClosedError)]);
+});
+
+/** A list whose page opens the stores. It has made an edit while the first rooms were opening. */
+async function listBehind(...first: Room[]) {
+  const open = (room: Room) => {
+    const left = new AbortController();
+    onTestFinished(() => left.abort());
+    return openStore({ ...room.options, signal: left.signal });
+  };
+  const { component, now } = using(({ store }: { store?: Store<unknown> }) => ({
+    ...useCollection(store, 'todo/', quiet),
+    presence: usePresence(store),
+  }));
+  const { show } = await render(component, {});
+  const opening = await act(async () => first.map(open));
+  const { set, presence } = now();
+  act(() => void set('early', {}));
+  presence.set({ reads: 'list' });
+  const enter = async (store: Store<unknown>): Promise<void> => {
+    await show({ store });
+    await until(() => expect(now()).toMatchObject({ status: 'live', pending: 0 }));
+  };
+  return { open, opening, now, set, enter };
+}
+
+test.each([1, 2])('[BIND-9] [BIND-10] edits reach a room that opens after %i others have opened', async (count) => {
+  const [account, index, list] = [slowRoom(), slowRoom(), slowRoom()];
+  const { open, opening, now, set, enter } = await listBehind(account);
+  for (const { admit } of [account, index, list]) admit();
+  await act(() => Promise.all(opening));
+  if (count === 2) await act(() => open(index));
+  await enter(await act(() => open(list)));
+  await act(() => set('late', {}));
+  expect([[...now().items.keys()], now().presence.states.size]).toEqual([['early', 'late'], 1]);
+});
+
+test.each(['was still opening', 'has closed'])(
+  '[BIND-9] an edit is refused with advice if the first room %s when the next one began',
+  async (fate) => {
+    const [own, team] = [slowRoom(), slowRoom()];
+    const { open, opening, now, enter } = await listBehind(own);
+    const early = fate === 'was still opening' ? open(team) : undefined;
+    for (const { admit } of [own, team]) admit();
+    const [first] = await act(() => Promise.all(opening));
+    if (early === undefined) await first?.close();
+    await enter(await act(() => early ?? open(team)));
+    expect([now().items.size, now().presence.states.size]).toEqual([0, 0]);
+    expect(String(now().error)).toMatch(/ClosedError.*pass the result of useStore/);
+  },
+);
+
+test('[BIND-9] [BIND-12] an edit through `store` while a secret is missing does not reach the next room', async () => {
+  const team = slowRoom();
+  const { component, now } = using(({ room }: Partial<Props>) =>
+    useCollection(useStore(room?.options).store, 'todo/', quiet),
+  );
+  const { show } = await render<Partial<Props>>(component, {});
+  act(() => void now().set('private', {}));
+  await show({ room: team });
+  act(() => void now().set('shared', {}));
+  team.admit();
+  await until(() => expect(now()).toMatchObject({ status: 'live', pending: 0 }));
+  expect([[...now().items.keys()], now().error]).toEqual([['shared'], expect.any(ClosedError)]);
 });

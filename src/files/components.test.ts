@@ -2,7 +2,9 @@
 import { LitElement } from 'lit';
 import { act } from 'react';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { StoreController } from '../bindings/lit.ts';
 import { render, using } from '../bindings/react.fixture.ts';
+import { useStore } from '../bindings/react.ts';
 import { openStore, type Store } from '../index.ts';
 import { MemoryHub, MemoryStorage } from '../testing/index.ts';
 import { type FileReference, openFiles } from './index.ts';
@@ -112,4 +114,20 @@ test.each(frameworks)('[BLOB-9] in %s, a file that is out of reach shows when it
   uploader.faults.heal();
   await until(() => expect(now().url).toBe(`data:image/svg+xml;base64,${btoa('<svg/>')}`));
   expect(now().error).toBeUndefined();
+});
+
+test('[BIND-11] the hook takes the result of useStore, and the controller a StoreController', async () => {
+  const hub = new MemoryHub();
+  const file = await openFiles(await storeOn(hub)).put(new Blob(['tea']));
+  const ports = { transport: hub.transport(), storage: new MemoryStorage() };
+  const options = { room: 'kitchen', signaling: 'ws://127.0.0.1:7420', ports };
+  const [parent, child] = [new Photo(), new Photo()];
+  const opening = new StoreController(parent, () => options);
+  const shown = new FileUrlController(child, () => [opening, file]);
+  document.body.append(parent, child);
+  onTestFinished(() => document.body.replaceChildren());
+  const { component, now } = using(() => useFileUrl(useStore(options), file));
+  await render(component, {});
+  for (const url of [() => now().url, () => shown.url])
+    await until(async () => expect(await urls.get(url() ?? '')?.text()).toBe('tea'));
 });

@@ -15,6 +15,7 @@ import { sealingOf } from '../room/sealed/sealing.ts';
 import { givenHost, type StoreHost } from '../runtime/host.ts';
 import { awaitRoom, noteRoomOf, roomKeyOf } from './awaited-rooms.ts';
 import { identityOf } from './extensions/room-identity.ts';
+import { lacksSecret, warnOfMissingSecret } from './missing-secret.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
 import { checkBrowser } from './required-features.ts';
 import { asGiven, checkPorts, type StoreSettings, settingsOf } from './settings.ts';
@@ -57,6 +58,7 @@ function openInTurn(given: StoreOptions<unknown>): Promise<Store<unknown>> {
   checkPorts(options);
   const { signal } = options;
   throwIfAborted(signal);
+  if (lacksSecret(given)) warnOfMissingSecret(given, 'openStore opens the public room of that name');
   const opened = async (): Promise<Store<unknown>> => {
     let store: Store<unknown> | undefined;
     while (store === undefined) store = await open(options, settings);

@@ -8,9 +8,11 @@ import './provide-tools.ts';
 import { useEffect, useRef, useState } from 'react';
 import { Doc } from 'yjs';
 import type { Store } from '../index.ts';
+import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import { type ProviderOptions, type ProviderStatus, TabringProvider } from './provider.ts';
+import type { RestoreConflict } from './restores/open-conflicts.ts';
 
-/** The result of `useDocument`. */
+/** The basic members of a `FullUsedDocument`: a type for props and test doubles. */
 export interface UsedDocument {
   /** It has `doc` and `awareness`. Undefined until the store is open and the component is mounted. */
   readonly provider: TabringProvider | undefined;
@@ -20,23 +22,36 @@ export interface UsedDocument {
   readonly error: Error | undefined;
 }
 
-const opening: UsedDocument = { provider: undefined, synced: false, status: 'connecting', error: undefined };
+/** The result of `useDocument`. The provider stays the same object, so render these fields and not its getters. */
+export interface FullUsedDocument extends UsedDocument {
+  /** The versions with edits that were concurrent with a restore. */
+  readonly conflicts: readonly RestoreConflict[];
+}
+
+const opening: FullUsedDocument = {
+  provider: undefined,
+  synced: false,
+  status: 'connecting',
+  error: undefined,
+  conflicts: [],
+};
 
 /**
- * Opens the document of this name while the component is mounted, and stores its last edits afterwards. `store` is undefined while the
- * store opens. Another store or name gives a new provider with a new `Doc`.
+ * Opens the document of this name while the component is mounted, and stores its last edits afterwards. `source` is the result of
+ * `useStore`, or a store. Another store or name gives a new provider with a new `Doc`.
  */
 export function useDocument(
-  store: Store<unknown> | undefined,
+  source: StoreSource<Store<unknown>>,
   name: string,
   { seed }: Pick<ProviderOptions, 'seed'> = {},
-): UsedDocument {
+): FullUsedDocument {
+  const store = storeOf(source);
   // Each render brings a new function, which must not open the document anew.
   const latestSeed = useRef(seed);
   useEffect(() => {
     latestSeed.current = seed;
   });
-  const [shown, setShown] = useState<{ store: unknown; name: string; state: UsedDocument }>();
+  const [shown, setShown] = useState<{ store: unknown; name: string; state: FullUsedDocument }>();
   useEffect(() => {
     if (!store) return;
     const stop = follow(store, name, latestSeed.current, (state) => setShown({ store, name, state }));
@@ -52,12 +67,15 @@ function follow(
   store: Store<unknown>,
   name: string,
   seed: ProviderOptions['seed'],
-  show: (state: UsedDocument) => void,
+  show: (state: FullUsedDocument) => void,
 ): (() => void) | undefined {
   if (store.closed.aborted) return void show({ ...opening, status: 'disconnected', error: store.closed.reason });
   const provider = new TabringProvider(store, name, new Doc(), { seed });
   let error: Error | undefined;
-  const changed = (): void => show({ provider, synced: provider.synced, status: provider.status, error });
+  const changed = (): void => {
+    const { synced, status, conflicts } = provider;
+    show({ provider, synced, status, error, conflicts });
+  };
   const failed = (reason: Error): void => {
     error = reason;
     changed();

@@ -21,11 +21,12 @@ interface Props {
 }
 
 export function Board({ options, onOpen }: Props) {
-  const { store, error } = useStore(options);
-  const cards = useCollection(store, 'card/', { schema, migrate });
+  const opening = useStore(options);
+  const cards = useCollection(opening, 'card/', { schema, migrate });
   const [name, setName] = useUserName();
-  const people = usePresence(store, { name: name.trim() || 'Guest' }, { accepts });
+  const people = usePresence(opening, { name: name.trim() || 'Guest' }, { accepts });
   const undo = useUndoOffer(cards.undo);
+  const { store, error } = opening;
   useEffect(() => {
     if (store) onOpen(store);
   }, [store, onOpen]);

@@ -6,7 +6,7 @@ class ShoppingList extends LitElement {
   static override properties = { room: {} };
   declare room: string;
   readonly #opening = new StoreController(this, () => ({ room: this.room, codec: json<string[]>() }));
-  readonly #list = new KeyController(this, () => [this.#opening.store, 'list'], union.union);
+  readonly #list = new KeyController(this, () => [this.#opening, 'list'], union.union);
 
   override render() {
     const { state, error } = this.#opening;

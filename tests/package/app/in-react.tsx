@@ -2,9 +2,10 @@ import { json, union } from 'tabring';
 import { useKey, useStore } from 'tabring/react';
 
 export function ShoppingList({ room }: { room: string }) {
-  const { store, state, error } = useStore({ room, codec: json<string[]>() });
-  const { value: items, update } = useKey(store, 'list', union.union); // `values` has the versions unmerged
+  const opening = useStore({ room, codec: json<string[]>() });
+  const { value: items, update } = useKey(opening, 'list', union.union); // `values` has the versions unmerged
 
+  const { state, error } = opening;
   if (state !== 'ready') return <p>{state === 'failed' ? String(error) : 'Opening…'}</p>;
   const add = () => update((versions) => union.withItem(union.union(versions), 'tea'));
   return (

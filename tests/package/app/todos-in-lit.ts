@@ -6,8 +6,8 @@ class TodoList extends LitElement {
   declare room: string;
   declare name: string;
   readonly #opening = new StoreController(this, () => ({ room: this.room }));
-  readonly #todos = new CollectionController<{ title: string }>(this, () => [this.#opening.store, 'todo/']);
-  readonly #people = new PresenceController(this, () => [this.#opening.store, { name: this.name }]);
+  readonly #todos = new CollectionController<{ title: string }>(this, () => [this.#opening, 'todo/']);
+  readonly #people = new PresenceController(this, () => [this.#opening, { name: this.name }]);
 
   override render() {
     const { items, status } = this.#todos;

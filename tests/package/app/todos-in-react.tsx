@@ -1,9 +1,9 @@
 import { useCollection, usePresence, useStore } from 'tabring/react';
 
 export function Todos({ room, name }: { room: string; name: string }) {
-  const { store } = useStore({ room });
-  const { items, status, set, patch, newId } = useCollection<{ title: string }>(store, 'todo/');
-  const { states } = usePresence(store, { name });
+  const opening = useStore({ room });
+  const { items, status, set, patch, newId } = useCollection<{ title: string }>(opening, 'todo/');
+  const { states } = usePresence(opening, { name });
   return (
     <>
       <p>{`${status}, with ${[...states.values()].map((person) => person.name).join(' and ')}`}</p>

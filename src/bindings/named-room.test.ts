@@ -1,0 +1,213 @@
+// @vitest-environment happy-dom
+/** Components that pass the result of `useStore`, or a `StoreController`. */
+import { html, LitElement } from 'lit';
+import { act, createElement, useEffect, useMemo } from 'react';
+import { hydrateRoot } from 'react-dom/client';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { json } from '../api/codec.ts';
+import { ClosedError } from '../api/errors.ts';
+import { createSealedSecret } from '../room/secret/sealed-secret.ts';
+import { openStore } from '../store/open-store.ts';
+import { CollectionController, KeyController, PresenceController, StoreController, SyncController } from './lit.ts';
+import { render, roots, using } from './react.fixture.ts';
+import { type Opening, useCollection, useKey, usePresence, useStore, useSync } from './react.ts';
+import { type Room, slowRoom, until } from './rooms.fixture.ts';
+
+const quiet = { onError: () => undefined };
+
+afterEach(() => {
+  document.body.replaceChildren();
+  vi.restoreAllMocks();
+});
+
+const useList = (opening: Opening<unknown>) => ({
+  opening,
+  ...useCollection(opening, 'todo/', quiet),
+  presence: usePresence(opening),
+});
+
+test('[BIND-11] each hook takes a copy of an opening, and what was set while it opened arrives', async () => {
+  const room = slowRoom();
+  const { component, now } = using(() => {
+    const opening = { ...useStore({ ...room.options, codec: json<number>() }) };
+    return { ...useList(opening), key: useKey(opening, 'count'), sync: useSync(opening) };
+  });
+  await render(component, {});
+  const { set, presence } = now();
+  act(() => void set('early', {}));
+  presence.set({ reads: 'list' });
+  room.admit();
+  await until(() => expect(now()).toMatchObject({ status: 'live', pending: 0, key: { state: 'ready' } }));
+  await act(() => set('late', {}));
+  await act(() => now().key.update(([count = 0]) => count + 1));
+  expect([[...now().items.keys()], now().key.values, now().presence.states.size]).toEqual([['early', 'late'], [1], 1]);
+  await until(() => expect(now().sync.unsynced).toBe(3));
+});
+
+test('[BIND-11] of two rooms that are opening, each edit reaches its own, or fails', async () => {
+  const [own, team] = [slowRoom(), slowRoom()];
+  const { component, now } = using(({ room }: { room: Room }) => {
+    const [ofOwn, ofTeam] = [useStore(own.options), useStore(team.options)];
+    return useList(room === own ? ofOwn : ofTeam);
+  });
+  const { show } = await render(component, { room: own });
+  const { set, presence } = now();
+  act(() => void set('private', {}));
+  presence.set({ reads: 'diary' });
+  await show({ room: team });
+  expect(now().error).toBeInstanceOf(ClosedError);
+  act(() => void now().set('shared', {}));
+  team.admit();
+  await until(() => expect(now()).toMatchObject({ status: 'live', pending: 0 }));
+  await act(() => expect(set('late', {})).rejects.toThrow(ClosedError));
+  expect([[...now().items.keys()], now().presence.states.size]).toEqual([['shared'], 0]);
+});
+
+test('[BIND-11] an edit while a page hydrates reaches its room', async () => {
+  const room = slowRoom();
+  const { component, now } = using(() => {
+    const list = useList(useStore(room.options));
+    // biome-ignore lint/correctness/useExhaustiveDependencies: only the first render, which has the server's state.
+    useEffect(() => void list.set('first', {}), []);
+    return list;
+  });
+  await act(async () => roots.add(hydrateRoot(document.createElement('div'), createElement(component))));
+  room.admit();
+  await until(() => expect([...now().items.keys()]).toEqual(['first']));
+});
+
+test('[BIND-11] a wrapper with the members of an opening is a store', async () => {
+  const room = slowRoom();
+  room.admit();
+  const store = await openStore(room.options);
+  onTestFinished(() => store.close());
+  const wrapper = { ...store, store: undefined, retry: () => undefined };
+  const { component, now } = using(() => useKey(wrapper, 'count'));
+  await render(component, {});
+  await until(() => expect(now().state).toBe('ready'));
+});
+
+test.each([
+  ['options', () => undefined, 0],
+  // biome-ignore lint/suspicious/noExplicitAny: only `exactOptionalPropertyTypes` forbids this.
+  ['secret', (options: object): any => ({ ...options, secret: undefined }), 1],
+])('[BIND-12] without its %s, a component opens nothing, and its edits fail', async (_, without, warnings) => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  const room = slowRoom();
+  room.admit();
+  const options = { ...room.options, room: '~list', secret: createSealedSecret() };
+  const open = vi.spyOn(options.ports.storage, 'open');
+  const { component, now } = using(({ isLoaded }: { isLoaded: boolean }) =>
+    useList(useStore(isLoaded ? options : without(options))),
+  );
+  const { show } = await render<{ isLoaded: boolean }>(component, { isLoaded: false });
+  const { set } = now();
+  await act(() => expect(set('early', {})).rejects.toThrow('had no room'));
+  await until(() => expect(now()).toMatchObject({ opening: { state: 'opening' }, error: expect.any(ClosedError) }));
+  expect(open).not.toHaveBeenCalled();
+
+  await show({ isLoaded: true });
+  await until(() => expect(now().status).toBe('live'));
+  await act(() => expect(set('late', {})).rejects.toThrow('had no room'));
+  expect(now().items.size).toBe(0);
+  const { store } = now().opening;
+  await show({ isLoaded: false });
+  await until(() => expect([now().opening.store, store?.closed.aborted]).toEqual([undefined, true]));
+  const advice = [expect.stringMatching(/"~list" is undefined.*waits.*leave out the property "secret"/)];
+  expect(warn.mock.calls).toEqual(Array(2 * warnings).fill(advice));
+});
+
+test.each([
+  [{ room: '~list', secret: undefined }, 1],
+  [{ room: '~list' }, 0],
+  [{ room: 'list', secret: undefined }, 0],
+])('[BIND-12] openStore opens %o, with %i warnings', async (given: object, warnings) => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  const room = slowRoom();
+  room.admit();
+  await (await openStore({ ...room.options, ...given })).close();
+  expect(warn).toHaveBeenCalledTimes(warnings);
+  if (warnings > 0) return;
+  const { component, now } = using(() => useStore({ ...room.newOptions(), ...given }));
+  await render(component, {});
+  await until(() => expect(now().state).toBe('ready'));
+});
+
+test('[BIND-13] `conflicts` is another function when its answer changes, and only then', async () => {
+  const room = slowRoom();
+  room.admit();
+  const { component, now } = using(() => {
+    const list = useList(useStore(room.options));
+    const { conflicts } = list;
+    return { ...list, memoized: useMemo(() => conflicts('a'), [conflicts]) };
+  });
+  await render(component, {});
+  await until(() => expect(now().status).toBe('live'));
+  const { conflicts, opening } = now();
+  await act(() => now().set('a', { title: 'mine' }));
+  expect(now().conflicts).toBe(conflicts);
+
+  // A set that could not see the item leaves a conflict.
+  const blind = using(({ store }: Partial<Opening<unknown>>) => useCollection(store, 'todo/'));
+  const { show } = await render<Partial<Opening<unknown>>>(blind.component, {});
+  act(() => void blind.now().set('a', { title: 'default' }));
+  await show(opening);
+  await until(() => expect(now().memoized).toEqual({ title: ['mine'] }));
+  await act(() => now().patch('a', { title: 'ours' }));
+  expect(now().memoized).toEqual({});
+});
+
+class List extends LitElement {
+  static override properties = { opening: {} };
+  declare opening: StoreController<number> | undefined;
+  readonly todos = new CollectionController(this, () => [this.opening, 'todo/'], quiet);
+  readonly count = new KeyController(this, () => [this.opening, 'count']);
+  readonly people = new PresenceController(this, () => [this.opening]);
+  readonly sync = new SyncController(this, () => this.opening);
+}
+customElements.define('test-list', List);
+
+class Page extends LitElement {
+  static override properties = { room: {} };
+  declare room: Room | undefined;
+  // The order of the controllers does not matter.
+  readonly todos: CollectionController = new CollectionController(this, () => [this.opening, 'todo/'], quiet);
+  readonly people: PresenceController = new PresenceController(this, () => [this.opening]);
+  readonly opening = new StoreController(this, () => this.room && { ...this.room.options, codec: json<number>() });
+
+  override render() {
+    return html`<test-list .opening=${this.opening}></test-list>`;
+  }
+}
+customElements.define('test-page', Page);
+
+test('[BIND-11] a controller names its room before the first update, while another room is opening', async () => {
+  const [other, room] = [slowRoom(), slowRoom()];
+  await document.body.appendChild(Object.assign(new Page(), { room: other })).updateComplete;
+  const page = document.body.appendChild(Object.assign(new Page(), { room }));
+  const edit = page.todos.set('early', {});
+  page.people.set({ reads: 'list' });
+  room.admit();
+  await edit;
+  expect([[...page.todos.items.keys()], page.people.states.size]).toEqual([['early'], 1]);
+});
+
+test("[BIND-11] [BIND-12] an element follows the room of its parent's controller", async () => {
+  const [own, team] = [slowRoom(), slowRoom()];
+  const page = document.body.appendChild(new Page());
+  await page.updateComplete;
+  const list = page.renderRoot.querySelector('test-list') as List;
+  await expect(list.todos.set('nowhere', {})).rejects.toThrow('had no room');
+  page.room = own;
+  await page.updateComplete;
+  const refused = list.todos.set('private', {});
+  page.room = team;
+  await expect(refused).rejects.toThrow(ClosedError);
+  const edit = list.todos.set('shared', {});
+  team.admit();
+  await edit;
+  await until(() => expect([list.count.state, list.sync.state.unsynced]).toEqual(['ready', 1]));
+  expect([[...list.todos.items.keys()], list.people.self]).toEqual([['shared'], page.opening.store?.view().self.id]);
+  page.room = undefined;
+  await until(() => expect([list.todos.items.size, list.count.state]).toEqual([0, 'loading']));
+});
