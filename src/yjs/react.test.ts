@@ -35,3 +35,19 @@ test('[YJS-11] a component has the document of its name, and its last edits outl
   await again.show({ store, name: 'two' });
   expect(now().error).toBeInstanceOf(ClosedError);
 });
+
+test('[YJS-15] [BIND-11] a component of an earlier version becomes outdated, and inline options keep its provider', async () => {
+  const { a: store } = await ring(1);
+  const opening = { store, retry: () => undefined };
+  const older = using(() => useDocument(opening, 'notes', { version: 1 }));
+  const newer = using(() => useDocument(opening, 'notes', { version: 2, minVersion: 2, seed: () => undefined }));
+  const shown = [await render(older.component, {}), await render(newer.component, {})];
+  await act(() => vi.advanceTimersByTimeAsync(3000));
+  const providers = [older.now().provider, newer.now().provider];
+  expect(older.now()).toMatchObject({ synced: true, outdated: false, conflicts: [] });
+  newer.now().provider?.doc.getText().insert(0, 'tea');
+  await act(() => vi.advanceTimersByTimeAsync(3000));
+  expect([older.now().outdated, newer.now().outdated]).toEqual([true, false]);
+  for (const { show } of shown) await show({});
+  expect([older, newer].map(({ now }, at) => now().provider === providers[at])).toEqual([true, true]);
+});

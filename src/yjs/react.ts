@@ -26,7 +26,11 @@ export interface UsedDocument {
 export interface FullUsedDocument extends UsedDocument {
   /** The versions with edits that were concurrent with a restore. */
   readonly conflicts: readonly RestoreConflict[];
+  /** Whether a newer page has declared this one outdated. Later edits are not stored, so make the editor read-only. */
+  readonly outdated: boolean;
 }
+
+type DocumentOptions = Pick<ProviderOptions, 'seed' | 'version' | 'minVersion'>;
 
 const opening: FullUsedDocument = {
   provider: undefined,
@@ -34,16 +38,17 @@ const opening: FullUsedDocument = {
   status: 'connecting',
   error: undefined,
   conflicts: [],
+  outdated: false,
 };
 
 /**
  * Opens the document of this name while the component is mounted, and stores its last edits afterwards. `source` is the result of
- * `useStore`, or a store. Another store or name gives a new provider with a new `Doc`.
+ * `useStore`, or a store. Another store, name or version gives a new provider with a new `Doc`.
  */
 export function useDocument(
   source: StoreSource<Store<unknown>>,
   name: string,
-  { seed }: Pick<ProviderOptions, 'seed'> = {},
+  { seed, version = 1, minVersion = 1 }: DocumentOptions = {},
 ): FullUsedDocument {
   const store = storeOf(source);
   // Each render brings a new function, which must not open the document anew.
@@ -54,27 +59,28 @@ export function useDocument(
   const [shown, setShown] = useState<{ store: unknown; name: string; state: FullUsedDocument }>();
   useEffect(() => {
     if (!store) return;
-    const stop = follow(store, name, latestSeed.current, (state) => setShown({ store, name, state }));
+    const options = { seed: latestSeed.current, version, minVersion };
+    const stop = follow(store, name, options, (state) => setShown({ store, name, state }));
     return () => {
       stop?.();
       setShown(undefined);
     };
-  }, [store, name]);
+  }, [store, name, version, minVersion]);
   return shown && shown.store === store && shown.name === name ? shown.state : opening;
 }
 
 function follow(
   store: Store<unknown>,
   name: string,
-  seed: ProviderOptions['seed'],
+  options: DocumentOptions,
   show: (state: FullUsedDocument) => void,
 ): (() => void) | undefined {
   if (store.closed.aborted) return void show({ ...opening, status: 'disconnected', error: store.closed.reason });
-  const provider = new TabringProvider(store, name, new Doc(), { seed });
+  const provider = new TabringProvider(store, name, new Doc(), options);
   let error: Error | undefined;
   const changed = (): void => {
-    const { synced, status, conflicts } = provider;
-    show({ provider, synced, status, error, conflicts });
+    const { synced, status, conflicts, outdated } = provider;
+    show({ provider, synced, status, error, conflicts, outdated });
   };
   const failed = (reason: Error): void => {
     error = reason;
@@ -83,12 +89,14 @@ function follow(
   provider.on('status', changed);
   provider.on('synced', changed);
   provider.on('conflicts', changed);
+  provider.on('outdated', changed);
   provider.on('error', failed);
   changed();
   return () => {
     provider.off('status', changed);
     provider.off('synced', changed);
     provider.off('conflicts', changed);
+    provider.off('outdated', changed);
     provider.off('error', failed);
     // React cleans up children after their parent, and an editor may make a last edit then.
     queueMicrotask(() => provider.doc.destroy());
