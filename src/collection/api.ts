@@ -85,6 +85,8 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   /**
    * Creates the item, or replaces what the tab shows of it. Only fields that differ are written, so concurrent changes of other fields stay
    * ([COLL-5]). So do fields that the tab does not show ([COLL-20]). For initial data, use `seed`.
+   *
+   * If no field differs, nothing is written, so a concurrent delete stays ([COLL-32]). The receipt then has no `durable` copies.
    */
   set(id: string, item: Input): Promise<Receipt>;
   /**

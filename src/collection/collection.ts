@@ -42,7 +42,14 @@ import { CollectionDriver, type Ticket } from './requests/driver.ts';
 import { MarkerWriter } from './requests/marker-writer.ts';
 import { ItemLens } from './schema/item-lens.ts';
 import { andThen, type Eventually } from './schema/schema.ts';
-import { beforeUnload, type CollectionStore, followSurroundings, isDiskFailing, newEditorOf } from './surroundings.ts';
+import {
+  beforeUnload,
+  type CollectionStore,
+  followSurroundings,
+  isDiskFailing,
+  newEditorOf,
+  receiptOfStored,
+} from './surroundings.ts';
 
 type Conflicts = Readonly<Record<string, readonly unknown[]>>;
 
@@ -112,6 +119,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       watchFailed: (error) => this.#report(error, undefined),
       isInvalid: (id) => this.#lens.isInvalid(id),
       siblingLeftOut: (error, id) => this.#report(error, id),
+      unchanged: (key, context) => receiptOfStored(store, key, context),
     });
     const { model } = this.#driver;
     this.#lens = new ItemLens(model, options.schema, options.migrate);

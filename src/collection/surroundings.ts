@@ -1,5 +1,6 @@
 /** What a collection needs of its store and its page beside requests: a warning before they close ([COLL-12]). */
-import type { Store } from '../api/api.ts';
+import type { Receipt, Store } from '../api/api.ts';
+import type { Context } from '../api/request-options.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { attachmentsOf } from '../store/internals.ts';
@@ -26,6 +27,13 @@ export function newEditorOf(store: CollectionStore): string {
 
 /** A stand-in for a store cannot say how its disk is, so a collection does not wait long for it. */
 export const isDiskFailing = (store: CollectionStore): boolean => attachmentsOf(store)?.isDiskFailing() ?? true;
+
+/** The receipt of an edit that needs no write, and so no quorum ([COLL-32]). */
+export function receiptOfStored(store: CollectionStore, key: string, context: Context): Receipt {
+  const attachments = attachmentsOf(store);
+  const acks = attachments ? [attachments.self()] : [];
+  return { context, acks, hinted: [], quorum: 'met', durable: 0, ...(attachments?.isKept?.(key) && { kept: true }) };
+}
 
 const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';
 

@@ -444,6 +444,14 @@ export class RingNode {
     return this.#parts.unsynced.isNoted;
   }
 
+  /** Whether the keeper is within reach, and the key is synced. */
+  isKept(key: string): boolean {
+    const { env, devices, unsynced } = this.#parts;
+    const { keeper } = devices;
+    if (keeper === undefined || !env.reach.isUsable(keeper) || devices.awaitsStatus(keeper)) return false;
+    return !this.isReading && !unsynced.keys.has(key);
+  }
+
   /** Whether an entry of this node's disk will count as unsynced once it is loaded. */
   isUnsyncedOnDisk(entry: Pick<Entry, 'serial'>): boolean {
     return this.#parts.unsynced.isUnsyncedOnDisk(entry);

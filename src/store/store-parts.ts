@@ -102,6 +102,7 @@ export class StoreParts {
         ),
       snapshots,
       () => ({ keys: this.node.keys, alarms: this.#alarms() }),
+      (key) => this.startedNode?.isKept(key) ?? false,
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({

@@ -56,6 +56,10 @@ export function writtenBy(edit: Edit): string[] {
   return 'field' in edit ? [edit.field] : [];
 }
 
+/** Whether a set leaves an item with these fields as it is. A set writes only fields that differ, so it ends no conflict. */
+export const changesNothing = (edit: Edit & { kind: 'set' }, fields: Fields): boolean =>
+  writtenBy({ before: fields, ...edit }).length + Object.keys(edit.implied ?? {}).length === 0;
+
 /** The new value of each field that the edit writes; undefined removes a field. `names`: the fields that the item has. */
 function changesOf(edit: FieldsEdit, names: string[] | undefined) {
   if (edit.kind === 'patch') return Object.entries(edit.fields);

@@ -19,7 +19,7 @@ import type { Stamp } from '../item/stamp.ts';
 import { differingFields, type Fields, frozen, isDeeperThan, isSameJson, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { Backlog } from './backlog.ts';
-import { type Edit, editedFields } from './edit.ts';
+import { changesNothing, type Edit, editedFields } from './edit.ts';
 import { bytesOf, ItemSizes } from './item-sizes.ts';
 import { areSeeds, ItemWriter } from './item-writer.ts';
 import {
@@ -60,12 +60,19 @@ export interface Change {
   readonly after: Fields | undefined;
 }
 
+interface Queued<Ticket> {
+  readonly edit: Edit;
+  readonly ticket: Ticket;
+}
+
 interface Flight<Ticket> {
   readonly put: ItemPut;
   readonly text: string | undefined;
   /** The dots of the siblings that the put replaces. */
   readonly replaces: readonly string[];
   readonly tickets: readonly Ticket[];
+  /** Later sets that change nothing. They share the put's receipt, and are queued if it fails. */
+  readonly followers: Queued<Ticket>[];
   attempts: number;
   /** `saved`: the watch has shown its effect, so the next put can build on it without a receipt. `overtaken`: such a put has left. */
   stage: 'sent' | 'saved' | 'overtaken';
@@ -74,7 +81,7 @@ interface Flight<Ticket> {
 /** The state of an item that this tab has edited. */
 interface Editing<Ticket> {
   readonly writer: ItemWriter;
-  queue: { readonly edit: Edit; readonly ticket: Ticket }[];
+  queue: Queued<Ticket>[];
   /** Puts without a receipt. More than one of them is unsaved only after a flush. */
   flights: Flight<Ticket>[];
   /** Begins when a put is sent. */
@@ -198,6 +205,24 @@ export class CollectionModel<Ticket> {
     return { id, edit, saw, before: edit.implied ? patched(before, edit.implied) : before, after };
   }
 
+  /**
+   * Takes a set that needs no put of its own ([COLL-32]). Returns undefined for any other edit. If the result has a `context`, the item is
+   * stored, and the set has ended. Otherwise the set ends with the put under way.
+   */
+  skip(id: string, edit: Edit, ticket: Ticket): { change: Change; context: Context | undefined } | undefined {
+    if (edit.kind !== 'set') return undefined;
+    const fields = this.#items.get(id);
+    const { queue = [], flights = [] } = this.#editing.get(id) ?? {};
+    if (fields === undefined || queue.length > 0 || !changesNothing(edit, fields)) return undefined;
+    const change = { id, edit, saw: [], before: fields, after: fields };
+    const flight = flights.findLast(({ stage }) => stage !== 'overtaken');
+    if (flight === undefined)
+      return { change, context: this.#stored.get(id)?.context ?? emptyContext(this.#prefix + id) };
+    flight.followers.push({ edit: { before: fields, ...edit }, ticket });
+    this.#pending += 1;
+    return { change, context: undefined };
+  }
+
   /** The siblings that the key would have after a put of the queued edits, and of `further` ones. Costs as much as that put. */
   rehearse(id: string, ...further: readonly Edit[]): readonly string[] {
     const edits = [...(this.#editing.get(id)?.queue ?? []).map(({ edit }) => edit), ...further];
@@ -300,7 +325,15 @@ export class CollectionModel<Ticket> {
       context: stored?.context ?? (isBlindDelete ? undefined : emptyContext(key)),
     };
     for (const earlier of editing.flights) if (earlier.stage === 'saved') earlier.stage = 'overtaken';
-    const flight: Flight<Ticket> = { put, text, replaces: stored?.dots ?? [], tickets, attempts: 1, stage: 'sent' };
+    const flight: Flight<Ticket> = {
+      put,
+      text,
+      replaces: stored?.dots ?? [],
+      tickets,
+      followers: [],
+      attempts: 1,
+      stage: 'sent',
+    };
     // The watch shows no delete that replaces nothing.
     if (isSavedIn(stored ?? { texts: [], dots: [] }, flight)) flight.stage = 'saved';
     editing.flights.push(flight);
@@ -312,18 +345,25 @@ export class CollectionModel<Ticket> {
     const { id } = flight.put;
     const editing = this.#editingOf(id);
     editing.flights = editing.flights.filter((other) => other !== flight);
-    this.#pending -= flight.tickets.length;
+    const tickets = [...flight.tickets, ...flight.followers.map(({ ticket }) => ticket)];
+    this.#pending -= tickets.length;
     this.#show(id);
-    return flight.tickets;
+    return tickets;
   }
 
   /** A queued set has counted on the fields of the failed put, and would leave them out of its own. */
   #takeBack(flight: Flight<Ticket>): readonly Ticket[] {
     const { id } = flight.put;
     const withPut = readFields(this.siblingsOf(id)) ?? {};
+    const editing = this.#editingOf(id);
+    // Behind a later put, the followers would take back its edits.
+    if (flight.followers.length > 0 && flight.stage !== 'overtaken' && flight === editing.flights.at(-1)) {
+      editing.queue.unshift(...flight.followers.splice(0));
+      this.#backlog.ids.delete(id);
+      this.#queued.add(id);
+    }
     const tickets = this.#end(flight);
     const names = differingFields(withPut, readFields(this.siblingsOf(id)) ?? {});
-    const editing = this.#editingOf(id);
     editing.queue = editing.queue.map(({ edit, ticket }) => ({
       edit: edit.kind === 'set' ? { ...edit, takenBack: [...(edit.takenBack ?? []), ...names] } : edit,
       ticket,

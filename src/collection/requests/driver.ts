@@ -4,6 +4,7 @@
  */
 import type { ByteStore, Receipt } from '../../api/api.ts';
 import { UnreachableError } from '../../api/errors.ts';
+import type { Context } from '../../api/request-options.ts';
 import { Pacer } from '../../async/pacing.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { CollectionSnapshot } from '../api.ts';
@@ -26,6 +27,8 @@ export interface DriverEvents {
   isInvalid(id: string): boolean | Promise<boolean>;
   /** A sibling of this item does not decrypt, and the item shows without it ([SEAL-5]). */
   siblingLeftOut(error: Error, id: string): void;
+  /** A set has found its item stored already. Returns its receipt ([COLL-32]). */
+  unchanged(key: string, context: Context): Receipt;
 }
 
 export class CollectionDriver {
@@ -71,6 +74,9 @@ export class CollectionDriver {
   /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
   edit(id: string, edit: Edit, ticket: Ticket): Change {
     this.#stopper.signal.throwIfAborted();
+    const skipped = this.model.skip(id, edit, ticket);
+    if (skipped?.context !== undefined) ticket.succeed(this.#events.unchanged(this.#prefix + id, skipped.context));
+    if (skipped) return skipped.change;
     const change = this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt);
     this.#sendSoon();
     return change;

@@ -32,6 +32,8 @@ export interface Attachments {
   /** As in `view()`, without the work for all else. */
   condition(): Condition;
   unsynced(): UnsyncedKeys;
+  /** Whether the keeper is within reach, and lacks no write of the key that this device has made. A copy of 1.5.0 has none. */
+  isKept?(key: string): boolean;
   files(): FilePort;
   /** Another version's copy of an entry calls it by this name. */
   days(): SnapshotPort;
@@ -51,6 +53,7 @@ export function createAttachments(
   files: () => FilePort,
   snapshots: SnapshotPort,
   condition: () => Condition,
+  isKept: (key: string) => boolean,
 ): Attachments {
   const { closed, alarms } = driver;
   const flushes = new Set<Flush>();
@@ -64,6 +67,7 @@ export function createAttachments(
     isDiskFailing: () => alarms().some(({ code }) => code === 'storage-lost' || code === 'storage-failed'),
     unsynced: () => unsynced,
     condition,
+    isKept,
     files,
     days: () => snapshots,
     borrowing,

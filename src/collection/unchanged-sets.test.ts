@@ -1,0 +1,102 @@
+/** A set that changes nothing, as when an application saves all items of its own state. */
+import { expect, test, vi } from 'vitest';
+import { z } from 'zod';
+import { StorageError } from '../api/errors.ts';
+import { heal, isolate, ring, until, within } from '../store/store.fixture.ts';
+import { pass, Server, synced } from '../store/sync/sync.fixture.ts';
+import type { FullCollection } from './api.ts';
+import { type Todo, tea, todosOf } from './collection.fixture.ts';
+
+const saveAll = (todos: FullCollection<Todo>) =>
+  Promise.all([...todos.snapshot().items].map(([id, item]) => todos.set(id, structuredClone(item))));
+
+const schema = z.object({ title: z.string(), done: z.boolean(), likes: z.number() });
+
+test.each([
+  ['without a schema', {}],
+  ['with an asynchronous schema', { schema: schema.refine(async () => true) }],
+  ['with migrate', { migrate: (item: object) => ({ tags: [], ...item }) }],
+])('[COLL-32] an offline tab that saves all items brings no deleted one back, %s', async (_, options) => {
+  const { opened, a, b } = await ring(2);
+  const [laptop, phone] = [await todosOf(a), await todosOf(b, options)];
+  await within(Promise.all([laptop.set('set', tea), laptop.seed('seeded', tea)]));
+  await until(() => phone.snapshot().items.size === 2);
+  isolate(opened, b);
+  await within(Promise.all([laptop.delete('set'), laptop.delete('seeded')]));
+  await within(Promise.all([saveAll(phone), phone.set('new', tea)]));
+  heal(opened);
+  for (const todos of [laptop, phone]) await until(() => `${[...todos.snapshot().items.keys()]}` === 'new');
+});
+
+test('[COLL-32] [COLL-6] an unchanged set keeps a conflict, and a patch of the same value ends it', async () => {
+  const { opened, a, b } = await ring(2);
+  const [one, two] = [await todosOf(a), await todosOf(b)];
+  isolate(opened, b);
+  await within(Promise.all([one.set('1', tea), two.set('1', { ...tea, title: 'milk' })]));
+  heal(opened);
+  await until(() => one.conflicts('1').title !== undefined);
+  await within(saveAll(one));
+  expect(one.conflicts('1').title).toHaveLength(1);
+  await within(one.patch('1', { title: one.get('1')?.title ?? '' }));
+  expect(one.conflicts('1')).toEqual({});
+});
+
+test('[COLL-32] an unchanged set shares the receipt of the put under way, and writes if that put fails', async () => {
+  const { a } = await ring(1);
+  const todos = await todosOf(a);
+  const put = vi.spyOn(a.bytes, 'put');
+  const setTwice = async (id: string) => {
+    const first = todos.set(id, tea);
+    await Promise.resolve();
+    return within(Promise.allSettled([first, todos.set(id, tea)]));
+  };
+  const [first, second] = await setTwice('1');
+  expect([second, put.mock.calls.length]).toEqual([first, 1]);
+
+  put.mockImplementationOnce(() => new Promise((_, reject) => setTimeout(reject, 10, new StorageError('full'))));
+  expect(await setTwice('2')).toMatchObject([{ status: 'rejected' }, { status: 'fulfilled' }]);
+  expect((await within(a.get('todo/2'))).values).toMatchObject([tea]);
+  expect(todos.snapshot().pending).toBe(0);
+});
+
+test('[COLL-32] a set writes an empty item, and one that was just deleted or changed', async () => {
+  const { a } = await ring(1);
+  const todos = await todosOf(a);
+  await within(Promise.all([todos.set('empty', {} as Todo), todos.set('1', tea), todos.set('2', tea)]));
+  await within(
+    Promise.all(
+      [todos.delete('1'), todos.patch('2', { done: true })].concat(['1', '2'].map((id) => todos.set(id, tea))),
+    ),
+  );
+  const reads = await within(Promise.all(['empty', '1', '2'].map((id) => a.get(`todo/${id}`))));
+  expect(reads).toMatchObject([{ values: [{}] }, { values: [tea] }, { values: [tea] }]);
+});
+
+test.each([1, 3])('[COLL-32] in a ring of %i, a set writes an item that the tab has just deleted in another way', async (size) => {
+  vi.spyOn(console, 'warn').mockReturnValue();
+  const { a } = await ring(size);
+  const [todos, other] = [await todosOf(a), await todosOf(a)];
+  await within(todos.set('1', tea));
+  for (const remove of [() => a.delete('todo/1'), () => other.delete('1')]) {
+    await until(() => other.get('1') !== undefined);
+    await within(remove().then(() => todos.set('1', tea)));
+    expect((await within(a.get('todo/1'))).values).toMatchObject([tea]);
+  }
+});
+
+test('[COLL-32] the receipt of an unchanged set has the context of the item, and says whether it is kept', async () => {
+  const server = new Server();
+  const store = await server.tab({ keep: true });
+  const todos = await todosOf(store);
+  await within(todos.set('1', tea));
+  await synced(store);
+  const { context, ...receipt } = await within(todos.set('1', tea));
+  expect(receipt).toMatchObject({ quorum: 'met', kept: true });
+
+  await server.stop();
+  await pass(1000);
+  await within(todos.set('2', tea));
+  expect(await within(todos.set('2', tea))).not.toHaveProperty('kept');
+  await within(store.delete('todo/1', { context }));
+  await until(() => todos.get('1') === undefined);
+});
