@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { eraseRoom, listRooms, pageLink, revokeInvitation } from '../../src/index.ts';
 import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
+import { bulkStories } from './bulk-stories.ts';
 import { crowdStories } from './crowd-stories.ts';
 import { cutStories } from './cut-stories.ts';
 import { everydayStories } from './everyday/stories.ts';
@@ -53,6 +54,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...overwriteStories,
   ...retryStories,
   ...cutStories,
+  ...bulkStories,
 
   '[PUT-18] [YJS-3] in a group, edits on a silent connection outlast a killed tab': kept(async (world) => {
     await world.found();

@@ -16,6 +16,7 @@ import { attachmentsOf } from '../store/internals.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
 import type { CollectionOptions, CollectionSnapshot, FullCollection, FullCollectionSnapshot } from './api.ts';
 import { type Edit, needsItem } from './editing/edit.ts';
+import type { EditOrder, Turn } from './editing/edit-order.ts';
 import {
   elementEditOf,
   incrementOf,
@@ -45,6 +46,7 @@ import { andThen, type Eventually } from './schema/schema.ts';
 import {
   beforeUnload,
   type CollectionStore,
+  editOrderOf,
   followSurroundings,
   isDiskFailing,
   newEditorOf,
@@ -58,6 +60,7 @@ type Recorder = (change: Change) => () => void;
 
 /** A call of the application that has not ended. */
 interface Call<Result> {
+  readonly turn: Turn;
   readonly succeed: (result: Result) => void;
   readonly fail: (error: unknown) => void;
 }
@@ -66,6 +69,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   readonly #prefix: string;
   readonly #lens: ItemLens<T>;
   readonly #onError: CollectionOptions<T>['onError'];
+  readonly #order: EditOrder;
   readonly #driver: CollectionDriver;
   readonly #list: ItemList<T>;
   readonly #markers: MarkerWriter;
@@ -114,7 +118,8 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     this.#deleteListeners = attachmentsOf(store)?.deleteListeners() ?? [];
     this.#log = consoleReport(prefix);
     const bytes = attachmentsOf(store)?.borrowing(store.bytes) ?? store.bytes;
-    this.#driver = new CollectionDriver(bytes, prefix, newEditorOf(store), {
+    this.#order = editOrderOf(store);
+    this.#driver = new CollectionDriver(bytes, prefix, newEditorOf(store), this.#order, {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
       isInvalid: (id) => this.#lens.isInvalid(id),
@@ -161,6 +166,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       patch: (id, fields, arraysBefore) => this.#edit(id, () => inspectorPatchOf(fields, arraysBefore)),
       delete: this.delete,
       beforeRead: (prefix) => this.#driver.beforeRead(prefix),
+      beforeDelete: () => this.#order.whenSent(),
     };
     all?.add(open);
     onAbort([this.#ender.signal], () => all?.delete(open));
@@ -224,6 +230,8 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     const { items, storedItems } = this.#driver.model;
     const isNeeded = (): boolean => !items.has(id) && !storedItems.has(id) && !this.#markers.outdated;
     return this.#call(id, (call) => {
+      // A seed may wait for the network, and no delete depends on initial data.
+      call.turn.end();
       const edit = seedOf(item);
       this.#markers.seeded(id);
       const write = () => (isNeeded() ? this.#write(id, edit, call) : call.succeed(undefined));
@@ -379,13 +387,16 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => this.#driver.flush());
     this.#pending.add(ended.promise);
     this.#unsynced.count(id, 1);
+    const turn = this.#order.begin();
     const end = (): void => {
+      turn.end();
       if (this.#pending.delete(ended.promise)) this.#unsynced.count(id, -1);
       if (this.#pending.size === 0) this.#stopUnloadListener?.();
       this.#subscribers.announceSoon();
       ended.resolve();
     };
     const call: Call<Result> = {
+      turn,
       succeed: (result) => {
         end();
         outcome.resolve(result);
@@ -421,7 +432,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
         for (const listener of this.#deleteListeners)
           callListener(listener, { key: this.#prefix + id, siblings: change.saw });
       };
-      const change = this.#driver.edit(id, edit, { succeed, fail });
+      const change = this.#driver.edit(id, edit, { turn: ticket.turn, succeed, fail });
       // While an asynchronous schema was at work, another tab may have changed the item.
       const shown = this.#driver.model.items.get(id);
       if (valid && isSameJson(shown, valid.fields)) this.#list.update(id, shown, { item: valid.item });

@@ -4,6 +4,7 @@ import type { Context } from '../api/request-options.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { attachmentsOf } from '../store/internals.ts';
+import { EditOrder } from './editing/edit-order.ts';
 import { editorName } from './item/stamp.ts';
 
 /** The codec of the store does not matter. */
@@ -23,6 +24,16 @@ export interface SurroundingEvents {
 export function newEditorOf(store: CollectionStore): string {
   const device = nodeIdOf(attachmentsOf(store)?.storeId() ?? randomId());
   return editorName(device.slice(0, 8), randomId().slice(0, 8));
+}
+
+const editOrders = new WeakMap<object, EditOrder>();
+
+/** The same for all collections of a store, also behind a Proxy. */
+export function editOrderOf(store: CollectionStore): EditOrder {
+  const owner = attachmentsOf(store)?.collections() ?? store;
+  const order = editOrders.get(owner) ?? new EditOrder();
+  editOrders.set(owner, order);
+  return order;
 }
 
 /** A stand-in for a store cannot say how its disk is, so a collection does not wait long for it. */

@@ -176,6 +176,14 @@ export class StoreParts {
     for (const collection of this.attachments.collections()) collection.beforeRead?.(prefix);
   }
 
+  /** Set if a delete of this key must wait for edits of collections. These order the deletes of their own keys ([COLL-33]). */
+  beforeDelete(key: string): Promise<unknown> | undefined {
+    const collections = [...this.attachments.collections()];
+    if (collections.some(({ prefix }) => key.startsWith(prefix))) return undefined;
+    const waits = collections.flatMap((collection) => collection.beforeDelete?.() ?? []);
+    return waits.length > 0 ? Promise.all(waits) : undefined;
+  }
+
   isUnsyncedOnDisk(entry: Pick<Entry, 'serial'>): boolean {
     return this.startedNode?.isUnsyncedOnDisk(entry) ?? isUnsynced(entry, this.opened.synced);
   }

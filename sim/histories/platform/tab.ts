@@ -73,6 +73,11 @@ export class Tab extends Program {
     this.#hide(false);
   }
 
+  /** The user turns to another tab. */
+  hide(): void {
+    this.#hide(true);
+  }
+
   /** As by the user, who is asked no question. */
   async close(): Promise<void> {
     this.#hide(true);

@@ -20,6 +20,7 @@ import { differingFields, type Fields, frozen, isDeeperThan, isSameJson, patched
 import { collectionLimits as limits } from '../limits.ts';
 import { Backlog } from './backlog.ts';
 import { changesNothing, type Edit, editedFields } from './edit.ts';
+import type { Turn } from './edit-order.ts';
 import { bytesOf, ItemSizes } from './item-sizes.ts';
 import { areSeeds, ItemWriter } from './item-writer.ts';
 import {
@@ -63,6 +64,7 @@ export interface Change {
 interface Queued<Ticket> {
   readonly edit: Edit;
   readonly ticket: Ticket;
+  readonly turn?: Turn | undefined;
 }
 
 interface Flight<Ticket> {
@@ -71,6 +73,7 @@ interface Flight<Ticket> {
   /** The dots of the siblings that the put replaces. */
   readonly replaces: readonly string[];
   readonly tickets: readonly Ticket[];
+  readonly turns: readonly Turn[];
   /** Later sets that change nothing. They share the put's receipt, and are queued if it fails. */
   readonly followers: Queued<Ticket>[];
   attempts: number;
@@ -96,7 +99,10 @@ export class CollectionModel<Ticket> {
   readonly #editing = new Map<string, Editing<Ticket>>();
   /** Items with queued edits, except those in the backlog. */
   readonly #queued = new Set<string>();
-  readonly #backlog = new Backlog((id) => unsavedOf(this.#editing.get(id)).length > 0);
+  readonly #backlog = new Backlog({
+    isUnsaved: (id) => unsavedOf(this.#editing.get(id)).length > 0,
+    isEarly: (id) => this.#isEarly(id),
+  });
   readonly #items = new Map<string, Fields>();
   readonly #sizes = new ItemSizes(this.#items);
   readonly #unreadable = new Set<string>();
@@ -164,9 +170,9 @@ export class CollectionModel<Ticket> {
 
   /** A put that was due before other versions arrived is concurrent with them, so it is made without them ([COLL-6], [COLL-8]). */
   #leaveBacklogBefore(id: string, { dots }: StoredItem): void {
-    const dueAt = this.#backlog.ids.get(id);
-    if (dueAt === undefined || isSameJson(dots, this.#stored.get(id)?.dots ?? [])) return;
-    this.#backlog.ids.delete(id);
+    const dueAt = this.#backlog.dueAt(id);
+    if (dueAt === undefined || isSameJson(dots, this.#stored.get(id)?.dots ?? []) || this.#isEarly(id)) return;
+    this.#backlog.remove(id);
     this.#outbox.push(...this.#send(id, dueAt));
   }
 
@@ -187,18 +193,20 @@ export class CollectionModel<Ticket> {
 
   /**
    * Shows the edit, and queues it. The model keeps the edit's fields, and freezes them. With `isPaced` false, the put does not wait for
-   * `paceMs`. Throws a MissingItemError, TypeError, ValueTooLargeError or OverloadedError, and then has changed nothing.
+   * `paceMs`. With a `turn`, a delete waits for the earlier writes of the store. Throws a MissingItemError, TypeError, ValueTooLargeError or
+   * OverloadedError, and then has changed nothing.
    */
-  edit(id: string, given: Edit, ticket: Ticket, isPaced = true): Change {
+  edit(id: string, given: Edit, ticket: Ticket, isPaced = true, turn?: Turn): Change {
     const before = this.#items.get(id);
     const saw = given.saw ?? this.siblingsOf(id);
     const edit = given.kind === 'set' ? { before: before ?? {}, ...given, saw } : { ...given, saw };
     const after = frozen(this.preview(id, edit));
     this.#setShown(id, after, false);
     const editing = this.#editingOf(id);
-    editing.queue.push({ edit, ticket });
+    if (edit.kind === 'delete') turn?.replaces(editing.queue.map((earlier) => earlier.turn));
+    editing.queue.push({ edit, ticket, turn });
     if (!isPaced) editing.pause.skip();
-    this.#backlog.ids.delete(id);
+    this.#backlog.remove(id);
     this.#queued.add(id);
     this.#pending += 1;
     if (before === undefined) return { id, edit, saw: [...saw, ...editing.writer.remains], before, after };
@@ -241,8 +249,13 @@ export class CollectionModel<Ticket> {
 
   /** Whether an item whose id begins like this waits in the backlog. */
   hasBacklog(idPrefix: string): boolean {
-    for (const id of this.#backlog.ids.keys()) if (id.startsWith(idPrefix)) return true;
+    for (const id of this.#backlog.ids()) if (id.startsWith(idPrefix)) return true;
     return false;
+  }
+
+  /** Whether a delete may be waiting for the writes of other collections. */
+  get hasWaitingDeletes(): boolean {
+    return this.#backlog.hasDeletes;
   }
 
   /** Call it after each input. `now`: wall time in ms. A flush sends all that can be sent, because the tab is about to close. */
@@ -256,13 +269,30 @@ export class CollectionModel<Ticket> {
       else due.push(id);
     }
     for (const id of due) this.#queued.delete(id);
-    if (due.length > limits.putsAtOnce) for (const id of due.splice(0)) this.#backlog.ids.set(id, now);
-    const puts = [
-      ...this.#outbox.splice(0),
-      ...due.flatMap((id) => this.#send(id, now)),
-      ...this.#backlog.release(isFlush, (id, dueAt) => this.#send(id, dueAt)),
-    ];
-    return { puts, refused: this.#refused.splice(0), wakeAt };
+    const puts = this.#leave(this.#outbox.splice(0));
+    for (const id of due) {
+      const mustWait = due.length > limits.putsAtOnce || this.#isEarly(id);
+      if (mustWait) this.#backlog.add(id, now, this.#queuedDelete(id) !== undefined);
+      else puts.push(...this.#leave(this.#send(id, now)));
+    }
+    const released = this.#backlog.release(isFlush, (id, dueAt) => this.#leave(this.#send(id, dueAt)));
+    return { puts: puts.concat(released), refused: this.#refused.splice(0), wakeAt };
+  }
+
+  /** `ready` returns these puts, so later deletes may follow them. */
+  #leave(puts: ItemPut[]): ItemPut[] {
+    for (const put of puts) for (const turn of this.#flightOf(put).turns) turn.end();
+    return puts;
+  }
+
+  /** Set if the item's next put is a delete. */
+  #queuedDelete(id: string): Queued<Ticket> | undefined {
+    const last = this.#editing.get(id)?.queue.at(-1);
+    return last?.edit.kind === 'delete' ? last : undefined;
+  }
+
+  #isEarly(id: string): boolean {
+    return this.#queuedDelete(id)?.turn?.isEarly ?? false;
   }
 
   /** The put has a receipt with this context. Returns the edits that have succeeded. */
@@ -285,15 +315,15 @@ export class CollectionModel<Ticket> {
     flight.attempts += 1;
     this.#outbox.push(put);
     // Later edits of the item wait for the repeat.
-    if (this.#backlog.ids.delete(put.id)) this.#queued.add(put.id);
+    if (this.#backlog.remove(put.id)) this.#queued.add(put.id);
     return [];
   }
 
   /** Takes back the edits of these items that have not been sent, and returns them. */
-  dropQueued(ids = [...this.#backlog.ids.keys(), ...this.#queued]): Ticket[] {
+  dropQueued(ids = [...this.#backlog.ids(), ...this.#queued]): Ticket[] {
     const tickets = ids.flatMap((id) => {
       this.#queued.delete(id);
-      this.#backlog.ids.delete(id);
+      this.#backlog.remove(id);
       const queue = this.#editingOf(id).queue.splice(0);
       this.#show(id);
       return queue.map(({ ticket }) => ticket);
@@ -330,6 +360,7 @@ export class CollectionModel<Ticket> {
       text,
       replaces: stored?.dots ?? [],
       tickets,
+      turns: queue.flatMap(({ turn }) => turn ?? []),
       followers: [],
       attempts: 1,
       stage: 'sent',
@@ -359,14 +390,14 @@ export class CollectionModel<Ticket> {
     // Behind a later put, the followers would take back its edits.
     if (flight.followers.length > 0 && flight.stage !== 'overtaken' && flight === editing.flights.at(-1)) {
       editing.queue.unshift(...flight.followers.splice(0));
-      this.#backlog.ids.delete(id);
+      this.#backlog.remove(id);
       this.#queued.add(id);
     }
     const tickets = this.#end(flight);
     const names = differingFields(withPut, readFields(this.siblingsOf(id)) ?? {});
-    editing.queue = editing.queue.map(({ edit, ticket }) => ({
+    editing.queue = editing.queue.map(({ edit, ...queued }) => ({
+      ...queued,
       edit: edit.kind === 'set' ? { ...edit, takenBack: [...(edit.takenBack ?? []), ...names] } : edit,
-      ticket,
     }));
     this.#show(id);
     return tickets;

@@ -9,12 +9,14 @@ import { Pacer } from '../../async/pacing.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { CollectionSnapshot } from '../api.ts';
 import type { Edit } from '../editing/edit.ts';
+import type { EditOrder, Turn } from '../editing/edit-order.ts';
 import { type Change, CollectionModel, type ItemPut } from '../editing/model.ts';
 import type { KeyVersions } from '../editing/stored-item.ts';
 import { collectionLimits as limits } from '../limits.ts';
 
 /** An edit, as its caller waits for it. */
 export interface Ticket {
+  readonly turn: Turn;
   succeed(receipt: Receipt): void;
   fail(error: unknown): void;
 }
@@ -35,6 +37,7 @@ export class CollectionDriver {
   readonly model: CollectionModel<Ticket>;
   readonly #bytes: ByteStore;
   readonly #prefix: string;
+  readonly #order: EditOrder;
   readonly #events: DriverEvents;
   readonly #stopper = new AbortController();
   /** Called after the next news from the watch. */
@@ -47,11 +50,13 @@ export class CollectionDriver {
   /** While it is set, edits are sent without delay, since the page or the collection is closing. */
   isUrgent = false;
 
-  constructor(bytes: ByteStore, prefix: string, editor: string, events: DriverEvents) {
+  constructor(bytes: ByteStore, prefix: string, editor: string, order: EditOrder, events: DriverEvents) {
     this.model = new CollectionModel(prefix, editor);
     this.#bytes = bytes;
     this.#prefix = prefix;
+    this.#order = order;
     this.#events = events;
+    order.flushes.add(this.#flushOwn);
   }
 
   get status(): CollectionSnapshot<unknown>['status'] {
@@ -76,8 +81,11 @@ export class CollectionDriver {
     this.#stopper.signal.throwIfAborted();
     const skipped = this.model.skip(id, edit, ticket);
     if (skipped?.context !== undefined) ticket.succeed(this.#events.unchanged(this.#prefix + id, skipped.context));
-    if (skipped) return skipped.change;
-    const change = this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt);
+    if (skipped) {
+      ticket.turn.end();
+      return skipped.change;
+    }
+    const change = this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt, ticket.turn);
     this.#sendSoon();
     return change;
   }
@@ -132,6 +140,7 @@ export class CollectionDriver {
   stop(reason: unknown): void {
     this.#stopper.abort(reason);
     this.#pacer.cancel();
+    this.#order.flushes.delete(this.#flushOwn);
     const dropped = this.model.dropQueued();
     this.#setStatus('offline');
     for (const ticket of dropped) ticket.fail(reason);
@@ -166,20 +175,31 @@ export class CollectionDriver {
   }
 
   /** Edits that one piece of code makes in a row share their puts. */
-  #sendSoon(): void {
+  readonly #sendSoon = (): void => {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     queueMicrotask(() => {
       this.#isScheduled = false;
       this.#send(this.isUrgent);
     });
+  };
+
+  /** A flush of deletes first flushes the other collections, whose earlier writes they follow ([COLL-33]). */
+  #send(isFlush: boolean): void {
+    this.#sendOwn(isFlush);
+    if (!isFlush || !this.model.hasWaitingDeletes) return;
+    for (const flush of this.#order.flushes) flush();
+    this.#sendOwn(true);
   }
 
-  #send(isFlush: boolean): void {
+  readonly #flushOwn = (): void => this.#sendOwn(true);
+
+  #sendOwn(isFlush: boolean): void {
     if (this.#rechecks > 0 && !isFlush) return;
     const now = Date.now();
     const { puts, refused, wakeAt } = this.model.ready(now, isFlush);
     this.#pacer.wakeIn(wakeAt - now);
+    if (this.model.hasWaitingDeletes) this.#order.onProgress(this.#sendSoon);
     for (const put of puts) {
       this.#request(put).then(
         (receipt) => this.#stored(put, receipt),

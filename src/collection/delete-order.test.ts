@@ -1,0 +1,85 @@
+/** A delete does not overtake the earlier edits of its store's collections. */
+import { expect, test, vi } from 'vitest';
+import { z } from 'zod';
+import { StorageError } from '../api/errors.ts';
+import { ring, within } from '../store/store.fixture.ts';
+import type { CollectionOptions } from './api.ts';
+import { type Todo, tea, todosOf } from './collection.fixture.ts';
+import { collectionLimits } from './limits.ts';
+
+const { putsAtOnce } = collectionLimits;
+const ids = Array.from({ length: putsAtOnce + 20 }, (_, at) => `${at}`);
+
+/** A list with these items, an empty archive, and the keys that reach the node from then on. */
+async function listAndArchive(items: readonly string[], options?: CollectionOptions<Todo>) {
+  const { a: store } = await ring(1);
+  const [list, archive] = [await todosOf(store, {}, 'list/'), await todosOf(store, options, 'archive/')];
+  await within(Promise.all(items.map((id) => list.set(id, tea))));
+  await within(store.put('plain', []));
+  await vi.advanceTimersByTimeAsync(1000);
+  const written: string[] = [];
+  store.addEventListener('change', ({ detail }) => written.push(detail.key));
+  const overtaken = () => items.filter((id) => written.indexOf(`list/${id}`) < written.indexOf(`archive/${id}`));
+  return { store, list, archive, written, overtaken };
+}
+
+test('[COLL-33] many deletes follow the many sets before them, and leave a few at a time', async () => {
+  const { store, list, archive, overtaken } = await listAndArchive(ids);
+  const requests = [vi.spyOn(store.bytes, 'put'), vi.spyOn(store.bytes, 'delete')];
+  const edits = [...ids.map((id) => archive.set(id, tea)), ...ids.map((id) => list.delete(id))];
+  await Promise.resolve();
+  expect(requests.map(({ mock }) => mock.calls.length)).toEqual([putsAtOnce, 0]);
+  await within(Promise.all(edits));
+  expect(overtaken()).toEqual([]);
+});
+
+test('[COLL-33] [COLL-12] a collection that closes sends the writes before its deletes too', async () => {
+  const { store, list, archive, overtaken } = await listAndArchive(ids);
+  const deletes = vi.spyOn(store.bytes, 'delete');
+  const edits = ids.toReversed().flatMap((id) => [archive.set(id, tea), list.delete(id)]);
+  const closing = list.close();
+  expect(deletes).toHaveBeenCalledTimes(ids.length);
+  await within(Promise.all([closing, ...edits]));
+  expect(overtaken()).toEqual([]);
+});
+
+test('[COLL-33] a single delete of an item or a plain key does not pass the backlog', async () => {
+  const { store, list, archive, written } = await listAndArchive(['1']);
+  const { context } = await within(store.get('plain'));
+  const edits = ids.map((id) => archive.set(id, tea));
+  await within(Promise.all([...edits, list.delete('1'), store.delete('plain', { context })]));
+  const last = written.indexOf(`archive/${ids.at(-1)}`);
+  for (const key of ['list/1', 'plain']) expect(written.indexOf(key)).toBeGreaterThan(last);
+});
+
+test('[COLL-33] a delete waits for an edit in its pause, and for one that a schema checks', async () => {
+  const slowly = () => new Promise((resolve) => setTimeout(resolve, 20, true));
+  const schema = z.object({ title: z.string(), done: z.boolean(), likes: z.number() }).refine(slowly);
+  const { list, archive, written } = await listAndArchive(['1', '2', '3'], { schema });
+  await within(Promise.all([archive.set('1', tea), list.delete('1')]));
+  expect(written.splice(0)).toEqual(['archive/1', 'list/1']);
+
+  await vi.advanceTimersByTimeAsync(1000);
+  void list.patch('2', { likes: 1 });
+  await Promise.resolve();
+  await within(Promise.all([list.patch('2', { likes: 2 }), list.delete('3')]));
+  expect(written).toEqual(['list/2', 'list/2', 'list/3']);
+});
+
+test('[COLL-33] an item that moves twice is in its last place before it leaves the first', async () => {
+  const { store, list, archive, written } = await listAndArchive(['1']);
+  const trash = await todosOf(store, {}, 'trash/');
+  const edits = [archive.set('1', tea), list.delete('1'), trash.set('1', tea), archive.delete('1')];
+  await within(Promise.all(edits));
+  expect(written).toContain('list/1');
+  expect(written[0]).toBe('trash/1');
+});
+
+test('[COLL-33] a delete waits neither for later edits, nor for earlier ones that have failed', async () => {
+  const { store, list, archive, written } = await listAndArchive(['1']);
+  vi.spyOn(store.bytes, 'put').mockRejectedValueOnce(new StorageError('full'));
+  const failing = [archive.set('full', tea), archive.patch('missing', {}), archive.set('no item', [] as never)];
+  await within(Promise.allSettled(failing));
+  await within(Promise.all([list.delete('1'), ...ids.map((id) => archive.set(id, tea))]));
+  expect(written[0]).toBe('list/1');
+});
