@@ -13,6 +13,7 @@ import { lockStories } from './lock-stories.ts';
 import { overwriteStories } from './overwrite-stories.ts';
 import { type Page, roomName, storedAfterMs } from './page.ts';
 import { sleep, within } from './platform/clock.ts';
+import { profileStories } from './profile-stories.ts';
 import { rescueStories } from './rescue-stories.ts';
 import { retryStories } from './retry-stories.ts';
 import { sleepStories } from './sleep-stories.ts';
@@ -55,6 +56,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...retryStories,
   ...cutStories,
   ...bulkStories,
+  ...profileStories,
 
   '[PUT-18] [YJS-3] in a group, edits on a silent connection outlast a killed tab': kept(async (world) => {
     await world.found();

@@ -113,6 +113,7 @@ export class Vocabulary {
       case 'leave':
       case 'keeper-lost':
       case 'witnesses-lost':
+      case 'copied':
         return request.kind;
       case 'unsynced':
         return `a closed tab has ${many(request.states.length, 'unsynced key')}`;

@@ -128,6 +128,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     cutNotices,
     evicted,
     copied: copyWatch.copied,
+    newZone: copyWatch.newZone,
     bucket,
     copies,
     readPacked: (prefix) => own.readPacked(prefix),

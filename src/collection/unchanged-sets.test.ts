@@ -72,17 +72,20 @@ test('[COLL-32] a set writes an empty item, and one that was just deleted or cha
   expect(reads).toMatchObject([{ values: [{}] }, { values: [tea] }, { values: [tea] }]);
 });
 
-test.each([1, 3])('[COLL-32] in a ring of %i, a set writes an item that the tab has just deleted in another way', async (size) => {
-  vi.spyOn(console, 'warn').mockReturnValue();
-  const { a } = await ring(size);
-  const [todos, other] = [await todosOf(a), await todosOf(a)];
-  await within(todos.set('1', tea));
-  for (const remove of [() => a.delete('todo/1'), () => other.delete('1')]) {
-    await until(() => other.get('1') !== undefined);
-    await within(remove().then(() => todos.set('1', tea)));
-    expect((await within(a.get('todo/1'))).values).toMatchObject([tea]);
-  }
-});
+test.each([1, 3])(
+  '[COLL-32] in a ring of %i, a set writes an item that the tab has just deleted in another way',
+  async (size) => {
+    vi.spyOn(console, 'warn').mockReturnValue();
+    const { a } = await ring(size);
+    const [todos, other] = [await todosOf(a), await todosOf(a)];
+    await within(todos.set('1', tea));
+    for (const remove of [() => a.delete('todo/1'), () => other.delete('1')]) {
+      await until(() => other.get('1') !== undefined);
+      await within(remove().then(() => todos.set('1', tea)));
+      expect((await within(a.get('todo/1'))).values).toMatchObject([tea]);
+    }
+  },
+);
 
 test('[COLL-32] the receipt of an unchanged set has the context of the item, and says whether it is kept', async () => {
   const server = new Server();

@@ -94,6 +94,8 @@ export type ClientRequest =
   | { readonly kind: 'keeper-lost'; readonly isWanted: boolean }
   /** Any device that has confirmed this one's keys may be shut out ([SEC-29]). */
   | { readonly kind: 'witnesses-lost' }
+  /** The node is a copy, and its device has another zone from now on. In the ring, the original keeps the old one ([ID-21]). */
+  | { readonly kind: 'copied'; readonly zone: string }
   | { readonly kind: 'configure'; readonly config: RingSettings };
 
 export type GetRequest = Extract<ClientRequest, { kind: 'get' }>;

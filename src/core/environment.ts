@@ -34,7 +34,7 @@ export class Environment implements Facts, SharedParts {
   readonly options: NodeOptions;
   readonly limits: Limits;
   readonly self: NodeId;
-  readonly zone: string;
+  zone: string;
   now = 0;
   leaves = false;
 

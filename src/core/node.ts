@@ -188,6 +188,8 @@ export class RingNode {
         return this.#reactions.keeperLost(id, request.isWanted);
       case 'witnesses-lost':
         return this.#reactions.witnessesLost(id);
+      case 'copied':
+        return this.#reactions.copied(id, request.zone);
       case 'configure':
         membership.configure(id, request.config);
         return this.#reactions.ringMayHaveChanged();

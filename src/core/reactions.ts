@@ -363,6 +363,12 @@ export class Reactions {
     this.#parts.env.out.reply(request, { kind: 'done' });
   }
 
+  /** Peers hear of the zone with the next `status`. A tab that has opened in it links later than this. */
+  copied(request: number, zone: string): void {
+    this.#parts.env.zone = zone;
+    this.#parts.env.out.reply(request, { kind: 'done' });
+  }
+
   /** In a crowd, a visitor may have other gateways now, and they may reach other members ([CROWD-3]). */
   #linksMayHaveChanged(): void {
     const { env, links, gateways, relay, antiEntropy, watches } = this.#parts;

@@ -128,6 +128,8 @@ export interface StoreHost {
   readonly evicted?: Promise<Eviction>;
   /** Aborts if the profile turns out to be a copy. The next opening is a new device ([ID-21]). */
   readonly copied?: AbortSignal;
+  /** The zone of that device, in which its further tabs open. */
+  readonly newZone?: () => string | undefined;
   /** Missing if the storage is not a browser's, or the browser tells nothing about it ([STO-5]). */
   readonly bucket?: Bucket | undefined;
   /** Resolves when the page has painted its next frame. Missing unless the node may wait for that ([STO-40]). */

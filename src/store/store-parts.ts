@@ -78,7 +78,10 @@ export class StoreParts {
     const snapshots = createSnapshotPort(host.ports.transport, this.cipher);
     this.driver = new Driver(host, {
       notice: (notice) => this.#notice(notice),
-      linksChanged: () => this.changeEvents.membership(),
+      linksChanged: () => {
+        this.#followZone();
+        this.changeEvents.membership();
+      },
       alarm: () => this.changeEvents.alarms(),
       payload: (peer, bytes) => snapshots.hear(peer, bytes) || this.digests.hear(peer, bytes),
       cleared: () => host.remember?.(),
@@ -154,6 +157,7 @@ export class StoreParts {
     const guardEdits = (): void => host.guardEdits?.(keys.saving.hasEdits && !closed.aborted);
     keys.saving.listen(guardEdits);
     closed.addEventListener('abort', guardEdits);
+    host.copied?.addEventListener('abort', () => this.#followZone());
     void host.evicted?.then(({ code, message }) =>
       this.attachments.flushThen(async () => this.driver.halt(code, message, new ClosedError(message))),
     );
@@ -204,10 +208,19 @@ export class StoreParts {
   /** Runs when links change, and once a second. */
   lookAround(): void {
     if (!this.driver.closed.aborted) {
+      this.#followZone();
       this.keeperCare?.look();
       this.setAside?.look();
     }
     this.sync.changed();
+  }
+
+  /** A copied node names its profile's new zone. Otherwise it and the later tabs would take each other for other devices ([ID-21]). */
+  #followZone(): void {
+    const env = this.startedNode?.env;
+    // A zone from the options stays.
+    const zone = env && env.zone === this.host.zone ? this.host.newZone?.() : undefined;
+    if (zone !== undefined && zone !== env?.zone) this.driver.request({ kind: 'copied', zone }).catch(() => undefined);
   }
 
   #alarms(): NodeView['alarms'] {

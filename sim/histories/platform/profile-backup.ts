@@ -13,6 +13,18 @@ export async function backUpProfile(device: Device): Promise<() => Promise<void>
     });
 }
 
+/** Gives an empty device all site data of another one. No tab of either may be open. */
+export async function copyProfile(from: Device, to: Device): Promise<void> {
+  const copies = await on(from, async () => Promise.all((await databaseNames()).map(read)));
+  await on(to, () => Promise.all(copies.map(write)));
+  const { localStorage } = from;
+  for (let at = 0; at < localStorage.length; at++) {
+    const key = localStorage.key(at) ?? '';
+    to.localStorage.setItem(key, localStorage.getItem(key) ?? '');
+  }
+  to.lastAddress = from.lastAddress;
+}
+
 function on<T>(device: Device, work: () => Promise<T>): Promise<T> {
   const tab = new Tab(`the backup of ${device.name}`, device, 'about:blank');
   return tab.call(work).finally(() => tab.kill());

@@ -4,15 +4,17 @@
  */
 import { randomId } from '../../runtime/random-id.ts';
 import { replaceZone } from '../indexeddb/profile.ts';
-import { browserApis, copyMarkOf, isCopied, zoneName } from './identity.ts';
+import { browserApis, copyMarkOf, isCopied, nodePattern, zoneName } from './identity.ts';
 import { isNodeDatabase } from './stored-rooms.ts';
-import { remember } from './web-storage.ts';
+import { recall, remember } from './web-storage.ts';
 
 export interface CopyWatch {
   /** Aborts when this tab's node is known to be a copy. */
   readonly copied: AbortSignal;
   /** The server has another page as this node. Since this tab has the node's lock, that page is on another device. */
   taken(): void;
+  /** The profile's new zone, once this tab's node is known to be a copy. */
+  newZone(): string | undefined;
 }
 
 export function watchForCopy(database: string, isFresh: boolean, released: AbortSignal): CopyWatch {
@@ -30,6 +32,8 @@ export function watchForCopy(database: string, isFresh: boolean, released: Abort
       if (!isSettled) becomeNewDevice(database).then(look, console.warn);
       isSettled = true;
     },
+    // A page in the back/forward cache misses the event.
+    newZone: () => (isCopied(database) ? recall(browserApis.local, zoneName, nodePattern) : undefined),
   };
 }
 

@@ -73,8 +73,11 @@ export class Devices {
     return witness === this.by && !this.#env.reach.linked().includes(witness);
   }
 
+  /** In a copied profile, the other old tabs may still name the zone with which this node has opened ([ID-21]). */
   isHere(node: NodeId): boolean {
-    return this.zoneOf(node) === this.#env.zone;
+    const { zone, options } = this.#env;
+    const its = this.zoneOf(node);
+    return its === zone || its === (options.zone || zone);
   }
 
   /** The first messages of a new tab may overtake its `status`. */
