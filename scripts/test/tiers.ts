@@ -56,7 +56,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     // The packed package.
     ...specs('tests/package', 'accounts'),
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),
-    ...specs('tests/package', 'restore-conflict'),
+    ...specs('tests/package', 'outdated-text', 'restore-conflict'),
     ...specs('tests/package', 'inspector-edits'),
   ],
 

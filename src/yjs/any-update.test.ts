@@ -202,16 +202,20 @@ async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
   return all;
 }
 
-test('[YJS-16] a keystroke reads no earlier insertion of the document', async () => {
-  const { a } = await ring(1);
-  const source = newDoc();
-  source.getText('long').insert(0, 'tea');
-  const ada = await editorOf(a);
-  applyUpdate(ada.doc, encodeStateAsUpdate(source));
-  await ada.type('a');
-  const read = vi.spyOn(ada.doc.store.clients.get(source.clientID)?.[0] ?? nobody(), 'deleted', 'get');
-  ada.text.insert(1, 'b');
-  ada.doc.transact(() => undefined);
-  await vi.advanceTimersByTimeAsync(100);
-  expect(read).not.toHaveBeenCalled();
-});
+test.each([false, true])(
+  '[YJS-16] a keystroke and its flush do not read a large document (no events: %s)',
+  async (isStuck) => {
+    const [{ a }, source, doc, listener] = [await ring(1), newDoc(), newDoc(), vi.fn()];
+    for (let at = 0; at < 10_001; at++) source.getText('long').insert(0, 'x');
+    doc.on('update', listener);
+    const ada = await editorOf(a, {}, doc);
+    applyUpdate(doc, encodeStateAsUpdate(source));
+    await ada.type('t');
+    if (isStuck) listener.mockImplementationOnce(nobody);
+    const read = vi.spyOn(doc.store.clients.get(source.clientID)?.[0] ?? nobody(), 'deleted', 'get');
+    await ada.type('e').catch(() => undefined);
+    await ada.type('a');
+    expect(read).not.toHaveBeenCalled();
+    expect((await editorOf(a)).read()).toBe('tea');
+  },
+);

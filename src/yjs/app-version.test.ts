@@ -107,6 +107,16 @@ test('[YJS-15] earlier edits of an outdated page are kept, and later ones are re
   expect((await storedIn(b)).split('\n').sort()).toEqual(['Offline', 'We agree']);
 });
 
+test("[YJS-15] a user's deletion on an outdated page counts as unsaved", async () => {
+  const { a } = await ring(1);
+  await (await editorOf(a, {}, newDoc(), second)).type('Minutes');
+  const ben = await editorOf(a, {}, oldDoc());
+  expect(openSync(a).snapshot().saving).toBeFalsy();
+  ben.text.delete(0, 3);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(openSync(a).snapshot().saving).toBe(true);
+});
+
 test('[YJS-15] [YJS-5] an outdated page frees no block that only its editor has deleted', async () => {
   const { a } = await ring(1);
   const [ada, ben] = [await editorOf(a, {}, newDoc(), second), await editorOf(a, {}, oldDoc())];

@@ -1,17 +1,20 @@
 /**
  * Finds each change of a document that has not come from the store ([YJS-16]). Yjs's update event is not enough: if a listener of the
- * application throws, Yjs skips the other listeners, and emits no update ever again. So `check` compares the document with what was heard.
+ * application throws, Yjs skips the other listeners, and emits no update ever again. So the changes of a transaction without that
+ * event are read from the document, and `check` compares the whole document with what was heard.
  */
-import { type Doc, getState, snapshot, type Transaction, transact } from 'yjs';
+import { type Doc, getState, snapshot, type Transaction, transact, XmlFragment } from 'yjs';
 import { excerptOf } from './excerpt.ts';
-import { deletionsOf, type Extent, isEmpty, type Range, unionOf, without } from './extent.ts';
+import { deletionsOf, type Extent, isEmpty, type Range, rangesOf, unionOf, without } from './extent.ts';
 import { deletionsIn, insertionsUpTo } from './restores/notes.ts';
 
 export interface Change {
   readonly update: Uint8Array;
   readonly extent: Extent;
-  /** 'edit': made in this document. 'applied': made elsewhere, as by another provider. 'unheard': either, but without an event. */
-  readonly kind: 'edit' | 'applied' | 'unheard';
+  /** 'edit': made in this document. 'applied': made elsewhere, as by another provider. 'unknown': either. */
+  readonly kind: 'edit' | 'applied' | 'unknown';
+  /** Whether it only deletes blocks or their attributes, as an editor does by itself if its schema lacks them. */
+  readonly onlyDropsBlocks: boolean;
 }
 
 interface Listener {
@@ -22,6 +25,8 @@ interface Listener {
 
 /** So many extents are joined at once, so that a keystroke does not pay for all earlier ones. */
 const joinedAtOnce = 1024;
+/** So many structs are counted in about 0.2 ms. */
+const structsOfQuickCheck = 10_000;
 
 export class DocChanges {
   readonly #doc: Doc;
@@ -65,8 +70,16 @@ export class DocChanges {
     transact(this.#doc, run, this.#origin, false);
   }
 
-  /** Tells the listener of the changes that have had no event. If there are none, it only counts. */
+  /** As `check`, but a keystroke can afford it. It counts a large document only if Yjs is stuck in a transaction, and emits nothing. */
+  checkQuickly(): void {
+    const structs = [...this.#doc.store.clients.values()].reduce((sum, { length }) => sum + length, 0);
+    if (structs <= structsOfQuickCheck || this.#doc._transaction) this.check();
+    else this.#tellUnheard();
+  }
+
+  /** Tells the listener of all changes that have had no event. If there are none, it only counts. */
   check(): void {
+    this.#tellUnheard();
     const count = countChanges(this.#doc);
     if (count === this.#count) return;
     const all = allChangesOf(this.#doc);
@@ -74,8 +87,22 @@ export class DocChanges {
     const freed = [...this.#doc.store.clients.values()].flat().filter((struct) => !('content' in struct));
     const extent = without(all, unionOf([...this.#heard, deletionsOf(freed)]));
     [this.#heard, this.#count] = [[all], count];
+    this.#tell(extent, 'unknown');
+  }
+
+  #tellUnheard(): void {
+    const unheard = [...this.#unheard];
+    this.#unheard.clear();
+    const isLocal = unheard.every(({ local }) => local);
+    this.#hasApplied ||= !isLocal;
+    const extent = unionOf(unheard.map(changesOf));
+    if (!isEmpty(extent)) this.#hear(extent);
+    this.#tell(extent, isLocal ? 'edit' : 'unknown');
+  }
+
+  #tell(extent: Extent, kind: Change['kind']): void {
     const update = isEmpty(extent) ? undefined : excerptOf(this.#doc, extent);
-    if (update) this.#listener.changed({ update, extent, kind: 'unheard' });
+    if (update) this.#listener.changed({ update, extent, kind, onlyDropsBlocks: false });
   }
 
   readonly #began = (transaction: Transaction): void => {
@@ -87,19 +114,20 @@ export class DocChanges {
   readonly #updated = (update: Uint8Array, _origin: unknown, _doc: Doc, transaction: Transaction): void => {
     if (this.#ofStore.has(transaction)) return;
     const extent = changesOf(transaction);
-    this.#listener.changed({ update, extent, kind: transaction.local ? 'edit' : 'applied' });
     this.#hear(extent);
     this.#unheard.delete(transaction);
     this.#hasApplied ||= !transaction.local;
+    const onlyDropsBlocks =
+      rangesOf(extent, '+').length === 0 &&
+      [...transaction.changed.keys()].every((type) => type instanceof XmlFragment || type._item?.deleted);
+    this.#listener.changed({ update, extent, kind: transaction.local ? 'edit' : 'applied', onlyDropsBlocks });
   };
 
   readonly #afterTask = (): void => {
-    const unheard = [...this.#unheard];
-    const hasApplied = this.#hasApplied || unheard.some(({ local }) => !local);
-    this.#unheard.clear();
-    [this.#isCheckDue, this.#hasApplied] = [false, false];
-    if (unheard.some((transaction) => !isEmpty(changesOf(transaction)))) this.check();
-    if (hasApplied) this.#listener.mayHavePending();
+    this.#isCheckDue = false;
+    this.#tellUnheard();
+    if (this.#hasApplied) this.#listener.mayHavePending();
+    this.#hasApplied = false;
   };
 
   #hear(extent: Extent): void {
@@ -111,7 +139,8 @@ export class DocChanges {
 /** Yjs sets `afterState` only if the transaction ends well. */
 function changesOf({ doc, beforeState, afterState, deleteSet }: Transaction): Extent {
   const insertions: Record<string, Range[]> = {};
-  for (const client of (afterState.size > 0 ? afterState : doc.store.clients).keys()) {
+  const hasEnded = afterState.size > 0 || doc._transactionCleanups.length === 0;
+  for (const client of (hasEnded ? afterState : doc.store.clients).keys()) {
     const [from, to] = [beforeState.get(client) ?? 0, afterState.get(client) ?? getState(doc.store, client)];
     if (from < to) insertions[`+${client}`] = [[from, to]];
   }

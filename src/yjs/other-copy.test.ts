@@ -24,6 +24,12 @@ test('[YJS-17] a reader is told once of the cause and the cure, by an event and 
   expect(logged).toHaveBeenCalledWith(cure);
 });
 
+test('[YJS-17] a seed is misread too', async () => {
+  const { a } = await ring(1);
+  const job = await editorOf(a, {}, docOfOtherCopy().doc, { seed: (doc) => doc.getText().insert(0, 'Hi') });
+  expect(job.errors).toEqual([cure]);
+});
+
 test('[YJS-17] a program that only writes keeps working, and its compactions lose no text', async () => {
   const { a } = await ring(1);
   const job = await editorOf(a, {}, docOfOtherCopy().doc);

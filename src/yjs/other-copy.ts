@@ -14,6 +14,6 @@ export function hasInsertionsOf(doc: Doc, update: Uint8Array): boolean {
 
 export const otherCopyError = (): Error =>
   new Error(
-    'TabringProvider: the Doc comes from a second copy of Yjs, so stored text is missing from it. ' +
+    'TabringProvider: the Doc comes from a second copy of Yjs, so it may not show stored text. ' +
       "In CommonJS, write `await import('yjs')` in place of `require('yjs')`. Otherwise install and bundle only one copy: `npm ls yjs` lists them",
   );

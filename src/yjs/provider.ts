@@ -11,7 +11,7 @@ import { SharedAwareness } from './awareness.ts';
 import { Batches } from './batches.ts';
 import { Compaction } from './compaction.ts';
 import { type Change, DocChanges } from './doc-changes.ts';
-import { contains, isEmpty, rangesOf, without } from './extent.ts';
+import { contains, isEmpty, without } from './extent.ts';
 import { Incoming } from './incoming.ts';
 import { Listeners } from './listeners.ts';
 import { lacksMigration, loadMigration } from './migration/on-demand.ts';
@@ -278,11 +278,13 @@ export class TabringProvider {
   readonly flush = async (): Promise<void> => {
     // Within a transaction, the update is yet to come.
     await Promise.resolve();
-    this.#changes.check();
+    this.#changes.checkQuickly();
     if (!this.#destroyed) this.#batches.offerPending();
     this.#reportVanished();
     const refusal = this.#refusal;
-    await (refusal ? this.#flushQuietly() : this.#batches.flush());
+    await this.#batches.flush().catch((error) => {
+      if (!refusal) throw error;
+    });
     if (refusal) throw refusal.reason;
   };
 
@@ -308,12 +310,10 @@ export class TabringProvider {
     return this.#destroyed;
   }
 
-  #changed({ update, extent, kind }: Change): void {
+  #changed({ update, extent, kind, onlyDropsBlocks }: Change): void {
     if (kind === 'edit' || !isEmpty(withoutStamps(extent, this.doc))) {
       if (this.#destroyed) this.#refuse(this.#ending.signal.reason, true);
-      // An outdated editor deletes blocks by itself, and a deletion that is not stored loses no text.
-      else if (this.outdated)
-        this.#refuse(this.#version.error(), kind !== 'applied' && rangesOf(extent, '+').length > 0);
+      else if (this.outdated) this.#refuse(this.#version.error(), kind !== 'applied' && !onlyDropsBlocks);
       else this.#keep(update, kind);
     }
     this.#tellIfOutdated();
@@ -379,7 +379,9 @@ export class TabringProvider {
     this.#watchStatus = status;
     const hadContent = this.doc.isLoaded && this.#hasContent();
     for (const { error } of changes.values()) if (error) this.#report(error);
-    if (this.#shared) this.#tellIfMisread(news);
+    // A program that only gets its own edits back reads nothing wrong.
+    if (this.#shared && this.#copyError && news.added.some(({ update }) => !hasInsertionsOf(this.doc, update)))
+      this.#tellOfOtherCopy();
     if (this.#shared) this.#incoming.take(news);
     this.#tellIfOutdated();
     if (this.#shared) this.#guarded(() => this.#conflicts.took(news));
@@ -396,7 +398,9 @@ export class TabringProvider {
     this.#hasOpened = true;
     this.#compaction.freeLeftovers();
     const isNew = !this.#hasContent() && this.#log.entries().every((entry) => this.#log.isEarlier(entry));
-    if (this.#seed && isNew) this.#incoming.seed(this.#seed);
+    if (!this.#seed || !isNew) return;
+    this.#tellOfOtherCopy();
+    this.#incoming.seed(this.#seed);
   }
 
   #hasContent(): boolean {
@@ -413,12 +417,10 @@ export class TabringProvider {
     this.#report(this.#version.error());
   }
 
-  /** A program that only gets its own edits back reads nothing wrong. */
-  #tellIfMisread({ added }: News): void {
+  #tellOfOtherCopy(): void {
     const error = this.#copyError;
-    if (!error || added.every(({ update }) => hasInsertionsOf(this.doc, update))) return;
     this.#copyError = undefined;
-    this.#listeners.emit('error', error);
+    if (error) this.#listeners.emit('error', error);
   }
 
   /** To store such text again unasked would undo a deletion whose note is still on its way. */

@@ -23,6 +23,16 @@ test.each<[Partial<SyncState>, string[]]>([
   expect(notices.map(({ weight, remedies }) => [weight, ...remedies])).toEqual([look]);
 });
 
+test.each([false, true])(
+  '[YJS-15] an outdated page gets one offer to reload (a worker has the update: %s)',
+  (hasNewVersion) => {
+    const situation = { state: undefined, alarms: [], isClosed: false, hasNewVersion, options: undefined };
+    expect(noticesOf({ ...situation, isOutdated: true })).toEqual([
+      { text: 'newVersion', additions: ['outdatedText'], weight: 'serious', remedies: ['reload'] },
+    ]);
+  },
+);
+
 test('[APP-7] the notice of a move leads to the other rooms of the device', () => {
   const state = { saved: 'server', unsynced: 0, movedTo } as SyncState;
   const situation = { state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined };
