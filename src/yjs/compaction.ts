@@ -39,7 +39,10 @@ export class Compaction {
     if (this.#isSweepDue) this.#sweepSoon();
   }
 
-  /** Frees the edits that have missed the document's deletion, if none of them can be read ([YJS-14]). */
+  /**
+   * Frees the edits that have missed the document's deletion, if none of them can be read ([YJS-14]). They stay until the name has a new
+   * text, since a restore makes them readable.
+   */
   freeLeftovers(): void {
     const entries = this.#log.entries();
     const leftovers = entries.filter((entry) => this.#log.isEarlier(entry));
@@ -47,7 +50,7 @@ export class Compaction {
       rangesOf(entry.extent() ?? {}, '+').some(([client, ranges]) =>
         ranges.some(([from]) => from < getState(this.#doc.store, client)),
       );
-    if (leftovers.some(isRead) || entries.some(({ isSlot }) => !isSlot)) return;
+    if (leftovers.length === entries.length || leftovers.some(isRead) || entries.some(({ isSlot }) => !isSlot)) return;
     for (const entry of leftovers) this.#run(entry, () => this.#log.remove(entry));
   }
 

@@ -3,8 +3,12 @@ import { prefixOf, watchDocument } from './names.ts';
 import { UpdateLog } from './update-log.ts';
 
 /**
- * Deletes a document for all devices, also offline ([YJS-14]). Its open providers get the event `deleted`, and its name is free for a
- * new document. Rejects like `put`, and with a TypeError for wrong arguments.
+ * Deletes a document **permanently** for all devices, also offline, and frees its space ([YJS-14]). It wins over edits that this device has
+ * not seen, and only a backup or a snapshot undoes it. For an everyday Delete button, mark the note's item as trashed instead, and leave
+ * its document alone.
+ *
+ * Open providers get the event `deleted`, and the name is free for a new document. Rejects like `put`, and with a TypeError for wrong
+ * arguments.
  */
 export async function deleteDocument(
   store: Pick<Store<unknown>, 'bytes' | 'view' | 'closed'>,

@@ -71,11 +71,18 @@ test('[YJS-14] a deletion takes the edits that build on it, frees the name, and 
   heal(opened);
   await pass(10_000);
   const ada = await editorOf(a);
-  await within(ada.provider.flush());
-  await pass(1000);
-  expect([ada.read(), ...disks.map(valueBytesOn)]).toEqual(['', 0, 0]);
+  expect(ada.read()).toBe('');
   await ada.type('rum');
   await within(ada.provider.destroy());
+  const keysOfFirstGeneration = async (): Promise<string[]> => {
+    const keys: string[] = [];
+    for await (const key of a.keys({ prefix: ada.provider.prefix })) if (/\/\d{1,9}$/.test(key)) keys.push(key);
+    return keys;
+  };
+  // A restore can use Ben's edit until the name has a new text.
+  expect(await within(keysOfFirstGeneration())).toHaveLength(1);
+  await within((await editorOf(a)).provider.destroy());
+  expect(await within(keysOfFirstGeneration())).toEqual([]);
   const restore = async (): Promise<void> => {
     for await (const { status } of importRoom(a, lines, { restore: true })) expect(status).toBe('fulfilled');
   };

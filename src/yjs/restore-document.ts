@@ -1,7 +1,15 @@
 /** Compares a document with its backup, and restores it by one new update ([BACK-4]). */
 
 import { sha256 } from '@noble/hashes/sha2.js';
-import { Doc, encodeSnapshotV2, encodeStateAsUpdateV2, snapshot } from 'yjs';
+import {
+  createSnapshot,
+  Doc,
+  encodeSnapshotV2,
+  encodeStateAsUpdateV2,
+  mergeDeleteSets,
+  type Snapshot,
+  snapshot,
+} from 'yjs';
 import type { DocumentComparison, DocumentValues } from '../store/extensions/document-tools.ts';
 import { excerptOf } from './excerpt.ts';
 import { contains, extentOf, without } from './extent.ts';
@@ -47,7 +55,8 @@ export async function writeRestore(log: UpdateLog, backup: Doc, conflict?: Unsee
     return void (await log.append(lacking()));
 
   const generation = Math.max(log.generation, ...restoresIn(doc).map((each) => each.generation));
-  const note = { after: restoresOf(doc), brought, seen: encodeSnapshotV2(snapshot(doc)), generation, isAnew };
+  const seen = encodeSnapshotV2(isAnew ? seenAfterDeletion(log, backup) : snapshot(doc));
+  const note = { after: restoresOf(doc), brought, seen, generation, isAnew };
   const restoreIn = (target: Doc, clientID: number, rank: number): number =>
     Object.assign(target, { clientID }).transact((transaction) => {
       // The note builds on nothing. So readers have it as soon as the deletions, even if the copies wait for an earlier update.
@@ -63,6 +72,15 @@ export async function writeRestore(log: UpdateLog, backup: Doc, conflict?: Unsee
   await log.append(lacking(), log.slotOf(client));
   // Edits that have missed the deletion build on the old ids, and so does the version of their conflict.
   if (isAnew && saved.length <= limits.secondCopyBytes) await log.append(stampedBy(backup, saved));
+}
+
+/** Leaves out the edits that have missed the deletion. So they are a conflict, whether they arrive before or after the restore ([BACK-14]). */
+function seenAfterDeletion(log: UpdateLog, backup: Doc): Snapshot {
+  const updates = log.entries().flatMap((entry) => (log.isEarlier(entry) ? [] : entry.updates));
+  const [present, saved] = [snapshot(docOf(updates)), snapshot(backup)];
+  const clocks = new Map(present.sv);
+  for (const [client, clock] of saved.sv) clocks.set(client, Math.max(clock, clocks.get(client) ?? 0));
+  return createSnapshot(mergeDeleteSets([present.ds, saved.ds]), clocks);
 }
 
 /** The log's document with the backup's updates, and the restores that these add to a document that was not empty. */

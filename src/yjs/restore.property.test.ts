@@ -167,6 +167,19 @@ const stories: Record<string, Story> = {
     const all = [ada.text(), ...ada.conflicts()].join();
     expect([...history.owed].filter((word) => !all.includes(word))).toEqual([]);
   },
+  async '[BACK-14] the words that arrive between a deletion and its restore stay'(history, ada, ben) {
+    if (history.random.below(2)) await history.restore(ada);
+    await ben.meet(ada);
+    await ada.delete();
+    history.owed.clear();
+    await history.edit(ben);
+    const owed = [...history.owed];
+    const restorer = await (await ada.meet(ben)).reopened();
+    await history.restore(restorer);
+    await expectAgreement(ada, ben, restorer);
+    const all = [ada.text(), ...ada.conflicts()].join();
+    expect(owed.filter((word) => !all.includes(word))).toEqual([]);
+  },
   async '[BACK-10] after any history, devices agree, and each word is in the text or in a conflict'(history, ada, ben) {
     const devices: [Device, Device, Device] = [ada, ben, await ada.reopened()];
     for (let step = 0; step < 24; step++) {

@@ -119,6 +119,25 @@ test('[BACK-14] an edit that has missed a deletion and its restore removes no re
     expect([device.text(), ...device.conflicts()]).toEqual([expect.stringContaining('Give 15 mg'), 'Give 2 mg']);
 });
 
+test.each([
+  ['an insertion', correct('mg', 'mg daily'), 'Give 15 mg daily'],
+  ['a replacement', correct('15', '2'), 'Give 2 mg'],
+  ['a deletion', correct('5', ''), 'Give 1 mg'],
+])('[BACK-14] %s that has missed a deletion, and arrives before its restore, is a conflict', async (_, edit, text) => {
+  const ada = await new Device().edit(correct('', 'Give 15 mg'));
+  const [backup, ben] = [ada.backup(), await ada.reopened()];
+  await ada.delete();
+  await (await ben.edit(edit)).provider.destroy();
+  // This device opens the deleted document, as a user does who looks for the text.
+  const cleo = await (await ada.take(ben.versions())).reopened();
+  await cleo.restore(backup);
+  for (const device of [cleo, await cleo.reopened()])
+    expect([device.text(), ...device.conflicts()]).toEqual(['Give 15 mg', text]);
+  await cleo.provider.conflicts[0]?.restore();
+  for (const device of [await ada.meet(cleo), await cleo.reopened()])
+    expect([device.text(), ...device.conflicts()]).toEqual([text]);
+});
+
 test('[BACK-14] a document comes back after each of several deletions, beside an open editor', async () => {
   const { ada, ben, backup } = await restoredApart();
   for (const _ of [1, 2, 3]) {
