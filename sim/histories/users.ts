@@ -81,7 +81,7 @@ export class Users implements Watcher {
     if (clock.now - since >= patience.inherited) ledger.moving.delete(device);
   }
 
-  /** In a database that is set aside, the delete of an item looks like the finder's if the room lacks another device's write of that item. */
+  /** In a database that is set aside, the delete of an item looks like the finder's if the room lacks another device's write or delete of it. */
   #giveUpDoubtfulDeletes(device: Device): void {
     const { ledger, log, server } = this.#scene.world;
     const isForeign = (edit: Edit): boolean => edit.author !== device && !(server.hasKeeper && isSynced(edit));
@@ -95,7 +95,9 @@ export class Users implements Watcher {
         ...(later.kind === 'delete' || isDeletedHere(later) ? [later] : []),
         ...goneWith(later),
       ]);
-    for (const edit of ledger.edits.filter((each) => each.kind === 'title' && isForeign(each)).flatMap(goneWith)) {
+    const isDoubtful = (edit: Edit): boolean =>
+      edit.kind === 'title' && (isForeign(edit) || edit.harmedBy.some(({ kind }) => kind === 'delete'));
+    for (const edit of ledger.edits.filter(isDoubtful).flatMap(goneWith)) {
       if (!held.includes(edit) || !edit.holders.delete(device)) continue;
       if (!server.hasKeeper) edit.syncedAt = undefined;
       log.count('excused: a delete is set aside');
