@@ -1,10 +1,11 @@
 /** `tabring export`: all keys of a room, as lines in a file or on standard output. */
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { lacksKeys } from '../src/backup/room-file/export-room.ts';
-import { exportRoom, type RoomExport } from '../src/node/index.ts';
+import { type DetailedExport, exportInDetail } from '../src/backup/room-file/export-room.ts';
+import type { RoomExport } from '../src/node/index.ts';
 import { counted, escaped, printable, progress } from '../src/node/output.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
+import { chunksInBackup } from './earlier-chunks.ts';
 import { checkWritable, replaceFile } from './replace-file.ts';
 import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';
 
@@ -13,8 +14,11 @@ export const help = `Usage: tabring export LINK [FILE] [--prefix TEXT]
 Exports the room of the invitation LINK as editable JSON, one key per line, for "tabring import".
 A tab or a kept node must be online in the room.
 
-FILE is replaced only when the export is complete and not empty. Otherwise an existing FILE stays,
-the export goes to FILE.incomplete, and the command exits with code 1.
+If the export is empty or lacks keys, an existing FILE stays, the export goes to FILE.incomplete,
+and the command exits with code 1. Any other empty export only prints a warning.
+
+An unreachable file, such as a photo, does not stop the export from replacing FILE. The command copies
+that file from the old FILE. If this lacks it too, the command names it and exits with code 1.
 
 Without FILE, the command writes to standard output and escapes non-ASCII characters,
 because some shells would corrupt them.
@@ -30,9 +34,11 @@ export async function run(args: readonly string[]): Promise<void> {
   const file = named === '-' ? undefined : named;
   if (file !== undefined) await checkWritable(file);
   await visit(link ?? (await linkOfStandardInput()), values, async (store) => {
-    const lines = exportRoom(store, { prefix: values.prefix ?? '' });
+    const spareChunks = file === undefined ? undefined : chunksInBackup(file);
+    const exported = exportInDetail(store, { prefix: values.prefix ?? '' }, spareChunks);
+    const { lines } = exported;
     // Without any key, not even a deleted one, the room may have lost its data, or the prefix may be wrong.
-    const isComplete = () => !lacksKeys(lines) && lines.keys > 0;
+    const isComplete = () => !exported.lacksKeys() && lines.keys > 0;
     let written = file;
     try {
       if (file === undefined) await pipeline(withProgress(lines), forShells, process.stdout, { end: false });
@@ -42,7 +48,7 @@ export async function run(args: readonly string[]): Promise<void> {
       if (Object(error).code === 'EPIPE') return;
       throw error;
     }
-    report(lines);
+    report(exported);
     if (written === file) return;
     const flaw = lines.keys > 0 ? 'incomplete' : 'empty';
     console.error(
@@ -64,10 +70,20 @@ async function* forShells(lines: AsyncIterable<string>): AsyncGenerator<string> 
   for await (const line of lines) yield process.stdout.isTTY ? line : line.replace(/[\u0080-\uffff]/g, escaped);
 }
 
-function report(lines: RoomExport): void {
+function report({ lines, missingFiles, copiedFiles }: DetailedExport): void {
   const { keys, failed, unreached, coverage } = lines;
   console.error(`Exported ${counted(keys - failed, 'key')}.`);
-  if (failed > 0) console.error(`${counted(failed, 'key')} could not be read: the lines say why.`);
+  if (keys === 0) console.error('Warning: the export is empty. Check the invitation, and any --prefix.');
+  const failedKeys = failed - missingFiles().length;
+  if (failedKeys > 0) console.error(`${counted(failedKeys, 'key')} could not be read: the lines say why.`);
+  if (copiedFiles() > 0)
+    console.error(`Note: the export has ${counted(copiedFiles(), 'unreachable file')} from the previous backup.`);
+  for (const name of missingFiles())
+    console.error(
+      printable(
+        `The export lacks the file ${JSON.stringify(name)}. Open the app on a device that has it, check that the room is not full, and export again.`,
+      ),
+    );
   const away = counted(unreached.length, 'node');
   if (coverage < 1) {
     const share = Math.ceil((1 - coverage) * 100);
@@ -79,7 +95,7 @@ function report(lines: RoomExport): void {
       `Note: ${away} of the room could not be asked. Writes that no other node has seen yet are not in the file.`,
     );
   }
-  if (lacksKeys(lines)) process.exitCode = 1;
+  if (failed > 0 || coverage < 1) process.exitCode = 1;
 }
 
 async function* withProgress(lines: RoomExport): AsyncGenerator<string> {

@@ -8,7 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildCli } from '../scripts/build-cli.mjs';
 import { type RunningServer, startServer } from '../signaling-server/server.ts';
-import { json } from '../src/index.ts';
+import { openFiles } from '../src/files/index.ts';
+import { json, restoreRoom } from '../src/index.ts';
 import { openNode } from '../src/node/open-node.ts';
 
 /** A folder in which the command finds the package for WebRTC. */
@@ -92,20 +93,46 @@ test('[FILE-5] [FILE-6] a backup in a file is counted, tried and restored', asyn
   expect((await pantry.get('note')).values).toEqual(['mistake']);
 }, 120_000);
 
+const read = (name: string) => readFile(join(folder, name), 'utf8');
+
 test('[FILE-10] an incomplete or empty export leaves the last backup as it is', async () => {
-  const read = (name: string) => readFile(join(folder, name), 'utf8');
   const exportTo = (name: string) => tabring(['export', linkTo('attic'), name]);
   const refused = { said: expect.stringContaining('attic.jsonl was not replaced'), code: 1 };
   await writeFile(join(folder, 'attic.jsonl'), 'the last backup');
   await using attic = await openRoom('attic');
-  expect(await exportTo('attic.jsonl')).toMatchObject(refused);
+  const warned = { said: expect.stringContaining('Warning: the export is empty'), code: 0 };
+  expect(await Promise.all(['attic.jsonl', 'empty.jsonl'].map(exportTo))).toMatchObject([refused, warned]);
   expect(await tabring(['export', linkTo('attic'), 'attic.jsonl', '--prefix', 'cart/'])).toMatchObject(refused);
 
-  const chunks = [{ sha256: 'of a device that is away', context: '' }];
-  await attic.put('tabring.files/about/1', { state: 'whole', name: 'a.jpg', type: '', size: 1, time: 1, chunks });
+  const away = await Promise.all([1, 2, 3].map(() => openNode(linkTo('attic'), { join: 'now' })));
+  await expect.poll(() => attic.view().members.length, { timeout: 60_000 }).toBe(4);
+  await Promise.all(Array.from({ length: 40 }, (_, at) => attic.put(`box/${at}`, at)));
+  await Promise.all(away.map((store) => store.close()));
   expect(await Promise.all(['attic.jsonl', 'new.jsonl'].map(exportTo))).toMatchObject([refused, { code: 1 }]);
   expect(await read('attic.jsonl')).toBe('the last backup');
   for (const name of ['attic.jsonl.incomplete', 'new.jsonl']) expect(await read(name)).toMatch(/"incomplete":true}\n$/);
+}, 120_000);
+
+test('[FILE-10] an export that lacks a file replaces the last backup, and keeps the files that this has', async () => {
+  const exportTo = (room: string) => tabring(['export', linkTo(room), 'cellar.jsonl']);
+  await using cellar = await openRoom('cellar');
+  const photo = await openFiles(cellar).put(new File([new Uint8Array(300_000).fill(7)], 'old.jpg'));
+  const records = (await cellar.get(`tabring.files/about/${photo.id}`)).values;
+  expect(await exportTo('cellar')).toMatchObject({ code: 0 });
+
+  // This room has the photo's record, and none of its bytes.
+  await using shed = await openRoom('shed');
+  await shed.put(`tabring.files/about/${photo.id}`, records[0]);
+  expect(await exportTo('shed')).toMatchObject({ said: expect.stringContaining('1 unreachable file'), code: 0 });
+  await shed.put('tabring.files/about/1', { ...Object(records[0]), name: 'new.jpg' });
+  await shed.put('speech', 'Dear all');
+  expect(await exportTo('shed')).toMatchObject({ said: expect.stringContaining('"new.jpg"'), code: 1 });
+
+  await using porch = await openRoom('porch');
+  const report = await restoreRoom(porch, await read('cellar.jsonl'));
+  expect(report).toMatchObject({ isIncomplete: false, problems: [{ kind: 'file', name: 'new.jpg' }] });
+  expect((await porch.get('speech')).values).toEqual(['Dear all']);
+  expect((await openFiles(porch).get(photo)).size).toBe(300_000);
 }, 120_000);
 
 test('[FILE-6] an import succeeds if one node of two is there, and a file of another kind takes one line', async () => {

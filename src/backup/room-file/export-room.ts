@@ -1,10 +1,11 @@
 /**
  * A room as a file ([FILE-1]): a function beside the store, so that a page that does not use it does not load it.
- * The invariant: each key has a line of its own, in order. The lines for incomplete files come last.
+ * The invariant: each key has a line of its own, in order. The lines for the missing chunks of files come last.
  */
 import type { NodeId, Store } from '../../api/api.ts';
 import type { KeyListing, KeysOptions } from '../../api/request-options.ts';
 import { withRoomKeys } from '../../api/room-keys.ts';
+import { isChunk } from '../../core/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { type ExportedLine, withParts } from './document-parts.ts';
@@ -18,7 +19,7 @@ export interface RoomExport extends AsyncIterable<string> {
   readonly keys: number;
   /** The number of lines of the whole file. It is an estimate until the last key has come. */
   readonly total: number;
-  /** The number of keys that could not be read. Their lines say why. */
+  /** The number of keys that could not be read. A file counts once. Their lines say why. */
   readonly failed: number;
   /** The nodes that could not be asked. They may have writes that no other node has seen yet. If it is empty, the file is complete. */
   readonly unreached: NodeId[];
@@ -26,8 +27,19 @@ export interface RoomExport extends AsyncIterable<string> {
   readonly coverage: number;
 }
 
-/** Known once the export has ended. */
-export const lacksKeys = ({ failed, coverage }: RoomExport): boolean => failed > 0 || coverage < 1;
+/** Yields the lines that another source has for chunks with these keys. */
+export type SpareChunks = (wanted: ReadonlySet<string>) => AsyncIterable<ExportedLine>;
+
+/** An export, and the facts that are known once it has ended. */
+export interface DetailedExport {
+  readonly lines: RoomExport;
+  /** Whether it lacks more than the bytes of files. */
+  lacksKeys(): boolean;
+  /** The names of the files that lack bytes. */
+  missingFiles(): readonly string[];
+  /** The number of files that the spare chunks have completed. */
+  copiedFiles(): number;
+}
 
 /** A store, or a wrapper or test double of one, whose list may lack `coverage`. */
 interface Source<T> extends Pick<Store<T>, 'getCopy'> {
@@ -42,22 +54,31 @@ const bytesAtOnce = 16_777_216;
  * Exports all keys of a room, deleted ones as well, as lines of JSON that people can read and edit. The loop throws a ClosedError or the
  * signal's reason.
  */
-export function exportRoom<T>(
+export function exportRoom<T>(store: Source<T>, options: Omit<KeysOptions, 'deleted'> = {}): RoomExport {
+  return exportInDetail(store, options).lines;
+}
+
+export function exportInDetail<T>(
   store: Source<T>,
-  { prefix = '', signal }: Omit<KeysOptions, 'deleted'> = {},
-): RoomExport {
+  { prefix = '', signal }: Omit<KeysOptions, 'deleted'>,
+  spareChunks?: SpareChunks,
+): DetailedExport {
   const listed = { prefix, deleted: true, [withRoomKeys]: prefix === '', ...(signal && { signal }) };
   const keys = store.keys(listed);
   let count = 0;
-  let failed = 0;
+  /** The number of lines whose key has had a line already. */
+  let repeated = 0;
+  let failedKeys = 0;
+  let missingFiles: string[] = [];
+  let copiedFiles = 0;
+  const lacksKeys = (): boolean => failedKeys > 0 || exported.coverage < 1;
   /** The length of the longest recent value. It bounds how many keys are read at once. */
   let longest = 0;
 
   async function lineFor(key: string, files: ExportedFiles): Promise<ExportedLine | undefined> {
-    files.listed(key);
     try {
       const copy = await store.getCopy(key, signal && { signal });
-      files.read(key, copy.values);
+      if (copy.found !== 'never') files.read(key, copy.values);
       longest = Math.max(longest / 2, ...copy.values.map(({ length }) => length));
       if (copy.found !== 'never') return { key, text: lineOf(key, copy), isDeleted: copy.values.length === 0 };
       // Its deletion was forgotten meanwhile.
@@ -65,13 +86,32 @@ export function exportRoom<T>(
       throw new Error('the nodes that have it are away');
     } catch (error) {
       if (isClosedError(error) || signal?.aborted) throw error;
-      failed += 1;
-      return { key, text: textOf({ key, error: error instanceof Error ? error.message : String(error) }) };
+      const reason = error instanceof Error ? error.message : String(error);
+      if (isChunk(key)) return void files.unread(key, reason);
+      failedKeys += 1;
+      return { key, text: textOf({ key, error: reason }) };
+    }
+  }
+
+  /** The spare chunks, and then an error for each file that still lacks a chunk. */
+  async function* linesForPartialFiles(files: ExportedFiles): AsyncGenerator<ExportedLine> {
+    const partial = [...files.partial(prefix)];
+    const wanted = new Set(partial.flatMap(({ keys }) => keys));
+    if (spareChunks && wanted.size > 0)
+      for await (const line of spareChunks(wanted)) if (wanted.delete(line.key)) yield line;
+    for (const { name, keys, error } of partial) {
+      const key = keys.find((each) => wanted.has(each));
+      if (key === undefined) {
+        copiedFiles += 1;
+      } else {
+        missingFiles.push(name);
+        yield { key, text: textOf({ key, error }) };
+      }
     }
   }
 
   async function* lines(): AsyncGenerator<ExportedLine, undefined> {
-    failed = 0;
+    [repeated, failedKeys, missingFiles, copiedFiles] = [0, 0, [], 0];
     const files = new ExportedFiles();
     const underWay: Promise<ExportedLine | undefined>[] = [];
     for await (const key of keys) {
@@ -88,9 +128,9 @@ export function exportRoom<T>(
       const line = await underWay.shift();
       if (line !== undefined) yield line;
     }
-    for (const chunk of files.missing(prefix)) {
-      failed += 1;
-      yield { key: chunk.key, text: textOf(chunk) };
+    for await (const line of linesForPartialFiles(files)) {
+      if (files.hasLine(line.key)) repeated += 1;
+      yield line;
     }
   }
 
@@ -108,7 +148,7 @@ export function exportRoom<T>(
       const name = latestName(stored?.values ?? [])[0] || identity.room.replace(/^~/, '');
       held = withMembers(line, { room: { name, id: identity.id, ...(prefix && { prefix }) } });
     }
-    const end = lacksKeys(exported) ? { incomplete: true } : { keys: count, last: true };
+    const end = lacksKeys() ? { incomplete: true } : { keys: count - repeated, last: true };
     if (held !== undefined) yield identity ? withMembers(held, end) : held;
   }
 
@@ -121,7 +161,7 @@ export function exportRoom<T>(
       return keys.total;
     },
     get failed() {
-      return failed;
+      return failedKeys + missingFiles.length;
     },
     get unreached() {
       return keys.unreached;
@@ -130,5 +170,5 @@ export function exportRoom<T>(
       return keys.coverage ?? (keys.unreached.length === 0 ? 1 : 0);
     },
   };
-  return exported;
+  return { lines: exported, lacksKeys, missingFiles: () => missingFiles, copiedFiles: () => copiedFiles };
 }

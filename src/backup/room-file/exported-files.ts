@@ -2,36 +2,49 @@
 import { chunkKey, fileOf, isChunk } from '../../core/file-keys.ts';
 import { standingRecord } from './imported-files.ts';
 
-export class ExportedFiles {
-  readonly #whole = new Map<
-    string,
-    { readonly name: unknown; readonly chunks: number; readonly isRestored: boolean }
-  >();
-  readonly #chunks = new Set<string>();
-  readonly #deletedChunks = new Set<string>();
+export interface PartialFile {
+  readonly name: string;
+  /** The keys of the chunks that the export lacks. */
+  readonly keys: readonly string[];
+  readonly error: string;
+}
 
-  listed(key: string): void {
-    if (isChunk(key)) this.#chunks.add(key);
-  }
+export class ExportedFiles {
+  readonly #whole = new Map<string, { readonly name: string; readonly chunks: number; readonly isRestored: boolean }>();
+  readonly #chunks = new Map<string, 'present' | 'deleted'>();
+  /** By id, the chunks that could not be read, and the last reason. */
+  readonly #unread = new Map<string, { readonly keys: string[]; readonly reason: string }>();
 
   read(key: string, values: readonly Uint8Array[]): void {
     const id = fileOf(key);
-    if (isChunk(key) && values.length === 0) this.#deletedChunks.add(key);
+    if (isChunk(key)) this.#chunks.set(key, values.length > 0 ? 'present' : 'deleted');
     if (id === undefined || isChunk(key)) return;
     const { state, name, chunks, restoredBy } = standingRecord(values);
     if (state === 'whole' && Array.isArray(chunks))
-      this.#whole.set(id, { name: name || id, chunks: chunks.length, isRestored: restoredBy !== undefined });
+      this.#whole.set(id, { name: String(name || id), chunks: chunks.length, isRestored: restoredBy !== undefined });
   }
 
-  /** The first missing chunk of each file. */
-  *missing(prefix: string): Generator<{ key: string; error: string }> {
-    for (const [id, { name, chunks, isRestored }] of this.#whole) {
+  unread(chunk: string, reason: string): void {
+    const id = fileOf(chunk) ?? chunk;
+    this.#unread.set(id, { keys: [...(this.#unread.get(id)?.keys ?? []), chunk], reason });
+  }
+
+  hasLine(chunk: string): boolean {
+    return this.#chunks.has(chunk);
+  }
+
+  *partial(prefix: string): Generator<PartialFile> {
+    for (const id of new Set([...this.#whole.keys(), ...this.#unread.keys()])) {
+      const { name = id, chunks = 0, isRestored = false } = this.#whole.get(id) ?? {};
+      const unread = this.#unread.get(id);
       // The manifest of a restore arrives before its chunks ([BACK-3]). Any other file with deleted chunks is being deleted.
       const isMissing = (key: string): boolean =>
-        !this.#chunks.has(key) || (isRestored && this.#deletedChunks.has(key));
-      const keys = Array.from({ length: chunks }, (_, index) => chunkKey(id, index));
-      const key = keys.find((each) => each.startsWith(prefix) && isMissing(each));
-      if (key !== undefined) yield { key, error: `the nodes that have the file ${JSON.stringify(name)} are away` };
+        key.startsWith(prefix) && (!this.#chunks.has(key) || (isRestored && this.#chunks.get(key) === 'deleted'));
+      const missing = Array.from({ length: chunks }, (_, index) => chunkKey(id, index)).filter(isMissing);
+      const keys = [...new Set([...missing, ...(unread?.keys ?? [])])];
+      const file = `the file ${JSON.stringify(name)}`;
+      const error = unread ? `${file} could not be read: ${unread.reason}` : `the nodes that have ${file} are away`;
+      if (keys.length > 0) yield { name, keys, error };
     }
   }
 }

@@ -85,7 +85,7 @@ const isAscii = (text: string): boolean => !/[\u0080-\uffff]/.test(text);
 
 const questionMarksIn = (text: string): number => text.length - text.replaceAll('?', '').length;
 
-export function lineOf(key: string, { values, context }: KeyCopy): string {
+export function lineOf(key: string, { values, context }: Pick<KeyCopy, 'values' | 'context'>): string {
   // A tool may sort members or normalize text, and a chunk must keep its hash.
   const entries = values.map(isChunk(key) ? inBase64 : entryOf);
   const [entry = { deleted: true }, ...others] = entries;
