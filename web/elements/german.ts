@@ -201,12 +201,16 @@ export const german: Record<TextName, string> = {
   restoreIsMissing: 'fehlt',
   restoreIsChanged: 'geändert',
   restoreIsAdded: 'hinzugekommen',
+  restoreIsAddedText: 'hinzugekommener Text',
   restoreIsUnused: 'ungenutzt',
   restoreUnused: 'Die {count} ungenutzten Dateien auswählen',
   restoreAdded: 'Folgendes ist seitdem hinzugekommen. Es bleibt, wenn du es nicht zum Entfernen markierst.',
   restoreNotInFile:
     'Folgendes steht im Raum, aber nicht in dieser Datei. Es bleibt, wenn du es nicht zum Entfernen markierst.',
   restoreMarkAll: 'Alles zum Entfernen markieren',
+  restoreMarkTexts: 'Die {count} Texte von Einträgen markieren',
+  restoreEmpties:
+    'Ein Text wird nur geleert, wenn du ihn selbst markierst. Er belegt Platz, bis er in der App endgültig gelöscht wird.',
   restoreRemoves:
     'Was du entfernst, wird für alle gelöscht. Um eine Kopie zu behalten, speichere vorher eine Sicherung.',
   restoreRemove: '{count} für alle entfernen',

@@ -22,42 +22,50 @@ interface Row<E> {
   isChecked: boolean;
 }
 
+/** The labels of the checkboxes for all usual rows, and for all spare ones. */
+interface Labels {
+  readonly usual: TextName;
+  readonly spare: TextName;
+}
+
 /** The files and texts of a missing item or document have no rows of their own. */
 export function restorePicker(entries: readonly RestoreEntry[]): Picker<RestoreEntry> {
   const partsOf = ({ files, documents = [] }: Entry) => [...documents, ...files];
-  const attached = entries.filter(({ state }) => state === 'missing').flatMap(partsOf);
-  return new Picker(rowsOf(entries, partsOf, attached), 'restoreEverything');
-}
-
-/** The photo of a removed card stays, as after any delete: an offline edit may bring the card back. */
-export function removalPicker(added: readonly AddedEntry[]): Picker<AddedEntry> {
-  const partsOf = ({ documents = [] }: Entry) => documents;
-  const entries = added.filter(({ kind, isUnused }) => kind !== 'file' || isUnused);
-  return new Picker(rowsOf(entries, partsOf, entries.flatMap(partsOf)), 'restoreMarkAll');
-}
-
-function rowsOf<E extends Entry>(entries: readonly E[], partsOf: (entry: E) => string[], attached: string[]): Row<E>[] {
+  const attached = new Set(entries.filter(({ state }) => state === 'missing').flatMap(partsOf));
   const labels = new Map(entries.map(({ key, name, excerpt }) => [key, excerpt || name]));
-  const hidden = new Set(attached);
-  return entries
-    .filter(({ key }) => !hidden.has(key))
-    .map((entry) => ({
-      entry,
-      name: entry.title ?? entry.name,
-      details: [entry.excerpt, ...partsOf(entry).map((key) => labels.get(key))].flatMap((text) => text || []),
-      isSpare: 'state' in entry && entry.isUnused === true,
-      isChecked: false,
-    }));
+  const rows = entries
+    .filter(({ key }) => !attached.has(key))
+    .map((entry) =>
+      rowOf(
+        entry,
+        entry.isUnused === true,
+        partsOf(entry).map((key) => labels.get(key)),
+      ),
+    );
+  return new Picker(rows, { usual: 'restoreEverything', spare: 'restoreUnused' });
+}
+
+/** The photo and the text of a removed item stay, as after any delete: an offline edit may bring the item back. */
+export function removalPicker(added: readonly AddedEntry[]): Picker<AddedEntry> {
+  const rows = added
+    .filter(({ kind, isUnused }) => kind !== 'file' || isUnused)
+    .map((entry) => rowOf(entry, entry.title !== undefined));
+  return new Picker(rows, { usual: 'restoreMarkAll', spare: 'restoreMarkTexts' });
+}
+
+function rowOf<E extends Entry>(entry: E, isSpare: boolean, parts: readonly (string | undefined)[] = []): Row<E> {
+  const details = [entry.excerpt, ...parts].flatMap((text) => text || []);
+  return { entry, name: entry.title ?? entry.name, details, isSpare, isChecked: false };
 }
 
 class Picker<E extends Entry> {
   readonly #rows: readonly Row<E>[];
-  readonly #allLabel: TextName;
+  readonly #labels: Labels;
   #search = '';
 
-  constructor(rows: readonly Row<E>[], allLabel: TextName) {
+  constructor(rows: readonly Row<E>[], labels: Labels) {
     this.#rows = rows;
-    this.#allLabel = allLabel;
+    this.#labels = labels;
   }
 
   get isEmpty(): boolean {
@@ -100,15 +108,15 @@ class Picker<E extends Entry> {
       .value=${this.#search} @input=${search} />`;
     const count = say('restoreChosen', { count: number(this.chosen.length), total: number(this.#rows.length) });
     const marksOf = (entry: Entry) => [
-      say('state' in entry ? states[entry.state] : 'restoreIsAdded'),
+      say('state' in entry ? states[entry.state] : entry.kind === 'document' ? 'restoreIsAddedText' : 'restoreIsAdded'),
       ...(entry.isUnused ? [say('restoreIsUnused')] : []),
     ];
     const item = (row: Row<E>) => html`<li>${checkbox([row], row.name, [...marksOf(row.entry), ...row.details])}</li>`;
     const [usual, spare] = [found.filter(({ isSpare }) => !isSpare), found.filter(({ isSpare }) => isSpare)];
     return html`<div class="picker">
       ${this.#rows.length > rowsWithoutSearch ? field : nothing}
-      ${this.#rows.length > 1 && usual.length > 0 ? checkbox(usual, say(this.#allLabel), [count]) : nothing}
-      ${spare.length > 1 ? checkbox(spare, say('restoreUnused', { count: number(spare.length) }), []) : nothing}
+      ${this.#rows.length > 1 && usual.length > 0 ? checkbox(usual, say(this.#labels.usual), [count]) : nothing}
+      ${spare.length > 1 ? checkbox(spare, say(this.#labels.spare, { count: number(spare.length) }), []) : nothing}
       <ul>${[...usual, ...spare].slice(0, rowsShown).map(item)}</ul>
       ${found.length > rowsShown ? html`<small>${say('restoreMore', { count: number(found.length - rowsShown) })}</small>` : nothing}
     </div>`;

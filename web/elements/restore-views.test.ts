@@ -3,7 +3,7 @@ import { device, pass } from '../../src/files/files.fixture.ts';
 import { exportRoom, openCollection } from '../../src/index.ts';
 import { within } from '../../src/store/store.fixture.ts';
 import { MemoryHub } from '../../src/testing/index.ts';
-import { restorePicker } from './restore-picker.ts';
+import { removalPicker, restorePicker } from './restore-picker.ts';
 import { showPreview } from './restore-views.ts';
 import type { Menu, Press, View } from './view.ts';
 
@@ -71,4 +71,19 @@ test('[BACK-6] nothing is preselected, and "Select all" leaves out unused files'
   const [selectAll, ...rows] = togglesIn(picker.render(menu));
   selectAll?.();
   expect([picker.chosen.map(({ key }) => key), picker.hasAll, rows.length]).toEqual([['note', 'used'], true, 3]);
+});
+
+test('[BACK-6] "Mark all for removal" leaves out the texts of items, which have rows of their own', () => {
+  const added = { name: '', checksum: '', files: [] };
+  const picker = removalPicker([
+    { ...added, kind: 'item', key: 'note', documents: ['text'] },
+    { ...added, kind: 'document', key: 'text', title: 'Speech' },
+    { ...added, kind: 'document', key: 'diary' },
+  ]);
+  const menu = { words: { say: String, number: String }, refresh: vi.fn() } as unknown as Menu;
+  const [markAll, ...rows] = togglesIn(picker.render(menu));
+  markAll?.();
+  expect(picker.chosen.map(({ key }) => key)).toEqual(['note', 'diary']);
+  rows.at(-1)?.();
+  expect(picker.chosen).toHaveLength(3);
 });

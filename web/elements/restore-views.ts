@@ -128,6 +128,7 @@ const preview = (
         !removals.isEmpty && [
           html`<p>${say(backup.title === 'openBackup' ? 'restoreNotInFile' : 'restoreAdded')}</p>`,
           removals.render(menu),
+          report.added?.some(({ kind }) => kind === 'document') ? html`<p>${say('restoreEmpties')}</p>` : nothing,
         ],
       isRemoving && html`<p>${say('restoreRemoves')}</p>`,
       mayWrite && isChanged && html`<p>${say('restoreReplaces')}</p>`,
@@ -190,12 +191,11 @@ function summary(
   { say, number }: Words,
 ) {
   const restored = say(problems.length > 0 ? 'restoredPartly' : isChoice ? 'restoredChoice' : 'restored');
-  // A note and its text are one row, and count once.
-  const gone = new Set(removed?.map(({ key }) => key));
-  const count = number(remove.filter(({ key }) => gone.has(key)).length);
   return [
     only?.length === 0 ? nothing : html`<p>${restored}</p>`,
-    removed ? html`<p>${say('restoreRemoved', { count, total: number(remove.length) })}</p>` : nothing,
+    removed
+      ? html`<p>${say('restoreRemoved', { count: number(removed.length), total: number(remove.length) })}</p>`
+      : nothing,
   ];
 }
 

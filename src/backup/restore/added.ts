@@ -44,7 +44,7 @@ export class AddedThings {
 
   async remove(chosen: readonly AddedEntry[]): Promise<void> {
     const removed = new Map<string, AddedEntry>();
-    // Files go last, when the items and documents that used them are gone.
+    // Files go last, when no item or document uses them any more.
     for (const areFiles of [false, true]) {
       const entries = chosen.filter(({ kind }) => (kind === 'file') === areFiles);
       if (entries.length === 0) continue;
@@ -83,11 +83,12 @@ export class AddedThings {
       if (thing && !removed?.has(thing.key)) listed.set(thing.key, thing);
     }
     const all = [...listed.values()];
-    const added = await this.#read(all.filter(this.#isAdded));
+    const unsaved = await this.#read(all.filter(this.#isAdded));
+    const added = unsaved.filter((thing) => !thing.isEmpty?.());
     const entries = added.map(({ entry }) => entry);
     // The other things matter only as the users of files and documents.
     const others = entries.every(({ kind }) => kind === 'item') ? [] : all.filter((thing) => !this.#isAdded(thing));
-    const things = [...added, ...(await this.#read(others))];
+    const things = [...unsaved, ...(await this.#read(others))];
 
     const references = new References();
     for (const { entry, content = '', fields } of things) references.addContent(entry.key, content, fields);
@@ -117,21 +118,15 @@ export class AddedThings {
 const keysOf = (things: readonly Thing[], wanted: Thing['kind']): string[] =>
   things.flatMap(({ kind, key }) => (kind === wanted ? key : []));
 
-/** A document goes with the last of its items. It stays with an item that could not be removed, even if it was chosen too. */
+/** A chosen document stays with a chosen item that could not be removed. */
 function documentsToRemove(
   chosen: readonly AddedEntry[],
   things: ReadonlyMap<string, RoomThing>,
   removed: ReadonlyMap<string, unknown>,
 ): AddedEntry[] {
-  const ofStaying = (entries: readonly AddedEntry[]) =>
-    new Set(entries.flatMap(({ key, documents = [] }) => (things.has(key) && !removed.has(key) ? documents : [])));
-  const all = Array.from(things.values(), ({ entry }) => entry);
-  const [used, refused] = [ofStaying(all), ofStaying(chosen)];
-  const freed = new Set(all.flatMap(({ documents = [] }) => documents).filter((key) => !used.has(key)));
-  return [
-    ...all.filter(({ key }) => freed.has(key)),
-    ...chosen.filter(({ kind, key }) => kind === 'document' && !freed.has(key) && !refused.has(key)),
-  ];
+  const refused = chosen.filter(({ key }) => things.has(key) && !removed.has(key));
+  const staying = new Set(refused.flatMap(({ documents = [] }) => documents));
+  return chosen.filter(({ kind, key }) => kind === 'document' && !staying.has(key));
 }
 
 async function inBatches<T, R>(all: readonly T[], work: (each: T) => Promise<R>): Promise<R[]> {

@@ -10,7 +10,10 @@ export interface RestoreOptions {
   only?: readonly RestoreEntry[] | undefined;
   /** Also lists what the room has and the backup lacks, as the report's `added`. */
   listAdded?: boolean | undefined;
-  /** Deletes these entries of a dry run's `added`, with their `documents`. To restore nothing beside that, pass `only: []`. */
+  /**
+   * Removes these entries of a dry run's `added`: it deletes items and files, and empties documents. An item's `documents` stay unless they
+   * are passed too. To restore nothing beside that, pass `only: []`.
+   */
   remove?: readonly AddedEntry[] | undefined;
   /** Gets the number of the backup's keys that are done. */
   onProgress?: ((keys: number) => void) | undefined;
@@ -39,9 +42,9 @@ export interface RestoreEntry {
   state: 'missing' | 'changed';
   /** The `key` of each file to which it or its `documents` refer. */
   files: string[];
-  /** The `key` of each document that goes along with this item, such as the text of a note. */
+  /** The `key` of each document that belongs to this item, such as the text of a note. A restore brings them along; a removal leaves them. */
   documents?: string[];
-  /** For users: the title of the item to which this document belongs. */
+  /** Set if this document belongs to an item: that item's `name`. */
   title?: string;
   /** True for a file to which no item or document refers. */
   isUnused?: boolean;
@@ -73,7 +76,7 @@ export interface RestoreReport {
   entries: RestoreEntry[];
   /** With `listAdded`. Missing if the backup cannot tell what was added, since it lacks lines or is from another room. */
   added?: AddedEntry[];
-  /** With `remove`: all that was deleted. */
+  /** With `remove`: all that was deleted or emptied. */
   removed?: AddedEntry[];
   problems: RestoreProblem[];
   /** The room of the backup. `isOther` is undefined if that is not known, as for a file of 1.3.0. */

@@ -133,12 +133,46 @@ test('[BACK-22] a removal spares all that is not picked, was edited since the pr
   await ada.set('first', { photo: file.id });
   await ada.set('renamed', { title: 'new' });
   await ada.text('typed', 'B');
-  const remove = added.filter(({ key, name }) => name !== 'unpicked' && key !== 'yjs/picked/');
+  const remove = added.filter(({ name }) => name !== 'unpicked');
   const { problems } = await ada.restore(backup, { only: [], remove });
   expect(namesOf(problems)).toEqual(['renamed', 'typed', 'receipt.jpg']);
   expect(ada.ids()).toEqual(['first', ...ids.slice(1)]);
   for (const [at, id] of ids.entries()) expect(await ada.text(id)).toBe(['', 'A', 'AB', 'A'][at]);
   await expect(ada.restore(backup, { remove: ['note/first'] as never })).rejects.toThrow('listAdded');
+});
+
+test('[BACK-22] the text of a removed item stays, and a picked text is emptied in its open editor', async () => {
+  const ada = await notebook();
+  await within(ada.notes.set('untitled', {}));
+  const backup = await ada.backup();
+  await ada.set('cake');
+  for (const name of ['cake', 'untitled', 'diary']) await ada.text(name, 'Eggs');
+  const { added = [] } = await ada.preview(backup);
+  expect(added.map(({ title }) => title)).toEqual([undefined, 'cake', undefined, 'note/untitled']);
+  const editor = new TabringProvider(ada.store, 'diary', new Doc());
+  await within(editor.whenSynced);
+
+  const remove = added.filter(({ kind, name }) => kind === 'item' || name === 'diary');
+  expect((await ada.restore(backup, { only: [], remove })).removed).toEqual(remove);
+  expect([ada.ids(), await ada.text('cake'), `${editor.doc.getText()}`]).toEqual([['untitled'], 'Eggs', '']);
+  expect(namesOf((await ada.preview(backup)).added)).toEqual(['cake', 'untitled']);
+  editor.doc.getText().insert(0, 'Milk');
+  await within(editor.destroy());
+  expect(await ada.text('diary')).toBe('Milk');
+});
+
+test('[BACK-21] a backup that lacks the bytes of a file names that file, and still lists what was added', async () => {
+  const ada = await notebook();
+  const chunks = [{ sha256: 'of a device that is away', context: '' }];
+  const record = { state: 'whole', name: 'a.jpg', type: '', size: 1, time: 1, chunks };
+  await within(ada.store.put('tabring.files/about/1', record as never));
+  const backup = await ada.backup();
+  await ada.set('new');
+  expect(await ada.preview(backup)).toMatchObject({
+    isIncomplete: false,
+    problems: [{ kind: 'file', name: 'a.jpg' }],
+    added: [{ name: 'new' }],
+  });
 });
 
 test('[BACK-21] nothing counts as added only because a backup is partial, or from another room', async () => {

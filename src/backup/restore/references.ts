@@ -13,7 +13,7 @@ const endOf = (file: string): string => file.slice(file.lastIndexOf('.'));
 
 interface Item {
   readonly key: string;
-  readonly title: string | undefined;
+  readonly title: string;
   readonly longId: string | undefined;
   readonly idsInFields: readonly string[];
 }
@@ -36,7 +36,12 @@ export class References {
     this.#ends.set(key, content.match(fileEnds) ?? []);
     if (fields === undefined) return;
     const longId = key.split(/[/:]/).slice(-1).find(isLongId);
-    this.#items.push({ key, title: titleOf(fields), longId, idsInFields: Object.values(fields).filter(isLongId) });
+    this.#items.push({
+      key,
+      title: titleOf(fields) ?? key,
+      longId,
+      idsInFields: Object.values(fields).filter(isLongId),
+    });
   }
 
   /**

@@ -1,4 +1,4 @@
-/** Reads the room's items, files and documents, and deletes each as its own API would ([BACK-22]). */
+/** Reads the room's items, files and documents. It deletes an item or a file as its own API would, and empties a document ([BACK-22]). */
 import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { readFields } from '../../collection/item/item-format.ts';
 import type { Fields } from '../../collection/json.ts';
@@ -22,6 +22,8 @@ export interface RoomThing {
   /** As text; undefined if it cannot be read. */
   readonly content: string | undefined;
   readonly fields?: Fields;
+  /** True for a document that shows nothing. It may still have conflicts, which use files. */
+  isEmpty?(): boolean;
   remove(): Promise<unknown>;
 }
 
@@ -78,12 +80,16 @@ async function readDocument(run: Run, key: string): Promise<RoomThing> {
   const content = tools?.contentOf(key, values);
   const excerpt = shortened(tools?.textOf(key, values) ?? '');
   const checksum = content === undefined ? checksumOf([...values.values()].flat()) : nameOf(content);
+  const compareWithEmpty = () => tools?.compare(key, new Map(), values);
   return {
     entry: { kind: 'document', key, name, excerpt, files: [], checksum },
     content,
+    isEmpty: () => compareWithEmpty()?.state === 'present',
+    // After a restore, open editors follow, and an unseen edit becomes a conflict. A deletion would do neither.
     async remove() {
-      if (!tools) throw new Unrestorable('needs-yjs', "only Yjs can remove a document: import 'tabring/yjs'");
-      await tools.delete(run.store, name);
+      const restore = compareWithEmpty();
+      if (!restore) throw new Unrestorable('needs-yjs', "only Yjs can remove a document: import 'tabring/yjs'");
+      await restore.write(run.store.bytes, run.store.view().self.id);
     },
   };
 }

@@ -26,6 +26,7 @@ interface DocumentTools {
   contentOf(prefix: string, values: DocumentValues): string | undefined;
   /** The content as plain text, for people. */
   textOf(prefix: string, values: DocumentValues): string;
+  /** Only a copy of 1.5.0 in the page calls it. */
   delete(store: Store<unknown>, name: string): Promise<void>;
 }
 
