@@ -9,7 +9,7 @@ export const templates: Readonly<Record<string, string>> = {
   list: 'a shared list, in plain JavaScript without a bundler',
   board: 'a board of cards, in React and TypeScript',
   poll: 'a poll for a lecture hall, in Svelte',
-  notes: 'a shared text in CodeMirror, with Yjs',
+  notes: 'shared notes in CodeMirror, with Yjs',
   bot: 'a page, and a bot in Node.js that answers it',
 };
 

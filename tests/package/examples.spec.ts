@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { Doc, encodeStateAsUpdate } from 'yjs';
+import { applyUpdateV2, Doc, encodeStateAsUpdate } from 'yjs';
 import { templates } from '../../cli/init/templates.ts';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
@@ -99,7 +99,7 @@ const uses: Record<string, readonly [use: (page: Page) => Promise<void>, result:
   notes: [
     async (page) => {
       await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex');
-      await page.getByRole('textbox').fill(long);
+      await page.getByRole('textbox', { name: 'Notes' }).fill(long);
       await press(page, 'Undo');
       await expect(page.getByText(long)).toHaveCount(0);
       await press(page, 'Redo');
@@ -262,4 +262,106 @@ test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and
   await choose(page, 'Remove from this device', 'Log out', 'Lose the changes');
   await expect(page.locator('body')).toContainText('The room was removed from this device');
   expect(complaints).toEqual([]);
+});
+
+const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Notes' });
+
+/** Without the cursors of other tabs. */
+const linesOf = (page: Page): Promise<string[]> =>
+  page.locator('.cm-line').evaluateAll((lines) =>
+    lines.map((line) => {
+      const copy = line.cloneNode(true) as Element;
+      for (const cursor of copy.querySelectorAll('.cm-ySelectionCaret')) cursor.remove();
+      return copy.textContent;
+    }),
+  );
+
+async function append(page: Page, words: string): Promise<void> {
+  await editorOf(page).press('ControlOrMeta+End');
+  await page.keyboard.type(words);
+}
+
+test('[YJS-14] a deleted note keeps the words that another device types offline, before or after the delete', {
+  tag: '@ci',
+}, async ({ init, ring }) => {
+  using server = await start(await init('notes'));
+  const { complaints, prepare } = listen();
+  const [laptop] = await ring.open(1, { url: `${server.url}/`, prepare });
+  const [phone] = await ring.open(1, { url: laptop.page.url(), prepare });
+  await ring.agreed();
+  for (const { page } of ring.tabs) await page.getByText('Trash', { exact: true }).click();
+
+  for (const title of ['Typed first', 'Deleted first']) {
+    await press(laptop.page, 'New note');
+    await laptop.page.getByLabel('Title').fill(title);
+    await append(laptop.page, 'Tent.');
+    await press(phone.page, title);
+    await expect.poll(() => linesOf(phone.page)).toEqual(['Tent.']);
+
+    await ring.cut([laptop], [phone]);
+    if (title === 'Typed first') await append(phone.page, ' Code 4711.');
+    await press(laptop.page, 'Delete');
+    if (title === 'Deleted first') await append(phone.page, ' Code 4711.');
+    await laptop.page.locator('#trash').getByRole('button', { name: title, exact: true }).click();
+    await expect(laptop.page.getByRole('button', { name: 'Delete permanently' })).toBeDisabled();
+
+    await ring.heal();
+    for (const { page } of ring.tabs) {
+      await expect(page.getByText('This note is in the trash')).toBeVisible();
+      await expect(page.getByRole('button', { name: `${title} Edited since it was deleted` })).toBeVisible();
+      await expect.poll(() => linesOf(page)).toEqual(['Tent. Code 4711.']);
+    }
+    expect(await misfitsOf(phone.page)).toEqual([]);
+    await press(phone.page, 'Restore');
+    await expect(laptop.page.locator('#trash li')).toHaveCount(0);
+  }
+
+  await test.step('Undo brings the text back, and a permanent delete follows a question', async () => {
+    for (const name of ['Delete', 'Undo delete']) await press(laptop.page, name);
+    await expect.poll(() => linesOf(laptop.page)).toEqual(['Tent. Code 4711.']);
+    await press(laptop.page, 'Delete');
+    await laptop.page.locator('#trash button').click();
+    for (const name of ['Delete permanently', 'Cancel', 'Delete permanently', 'Delete for everyone'])
+      await press(laptop.page, name);
+    for (const { page } of ring.tabs) await expect(page.locator('li button span')).toHaveCount(2);
+    const keys = await phone.store.evaluate(async (store) => {
+      const all: string[] = [];
+      for await (const key of store.keys({ prefix: 'yjs/' })) all.push(key);
+      return all;
+    });
+    expect(keys.filter((key) => key.endsWith('/deleted-1'))).toHaveLength(1);
+  });
+  expect(complaints).toEqual([]);
+});
+
+test('[YJS-1] the notes store what they show, whatever line ends a text has', async ({ init, ring }) => {
+  using server = await start(await init('notes'));
+  const [{ page, store }] = await ring.open(1, { url: `${server.url}/` });
+  const stored = async (): Promise<string> => {
+    const updates = await store.evaluate(async (store) => {
+      const all: number[][] = [];
+      for await (const key of store.keys({ prefix: 'yjs/notes/' }))
+        for (const value of (await store.bytes.get(key)).values) all.push([...value]);
+      return all;
+    });
+    const doc = new Doc();
+    for (const update of updates) applyUpdateV2(doc, Uint8Array.from(update));
+    return doc.getText().toString();
+  };
+  const imported = new Doc();
+  imported.getText().insert(0, 'tea\r\nmilk\r\nrum\rrice');
+  await store.evaluate(
+    (store, bytes) => store.put('notes', Uint8Array.from(bytes)),
+    [...encodeStateAsUpdate(imported)],
+  );
+  await expect.poll(() => linesOf(page)).toEqual(['tea', 'milk', 'rum', 'rice']);
+  expect(await stored()).toBe('tea\r\nmilk\r\nrum\rrice');
+
+  await append(page, ' cakes');
+  for (const key of ['Home', 'Enter', 'ControlOrMeta+Home', 'End', 's']) await page.keyboard.press(key);
+  const lines = ['teas', 'milk', 'rum', '', 'rice cakes'];
+  await expect.poll(async () => (await stored()).split(/\r\n?|\n/)).toEqual(lines);
+  expect(await linesOf(page)).toEqual(lines);
+  await page.reload();
+  await expect.poll(() => linesOf(page)).toEqual(lines);
 });

@@ -1,7 +1,7 @@
 import { openStore, pageInvitation } from 'tabring';
-import { TabringProvider } from 'tabring/yjs';
 import * as Y from 'yjs';
-import { showEditor } from './editor.js';
+import { openNotes } from './notes.js';
+import { showNotes } from './view.js';
 
 if (import.meta.env.PROD) navigator.serviceWorker?.register('offline.js').catch(console.warn);
 import('tabring/elements').catch(console.warn); // the badge and the menu load while the room opens
@@ -11,10 +11,8 @@ const store = await openStore(options);
 Object.assign(document.querySelector('tabring-badge'), { store, options });
 Object.assign(document.querySelector('tabring-room-menu'), { store, options });
 
-const doc = new Y.Doc();
-const provider = new TabringProvider(store, 'notes', doc); // in place of y-webrtc and y-indexeddb
-provider.on('error', reportError);
-showEditor(document.querySelector('#editor'), doc.getText(), provider.awareness);
+const notes = await openNotes(store);
+showNotes(notes);
 
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
@@ -22,5 +20,14 @@ if (import.meta.env.DEV) {
   mountInspector(store);
 }
 
+// A room begins with one note. An invited device first waits for the room, which may have deleted that note.
+await new Promise((resolve) => notes.sync.subscribe(({ waiting }) => waiting || resolve()));
+await notes.list.seed('notes', { title: 'First note' }); // earlier versions of this template have only the document 'notes'
+
 // The notes of Tabring 1.0.0 are whole documents in one key. A new application can leave this out.
-for await (const { values } of store.watch('notes')) for (const value of values) Y.applyUpdate(doc, value);
+for await (const { values } of store.watch('notes')) {
+  if (values.length === 0 || !notes.list.get('notes')) continue;
+  const { doc } = notes.open('notes');
+  for (const value of values) Y.applyUpdate(doc, value);
+  doc.destroy();
+}
