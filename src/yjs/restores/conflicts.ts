@@ -35,7 +35,8 @@ function presentRestores(doc: Doc, log: UpdateLog): Restore[] {
 export function conflictsIn(doc: Doc, log: UpdateLog): Conflict[] {
   const restores = presentRestores(doc, log).map((each) => ({ ...each, settled: changesSettledBy(doc, each) }));
   if (restores.length === 0) return [];
-  const all = log.entries().flatMap((entry) => (entry.extent() ? entry.updates : []));
+  const readable = (): Uint8Array[] => log.entries().flatMap((entry) => (entry.extent() ? entry.updates : []));
+  const all = readable();
   return groupedByStamps(all).flatMap((group) => {
     const known = knownTo(group);
     const unknown = restores.filter(({ client }) => !known.includes(client));
@@ -49,7 +50,8 @@ export function conflictsIn(doc: Doc, log: UpdateLog): Conflict[] {
     const isInMerge = (update: Uint8Array): boolean =>
       isInVersion(update) ||
       missed.some(({ client, after }) => authorsOf(update).includes(client) || knowsOnly(update, after));
-    const version = (): Doc => completed(docOf(all.filter(isInVersion)), all);
+    // The content on which these changes build may arrive later, in an update that causes no new search.
+    const version = (): Doc => completed(docOf(all.filter(isInVersion)), readable());
     return {
       name: `${known}`,
       restores: missed.map(({ client }) => client),
