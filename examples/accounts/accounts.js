@@ -15,6 +15,7 @@ database.exec(`
   pragma busy_timeout = 5000;
   create table if not exists users (name text primary key, salt text, hash blob, room text, secret text);
   create table if not exists guests (owner text, guest text, primary key (owner, guest));
+  create table if not exists paused (owner text, guest text, primary key (owner, guest));
   create table if not exists invitations (id text primary key, owner text);
   create table if not exists sessions (token text primary key, name text, ends integer);
 `);
@@ -39,6 +40,11 @@ function transaction(work) {
 function setInvitation(owner, { room, secret }) {
   sql('insert or ignore into invitations values (?, ?)').run(invitationIdOf({ room, secret }), owner);
   sql('update users set room = ?, secret = ? where name = ?').run(room, secret, owner);
+}
+
+function dropGuest(owner, guest) {
+  sql('delete from guests where owner = ? and guest = ?').run(owner, guest);
+  sql('delete from paused where owner = ? and guest = ?').run(owner, guest);
 }
 
 // Accounts may be older than the table of ids.
@@ -80,10 +86,48 @@ export const listsOf = (name) =>
 export const ownerOf = (invitationId = '') =>
   sql('select owner from invitations where id = ?').get(invitationId)?.owner;
 
+export const invitationIdsOf = (owner) =>
+  sql('select id from invitations where owner = ?')
+    .all(owner)
+    .map(({ id }) => id);
+
 export const guestsOf = (owner) =>
   sql('select guest from guests where owner = ? order by guest')
     .all(owner)
     .map(({ guest }) => guest);
+
+/** Guests without access, whom the owner may have removed after the last backup. */
+export const pausedOf = (owner) =>
+  sql('select guest from paused where owner = ? order by guest')
+    .all(owner)
+    .map(({ guest }) => guest);
+
+/** A known id is that of an earlier invitation, or of another account's list. */
+function isNew(invitation) {
+  try {
+    return !ownerOf(invitationIdOf(invitation));
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * After a restore, the owner's device may have a `successor` of the stored `secret`. This stores it, and pauses all guests but those that
+ * the device has seen with it. Returns false if the successor is malformed or known, or the secret has changed meanwhile.
+ */
+export function restoreInvitation(owner, { secret, successor, guests }) {
+  const user = findUser(owner);
+  const invitation = { room: user.room, secret: successor };
+  if (user.secret !== secret || !isNew(invitation)) return false;
+  transaction(() => {
+    for (const guest of guestsOf(owner).filter((each) => !guests.includes(each))) {
+      dropGuest(owner, guest);
+      sql('insert into paused values (?, ?)').run(owner, guest);
+    }
+    setInvitation(owner, invitation);
+  });
+  return true;
+}
 
 /** Replaces the invitation of a deleted room, unless another device has done so already. */
 export function renewList(name, oldSecret) {
@@ -93,14 +137,17 @@ export function renewList(name, oldSecret) {
 /** Returns false if the guest is no other account. */
 export function share(owner, guest) {
   if (guest === owner || !findUser(guest)) return false;
-  sql('insert or ignore into guests values (?, ?)').run(owner, guest);
+  transaction(() => {
+    dropGuest(owner, guest);
+    sql('insert into guests values (?, ?)').run(owner, guest);
+  });
   return true;
 }
 
 /** One transaction, so that the guest never gets the new invitation. */
 export const removeGuest = (owner, guest, newInvitation) =>
   transaction(() => {
-    sql('delete from guests where owner = ? and guest = ?').run(owner, guest);
+    dropGuest(owner, guest);
     setInvitation(owner, newInvitation);
   });
 
@@ -110,4 +157,5 @@ export const deleteUser = (name) =>
     sql('delete from sessions where name = ?').run(name);
     sql('delete from invitations where owner = ?').run(name);
     sql('delete from guests where ? in (owner, guest)').run(name);
+    sql('delete from paused where ? in (owner, guest)').run(name);
   });

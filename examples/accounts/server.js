@@ -5,11 +5,14 @@ import { attachKeeper } from 'tabring/server';
 import {
   deleteUser,
   guestsOf,
+  invitationIdsOf,
   listsOf,
   logIn,
   logOut,
   ownerOf,
+  pausedOf,
   renewList,
+  restoreInvitation,
   sessionMs,
   share,
   signUp,
@@ -58,7 +61,9 @@ app.use('/api', (request, response, next) => {
   else response.status(401).send('Your session has ended. Reload the page, and log in.');
 });
 
-app.get('/api/account', ({ user }, response) => response.json({ user, lists: listsOf(user), guests: guestsOf(user) }));
+app.get('/api/account', ({ user }, response) =>
+  response.json({ user, lists: listsOf(user), guests: guestsOf(user), paused: pausedOf(user) }),
+);
 
 app.post('/api/share', ({ user, body }, response) => {
   if (share(user, String(body?.guest))) response.end();
@@ -72,9 +77,11 @@ app.post('/api/unshare', async ({ user, body }, response) => {
 
 app.post('/api/delete', async ({ user }, response) => {
   for (const { owner } of listsOf(user).slice(1)) await unshare(owner, user, backendSignaling());
+  // The keeper learns a room's new owner only when a tab connects, so the database decides.
+  const owned = invitationIdsOf(user);
   deleteUser(user);
   keeper.disconnect(user);
-  for await (const { id } of keeper.rooms(user)) await keeper.forget(id);
+  for await (const { id, invitationId } of keeper.rooms()) if (owned.includes(invitationId)) await keeper.forget(id);
   response.clearCookie('session').end();
 });
 
@@ -82,6 +89,12 @@ app.post('/api/renew', async ({ user, body }, response) => {
   // The invitation is the only key to a room, so it stays while the keeper has that room.
   if ((await Array.fromAsync(keeper.rooms(user))).length === 0) renewList(user, String(body?.secret));
   response.end();
+});
+
+app.post('/api/restore-invitation', ({ user, body: { secret, successor, guests = [] } = {} }, response) => {
+  if (Array.isArray(guests) && restoreInvitation(user, { secret, successor: String(successor), guests }))
+    response.end();
+  else response.status(409).send('This invitation does not continue your list. Reload the page.');
 });
 
 app.post('/api/logout', ({ user, headers }, response) => {

@@ -1,6 +1,6 @@
 // The hook alone cannot remove a guest, whose open tab syncs directly with other tabs. So the backend revokes the list's invitation.
 import { openStore, revokeInvitation } from 'tabring/node';
-import { guestsOf, listsOf, removeGuest } from './accounts.js';
+import { guestsOf, listsOf, pausedOf, removeGuest } from './accounts.js';
 
 /** The last revocation of each owner's list. The next one needs its secret. */
 const revocations = new Map();
@@ -13,7 +13,7 @@ export function unshare(owner, guest, signaling) {
 }
 
 async function revoke(owner, guest, signaling) {
-  if (!guestsOf(owner).includes(guest)) return;
+  if (![...guestsOf(owner), ...pausedOf(owner)].includes(guest)) return;
   const [{ room, secret }] = listsOf(owner);
   const onSecret = (successor) => removeGuest(owner, guest, { room, secret: successor });
   const store = await openStore({ room, secret, signaling, onSecret });

@@ -1,6 +1,8 @@
 /** examples/accounts in real tabs, used only through its page and its routes. */
 import { once } from 'node:events';
+import { cp, rm } from 'node:fs/promises';
 import { request } from 'node:http';
+import { join } from 'node:path';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
@@ -187,6 +189,74 @@ test('a shared list syncs off screen, and outlasts a removed guest and a deleted
     await expectSaved(ben, ['tea', 'milk', 'gift', 'cake']);
     await deleteAccount(ada);
     await expect(notShared(ben)).toBeVisible();
+  });
+});
+
+test('[SEC-25] [SEC-27] a list outlasts a restore from before an unshare, and the removed guest stays out', async ({
+  browser,
+}) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  const { folder, start } = await buildExample(node);
+  const [data, backup] = [join(folder, '.data'), join(folder, 'backup')];
+  let server = await start('0');
+  using _server = { [Symbol.dispose]: () => server[Symbol.dispose]() };
+  const { origin, port } = new URL(server.url);
+  await using ada = await browser.newPage();
+  await using ben = await browser.newPage();
+  await using cleo = await browser.newPage();
+  const post = async (page: Page, route: string, data: object) =>
+    expect(await page.request.post(`${origin}/api/${route}`, { data })).toBeOK();
+  const listsOf = async (page: Page) => (await (await page.request.get(`${origin}/api/account`)).json()).lists;
+  async function restartWith(from: string, to: string): Promise<void> {
+    for (const page of [ada, cleo]) await page.goto('about:blank');
+    await server.stop();
+    await rm(to, { recursive: true, force: true });
+    await cp(from, to, { recursive: true });
+    server = await start(port);
+  }
+
+  for (const [name, page] of Object.entries({ ada, ben, cleo }))
+    await post(page, 'login', { name, password: `password of ${name}`, isNew: true });
+  for (const guest of ['ben', 'cleo']) await post(ada, 'share', { guest });
+  await ada.goto(origin);
+  await add(ada, 'tea');
+  await expectSaved(ada, ['tea']);
+  await restartWith(data, backup);
+  await ada.goto(origin);
+  await button(ada, 'Remove ben').click();
+  await expect(button(ada, 'Remove ben')).toBeHidden();
+  await add(ada, 'milk');
+  await expectSaved(ada, ['tea', 'milk']);
+
+  await test.step("Ada's device brings the newer invitation back, which Cleo gets and Ben does not", async () => {
+    await restartWith(backup, data);
+    await ada.goto(origin);
+    await expect(ada.locator('#paused span')).toHaveText('ben');
+    await expectSaved(ada, ['tea', 'milk']);
+    await cleo.goto(`${origin}/?list=ada`);
+    await expectSaved(cleo, ['tea', 'milk']);
+    expect(await listsOf(ben)).toMatchObject([{ owner: 'ben' }]);
+  });
+
+  await test.step("a guest cannot make Ada's invitation that of her own list", async () => {
+    const lists = await listsOf(cleo);
+    for (const successor of [lists[1].secret, '', undefined]) {
+      const data = { secret: lists[0].secret, successor };
+      expect((await cleo.request.post(`${origin}/api/restore-invitation`, { data })).status()).toBe(409);
+    }
+    expect(await listsOf(cleo)).toEqual(lists);
+  });
+
+  await test.step('after another restore, Ada removes Ben again before her device connects', async () => {
+    await restartWith(backup, data);
+    await post(ada, 'unshare', { guest: 'ben' });
+    await ada.goto(origin);
+    await expect(button(ada, 'Remove cleo')).toBeVisible();
+    await add(ada, 'rice');
+    await expectSaved(ada, ['tea', 'milk', 'rice']);
+    await post(ada, 'share', { guest: 'ben' });
+    await ben.goto(`${origin}/?list=ada`);
+    await expectSaved(ben, ['tea', 'milk', 'rice']);
   });
 });
 

@@ -7,6 +7,8 @@ interface Serving extends Disposable {
   readonly url: string;
   /** All that it has printed on standard error so far. */
   warnings(): string;
+  /** Resolves when the command has ended. */
+  stop(): Promise<void>;
 }
 
 /** Runs the command, with all that it starts, until the result is disposed. */
@@ -26,11 +28,17 @@ export async function serving(cwd: string, file: string, ...parameters: readonly
     child.on('error', reject);
     child.on('close', () => reject(new Error(`it ended, and had said: ${said}${warnings}`)));
   });
+  let isStopped = false;
+  const ended = new Promise<void>((resolve) => child.on('close', () => resolve()));
+  function stop(): Promise<void> {
+    if (!isStopped && child.pid !== undefined) process.kill(-child.pid, 'SIGTERM');
+    isStopped = true;
+    return ended;
+  }
   return {
     url,
+    stop,
     warnings: () => warnings,
-    [Symbol.dispose]() {
-      if (child.pid !== undefined) process.kill(-child.pid, 'SIGTERM');
-    },
+    [Symbol.dispose]: () => void stop(),
   };
 }

@@ -7,26 +7,35 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
-import { json, openSync, roomSpace } from '../../src/index.ts';
+import { createSecret, json, openSync, roomSpace } from '../../src/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
-import { attachKeeper } from '../../src/keeper/node/server.ts';
+import { attachKeeper, invitationIdOf } from '../../src/keeper/node/server.ts';
 import { openCollection, openStore } from '../../src/node/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
+import { keepKeys, type Place, valuesIn } from './kept-tabs.fixture.ts';
 import { expectHookForEachRoom } from './room-hook.contract.ts';
 
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-own-server', import.meta.url));
 const folder = join(built, 'rooms');
 const node = findNewerNode();
 
-/** A PUT of /USER sets that account's quota, or ends it by null. A DELETE deletes and returns its rooms, and a POST lists them. */
+const manual = fs.readFileSync(new URL('../../docs/operation/own-server.md', import.meta.url), 'utf8');
+const recipe = /^async function deleteRooms.*?^}$/ms.exec(manual);
+
+/**
+ * A PUT of /USER sets that account's quota, or ends it by null. A DELETE deletes and returns its rooms, and a POST lists them.
+ * A PATCH runs the manual's `deleteRooms`.
+ */
 const application = `
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { attachKeeper } from './server.js';
 
+${recipe}
 const quotas = new Map();
 const server = createServer(async (request, response) => {
+  if (request.method === 'PATCH') return response.end(await deleteRooms(await json(request)));
   if (request.method === 'DELETE') {
     const rooms = await Array.fromAsync(keeper.rooms(request.url.slice(1)));
     for (const room of rooms) room.results = [await keeper.forget(room.id), await keeper.forget(room.id)];
@@ -132,6 +141,24 @@ test("[KEEP-60] a backend deletes an account's room, whose place no device takes
   await expect(first.keep()).rejects.toThrow('was deleted');
   await second.keep();
   expect((await first.get('tea')).values).toEqual(['green']);
+});
+
+test("[KEEP-60] the manual's recipe deletes what an account owns now, although no tab has come since a transfer", async ({
+  skip,
+}) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  const as = (owner: string) => ({ url: `${server.url}/sync/?user=${owner}&roomOwner=${owner}` });
+  const roomsOf = async (owner: string) => (await fetch(`${server.url}/${owner}`, { method: 'POST' })).json();
+  const placeOf = (room: string): Place => ({ room, secret: createSecret() });
+  const [own, given, received] = [placeOf('~own'), placeOf('~given'), placeOf('~received')];
+  for (const owner of ['gus', 'hana']) await fetch(`${server.url}/${owner}`, { method: 'PUT', body: '{}' });
+  for (const place of [own, given]) await keepKeys(as('gus'), place, ['tea']);
+  await keepKeys(as('hana'), received, ['rum']);
+
+  await fetch(server.url, { method: 'PATCH', body: JSON.stringify([own, received].map(invitationIdOf)) });
+  expect([await roomsOf('gus'), await roomsOf('hana')]).toMatchObject([[{ room: '~given' }], []]);
+  expect(await valuesIn(as('hana'), given)).toEqual(['tea']);
 });
 
 test('[KEEP-50] [KEEP-81] a second process takes over when the HTTP server of the first closes', async ({ skip }) => {

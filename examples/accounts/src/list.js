@@ -1,4 +1,4 @@
-import { openCollection, openStore, openSync } from 'tabring';
+import { joinBranches, openCollection, openStore, openSync } from 'tabring';
 
 /** A list under one invitation. `store`, `items` and `sync` are undefined until it has opened. */
 export class List {
@@ -14,7 +14,11 @@ export class List {
 
   async #open({ changed, disconnected }, before) {
     await before?.close();
-    this.store = await openStore(this.options);
+    // After a restore of the server, this device may know a newer secret than the backend. The store opens with that one.
+    const onSecret = (successor) => {
+      this.successor = successor;
+    };
+    this.store = await openStore({ ...this.options, onSecret });
     this.collection = await openCollection(this.store, 'list/');
     this.collection.subscribe(({ items }) => {
       this.items = items;
@@ -22,6 +26,8 @@ export class List {
     });
     openSync(this.store).subscribe((sync) => {
       if (this.sync?.keeper === 'connected' && sync.keeper !== 'connected') disconnected();
+      // The backend has replaced one invitation twice, before and after a restore. Both are its own, so their data can be joined.
+      if (sync.branched && !this.sync?.branched) joinBranches(this.store).catch(console.warn);
       this.sync = sync;
       changed();
     });
@@ -33,7 +39,7 @@ export class List {
 
   /** The backend may have a new invitation, or may no longer share this list. */
   get mayBeOutdated() {
-    return this.hasFailed || this.sync?.replaced || this.sync?.server === 'login';
+    return this.hasFailed || this.successor !== undefined || this.sync?.replaced || this.sync?.server === 'login';
   }
 
   async add(title) {

@@ -58,6 +58,14 @@ function followAccount() {
   show();
 }
 
+/** The hook refuses an invitation that the backend has lost in a restore, until the owner's device reports it. */
+async function restoreInvitation() {
+  const { options, successor } = lists.get(user) ?? {};
+  if (!successor) return;
+  const guests = remembered()?.guestsBySecret?.[successor];
+  await post('restore-invitation', { secret: options.secret, successor, guests }).catch(console.warn);
+}
+
 /** Asks the backend now, and again whenever a list may be outdated, until the session ends. */
 async function keepAccountFresh() {
   let session = await refreshAccount();
@@ -71,7 +79,7 @@ async function keepAccountFresh() {
       setTimeout(resolve, Math.min(500 * 2 ** tries, 15_000));
     });
     const mustAsk = isUrgent || session === 'unknown' || [...lists.values()].some((list) => list.mayBeOutdated);
-    if (mustAsk) session = await refreshAccount();
+    if (mustAsk) session = await restoreInvitation().then(refreshAccount);
     tries = mustAsk ? tries + 1 : 0;
   }
   // The list on screen still takes edits, and its badge asks for a login.

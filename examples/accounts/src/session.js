@@ -1,7 +1,7 @@
 // The browser remembers the current account with its invitations, so that the page opens offline.
 const loggedOut = 'null';
 
-/** `{ user, lists, guests }`, or null. */
+/** `{ user, lists, guests, paused, guestsBySecret }`, or null. */
 export const remembered = () => JSON.parse(localStorage.getItem('account'));
 
 /** Rejects with a message for the user. */
@@ -22,7 +22,9 @@ export async function refreshAccount() {
   // A tab may have logged out meanwhile, or have a newer answer.
   if (before === loggedOut || localStorage.getItem('account') !== before) return 'unknown';
   if (!account) return response?.status === 401 ? 'ended' : 'unknown';
-  localStorage.setItem('account', JSON.stringify(account));
+  // A restored backend needs to know who still had access under a newer invitation.
+  const guestsBySecret = { ...remembered()?.guestsBySecret, [account.lists[0].secret]: account.guests };
+  localStorage.setItem('account', JSON.stringify({ ...account, guestsBySecret }));
   changed.dispatchEvent(new Event('change'));
   return 'ok';
 }

@@ -16,7 +16,7 @@ export function onSubmit(selector, action) {
   };
 }
 
-export function showAccount({ user, lists, guests = [] }, shown) {
+export function showAccount({ user, lists, guests = [], paused = [] }, shown) {
   const linkTo = ({ owner }) =>
     element('a', {
       href: `?list=${encodeURIComponent(owner)}`,
@@ -26,7 +26,9 @@ export function showAccount({ user, lists, guests = [] }, shown) {
   find('nav').replaceChildren(...lists.map(linkTo));
   find('#logout').textContent = `Log out ${user}`;
   const remove = (guest) => element('button', { name: 'guest', value: guest, textContent: `Remove ${guest}` });
-  find('#unshare').replaceChildren(...guests.map(remove));
+  find('#unshare').replaceChildren(...[...guests, ...paused].map(remove));
+  find('#paused').hidden = paused.length === 0;
+  find('#paused span').textContent = paused.join(', ');
   find('#own').hidden = shown !== user;
   find('main').hidden = false;
 }
