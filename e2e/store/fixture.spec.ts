@@ -39,6 +39,36 @@ test('[FIX-1] [FIX-2] a cut also holds against a later keeper, and when both tab
   await expectItems(ada, 'milk', 'tea');
 });
 
+test('[FIX-4] the report has the concurrent writes since the last close, also after their merge', async ({
+  ring,
+  url,
+}) => {
+  const attached = async (name: string): Promise<string> => {
+    const report = new Map<string, string>();
+    await ring.attachReport({ attach: async (name, options) => void report.set(name, String(options?.body)) });
+    return report.get(`tabring-${name}`) ?? '';
+  };
+  const rename = ({ store }: RingTab, title: string) =>
+    store.evaluate((_, title) => invitedPage.list.patch('bread', { title }), title);
+  const [earlier] = await ring.open(1, { url });
+  await ring.blockServer(earlier);
+  await ring.close();
+  expect(await attached('faults')).toContain('blockServer tab 1');
+
+  const [ada, ben] = await twoDevices(ring, url);
+  await ring.offline(ben);
+  await Promise.all([rename(ada, 'rye'), rename(ben, 'spelt'), add(ben, 'milk')]);
+  await ring.reopen(ben);
+  await ring.heal();
+  await ring.converged();
+  await rename(ada, 'toast');
+  await ring.converged();
+  await expect
+    .poll(() => attached('concurrent-writes'))
+    .toBe('"item/bread"\n  tab 1 (device 1): {"title":"rye"}\n  tab 2 (device 2): {"title":"spelt"}');
+  expect(await attached('faults')).not.toContain('blockServer');
+});
+
 test('[FIX-1] the keeper serves the side that names it, and a cut right after a heal holds', async ({ ring, url }) => {
   const [ada, ben] = await twoDevices(ring, url);
   await ring.cut([ada], [ben]);

@@ -30,6 +30,20 @@ export type FlowEvent =
   /** The page has called `faults.heal`. */
   | { readonly kind: 'healed'; readonly peers: readonly NodeId[] | undefined };
 
+/** One of several concurrent versions of a key. */
+export interface Sibling {
+  readonly dot: string;
+  /** In bytes. */
+  readonly size: number;
+  /** The value as UTF-8. Undefined if it is large, or the node has replaced it already. */
+  readonly text?: string | undefined;
+}
+
+export type SiblingEvent =
+  | { readonly kind: 'siblings'; readonly key: string; readonly versions: readonly Sibling[] }
+  /** The name with which the dots of this node's writes begin. */
+  | { readonly kind: 'writer'; readonly writer: string };
+
 export interface FaultPort {
   readonly closed: AbortSignal;
   /** Empty while the node's own storage has yet to name it. */
@@ -38,6 +52,8 @@ export interface FaultPort {
   store(): Store<unknown> | undefined;
   /** Sets the one observer, until the returned function is called. */
   observe(tell: (event: FlowEvent) => void): () => void;
+  /** Adds an observer of the concurrent versions that the node stores. */
+  observeSiblings(tell: (event: SiblingEvent) => void): void;
   /** Adds the rule. Call it again whenever the rule's answers have changed. */
   follow(rule: CutRule): void;
   unfollow(rule: CutRule): void;

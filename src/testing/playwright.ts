@@ -78,9 +78,11 @@ export class TabRing<T extends RingTab = RingTab> {
   readonly #browser: Browser;
   readonly #tabOf: (page: Page) => Promise<T>;
   readonly #contexts = new Set<BrowserContext>();
-  readonly #log = new RingLog<T>();
   readonly #prepares = new WeakMap<Page, OpenOptions['prepare']>();
-  #faults = new RingFaults();
+  #log = new RingLog<T>();
+  /** The log of the tabs that `close` has ended last. */
+  #closedLog: RingLog<T> | undefined;
+  #faults = new RingFaults(this.#log.writes);
 
   /** `tabOf` is called with each page that has loaded its address. */
   constructor(browser: Browser, tabOf: (page: Page) => Promise<T>) {
@@ -327,12 +329,15 @@ export class TabRing<T extends RingTab = RingTab> {
     });
   }
 
-  /** Attaches the sequence of faults and each tab's sync state to the report. The fixture `ring` does so if its test fails. */
+  /**
+   * Attaches the sequence of faults, the concurrent writes and each tab's sync state to the report. The fixture `ring` does so if its test
+   * fails. If tabs were opened after `close`, it covers only those.
+   */
   async attachReport(info: Pick<TestInfo, 'attach'>): Promise<void> {
-    await info.attach('tabring-faults', { body: this.#log.text, contentType: 'text/plain' });
-    const states = await Promise.all(
-      this.#log.tabs.map(async (tab) => [this.#log.nameOf(tab), await this.#stateOf(tab)]),
-    );
+    const log = this.#log.tabs.length > 0 ? this.#log : (this.#closedLog ?? this.#log);
+    await info.attach('tabring-faults', { body: log.text, contentType: 'text/plain' });
+    await info.attach('tabring-concurrent-writes', { body: log.textOfWrites, contentType: 'text/plain' });
+    const states = await Promise.all(log.tabs.map(async (tab) => [log.nameOf(tab), await this.#stateOf(tab)]));
     const body = JSON.stringify(Object.fromEntries(states), undefined, 2);
     await info.attach('tabring-sync-states', { body, contentType: 'application/json' });
   }
@@ -342,7 +347,9 @@ export class TabRing<T extends RingTab = RingTab> {
     return this.#step('close', [], async () => {
       const leak = await this.#checkCuts();
       this.tabs = [];
-      this.#faults = new RingFaults();
+      if (this.#log.tabs.length > 0) this.#closedLog = this.#log;
+      this.#log = new RingLog();
+      this.#faults = new RingFaults(this.#log.writes);
       await Promise.all([...this.#contexts].map((context) => context.close()));
       if (leak) throw leak;
     });

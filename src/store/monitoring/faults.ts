@@ -8,6 +8,7 @@ import { dotName, type NodeId } from '../../core/ids.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { checkNames, describeValue } from '../validation.ts';
 import { observeFlow } from './data-flow.ts';
+import { observeSiblings } from './siblings.ts';
 
 /** In ms. Messages to a paused node are kept in memory until it goes on. */
 const longestPause = 60_000;
@@ -42,6 +43,7 @@ export const createFaultPort = (parts: StoreParts, store: Store<unknown>): Fault
   self: () => parts.host.node ?? parts.opened.self,
   store: () => (parts.keeperCare || parts.driver.starting ? store : undefined),
   observe: (tell) => observeFlow(parts.driver, tell),
+  observeSiblings: (tell) => observeSiblings(parts, store, tell),
   follow: (rule) => parts.driver.cuts.follow(rule),
   unfollow: (rule) => parts.driver.cuts.unfollow(rule),
   hasKeeper() {

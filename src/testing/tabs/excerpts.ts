@@ -4,6 +4,12 @@
 const longest = 200;
 const beforeDifference = 40;
 
+/** A value without an item's metadata, or its size if it is no text. */
+export function shownValue(text: string | undefined, size: number): string {
+  const own = text?.replace(/,?"\$tabring":\{.*/s, '}');
+  return own === undefined || /[\p{Cc}\uFFFD]/u.test(own.replaceAll(/\s/g, '')) ? `${size} bytes` : own;
+}
+
 function commonLength(one: string, other: string): number {
   let at = 0;
   while (at < one.length && one[at] === other[at]) at++;

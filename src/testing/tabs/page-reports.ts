@@ -1,10 +1,10 @@
 /** Finds the stores of a page, and reports on them to the fixture. Playwright sends the source of each function, so none uses an import. */
 import type { NodeId } from '../../api/api.ts';
-import type { FaultPort, FlowEvent } from '../../api/fault-port.ts';
+import type { FaultPort, FlowEvent, SiblingEvent } from '../../api/fault-port.ts';
 
 /** `notes`: the entries of sessionStorage by which the tab finds the node again. */
 export type Report =
-  | (FlowEvent & { readonly node: NodeId })
+  | ((FlowEvent | SiblingEvent) & { readonly node: NodeId })
   | { readonly kind: 'opened'; readonly node: NodeId; readonly notes: readonly (readonly [string, string])[] }
   | { readonly kind: 'kept'; readonly node: NodeId }
   | { readonly kind: 'service-worker'; readonly isControlled: boolean };
@@ -61,6 +61,7 @@ function reporterOf(binding: string): Reporter {
     const port = (event as CustomEvent<PagePort>).detail;
     reporter.ports.add(port);
     port.closed?.addEventListener('abort', () => reporter.ports.delete(port));
+    port.observeSiblings?.((event) => reporter.report({ ...event, node: port.self?.() ?? '' }));
     // Another tab may have had the node since this page last opened it.
     reporter.sent.clear();
     const node = port.self?.();

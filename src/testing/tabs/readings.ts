@@ -1,5 +1,6 @@
 /** Questions to the store of a page. Playwright sends the source of each function, so none uses an import. */
 import type { NodeId, Store } from '../../api/api.ts';
+import type { Sibling } from '../../api/fault-port.ts';
 import type { WithInternals } from '../../store/internals.ts';
 import type { Sync, SyncState } from '../../store/sync/api.ts';
 
@@ -68,14 +69,13 @@ export function versionsOf(store: PageStore, keys: readonly string[]): Promise<s
   );
 }
 
-/** The text of each version of a key, by its name. An item is shown without its metadata. */
-export async function valuesOf(store: PageStore, key: string): Promise<[dot: string, text: string][]> {
+export async function valuesOf(store: PageStore, key: string): Promise<Sibling[]> {
   const { dots, values } = await store.getCopy(key, { r: 1 });
-  return values.map((bytes, at) => {
-    const text = new TextDecoder().decode(bytes).replace(/,?"\$tabring":\{.*/s, '}');
-    const isBinary = /[\p{Cc}\uFFFD]/u.test(text.replaceAll(/\s/g, ''));
-    return [dots[at] ?? '', isBinary ? `${bytes.length} bytes` : text];
-  });
+  return values.map((bytes, at) => ({
+    dot: dots[at] ?? '',
+    size: bytes.length,
+    text: new TextDecoder().decode(bytes),
+  }));
 }
 
 /** The keys that the tab should store, and of which the room has other versions. It may have missed them in a cut that it never noticed. */

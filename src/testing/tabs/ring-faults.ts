@@ -1,6 +1,7 @@
 /** The faults of a test. They belong to devices and pages, which report each node that they open ([FIX-2]). */
 import type { BrowserContext, Page } from '@playwright/test';
 import type { NodeId } from '../../api/api.ts';
+import type { ConcurrentWrites } from './concurrent-writes.ts';
 import { CutCheck, type NameOf, type Verdict } from './cut-check.ts';
 import { Device } from './device.ts';
 import type { RingNode } from './groups.ts';
@@ -18,6 +19,11 @@ export class RingFaults {
   readonly #notes = new WeakMap<Page, ReadonlyMap<string, NodeId>>();
   #cuts: readonly { readonly sides: Sides; readonly check: CutCheck }[] = [];
   #newDevicesLackServer = false;
+  readonly #writes: ConcurrentWrites<Page>;
+
+  constructor(writes: ConcurrentWrites<Page>) {
+    this.#writes = writes;
+  }
 
   deviceOf(page: Page): Device {
     return this.#deviceIn(page.context());
@@ -93,6 +99,7 @@ export class RingFaults {
   }
 
   #take(page: Page, report: Report): void {
+    this.#writes.take(page, report);
     for (const { check } of this.#cuts) check.take(report);
     if (report.kind === 'opened') this.#place(page, report);
     // If this fails, so does the test's next call: it waits for the same change.

@@ -1,11 +1,15 @@
-/** The sequence of a test's faults, and the names that messages give to its tabs ([FIX-4]). */
+/** The sequence of a test's faults, its concurrent writes, and the names that messages give to its tabs ([FIX-4]). */
+import type { Page } from '@playwright/test';
+import { ConcurrentWrites } from './concurrent-writes.ts';
 import type { RingNode } from './groups.ts';
+import type { RingTab } from './tab.ts';
 
 export type Groups = readonly (readonly RingNode[])[];
 
-export class RingLog<T extends RingNode> {
+export class RingLog<T extends RingTab> {
   /** All tabs that were ever open. Messages number them in this order. */
   tabs: T[] = [];
+  readonly writes = new ConcurrentWrites<Page>();
   readonly #entries: { readonly ms: number; readonly action: string; readonly groups: Groups }[] = [];
   readonly #startedAt = performance.now();
 
@@ -13,6 +17,15 @@ export class RingLog<T extends RingNode> {
     return this.#entries
       .map(({ ms, action, groups }) => `${(ms / 1000).toFixed(1).padStart(6)} s  ${this.describe(action, groups)}`)
       .join('\n');
+  }
+
+  get textOfWrites(): string {
+    const devices = [...new Set(this.tabs.map(({ page }) => page.context()))];
+    return this.writes.text((page, id) => {
+      const tab = this.nameOf(this.tabs.find((each) => each.page === page) ?? { id });
+      const device = 1 + devices.indexOf(page.context());
+      return device > 0 ? `${tab} (device ${device})` : tab;
+    });
   }
 
   add(action: string, ...groups: Groups): void {

@@ -1,6 +1,6 @@
 /** Waits for the data of tabs, and says what is missing if the time runs out ([FIX-3]). */
 import { withTimeout } from '../../async/timeout.ts';
-import { excerptOf } from './excerpts.ts';
+import { excerptOf, shownValue } from './excerpts.ts';
 import { roomMismatch, roomsOf, syncedStoresOf } from './open-stores.ts';
 import {
   isCutFromWitnesses,
@@ -129,7 +129,8 @@ async function valueLines({ key, parties }: Difference): Promise<string[]> {
     .filter(({ dots }) => dots !== '')
     .map(async ({ dots, tabs }) => {
       const asked = Promise.any(tabs.map(({ store }) => store.evaluate(valuesOf, key)));
-      const values = new Map(await withTimeout(answerMs, asked, () => []).catch(() => []));
+      const versions = await withTimeout(answerMs, asked, () => []).catch(() => []);
+      const values = new Map(versions.map(({ dot, text, size }) => [dot, shownValue(text, size)]));
       const texts = dots.split(', ').map((dot) => values.get(dot) ?? `(${dot} could not be read)`);
       return { tabs, texts };
     });

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { ConcurrentWrites } from './concurrent-writes.ts';
+
+function recorded(...groups: Record<string, string | undefined>[]): string[] {
+  const writes = new ConcurrentWrites<string>();
+  for (const group of groups) {
+    const versions = Object.entries(group).map(([dot, text]) => ({ dot, text, size: 7 }));
+    writes.take('ada', { kind: 'siblings', node: 'n', key: 'tea', versions });
+  }
+  for (const writer of ['ada', 'ben']) writes.take(writer, { kind: 'writer', node: 'n', writer });
+  return writes.text((place) => place).split('\n');
+}
+
+test('[FIX-4] a conflict that several tabs report is listed once, with each value that one of them could read', () => {
+  const item = '{"count":1,"$tabring":{"at":5}}';
+  expect(recorded({ 'ada:1': item, 'ben:1': undefined }, { 'ada:1': undefined, 'ben:1': item })).toEqual([
+    '"tea"',
+    '  ada: {"count":1}',
+    '  ben: {"count":1}',
+  ]);
+});
+
+test('[FIX-4] versions are listed together only if a node has stored them side by side', () => {
+  const first = { 'ada:1': 'a', 'ben:1': 'b' };
+  expect(recorded(first, { ...first, 'bot:1': '\u0000' }, first, { 'ada:2': 'c', 'ben:2': undefined })).toEqual([
+    ...['"tea"', '  ada: a', '  ben: b', '  unknown writer (version bot:1): 7 bytes'],
+    ...['"tea"', '  ada: c', '  ben: 7 bytes'],
+  ]);
+  expect(recorded()).toEqual(['No tab has stored concurrent versions of a key.']);
+});

@@ -1,0 +1,44 @@
+/** The concurrent versions that the pages of a test have stored, and who wrote them ([FIX-4]). A later merge does not remove them here. */
+import type { NodeId } from '../../api/api.ts';
+import type { Sibling } from '../../api/fault-port.ts';
+import { excerptOf, shownValue } from './excerpts.ts';
+import type { Report } from './page-reports.ts';
+
+export class ConcurrentWrites<Place> {
+  readonly #writers = new Map<string, { readonly place: Place; readonly node: NodeId }>();
+  /** For each key, the groups of versions that a node has stored side by side. No group is a part of another. */
+  readonly #groups = new Map<string, readonly (readonly Sibling[])[]>();
+
+  /** `place`: where the report comes from. */
+  take(place: Place, report: Report): void {
+    if (report.kind === 'writer') this.#writers.set(report.writer, { place, node: report.node });
+    if (report.kind === 'siblings') this.#add(report.key, report.versions);
+  }
+
+  text(nameOf: (place: Place, node: NodeId) => string): string {
+    const authorOf = ({ dot }: Sibling): string => {
+      const writer = this.#writers.get(dot.split(':')[0] ?? '');
+      return writer ? nameOf(writer.place, writer.node) : `unknown writer (version ${dot})`;
+    };
+    const linesOf = (group: readonly Sibling[]): string[] => {
+      const values = group.map(({ text, size }) => shownValue(text, size));
+      return group.map((version, at) => `  ${authorOf(version)}: ${excerptOf(values[at] ?? '', values)}`).sort();
+    };
+    const lines = [...this.#groups].flatMap(([key, groups]) =>
+      groups.flatMap((group) => [JSON.stringify(key), ...linesOf(group)]),
+    );
+    return lines.join('\n') || 'No tab has stored concurrent versions of a key.';
+  }
+
+  #add(key: string, versions: readonly Sibling[]): void {
+    const groups = this.#groups.get(key) ?? [];
+    const whole = groups.find((group) => includes(group, versions)) ?? versions;
+    // One node may have replaced a version before it could read the value.
+    const read = [...versions, ...groups.flat()].filter(({ text }) => text !== undefined);
+    const filled = whole.map((version) => read.find(({ dot }) => dot === version.dot) ?? version);
+    this.#groups.set(key, [...groups.filter((group) => !includes(whole, group)), filled]);
+  }
+}
+
+const includes = (whole: readonly Sibling[], part: readonly Sibling[]): boolean =>
+  part.every(({ dot }) => whole.some((version) => version.dot === dot));
