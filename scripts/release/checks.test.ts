@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkAdvisories, checkChangelog, checkManual, checkVersion } from './checks.ts';
+import { checkAdvisories, checkChangelog, checkInstalls, checkManual, checkVersion, installsIn } from './checks.ts';
 
 const ready = { version: '2.1.0', lockedVersion: '2.1.0', isCommitted: true, otherTags: ['v2.0.0'] };
 const problem = (text: string) => [expect.stringContaining(text)];
@@ -24,6 +24,22 @@ test('the manual installs the version', () => {
   const pages = new Map([['README.md', 'npm install ./tabring-2.1.0.tgz']]);
   expect(checkManual(pages, '2.1.0')).toEqual([]);
   expect(checkManual(pages, '2.2.0')).toEqual(problem('README.md installs tabring-2.1.0.tgz'));
+});
+
+test('each package that the manual installs from the registry needs an example', () => {
+  const pages = new Map([
+    [
+      'README.md',
+      'npm install --prefix . ./tabring-2.1.0.tgz &&\nnpm install && npm run dev\nnpm install git+file:///clone',
+    ],
+    ['guide.md', 'Run `npm install -D fast-check@5` and `npm i @playwright/test yjs`, or `npm install`.'],
+  ]);
+  expect(installsIn(pages)).toEqual([
+    ['-D', 'fast-check@5'],
+    ['@playwright/test', 'yjs'],
+  ]);
+  expect(checkInstalls(pages, ['fast-check', '@playwright/test', 'yjs'])).toEqual([]);
+  expect(checkInstalls(pages, ['fast-check', '@playwright/test'])).toEqual(problem('installs yjs'));
 });
 
 test('a registry that does not answer does not count as one without advisories', () => {

@@ -33,6 +33,26 @@ export function checkManual(pages: ReadonlyMap<string, string>, version: string)
   );
 }
 
+/** The arguments of each `npm install` in the manual that names packages of the registry, such as `['-D', 'fast-check']`. */
+export function installsIn(pages: ReadonlyMap<string, string>): string[][] {
+  const commands = [...pages.values()].flatMap((text) => text.match(/(?<=\bnpm (?:install|i) )[^`&\n]+/g) ?? []);
+  const isOfRegistry = (word: string): boolean => /^(@[\w-]+\/)?\w[\w.-]*(@\S+)?$/.test(word);
+  return [...new Set(commands)]
+    .map((command) => command.trim().split(/ +/))
+    .filter((words) => words.some(isOfRegistry));
+}
+
+/** The names of the packages among the arguments of `npm install`. */
+export const packagesIn = (words: readonly string[]): string[] =>
+  words.filter((word) => !word.startsWith('-')).map((word) => word.replace(/(?<=.)@.*/, ''));
+
+/** `tried`: the packages that an example runs. */
+export function checkInstalls(pages: ReadonlyMap<string, string>, tried: readonly string[]): string[] {
+  return [...new Set(installsIn(pages).flatMap(packagesIn))]
+    .filter((name) => !tried.includes(name))
+    .map((name) => `The manual installs ${name}, and no example runs it. Add one to scripts/release/examples.ts.`);
+}
+
 /** `report`: the output of `npm audit --json`. Undefined if the registry did not answer. */
 export function checkAdvisories(report: string): string[] | undefined {
   const { vulnerabilities }: { vulnerabilities?: Record<string, { severity: string }> } = JSON.parse(report || '{}');

@@ -2,7 +2,8 @@
 import { execSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkAdvisories, checkChangelog, checkManual, checkVersion } from './checks.ts';
+import { checkAdvisories, checkChangelog, checkInstalls, checkManual, checkVersion } from './checks.ts';
+import { checkExamples, triedPackages } from './examples.ts';
 
 process.chdir(join(import.meta.dirname, '../..'));
 
@@ -25,7 +26,7 @@ const candidate = {
 const pages = new Map(git('ls-files README.md "docs/*.md"').map((path) => [path, read(path)]));
 report('Version', checkVersion(candidate));
 report('Changelog', checkChangelog(read('CHANGELOG.md'), version));
-report('Manual', checkManual(pages, version));
+report('Manual', [...checkManual(pages, version), ...checkInstalls(pages, triedPackages)]);
 
 // The package bundles some development dependencies, so those count too. Offline, npm would report no advisories.
 const audit = spawnSync('npm audit --json --no-offline --fetch-retries=0 --fetch-timeout=30000', {
@@ -41,4 +42,6 @@ else {
   console.log('Packing, installing and testing the package. This takes a few minutes …');
   const tests = spawnSync('npm run test:consumers -- node.spec compatibility.spec', { shell: true, stdio: 'inherit' });
   report('Package', tests.status === 0 ? [] : ['See the failed tests above.']);
+  console.log("Running the manual's examples with the packages that its commands install today …");
+  report('Examples', checkExamples(pages));
 }

@@ -1,0 +1,81 @@
+/**
+ * Runs the manual's examples with the packages that its commands install today. All other tests have locked versions, so only this check
+ * notices a new major version of a library.
+ */
+import { execSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+import { findNewerNode, withoutNewerNode } from '../newer-node.mjs';
+import { installsIn, packagesIn } from './checks.ts';
+
+type Pages = ReadonlyMap<string, string>;
+
+interface Example {
+  readonly template: string;
+  /** The manual's commands install these, instead of the template's ranges. */
+  readonly packages: readonly string[];
+  /** The source of further tests, beside the template's own. */
+  readonly tests?: (pages: Pages) => string;
+}
+
+const examples: readonly Example[] = [
+  { template: 'list', packages: ['@playwright/test', 'fast-check', 'vite'], tests: testsOfGuide },
+  { template: 'bot', packages: ['node-datachannel'] },
+  { template: 'notes', packages: ['yjs'] },
+];
+
+export const triedPackages = examples.flatMap(({ packages }) => packages);
+
+/** The guide's tests as a reader pastes them. A library may ignore an option that it has dropped, so one more search must hit its time limit. */
+function testsOfGuide(pages: Pages): string {
+  const blocks = pages.get('docs/guide/testing.md')?.match(/(?<=```js\n).*?(?=```)/gs) ?? [];
+  const tests = blocks.filter((code) => code.includes('async ({ ring })')).join('\n');
+  const [, options] = /fc\.assert\(\w+, (\{.*?\})\);/s.exec(tests) ?? [];
+  if (options === undefined) throw new Error('The testing guide has no call of fc.assert with options.');
+  return `${tests}
+test('a sequence that hangs fails the search', async () => {
+  const hangs = fc.asyncProperty(fc.nat(), () => new Promise(() => {}));
+  await expect(fc.assert(hangs, ${options.replaceAll('_000', '0')})).rejects.toThrow('Counterexample');
+});`;
+}
+
+function run(cwd: string, command: string): void {
+  // `npm run` passes its own settings on. One of the guide's tests needs a keeper, and so a Node.js with SQLite.
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('npm_')));
+  const PATH = dirname(findNewerNode() ?? process.execPath) + delimiter + process.env.PATH;
+  execSync(command, { cwd, env: { ...env, PATH }, stdio: 'inherit' });
+}
+
+function tryExample({ template, packages, tests }: Example, pages: Pages, folder: string): void {
+  const project = join(folder, template);
+  run(folder, `npx tabring init ${template} --template ${template}`);
+  for (const name of packages) run(project, `npm pkg delete "dependencies.${name}" "devDependencies.${name}"`);
+  for (const words of installsIn(pages))
+    if (packagesIn(words).some((name) => packages.includes(name))) run(project, `npm install ${words.join(' ')}`);
+  if (tests) writeFileSync(join(project, 'tests/manual.spec.js'), tests(pages));
+  run(project, 'npm run build');
+  run(project, 'npm test');
+}
+
+/** Packs the package in the current folder, and returns the problems. */
+export function checkExamples(pages: Pages): string[] {
+  if (findNewerNode() === undefined) return [`There is ${withoutNewerNode}.`];
+  const folder = mkdtempSync(join(tmpdir(), 'tabring-release-'));
+  try {
+    run('.', `npm pack --silent --pack-destination "${folder}"`);
+    run(folder, `npm install --prefix . ./${readdirSync(folder)[0]}`);
+    return examples.flatMap((example) => {
+      try {
+        tryExample(example, pages, folder);
+        return [];
+      } catch (error) {
+        return [
+          `With today's ${example.packages.join(', ')}, the template ${example.template} fails. See above. ${error}`,
+        ];
+      }
+    });
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
