@@ -52,8 +52,13 @@ import type { Room } from './room.ts';
 import { presumeRoom } from './rooms.ts';
 import { setAsideNodesOf } from './set-aside-nodes.ts';
 
+export interface BrowserHost extends StoreHost {
+  /** The prefixes of the room's databases, the present one first. Missing if the storage was given. */
+  readonly prefixes?: () => readonly string[];
+}
+
 /** TypeError if the browser lacks a feature that is needed. */
-export async function browserHost(options: StoreOptions<unknown>): Promise<StoreHost> {
+export async function browserHost(options: StoreOptions<unknown>): Promise<BrowserHost> {
   const { ports: given = {} } = options;
   // Until something is open, there is nothing to close: a caller that gives up may open it again at once.
   await abortable(shown(), options.signal);
@@ -127,6 +132,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     claim,
     cutNotices,
     evicted,
+    prefixes: () => room.namespace.prefixes,
     copied: copyWatch.copied,
     newZone: copyWatch.newZone,
     bucket,

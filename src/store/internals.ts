@@ -38,7 +38,7 @@ export interface RevokePort {
   joinBranches(): Promise<void>;
 }
 
-/** Other entries leave these for the badge and the room's menu. */
+/** Other entries leave these for the badge, the room's menu and the inspector. */
 export interface ForElements {
   /**
    * The options with which a component has opened the store. React sets no property of a custom element while it hydrates, so the elements
@@ -47,6 +47,8 @@ export interface ForElements {
   openedWith?: StoreOptions<unknown>;
   /** Aborts if the browser profile turns out to be a copy, which a reload makes a new device ([ID-21]). */
   readonly copied?: AbortSignal | undefined;
+  /** The prefixes of the room's databases in this browser, the present one first. Missing with a custom storage. */
+  prefixes?: (() => readonly string[]) | undefined;
   freeOffer?: FreeOffer;
   conflicts?: DocumentConflicts;
   outdated?: AbortController;

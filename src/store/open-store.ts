@@ -10,9 +10,9 @@ import { abortable } from '../async/abortable.ts';
 import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
-import { browserHost } from '../browser/ports.ts';
+import { type BrowserHost, browserHost } from '../browser/ports.ts';
 import { sealingOf } from '../room/sealed/sealing.ts';
-import { givenHost, type StoreHost } from '../runtime/host.ts';
+import { givenHost } from '../runtime/host.ts';
 import { awaitRoom, noteRoomOf, roomKeyOf } from './awaited-rooms.ts';
 import { identityOf } from './extensions/room-identity.ts';
 import { lacksSecret, warnOfMissingSecret } from './missing-secret.ts';
@@ -94,6 +94,7 @@ async function open(options: StoreOptions<unknown>, settings: StoreSettings): Pr
     throw error;
   });
   store['~internals'].attachments().room = () => identityOf(options);
+  store['~internals'].forElements().prefixes = host.prefixes;
   try {
     const isMember = await abortable(store.enter(settings, settings.zone ?? host.zone ?? '', onWaiting), signal);
     // The signal may have aborted since.
@@ -115,7 +116,7 @@ function closedBy(signal: AbortSignal | undefined, store: NodeStore<unknown>): S
   return store;
 }
 
-async function hostOf(options: StoreOptions<unknown>): Promise<StoreHost> {
+async function hostOf(options: StoreOptions<unknown>): Promise<BrowserHost> {
   const { ports = {} } = options;
   const { transport, storage } = ports;
   const free = occupy(ports);

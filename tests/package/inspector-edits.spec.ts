@@ -52,7 +52,7 @@ test('[INSP-9] [INSP-12] [INSP-13] an edit in the inspector keeps the changes of
     await expect(fields).toContainText('The edit by Ann won over the edit by Ben');
   });
 
-  const revival = page.getByText('Ann deleted this item, and an edit by Ben brought it back');
+  const revival = page.getByText('Ann deleted this item. It now has changes by Ben that the deletion had not seen.');
   await test.step('an offline edit survives a deletion', async () => {
     await ring.cut([ann], [ben]);
     await ben.page.evaluate(() => inspectedTasks.patch('1', { title: 'mint tea' }));

@@ -49,10 +49,9 @@ const surroundingsOf = (page: Page) =>
     symbols: Object.getOwnPropertyNames(Symbol),
     markup: document.documentElement.outerHTML,
     sheets: document.adoptedStyleSheets.length,
-    storage: [
-      Object.keys(localStorage),
-      Object.keys(sessionStorage).filter((name) => !name.startsWith('tabring-inspector/')),
-    ],
+    storage: [localStorage, sessionStorage].map((storage) =>
+      Object.keys(storage).filter((name) => !name.startsWith('tabring-inspector/')),
+    ),
     violations: Reflect.get(globalThis, 'violations'),
   }));
 

@@ -1,7 +1,8 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { forgetRoom } from '../../src/browser/identity/room-notes.ts';
 import { readItem } from '../../src/collection/item/item-format.ts';
 import { openCollection, openPresence, type Store } from '../../src/index.ts';
-import { attachmentsOf } from '../../src/store/internals.ts';
+import { attachmentsOf, forElementsOf } from '../../src/store/internals.ts';
 import { heal, idOf, isolate, newDisk, nobody, open, ring, until, within } from '../../src/store/store.fixture.ts';
 import { nameByDevice } from '../animals.ts';
 import { KnownDevices } from '../state/known-devices.ts';
@@ -34,7 +35,7 @@ async function annAndBen(creator: 'ann' | 'ben') {
 }
 
 test.each(['ann', 'ben'] as const)(
-  '[INSP-13] both devices say whose edit has brought back an item of %s',
+  '[INSP-13] both devices say whose edit has survived the deletion of an item of %s',
   async (creator) => {
     const { ann, ben, opened } = await annAndBen(creator);
     isolate(opened, ben.store);
@@ -44,7 +45,7 @@ test.each(['ann', 'ben'] as const)(
     for (const { why, look } of [ann, ben]) {
       await until(() => why() !== undefined);
       const [deleter, editor] = [ann, ben].map(({ store }) => look()(idOf(store)).name);
-      expect(why()).toContain(`${deleter} deleted this item, and an edit by ${editor} brought it back`);
+      expect(why()).toContain(`${deleter} deleted this item. It now has changes by ${editor} that`);
     }
   },
 );
@@ -88,7 +89,7 @@ test('[INSP-13] the explanation stays when the deleter starts again without its 
   firstTab.abort();
   await inspect(ann.store);
   await vi.advanceTimersByTimeAsync(5000);
-  expect(ben.why()).toContain('brought it back');
+  expect(ben.why()).toContain('deleted this item');
 });
 
 test.each(['now', 'visit'] as const)(
@@ -106,6 +107,48 @@ test.each(['now', 'visit'] as const)(
     expect(devices.others).toMatchObject([{ nodes: [id], isReached: false, seenAt: expect.closeTo(closedAt, -4) }]);
   },
 );
+
+function stubStorage(name: 'localStorage' | 'sessionStorage'): Map<string, string> {
+  const notes = new Map<string, string>();
+  vi.stubGlobal(name, {
+    get length() {
+      return notes.size;
+    },
+    key: (at: number) => [...notes.keys()][at],
+    getItem: (key: string) => notes.get(key) ?? null,
+    setItem: (key: string, text: string) => notes.set(key, text),
+    removeItem: (key: string) => notes.delete(key),
+  });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  return notes;
+}
+
+test('[INSP-12] names outlast the tab and a new secret, until their own room is erased', async () => {
+  const notes = stubStorage('localStorage');
+  stubStorage('sessionStorage');
+  const { opened } = await ring(2);
+  const [here = nobody(), phone = nobody()] = opened;
+  const [firstTab, phoneId] = [new AbortController(), idOf(phone)];
+  forElementsOf(here).prefixes = () => ['tabring:old/'];
+  const first = await inspect(here, firstTab.signal);
+  await inspect(phone);
+  await until(() => first.devices.introductions.has(phoneId));
+  const name = first.look()(phoneId);
+  firstTab.abort();
+  await within(phone.close());
+  forgetRoom({ prefixes: ['tabring:another/'] });
+
+  stubStorage('sessionStorage');
+  const prefixes = ['tabring:new/', 'tabring:old/'];
+  const nextTab = (await ring(1)).a;
+  forElementsOf(nextTab).prefixes = () => prefixes;
+  const { devices, look } = await inspect(nextTab);
+  expect(devices.introductions.has(phoneId)).toBe(true);
+  expect(look()(phoneId)).toEqual(name);
+  await within(nextTab.close());
+  forgetRoom({ prefixes });
+  expect([...notes.keys()]).toEqual([]);
+});
 
 test('[INSP-12] the tabs of a device share its name and colour', () => {
   const zones = new Map(Object.entries({ a: 'desk', b: 'phone', c: 'desk' }));

@@ -10,11 +10,12 @@ import { openPresence, type Presence } from '../../src/presence/open-presence.ts
 import { inspectorPresence } from '../../src/presence/states.ts';
 import { openUserName } from '../../src/room/names/user-name.ts';
 import type { DeleteListener } from '../../src/store/extensions/open-collection.ts';
-import { attachmentsOf, selfOf } from '../../src/store/internals.ts';
+import { attachmentsOf } from '../../src/store/internals.ts';
 import { parse, parseJson } from '../../src/wire/validation/parse.ts';
 import * as v from '../../src/wire/validation/valibot.ts';
-import { Remembered } from '../remembered.ts';
+import type { Remembered } from '../remembered.ts';
 import { type Deletion, deletionOf, deletionSchema } from './deletions.ts';
+import { deviceNotes } from './device-notes.ts';
 
 const toldSchema = v.object({
   /** The user's name, or ''. */
@@ -47,7 +48,7 @@ function latestOf(deletions: readonly Deletion[]): Deletion[] {
 const byStore = new WeakMap<AbortSignal, Introductions>();
 
 export class Introductions {
-  /** The last introduction of each node, with this one. They survive a reload. */
+  /** The last introduction of each node, with this one. They outlast the tab. */
   readonly all = new Map<NodeId, Introduction>();
   readonly #saved: Remembered;
   readonly #closing = new AbortController();
@@ -74,7 +75,7 @@ export class Introductions {
   }
 
   private constructor(store: Store<unknown>) {
-    this.#saved = new Remembered(`tabring-inspector/introductions/${selfOf(store)}`, () => sessionStorage);
+    this.#saved = deviceNotes(store, 'introductions');
     for (const [node, text] of this.#saved.all) {
       const heard = parseJson(heardSchema, text);
       if (heard) this.all.set(node, heard);
@@ -126,7 +127,7 @@ export class Introductions {
     const heard = [...new Map([...this.#present, ...present])].flatMap(([node, state]) => {
       const told = parse(toldSchema, state);
       if (!told) return [];
-      // A node that has opened in a new tab no longer knows what it told before.
+      // A node whose browser allows no storage no longer knows what it told before.
       const earlier = this.all.get(node);
       const actors = [...new Set([...(earlier?.actors ?? []), ...told.actors])].slice(-mostActors);
       const deletions = latestOf([...(earlier?.deletions ?? []), ...told.deletions]);

@@ -1,12 +1,12 @@
 /**
- * The devices that this tab has met. A store forgets the zone of an absent member, and all about an absent visitor. Invariant: a node
- * keeps its device and its place in the order, also over a reload, so names and colours stay ([INSP-12]).
+ * The devices that the tabs of this browser have met. A store forgets the zone of an absent member, and all about an absent visitor. Invariant: a node
+ * keeps its device and its place in the order, also in a later tab, so names and colours stay ([INSP-12]).
  */
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import { type NodeId, type NodeView, openSync, type Store, type SyncDevice } from '../../src/index.ts';
-import { selfOf } from '../../src/store/internals.ts';
 import { asName } from '../own-name.ts';
-import { Remembered } from '../remembered.ts';
+import type { Remembered } from '../remembered.ts';
+import { deviceNotes } from './device-notes.ts';
 import { type Introduction, Introductions } from './introductions.ts';
 
 export class KnownDevices {
@@ -21,11 +21,10 @@ export class KnownDevices {
   readonly #writers: Remembered;
 
   constructor(store: Store<unknown>, signal: AbortSignal) {
-    const saved = (name: string) => new Remembered(`tabring-inspector/${name}/${selfOf(store)}`, () => sessionStorage);
     this.#store = store;
-    this.#zones = saved('zones');
-    this.#seenAt = saved('seen');
-    this.#writers = saved('writers');
+    this.#zones = deviceNotes(store, 'zones');
+    this.#seenAt = deviceNotes(store, 'seen');
+    this.#writers = deviceNotes(store, 'writers');
     this.#introductions = Introductions.of(store, signal);
   }
 

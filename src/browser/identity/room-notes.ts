@@ -33,7 +33,7 @@ export function forgetRoom(here: RoomHere): void {
 }
 
 /**
- * The inspector notes names and searches by node. Only those of the tab's nodes in other rooms stay: a tab may have had several nodes in
+ * The inspector notes searches by node, as earlier builds did names. Only those of the tab's nodes in other rooms stay: a tab may have had several nodes in
  * this room, as a duplicated one has.
  */
 function forgetInspected(storage: Storage, keys: readonly string[]): void {

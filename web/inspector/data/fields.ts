@@ -1,6 +1,5 @@
-/** The fields of one row as the application sees them, each with its last writer and the values that it has beaten ([INSP-9]). */
+/** The fields of one row as the application sees them, each with its last writer and the writes that it has not replaced ([INSP-9]). */
 import { css, html, LitElement, nothing } from 'lit';
-import type { Item } from '../../../src/collection/item/item.ts';
 import { recordKey } from '../../../src/files/keys.ts';
 import { allDocuments } from '../../../src/store/extensions/document-tools.ts';
 import { clipped } from '../../graphemes.ts';
@@ -12,8 +11,9 @@ import { nodes } from '../../theme/shared.ts';
 import { bytes } from '../../words.ts';
 import { isFile } from './arrange.ts';
 import { dataStyles } from './data-styles.ts';
+import { type FieldHistory, type FieldWrite, historyOf, type MergedItem } from './field-history.ts';
 import './holders.ts';
-import { type Authors, type FieldHistory, type FieldWrite, historyOf, whyBack } from './reasons.ts';
+import { type Authors, whyBack } from './reasons.ts';
 import type { Row, Source } from './source.ts';
 import './thumbnail.ts';
 
@@ -85,21 +85,21 @@ class FieldList extends LitElement {
   }
 
   /** The stored item has no stamps for a conflict that `migrate` has renamed. */
-  #history(item: Item | undefined, name: string, conflicts: readonly unknown[]): FieldHistory {
+  #history(item: MergedItem | undefined, name: string, conflicts: readonly unknown[]): FieldHistory {
     const history = item ? historyOf(item, name, this.#authors) : { writes: [], rule: '' };
-    if (history.writes.length > 1 || conflicts.length === 0) return history;
-    const writes = [undefined, ...conflicts].map((value) => ({ value, origin: '' }));
+    if (history.writes.some(({ hasLost }) => hasLost) || conflicts.length === 0) return history;
+    const writes = [undefined, ...conflicts].map((value, at) => ({ value, origin: '', hasLost: at > 0 }));
     return {
       writes,
-      rule: 'Written concurrently, in a form that migrate changes, so the authors are not known. The stored versions are below.',
+      rule: 'These values were written in a form that migrate changes, so the authors are not known. The stored versions are below.',
     };
   }
 
-  #field(value: unknown, { writes: [winner, ...losers], rule }: FieldHistory) {
-    const hasRivals = losers.length > 0;
-    return html`<div class="write">${hasRivals ? html`<span class="tag">won</span>` : nothing} ${this.#value(value)} ${this.#origin(winner ?? { value, origin: rule })}</div>
-      ${losers.map((loser) => html`<div class="write"><span class="tag lost">lost</span> ${this.#value(loser.value)} ${this.#origin(loser)}</div>`)}
-      ${hasRivals ? html`<small>${rule}</small>` : nothing}`;
+  #field(value: unknown, { writes: [winner, ...others], rule }: FieldHistory) {
+    const hasWon = others.some(({ hasLost }) => hasLost);
+    return html`<div class="write">${hasWon ? html`<span class="tag">won</span>` : nothing} ${this.#value(value)} ${this.#origin(winner ?? { value, origin: rule })}</div>
+      ${others.map((other) => html`<div class="write"><span class="tag lost">${other.hasLost ? 'lost' : 'same'}</span> ${this.#value(other.value)} ${this.#origin(other)}</div>`)}
+      ${others.length > 0 ? html`<small>${rule}</small>` : nothing}`;
   }
 
   #value(value: unknown) {

@@ -16,12 +16,13 @@ import {
 import { Catalog } from './catalog.ts';
 import { copiesOf } from './copies.ts';
 import { Draft } from './draft.ts';
-import { historyOf } from './reasons.ts';
+import { historyOf } from './field-history.ts';
 import { CollectionSource } from './source.ts';
 
 const schema = v.object({
   title: v.string(),
   note: v.optional(v.string()),
+  tags: v.optional(v.array(v.string())),
   price: v.pipe(
     v.number(),
     v.transform((cents) => cents / 100),
@@ -33,6 +34,9 @@ async function cardsOf(store: Store<unknown>) {
   const [open = nobody()] = attachmentsOf(store)?.collections() ?? [];
   return { cards, open, source: new CollectionSource(open) };
 }
+
+const historyIn = (source: CollectionSource, field: string) =>
+  historyOf(source.itemOf(source.rows()[0] ?? nobody()) ?? nobody(), field, () => undefined);
 
 async function twoDevices() {
   const { opened } = await ring(2);
@@ -53,10 +57,44 @@ test('[INSP-9] a row is the merged output of the schema, and names the value tha
   await until(() => cards.get('1')?.title === 'black');
   const [row = nobody()] = source.rows();
   expect(row.fields).toEqual({ title: 'black', note: 'hot', price: 3 });
-  expect(historyOf(source.itemOf(row) ?? nobody(), 'title', () => undefined)).toMatchObject({
+  expect(historyIn(source, 'title')).toMatchObject({
     writes: [{ value: 'black' }, { value: 'green' }],
-    rule: expect.stringMatching(/an unknown device.*later timestamp/),
+    rule: expect.stringMatching(/an unknown device.*were concurrent.*later timestamp/),
   });
+});
+
+test('[INSP-9] a field names both writers of the same value, and a set stays a set', async () => {
+  const { opened, store, cards, there, source } = await twoDevices();
+  isolate(opened, store);
+  for (const [at, list] of [cards, there].entries()) {
+    await within(list.patch('1', { price: 300 }));
+    await within(list.add('1', 'tags', `tag ${at}`));
+  }
+  heal(opened);
+  await until(() => cards.get('1')?.tags?.length === 2);
+  expect(historyIn(source, 'price')).toMatchObject({
+    writes: [{ hasLost: false }, { hasLost: false }],
+    rule: expect.stringMatching(/wrote the same value: they were concurrent/),
+  });
+  expect(historyIn(source, 'tags')).toEqual({
+    writes: [],
+    rule: expect.stringMatching(/^A set.*edit by.* and the edit by/),
+  });
+  expect(historyIn(source, 'title')).toMatchObject({ writes: [{ value: 'tea' }], rule: '' });
+});
+
+test('[INSP-9] a plain put is not called concurrent with the value that it has read', async () => {
+  const { opened, store, cards, there, source } = await twoDevices();
+  isolate(opened, store);
+  const plain: Store<unknown> = store;
+  await within(plain.update('card/1', () => ({ title: 'mint', price: 250 })));
+  await within(there.patch('1', { note: 'cold' }));
+  heal(opened);
+  await until(() => cards.get('1')?.note === 'cold');
+  const { writes, rule } = historyIn(source, 'title');
+  expect(writes).toHaveLength(2);
+  expect(rule).toContain('a plain put');
+  expect(rule).not.toContain('concurrent');
 });
 
 test('[INSP-9] an edit writes only the changed fields, obeys the schema, and can be undone', async () => {

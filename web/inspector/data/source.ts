@@ -1,12 +1,11 @@
 /** The rows of one table. They come from a collection of the page, or from a watch of their prefix. */
 
-import type { Item } from '../../../src/collection/item/item.ts';
-import { readItem } from '../../../src/collection/item/item-format.ts';
 import { type Fields, isRecord } from '../../../src/collection/json.ts';
 import type { KeyChange, PrefixChanges, Store } from '../../../src/index.ts';
 import type { OpenCollection } from '../../../src/store/extensions/open-collection.ts';
 import { faultPortOf } from '../../../src/store/internals.ts';
 import { mergedItem } from '../../ring/value-text.ts';
+import { type MergedItem, mergedItemOf } from './field-history.ts';
 
 export interface Row {
   /** For a document, the prefix of its keys. */
@@ -29,7 +28,7 @@ export interface Source {
   /** The same array until a row changes. */
   rows(): readonly Row[];
   /** The row with its metadata, if it is an item of a collection. */
-  itemOf(row: Row): Item | undefined;
+  itemOf(row: Row): MergedItem | undefined;
 }
 
 /** Reads the application's own list, so it sends no request, and has what the application has ([INSP-6]). */
@@ -59,8 +58,8 @@ export class CollectionSource implements Source {
     return rows;
   }
 
-  itemOf({ id }: Row): Item | undefined {
-    return readItem(this.collection.siblings(id));
+  itemOf({ id }: Row): MergedItem | undefined {
+    return mergedItemOf(this.collection.siblings(id));
   }
 }
 
@@ -142,8 +141,8 @@ export class WatchedSource implements Source {
     return this.#rows;
   }
 
-  itemOf({ key }: Row): Item | undefined {
+  itemOf({ key }: Row): MergedItem | undefined {
     const values = this.#stored.get(key)?.get(key)?.values ?? [];
-    return mergedItem(values) && readItem(values.map((value) => decoder.decode(value)));
+    return mergedItem(values) && mergedItemOf(values.map((value) => decoder.decode(value)));
   }
 }

@@ -177,7 +177,7 @@ export class DataTable extends LitElement {
         ${at === 0 ? state : nothing}
         ${isFile(value) ? html`<tb-thumbnail .session=${this.session} .file=${value}></tb-thumbnail>` : nothing}
         <bdi data-type=${typeof value}>${cellText(value)}</bdi>
-        ${Object.hasOwn(conflicts, name) ? html`<span class="tag" role="img" aria-label="conflict" title="Conflict: written concurrently">+${conflicts[name]?.length}</span>` : nothing}
+        ${Object.hasOwn(conflicts, name) ? html`<span class="tag" role="img" aria-label="conflict" title="Conflict: other values have lost">+${conflicts[name]?.length}</span>` : nothing}
       </div></td>`;
     };
     return html`<tr aria-rowindex=${index + 2} ?data-invalid=${problem} ?data-deleted=${isDeleted}
