@@ -19,7 +19,7 @@ import { appStyles } from './app-styles.ts';
 import { isClassRoom, takeTeacherKey } from './class-rooms.ts';
 import { explained } from './errors.ts';
 import { chooseLanguage, languages, shownLanguage } from './language.ts';
-import { keepCart, lastCart } from './last-cart.ts';
+import { keepCart, keepUsedCart, lastCart, usedCartBeside } from './last-cart.ts';
 import { cartKey } from './shop/cart-session.ts';
 import { outageSeconds } from './state/outages.ts';
 import { hasLeft } from './state/reachability.ts';
@@ -349,7 +349,9 @@ export class App extends LitElement {
   /** The shop stays while the ring is shown, so that the receipt of the last change is kept. It gets no new views meanwhile. */
   #shop(session: OpenSession, isShown: boolean) {
     const given = guard([isShown ? session : session.store], () => session);
-    return html`<tb-shop .session=${given} cart=${this.#cart} ?hidden=${!isShown}></tb-shop>`;
+    const shown = this.hash === undefined ? { room: session.room, cart: this.#cart } : undefined;
+    return html`<tb-shop .session=${given} cart=${this.#cart} ?hidden=${!isShown} .earlier=${shown && usedCartBeside(shown)}
+      @cart-used=${() => shown && keepUsedCart(shown)}></tb-shop>`;
   }
 
   #main(route: RoomRoute) {

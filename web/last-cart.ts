@@ -1,9 +1,14 @@
-/** The cart that this tab has shown last, for this tab alone. The ring and the lessons lead back to it, also after a reload. */
+/**
+ * The ways back to a cart. The ring and the lessons lead to the one that this tab has shown last, also after a reload. The page's plain
+ * URL makes a new room, which offers the cart that was used last in this browser.
+ */
 
+import { recall, remember } from '../src/browser/identity/web-storage.ts';
 import { invitationTo } from './room-secrets.ts';
-import { parseRoute } from './router.ts';
+import { formatRoute, parseRoute } from './router.ts';
 
 const entry = 'tabring/last-cart';
+const usedEntry = 'tabring/used-cart';
 
 interface LastCart {
   readonly room: string;
@@ -26,4 +31,15 @@ export function lastCart(): LastCart | undefined {
   } catch {
     return undefined;
   }
+}
+
+export function keepUsedCart({ room, cart }: LastCart): void {
+  remember(() => localStorage, usedEntry, invitationTo({ page: 'cart', room, cart }));
+}
+
+/** The address of the cart that was used last; undefined if that is the shown one. */
+export function usedCartBeside(shown: LastCart): string | undefined {
+  const route = parseRoute(recall(() => localStorage, usedEntry, /^#/) ?? '');
+  const isOther = route.page === 'cart' && (route.room !== shown.room || route.cart !== shown.cart);
+  return isOther ? formatRoute(route) : undefined;
 }

@@ -57,3 +57,24 @@ test('four marked helpers join a new room, and leave with their items for a real
     expect((await tab.get('cart/main')).quorum).toBe('met');
   }
 });
+
+test('a visitor who returns by the plain URL is offered the last cart, also after a visit without shopping', async ({
+  page,
+  server,
+}) => {
+  const offer = page.getByRole('link', { name: 'Open your last cart' });
+  const visit = async () => {
+    await page.goto('about:blank');
+    await page.goto(server.url);
+    await expect(page.getByTestId('line-loaf')).toBeVisible();
+  };
+  await visit();
+  await expect(offer).toBeHidden();
+  await page.getByRole('button', { name: 'Add Honey' }).click();
+  await expect.poll(() => page.evaluate(async () => (await tabring.get('cart/main')).values.length)).toBe(1);
+  await visit();
+  await visit();
+  await offer.click();
+  await expect(page.getByTestId('line-honey')).toBeVisible();
+  await expect(offer).toBeHidden();
+});

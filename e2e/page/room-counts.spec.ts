@@ -14,10 +14,12 @@ async function expectConnected({ tabs }: Cluster): Promise<void> {
 }
 
 /** The tabs that this tab draws on the other side of the cut. */
-const drawnApart = ({ page }: Tab): Promise<string[]> =>
-  page
-    .locator('tb-picture [data-node][data-side="1"]')
+async function drawnApart({ page, id }: Tab): Promise<string[]> {
+  const own = await page.locator(`tb-picture [data-node="${id}"]`).getAttribute('data-side');
+  return page
+    .locator(`tb-picture [data-node][data-side]:not([data-side="${own}"])`)
     .evaluateAll((discs) => discs.map((disc) => disc.getAttribute('data-node') ?? '').sort());
+}
 
 /** Splits the room, and returns the other side of each tab. */
 async function split(cluster: Cluster): Promise<(tab: Tab) => string[]> {

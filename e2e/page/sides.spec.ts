@@ -42,6 +42,31 @@ test('[CUT-3] the tab strip shows the sides, and each device opens a window on t
   }
 });
 
+/** Whether the page draws its own disc, and its own cart, to the left of the other side's. */
+async function isOnLeft(page: Page): Promise<boolean[]> {
+  const own = await page.locator('tb-picture').getByRole('img', { name: /, you/ }).getAttribute('data-side');
+  const [here, there] = await Promise.all(['side-here', 'side-there'].map((id) => page.getByTestId(id).boundingBox()));
+  return [own === '0', (here?.x ?? 0) < (there?.x ?? 0)];
+}
+
+test('[CUT-3] two windows draw the sides alike, and keep them in the next cut', async ({ cluster }) => {
+  const [{ page }] = await cluster.open(3);
+  await cluster.agreed();
+  await press(page, 'Cut the network');
+  const [opened] = await Promise.all([page.context().waitForEvent('page'), press(page, 'Open the other side')]);
+  await press(opened, 'Add Honey');
+  await expect(opened.getByTestId('moment')).toContainText('This side has changed the cart');
+  const sides = () => Promise.all([page, opened].map(sideOf));
+  const first = await sides();
+  expect(first.toSorted()).toEqual(['A', 'B']);
+  for (const [at, each] of [page, opened].entries())
+    await expect.poll(() => isOnLeft(each)).toEqual([first[at] === 'A', first[at] === 'A']);
+  await press(page, 'Heal the network');
+  for (const each of [page, opened]) await expect(each.getByTestId('health')).toHaveText('4 tabs connected');
+  await press(opened, 'Cut the network');
+  await expect.poll(sides).toEqual(first);
+});
+
 /** Runs in a page. */
 function brokenWordsIn(element: Element): string[] {
   const texts = [...element.childNodes].filter((node) => node instanceof Text);

@@ -12,7 +12,7 @@ import { productOf } from '../shop/products.ts';
 import { health } from '../state/health.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import type { RoomModel } from '../state/room-model.ts';
-import { isInTwo, sceneLinks, sceneNodes } from '../state/room-scene.ts';
+import { isInTwo, isOnRight, sceneLinks, sceneNodes } from '../state/room-scene.ts';
 import { counted, untilText } from '../state/room-words.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
@@ -63,7 +63,7 @@ export class Projector extends LitElement {
         <tb-picture .nodes=${sceneNodes(model)} .links=${sceneLinks(model)} .owners=${model.view.ring.owners} .isChoosable=${false}></tb-picture>
       </section>
       <section class="card" aria-labelledby="cart">
-        <h2 id="cart">${isInTwo(model) ? msg('The cart on the left side') : msg('The shared cart')}</h2>
+        <h2 id="cart">${cartTitle(model)}</h2>
         ${this.#cart()}
         ${guard([link, msg('Scan to join')], () => (isLoopback(link) ? nothing : html`<div class="join">${qrCode(link, msg('QR code of the link'))}<p>${msg('Scan to join')}</p></div>`))}
       </section>`;
@@ -90,15 +90,21 @@ export class Projector extends LitElement {
   }
 }
 
-/** The status line speaks of "this tab". A class sees two sides instead: this tab's side is the left one. */
+function cartTitle(model: RoomModel): string {
+  if (!isInTwo(model)) return msg('The shared cart');
+  return isOnRight(model) ? msg('The cart on the right side') : msg('The cart on the left side');
+}
+
+/** The status line speaks of "this tab". A class sees two sides instead. */
 function wordsOf(model: RoomModel) {
   const { level, sentence, more } = health(model);
   const { cut } = model;
   if (!cut || !isInTwo(model) || level === 'bad') return { level, headline: sentence, remark: more[0] ?? '' };
+  const [left, right] = isOnRight(model) ? [cut.there, cut.here] : [cut.here, cut.there];
   return {
     level,
     headline: msg(str`The network is cut ${untilText(cut.end)}`),
-    remark: msg(str`Left: ${counted(cut.here)}. Right: ${counted(cut.there)}. Both sides keep working.`),
+    remark: msg(str`Left: ${counted(left)}. Right: ${counted(right)}. Both sides keep working.`),
   };
 }
 

@@ -18,7 +18,7 @@ const stateWords: Readonly<Record<NodeState, () => string>> = {
 
 /** A node on a far side is drawn as any other: the cut between the sides tells the rest, once. */
 export const shownState = (node: SceneNode): NodeState =>
-  node.state === 'cut' && sideOf(node) > 0 ? 'up' : node.state;
+  node.state === 'cut' && (node.isFar ?? sideOf(node) > 0) ? 'up' : node.state;
 
 /** The words below a node's name. `isCrowded`: the shape of a visitor's disc has to do. */
 export function noteOf(node: SceneNode, isCrowded = false): string {

@@ -21,6 +21,8 @@ export interface SceneNode {
    * state is `cut`, and 0 for all other nodes.
    */
   readonly side?: number;
+  /** Whether its side is another than the viewer's. By default the viewer is on side 0. */
+  readonly isFar?: boolean;
   /** A word or two below its name, such as "you" or "one way only". By default its state, unless it is up. */
   readonly note?: string;
   /** In a crowd: the number of visitors that this member serves. */

@@ -16,9 +16,9 @@ interface Basket {
 /** The shop has no more products, but any program of the room may write carts. */
 const mostShown = 12;
 
-/** `there`: undefined without a cut. */
-export const baskets = (here: Basket, there: Basket | undefined): TemplateResult =>
-  html`<div class="baskets" ?data-apart=${there !== undefined}>
+/** `there`: undefined without a cut. `isOnRight`: whether `here` is the right one. */
+export const baskets = (here: Basket, there: Basket | undefined, isOnRight = false): TemplateResult =>
+  html`<div class="baskets" ?data-apart=${there !== undefined} ?data-on-right=${isOnRight}>
     <div class="basket here" data-testid="side-here">${content(here)}</div>
     <div class="basket there" data-testid="side-there">${there ? content(there) : nothing}</div>
   </div>`;
@@ -45,6 +45,7 @@ export const basketStyles = css`
   .basket { display: grid; grid-template-columns: minmax(0, 1fr); gap: 2px; padding: 6px 12px 10px; border-radius: var(--radius); background: var(--paper); text-align: center; transition: translate 900ms, margin 900ms, opacity 500ms; }
   .baskets:not([data-apart]) .here { margin-inline: 40% calc(-60% - var(--gap)); }
   .baskets:not([data-apart]) .there { translate: calc(-50% - var(--gap) / 2); opacity: 0; pointer-events: none; }
+  .baskets[data-on-right] .here { order: 1; }
   .basket .title { color: var(--ink-soft); font-size: 0.8125rem; font-weight: 600; }
   .basket ul, .basket .none { display: flex; justify-content: center; align-items: center; block-size: var(--thumbnail); }
   .basket .none { color: var(--ink-soft); font-size: 0.8125rem; line-height: 1; }

@@ -53,6 +53,16 @@ describe('a cart', () => {
     expect([cart.state.cut?.isOver, cart.state.cut?.isSynced]).toEqual([true, isSynced]);
   });
 
+  test('that opens during a cut knows whether this tab has edited it since', async () => {
+    const store = new FixtureStore({ members: three });
+    store.faults.cut(['fixturebbbbb']);
+    const cart = cartOf(store);
+    await settled();
+    expect(cart.state.cut?.isEdited).toBeUndefined();
+    cart.add('honey');
+    expect(cart.state.cut).toMatchObject({ before: undefined, isEdited: true });
+  });
+
   test('shows an edit at once, also while nothing can be written', async () => {
     const { cart } = await openCart({ write: 'pending' });
     cart.add('lemon');

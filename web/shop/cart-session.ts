@@ -63,6 +63,8 @@ interface CartCut {
   /** The cart that both sides had when the cut began; undefined if this tab was not there to see it. */
   readonly before: AddWinsMap | undefined;
   readonly isOver: boolean;
+  /** Set once this tab has edited the cart during the cut. */
+  readonly isEdited?: true;
   /** Set once the replicas were seen to agree with this tab after the cut. */
   readonly isSynced?: true;
 }
@@ -179,7 +181,7 @@ export class CartSession {
   #edit(cart: AddWinsMap): void {
     this.#local = cart;
     this.#unsaved += 1;
-    const cut = this.state.cut?.isOver ? undefined : this.state.cut;
+    const cut = this.state.cut?.isOver === false ? ({ ...this.state.cut, isEdited: true } as const) : undefined;
     this.#set({ lines: entries(cart), adders: addersOf(cart), heard: [], cut });
     void this.#save();
   }

@@ -27,6 +27,7 @@ export class Cart extends LitElement {
     state: { attribute: false },
     names: { attribute: false },
     room: {},
+    earlier: { attribute: false },
     typing: { state: true },
     problem: { state: true },
   };
@@ -34,6 +35,8 @@ export class Cart extends LitElement {
   declare state: CartState | undefined;
   declare names: Names | undefined;
   declare room: string;
+  /** The address of the cart that the visitor has used before. */
+  declare earlier: string | undefined;
   /** A quantity that is being typed; news from other tabs does not change it. */
   declare typing: { readonly item: string; readonly text: string } | undefined;
   /** Why the last typed quantity was refused; a function, because the visitor may change the language. */
@@ -148,6 +151,7 @@ export class Cart extends LitElement {
           <tb-receipt .save=${save} .waiting=${state.waiting} .names=${names}></tb-receipt>
         </div>
         ${save.state === 'failed' ? failedSave(save, () => cart.retry()) : nothing}
+        ${this.earlier ? html`<a class="button compact" href=${this.earlier}>${msg('Open your last cart')}</a>` : nothing}
         ${lines.length === 0 ? this.#empty(state) : nothing}
         <ul class="lines">
           ${repeat(

@@ -18,9 +18,16 @@ import './stage.ts';
 
 export class Shop extends LitElement {
   static override styles = [base, controls, pictureStyles, shopStyles];
-  static override properties = { session: { attribute: false }, cart: {}, hidden: { type: Boolean } };
+  static override properties = {
+    session: { attribute: false },
+    cart: {},
+    earlier: { attribute: false },
+    hidden: { type: Boolean },
+  };
   declare session: OpenSession | undefined;
   declare cart: string;
+  /** The address of another cart, which is offered until this one is used. The event `cart-used` says when it is. */
+  declare earlier: string | undefined;
   #cart: CartSession | undefined;
   #shopping: HelperShopping | undefined;
   readonly #versions = new KeyController<unknown>(this, () => [this.session?.store, cartKey(this.cart)]);
@@ -49,10 +56,17 @@ export class Shop extends LitElement {
     this.#close();
     const changed = (): void => {
       this.#shopping?.follow();
+      if (this.#isUsed) this.dispatchEvent(new Event('cart-used'));
       this.requestUpdate();
     };
     this.#cart = new CartSession(store, this.cart, changed, real.view().self.id);
     this.#shopping = helpers && new HelperShopping(helpers, this.#cart, changed);
+  }
+
+  /** The items of helpers do not count, since they leave with them. */
+  get #isUsed(): boolean {
+    const state = this.#cart?.state;
+    return state !== undefined && (state.save.state !== 'none' || (state.lines.length > 0 && !this.session?.helpers));
   }
 
   #close(): void {
@@ -87,7 +101,7 @@ export class Shop extends LitElement {
             )}
           </ul>
         </section>
-        <tb-cart .cart=${cart} .state=${cart.state} .names=${session.names} .room=${session.room}></tb-cart>
+        <tb-cart .cart=${cart} .state=${cart.state} .names=${session.names} .room=${session.room} .earlier=${this.#isUsed ? undefined : this.earlier}></tb-cart>
       </div>`;
   }
 

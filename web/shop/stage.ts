@@ -14,7 +14,7 @@ import { isStopped } from '../state/health.ts';
 import { hasLeft, isAlone } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import type { RoomModel } from '../state/room-model.ts';
-import { isInTwo, sceneLinks, sceneNodes } from '../state/room-scene.ts';
+import { isInTwo, isOnRight, sceneLinks, sceneNodes } from '../state/room-scene.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
 import { basketStyles, baskets } from './baskets.ts';
@@ -105,7 +105,7 @@ export class Stage extends LitElement {
     const before = cartBefore(model, cart);
     return {
       company: companyOf(model),
-      isChangedHere: newsIn(cart.lines, before).size > 0,
+      isChangedHere: before ? newsIn(cart.lines, before).size > 0 : cart.cut?.isEdited === true,
       isChangedThere: newsIn(this.farLines, before).size > 0,
       afterCut: afterCut(model, cart),
       isMerged: cart.merged?.apart === true,
@@ -157,6 +157,7 @@ export class Stage extends LitElement {
         lines: farLines ?? before,
         news: newsIn(farLines, before),
       },
+      isOnRight(model),
     );
   }
 

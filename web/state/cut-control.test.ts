@@ -87,6 +87,38 @@ test('the sides can be chosen, and a next split takes the place of the one befor
   control.dispose();
 });
 
+/** The halves of the next split, in a room whose last command was this one. */
+async function halvesAfter(last: object): Promise<unknown> {
+  const { store, control } = await opened(last);
+  control.heal();
+  await control.split(undefined);
+  control.dispose();
+  const [command] = (await store.get(commandKey)).values;
+  return Reflect.get(Object(command), 'halves');
+}
+
+test('[CUT-3] after a heal, also a reloaded page cuts the room along the same sides', async () => {
+  const halves = [[a, c, d], [b]];
+  const { store, control } = await opened(split({ halves }));
+  await vi.advanceTimersByTimeAsync(1000);
+  control.heal();
+  await vi.advanceTimersByTimeAsync(0);
+  control.dispose();
+  const [healed] = (await store.get(commandKey)).values;
+  expect(await halvesAfter(Object(healed))).toEqual(halves);
+});
+
+test('[CUT-3] a new tab fills the smaller side, and a side whose tabs have gone is made anew', async () => {
+  expect(await halvesAfter(split({ halves: [[c, d], [b]], at: 0 }))).toEqual([
+    [c, d],
+    [b, a],
+  ]);
+  expect(await halvesAfter(split({ halves: [[a, b, c, d], ['gone']], at: 0 }))).toEqual([
+    [a, b],
+    [c, d],
+  ]);
+});
+
 test('a split without an end lasts until a tab heals it for all', async () => {
   const { store, control, cut } = await opened();
   await control.split(undefined);

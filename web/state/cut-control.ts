@@ -13,12 +13,13 @@ import {
   areApart,
   type CutCommand,
   commandKey,
-  halve,
+  halvesToKeep,
+  halvesWith,
   isCutCommand,
+  nextHalves,
   type SplitCommand,
   secondsLeft,
   untilHealedS,
-  withOwnerOnEachSide,
 } from './network-partition.ts';
 import { others, rollCall } from './roll-call.ts';
 import { type Authority, leadMs, newestOf, RoomCommands } from './room-commands.ts';
@@ -176,8 +177,8 @@ export class CutControl {
   }
 
   /**
-   * Tells all tabs to stop talking to the other side: to these nodes, or to half of all. Rejects if the command could not be
-   * stored.
+   * Tells all tabs to stop talking to the other side: to these nodes, or to half of all, as in the last split. Rejects if the command
+   * could not be stored.
    */
   split(seconds: number | undefined, apart?: readonly NodeId[]): Promise<void> {
     const view = this.#store.view();
@@ -185,7 +186,7 @@ export class CutControl {
     const owners = this.#store.explain(commandKey).walk.flatMap(({ node, role }) => (role === 'primary' ? node : []));
     const halves = apart
       ? ([all.filter((node) => !apart.includes(node)), apart] as const)
-      : withOwnerOnEachSide(halve(keepers, all, absent), keepers, owners);
+      : nextHalves({ keepers, all, absent }, owners, halvesToKeep(this.#heard));
     return this.#commands.tell({
       type: 'split',
       halves,
@@ -193,6 +194,7 @@ export class CutControl {
       isComplete,
       // Only the unnamed visitors of a crowd need both sides.
       ...((apart || isComplete) && { restFirst: true }),
+      ...(apart && { isChosen: true }),
       ...(seconds ? { seconds } : {}),
     });
   }
@@ -200,10 +202,12 @@ export class CutControl {
   /** Heals the links of this tab, and the whole room if it is split. */
   heal(): void {
     if (this.isHeld) return;
-    const isSplit = this.#split !== undefined;
+    const split = this.#split;
     this.#heal();
+    if (!split) return;
+    const halves = halvesToKeep(split) && halvesWith(split, rollCall(this.#store.view(), this.#present()).all);
     // A tab that misses the command heals when the split times out, or when its own user heals it.
-    if (isSplit) this.#commands.tell({ type: 'heal' }).catch(() => undefined);
+    this.#commands.tell({ type: 'heal', ...(halves && { halves }) }).catch(() => undefined);
   }
 
   /** The cuts stay, since a closing store still sends. */

@@ -3,6 +3,7 @@
  * Invariant: every page reads the same two sides from them, also for a node that joined later.
  */
 import type { NodeId } from '../../src/index.ts';
+import type { RollCall } from './roll-call.ts';
 import { type Command, commandKeys } from './room-commands.ts';
 
 export const commandKey = `${commandKeys}partition`;
@@ -16,12 +17,16 @@ export interface SplitCommand extends Command {
   readonly absent?: readonly NodeId[];
   /** Whether `halves` names every open tab. */
   readonly isComplete?: boolean;
+  /** Whether a user has chosen the sides. The next split does not keep those. */
+  readonly isChosen?: boolean;
   /** After this time each page heals its own side; undefined: until a tab heals the room. */
   readonly seconds?: number;
 }
 
 export interface HealCommand extends Command {
   readonly type: 'heal';
+  /** The sides of the split that it ends, for the next split to keep. */
+  readonly halves?: SplitCommand['halves'];
 }
 
 export type CutCommand = SplitCommand | HealCommand;
@@ -43,19 +48,45 @@ export function halve(
   ];
 }
 
+/** The sides that the next split keeps, if this is the room's last command. */
+export const halvesToKeep = (last: CutCommand | undefined): SplitCommand['halves'] | undefined =>
+  last?.type === 'split' && last.isChosen ? undefined : last?.halves;
+
 /**
- * If one side has all `owners` of the command's key, exchanges one of them for a keeper of the other side. A tab that reloads or joins
- * there could not read the command otherwise.
+ * The halves of the next split. The open tabs keep their `earlier` sides, since users have arranged their windows by them, and new tabs
+ * fill the smaller side ([CUT-3]). If a side would have no keeper then, the room is halved anew.
  */
-export function withOwnerOnEachSide(
+export function nextHalves(
+  { keepers, all, absent }: Pick<RollCall, 'keepers' | 'all' | 'absent'>,
+  owners: readonly NodeId[],
+  earlier: SplitCommand['halves'] | undefined,
+): SplitCommand['halves'] {
+  const open = all.filter((node) => !absent.includes(node));
+  const staying = (side: number) => open.filter((node) => earlier && knownSide(earlier, node) === side);
+  const [first, second] = [staying(0), staying(1)];
+  const stay = [...first, ...second];
+  for (const node of new Set([...keepers, ...open]))
+    if (!stay.includes(node)) (second.length < first.length ? second : first).push(node);
+  const isKept = stay.length > 0 && [first, second].every((half) => half.some((node) => keepers.includes(node)));
+  return isKept
+    ? withOwnerOnEachSide([[...first, ...absent], second], keepers, owners, stay)
+    : withOwnerOnEachSide(halve(keepers, all, absent), keepers, owners, []);
+}
+
+/**
+ * If one side has all `owners` of the command's key, exchanges one of them for a keeper of the other side, unless that would move a node
+ * that has to `stay`. A tab that joins there could not read the command otherwise.
+ */
+function withOwnerOnEachSide(
   [first, second]: SplitCommand['halves'],
   keepers: readonly NodeId[],
   owners: readonly NodeId[],
+  stay: readonly NodeId[],
 ): SplitCommand['halves'] {
   const open = owners.filter((owner) => keepers.includes(owner));
   const lacking = [first, second].find((half) => !half.some((node) => open.includes(node)));
-  const other = lacking?.find((node) => keepers.includes(node));
-  const [owner] = open;
+  const other = lacking?.find((node) => keepers.includes(node) && !stay.includes(node));
+  const owner = open.find((node) => !stay.includes(node));
   if (open.length < 2 || owner === undefined || other === undefined) return [first, second];
   const exchanged = (node: NodeId): NodeId => (node === owner ? other : node === other ? owner : node);
   return [first.map(exchanged), second.map(exchanged)];
@@ -81,13 +112,22 @@ export const sideMarks = ['sidea', 'sideb'] as const;
 
 export const sideLetter = (side: number): string => (side === 0 ? 'A' : 'B');
 
-/** The side of any node in a split. */
-export function sideIn({ halves, restFirst }: SplitCommand, node: NodeId): number {
+/** Undefined unless the halves name the node, or the node has chosen a side. */
+function knownSide(halves: SplitCommand['halves'], node: NodeId): number | undefined {
   const named = halves.findIndex((half) => half.includes(node));
-  if (named >= 0) return named;
   const chosen = sideMarks.findIndex((mark) => node.startsWith(mark));
-  if (chosen >= 0) return chosen;
-  return restFirst ? 0 : sideOf(halves, node);
+  return [named, chosen].find((side) => side >= 0);
+}
+
+/** The side of any node in a split. */
+export const sideIn = ({ halves, restFirst }: SplitCommand, node: NodeId): number =>
+  knownSide(halves, node) ?? (restFirst ? 0 : sideOf(halves, node));
+
+/** The halves of a split, with those of `nodes` that have joined since. */
+export function halvesWith(split: SplitCommand, nodes: readonly NodeId[]): SplitCommand['halves'] {
+  const all = [...new Set([...split.halves.flat(), ...nodes])];
+  const on = (side: number) => all.filter((node) => sideIn(split, node) === side);
+  return [on(0), on(1)];
 }
 
 export const areApart = (split: SplitCommand, one: NodeId, other: NodeId): boolean =>
@@ -104,9 +144,9 @@ export function isCutCommand(value: unknown): value is CutCommand {
   if (typeof value !== 'object' || value === null) return false;
   const { type, id, halves, absent = [], seconds, at }: { readonly [field: string]: unknown } = { ...value };
   if (typeof id !== 'string' || typeof at !== 'number') return false;
-  if (type === 'heal') return true;
+  if (type === 'heal' && halves === undefined) return true;
   return (
-    type === 'split' &&
+    (type === 'split' || type === 'heal') &&
     (seconds === undefined || (typeof seconds === 'number' && seconds > 0 && seconds <= 3600)) &&
     Array.isArray(halves) &&
     halves.length === 2 &&

@@ -143,7 +143,9 @@ function expectSides([one, other]: readonly [Page[], Page[]]): void {
     const model = page.model();
     expect([shown(model.cut?.here), shown(model.cut?.there)]).toEqual([truly(here), truly(there)]);
     expect(shown(model.open)).toEqual(truly(pages));
-    expect(idsOf(sceneNodes(model).filter(({ side }) => side === 1))).toEqual(idsOf(there));
+    // Side A is on the left, whichever side a page is on.
+    const onRight = model.cut?.side === 1 ? here : there;
+    expect(idsOf(sceneNodes(model).filter(({ side }) => side === 1))).toEqual(idsOf(onRight));
   }
 }
 

@@ -49,6 +49,8 @@ export interface Cut {
   readonly isSplit: boolean;
   /** In a split, the number of this tab's side, on which all tabs agree. */
   readonly side: number | undefined;
+  /** The same for any node, also for a closed one. */
+  sideOf(node: NodeId): number | undefined;
   /** The side of this tab, with this tab. */
   readonly here: Group;
   /** The other side as it was when the cut began: no news crosses a cut. It is empty if all tabs there were closed by then. */
@@ -88,9 +90,11 @@ export function roomModel(view: NodeView, facts: RoomFacts = {}): RoomModel {
   // While the sides part, the members still count visitors that are on the other side.
   const unnamed = isCut && cuts.beginning?.isComplete && facts.company ? 0 : unnamedVisitors(view, tabs);
   const onSide = (side: Tab['side']) => tabs.filter((tab) => tab.side === side);
+  const sideOf = (node: NodeId) => cuts.split && sideIn(cuts.split, node);
   const cut: Cut = {
     isSplit: cuts.split !== undefined,
-    side: cuts.split && sideIn(cuts.split, you.id),
+    side: sideOf(you.id),
+    sideOf,
     here: groupOf(onSide('here'), unnamed),
     there: groupOf(onSide('there'), 0, isWhole),
     end: endOf(cuts, now),

@@ -19,7 +19,7 @@ const states: Readonly<Record<Reach, NodeState>> = {
   left: 'left',
 };
 
-/** All nodes that are open or may come back, in the same order in every tab. This tab is on side 0. */
+/** All nodes that are open or may come back, in the same order in every tab. */
 export function sceneNodes(model: RoomModel): readonly SceneNode[] {
   const tabs = model.tabs.filter(({ state }) => state !== 'left').toSorted((a, b) => (a.id < b.id ? -1 : 1));
   const { open, view } = model;
@@ -35,7 +35,8 @@ export function sceneNodes(model: RoomModel): readonly SceneNode[] {
     initials: tab.initials,
     slot: tab.slot,
     state: stateOf(tab, hasSides),
-    side: hasSides && tab.side === 'there' ? 1 : 0,
+    side: hasSides ? drawnSide(tab, model) : 0,
+    isFar: hasSides && tab.side === 'there',
     isSelf: tab.isYou,
     isKept: tab.role === 'kept',
     visitors: isDrawnWhole ? 0 : servedBy(tab),
@@ -53,6 +54,16 @@ export function sceneLinks(model: RoomModel): readonly SceneLink[] {
 /** If this tab has cut only some of its links, the other tabs still reach each other. */
 export const isInTwo = ({ cut }: RoomModel): boolean =>
   cut !== undefined && (cut.isSplit || cut.here.tabs.length === 1);
+
+/** Each window draws side A on the left and side B on the right. With helpers there is one window, whose side is the left one. */
+export const isOnRight = ({ cut, tabs }: RoomModel): boolean =>
+  cut?.side === 1 && !tabs.some(({ role }) => role === 'simulated');
+
+/** 0 is the left side. A closed tab is drawn on the side to which it would return. */
+function drawnSide({ id, side }: Tab, model: RoomModel): number {
+  if (!isOnRight(model)) return side === 'there' ? 1 : 0;
+  return side === undefined ? (model.cut?.sideOf(id) ?? 0) : Number(side === 'here');
+}
 
 function stateOf({ role, state, member }: Tab, hasSides: boolean): NodeState {
   if (role === 'visitor' && (state === 'reached' || (state === 'cut' && hasSides))) return 'visitor';
