@@ -24,7 +24,6 @@ const nouns = {
   answer: () => [msg('answer'), msg('answers')],
   change: () => [msg('change'), msg('changes')],
   copy: () => [msg('copy'), msg('copies')],
-  disk: () => [msg('disk'), msg('disks')],
   item: () => [msg('item'), msg('items')],
   'kept node': () => [msg('kept node'), msg('kept nodes')],
   key: () => [msg('key'), msg('keys')],

@@ -33,6 +33,11 @@ test('the first lesson by keyboard, forwards and back; its question can be faile
   }
   await expect(page.getByTestId('disk-Ant')).toContainText('apple');
   await expect(page.getByTestId('disk-Elk')).toContainText('nothing');
+  await expect(page.getByTestId('technique')).toHaveText(/^Consistent hashing.*§4\.2/);
+  const message = page.locator('.said li').first();
+  await expect(message).toBeHidden();
+  await page.getByText('Messages between the tabs').click();
+  await expect(message).toBeVisible();
   expect(await problemsOf(page)).toEqual([]);
   for (const before of told.slice(0, -1).reverse()) {
     await page.keyboard.press('ArrowLeft');

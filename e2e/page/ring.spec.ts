@@ -410,7 +410,7 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
     committed: () => 'It is on the disk of this tab',
     received: ({ from }) => `${names.get(from)} has it on disk`,
     // The receipt waits for this tab's disk, which may be the last of the three.
-    answered: (done) => `Done: it is on ${told.filter((event) => isAck(event) && event.seq < done.seq).length} disks`,
+    answered: (done) => `Done: ${told.filter((event) => isAck(event) && event.seq < done.seq).length} copies saved`,
   };
   const texts = await steps.allTextContents();
   const found = told.map((event) => texts.findIndex((text) => text.includes(sayings[event.kind]?.(event) ?? '?')));

@@ -48,13 +48,13 @@ test('[CFG-1] settings of the ring are previewed, refused beside their field, an
     await expect(field(page, 'Copies of a key (N)')).toHaveValue('4');
     await expect(field(page, 'A save waits for (W)')).toHaveValue('3');
     await expect(field(page, 'Deletion history')).toHaveValue('20');
-    await expect(page.getByTestId('settings-version')).toHaveText(/^Version \d+\.$/);
+    await expect(page.getByTestId('settings-version')).toHaveText('Changed since this ring was created.');
     await expect(page.getByTestId('settings-latest')).toContainText('Copies of a key (N) 3 → 4');
     await expect(page.getByTestId('settings-bar')).toHaveCount(0);
   }
   // The bar has gone, so this text has the focus.
   await expect(page.getByText('They apply to all tabs of this room.')).toBeFocused();
-  const versions = await cluster.all(async ({ page }) => page.getByTestId('settings-version').textContent());
+  const versions = await cluster.all(({ store }) => store.evaluate((store) => store.view().ring.config.version));
   expect(new Set(versions).size).toBe(1);
   await openPanel(other, 'Tabs');
   await expect(other.getByTestId('figures')).toContainText('4 / 2 / 3');

@@ -9,9 +9,9 @@ import { fixtures } from '../../web/fixtures/fixtures.ts';
 import { storyWords } from '../../web/learn/story-words.ts';
 
 function textsOf(lesson: Lesson): string[] {
-  const { title, about, question } = lesson;
+  const { title, about, paper, question } = lesson;
   const steps = record(lesson).steps.map(({ text }) => text);
-  return [title, about, ...steps, question.text, question.wrong, question.missing, question.right];
+  return [title, about, paper.technique, ...steps, question.text, question.wrong, question.missing, question.right];
 }
 
 export function dataTextsModule(): string {

@@ -6,6 +6,7 @@ export const deletion: Lesson = {
   name: 'delete',
   title: 'Why does deleted data stay deleted?',
   about: 'If a tab has seen a change and no longer has it, the change was deleted.',
+  paper: { technique: 'Deletes with vector clocks', section: '4.4' },
   rules: [
     { id: 'DEL-1', test: 'sim/scenarios/deletes.test.ts' },
     { id: 'DEL-2', test: 'sim/scenarios/forgetting.test.ts' },

@@ -5,6 +5,7 @@ export const hint: Lesson = {
   name: 'hint',
   title: 'What if an owner is away?',
   about: 'Another tab holds its copy and hands it over later.',
+  paper: { technique: 'Sloppy quorum and hinted handoff', section: '4.6' },
   rules: [
     { id: 'HINT-1', test: 'sim/scenarios/hints.test.ts' },
     { id: 'PUT-3', test: 'sim/scenarios/puts.test.ts' },

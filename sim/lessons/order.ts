@@ -6,6 +6,7 @@ export const order: Lesson = {
   name: 'order',
   title: 'Why is a tab skipped?',
   about: 'Other browsers come first, and new tabs come last.',
+  paper: { technique: 'Preference list', section: '4.3' },
   rules: [
     { id: 'RING-3', test: 'src/core/ring/preference.test.ts' },
     { id: 'MEM-7', test: 'sim/scenarios/visitors.test.ts' },

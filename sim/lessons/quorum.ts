@@ -6,6 +6,7 @@ export const quorum: Lesson = {
   name: 'quorum',
   title: 'When is something saved?',
   about: 'How many disks must have it, and what the receipt tells you.',
+  paper: { technique: 'Quorum: N, R and W', section: '4.5' },
   rules: [
     { id: 'PUT-3', test: 'sim/scenarios/puts.test.ts' },
     { id: 'PUT-4', test: 'sim/scenarios/puts.test.ts' },

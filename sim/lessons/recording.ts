@@ -21,6 +21,8 @@ export interface Lesson extends Pick<Staging, 'setup' | 'detail'> {
   readonly title: string;
   /** The subject of the lesson. */
   readonly about: string;
+  /** Its technique in the terms of the Dynamo paper, and the section that describes the technique or that Tabring departs from. */
+  readonly paper: { readonly technique: string; readonly section: string };
   /** The rules of docs/SPEC.md that it shows, each with a file in which it is tested. */
   readonly rules: readonly { readonly id: string; readonly test: string }[];
   /** Asked at the end of the lesson. */

@@ -6,6 +6,7 @@ export const repair: Lesson = {
   name: 'repair',
   title: 'How is a lost copy found?',
   about: 'Owners compare a short hash and look closer only where it differs.',
+  paper: { technique: 'Anti-entropy with Merkle trees', section: '4.7' },
   rules: [{ id: 'AE-1', test: 'sim/scenarios/anti-entropy.test.ts' }],
   detail: { tree: true },
   question: {

@@ -6,6 +6,7 @@ export const siblings: Lesson = {
   name: 'siblings',
   title: 'What if two tabs write at once?',
   about: 'Both versions are kept until a tab reads and merges them.',
+  paper: { technique: 'Vector clocks and reconciliation', section: '4.4' },
   rules: [
     { id: 'VER-2', test: 'src/core/version/state.test.ts' },
     { id: 'PUT-2', test: 'sim/scenarios/siblings.test.ts' },

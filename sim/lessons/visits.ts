@@ -22,6 +22,7 @@ export const visits: Lesson = {
   name: 'visits',
   title: 'What if the devices are never all online?',
   about: 'Each device keeps the whole list and passes it on to the next one it meets.',
+  paper: { technique: 'Anti-entropy, extended to whole lists', section: '4.7' },
   rules: [
     { id: 'HOLD-1', test: 'sim/scenarios/holds.test.ts' },
     { id: 'HOLD-3', test: 'sim/scenarios/holds.test.ts' },

@@ -5,6 +5,7 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { lessons } from '../../sim/lessons/lessons.ts';
+import type { Lesson } from '../../sim/lessons/recording.ts';
 import { translate } from '../language.ts';
 import { invitationTo } from '../room-secrets.ts';
 import { formatRoute, type Route } from '../router.ts';
@@ -123,7 +124,7 @@ export class Learn extends LitElement {
     const lesson = lessons[at];
     if (!lesson) return this.#list();
     return html`<header>
-        <h1>${translate(lesson.title)}</h1>
+        <div><h1>${translate(lesson.title)}</h1>${techniqueOf(lesson)}</div>
         <nav aria-label=${msg('Lessons')}>
           ${lessons.map(
             ({ name, title }, other) =>
@@ -142,11 +143,14 @@ export class Learn extends LitElement {
         ${this.lesson ? html`<p role="alert">${msg(str`There is no lesson “${shortened(this.lesson, 40)}”: choose one of these.`)}</p>` : ''}
       </div>
       <ol class="list">${lessons.map(
-        ({ name, title, about }, at) =>
-          html`<li><a class="card" href=${formatRoute({ page: 'learn', lesson: name })}><span class="soft small">${msg(str`Lesson ${at + 1}`)}</span><h2>${translate(title)}</h2><p>${translate(about)}</p></a></li>`,
+        ({ name, title, about, paper }, at) =>
+          html`<li><a class="card" href=${formatRoute({ page: 'learn', lesson: name })}><span class="soft small">${msg(str`Lesson ${at + 1}`)}</span><h2>${translate(title)}</h2><p>${translate(about)}</p>${techniqueOf({ paper })}</a></li>`,
       )}</ol>`;
   }
 }
+
+const techniqueOf = ({ paper }: Pick<Lesson, 'paper'>) =>
+  html`<p class="soft small" data-testid="technique">${msg(str`${translate(paper.technique)} (Dynamo paper, §${paper.section})`)}</p>`;
 
 customElements.define('tb-learn', Learn);
 

@@ -6,7 +6,9 @@ export const lessonStyles = css`
   .picture { grid-area: picture; block-size: clamp(320px, calc(100vh - 380px), 560px); padding: 12px; }
   .store { grid-area: store; }
   .told { grid-area: told; display: grid; gap: 16px; align-content: start; }
-  h2 { font-size: 0.875rem; color: var(--ink-soft); font-weight: 600; margin-block-end: 8px; }
+  h2, summary { font-size: 0.875rem; color: var(--ink-soft); font-weight: 600; }
+  h2 { margin-block-end: 8px; }
+  summary { min-block-size: var(--compact, 44px); align-content: center; cursor: pointer; }
   .sentence { min-block-size: 5.6em; font-size: clamp(1.375rem, 2.3vw, 1.875rem); line-height: 1.4; letter-spacing: -0.01em; text-wrap: pretty; }
   .name { text-decoration: underline; text-decoration-color: var(--node); text-decoration-thickness: 0.14em; text-underline-offset: 0.16em; text-decoration-skip-ink: none; font-weight: 650; }
   .controls { display: flex; flex-wrap: wrap; gap: 8px; align-items: center; }

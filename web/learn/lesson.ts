@@ -196,9 +196,9 @@ export class LessonPage extends LitElement {
 
   /** In the words of the transcripts, which exist only in English. */
   #said({ rows }: LessonStep) {
-    return html`<section class="said"><h2>${msg('Messages between the tabs')}</h2>
+    return html`<details class="said"><summary>${msg('Messages between the tabs')}</summary>
       ${rows.length === 0 ? html`<p class="soft small">${msg('Nothing.')}</p>` : html`<ol lang="en">${rows.map((row) => this.#row(row))}</ol>`}
-    </section>`;
+    </details>`;
   }
 
   #row(row: LessonStep['rows'][number]) {

@@ -8,9 +8,9 @@ const latency = ({ count: requests, p99 }: Latency): string => (requests > 0 ? m
 
 export const figures = ({ ring, hints, metrics, keys }: NodeView) =>
   html`<dl class="figures" data-testid="figures">
-    <div><dt>${msg('Copies, reads, writes')}</dt><dd>${ring.n} / ${ring.r} / ${ring.w}</dd></div>
+    <div><dt>${msg('Quorum (N / R / W)')}</dt><dd>${ring.n} / ${ring.r} / ${ring.w}</dd></div>
     <div><dt>${msg('Keys here')}</dt><dd>${keys}</dd></div>
-    <div><dt>${msg('For absent tabs')}</dt><dd data-testid="hints">${hints.held > 0 ? count(hints.held, 'copy') : msg('none')}</dd></div>
+    <div><dt>${msg('Hints for absent tabs')}</dt><dd data-testid="hints">${hints.held > 0 ? count(hints.held, 'copy') : msg('none')}</dd></div>
     <div><dt>${msg('Reads, p99')}</dt><dd>${latency(metrics.get)}</dd></div>
     <div><dt>${msg('Saves, p99')}</dt><dd>${latency(metrics.put)}</dd></div>
     <div><dt>${msg('Ring table')}</dt><dd class="mono">${ring.hash.slice(0, 8)}</dd></div>

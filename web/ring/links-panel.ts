@@ -144,7 +144,7 @@ export class LinksPanel extends LitElement {
     const latency = (ms: number) => (ms > 0 ? milliseconds(ms) : '–');
     return html`<dl>
       <dt>${msg('Cannot reach')}</dt><dd>${missed.length > 0 ? listed(missed, 6) : msg('none: all tabs answer')}</dd>
-      <dt>${msg('Copies held for absent tabs')}</dt><dd data-testid="hints">${held.length > 0 ? listed(held, 6) : msg('none')}</dd>
+      <dt>${msg('Hints for absent tabs')}</dt><dd data-testid="hints">${held.length > 0 ? listed(held, 6) : msg('none')}</dd>
       <dt>${msg('Keys')}</dt><dd>${keys}</dd>
       <dt>${msg('Reads, p99')}</dt><dd>${latency(p99.get)}</dd>
       <dt>${msg('Saves, p99')}</dt><dd>${latency(p99.put)}</dd>

@@ -173,7 +173,9 @@ export class SettingsPanel extends LitElement {
     const [copies, ...others] = groups().map((group) => this.#group(group, config, effects[group.name], refusal));
     return html`<form novalidate @submit=${this.#apply} data-testid="settings">
       <p class="about small soft" tabindex="-1">${session.classroom ? msg('Only the teacher can change them.') : msg('They apply to all tabs of this room. Any tab can change them.')} <span data-testid="settings-version">${
-        config.version === 0 ? msg('Unchanged since this ring was created.') : msg(str`Version ${config.version}.`)
+        config.version === 0
+          ? msg('Unchanged since this ring was created.')
+          : msg('Changed since this ring was created.')
       }</span></p>
       ${this.latest ? html`<p class="small" data-testid="settings-latest"><strong>${msg('Changed while you were here:')}</strong> ${this.latest}.</p>` : nothing}
       ${copies}

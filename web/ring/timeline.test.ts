@@ -16,10 +16,10 @@ test('the steps of a put are those of its node, with the stand-in and the moment
   const timeline = lastTimeline(put(), 'k', names);
   expect(timeline?.steps.map(({ text }) => text)).toEqual([
     'This tab saves k',
-    `Sent to ${name(a)} and ${name(b)} (for ${name(away)})`,
+    `Sent to ${name(a)} and ${name(b)} (hint for ${name(away)})`,
     'It is on the disk of this tab',
     `${name(a)} has it on disk`,
-    'Done: it is on 2 disks',
+    'Done: 2 copies saved',
     `${name(b)} has it on disk`,
   ]);
   expect(timeline?.steps.findIndex(({ isOutcome }) => isOutcome)).toBe(4);

@@ -179,7 +179,7 @@ function textOf(step: Step, before: readonly TraceEvent[], names: Names): string
   if (name === delivered) return msg(str`${who(from)} is back and has it on disk`);
   if (kind === 'answered') return outcomeOf(before);
   if (kind === 'received' && event.reason === 'hint' && name === 'store')
-    return msg(str`${who(from)} hands over what it held for this tab`);
+    return msg(str`${who(from)} hands over the hint that it held for this tab`);
   if (kind === 'received')
     return (heard[name] ?? ((sender: string) => `${sender}: ${name}`))(through(who(from), via, who));
   const to = receiversOf(step, who);
@@ -199,17 +199,17 @@ type Who = (node: NodeId) => string;
 const through = (name: string, via: NodeId | undefined, who: Who): string =>
   via === undefined ? name : msg(str`${name} (through ${who(via)})`);
 
-/** "Otter 47 and Fox 12 (for Lynx 3)" */
+/** "Otter 47 and Fox 12 (hint for Lynx 3)" */
 const receiversOf = (step: Step, who: Who): string =>
   listed(
     step.map(({ to, via, hintFor }) =>
-      through(hintFor.length > 0 ? msg(str`${who(to)} (for ${listed(hintFor.map(who))})`) : who(to), via, who),
+      through(hintFor.length > 0 ? msg(str`${who(to)} (hint for ${listed(hintFor.map(who))})`) : who(to), via, who),
     ),
     6,
   );
 
-/** Counts the disks that were reported by then. */
+/** Counts the copies that were reported by then. The tabs of one browser share a disk. */
 function outcomeOf(before: readonly TraceEvent[]): string {
   const heard = before.filter(({ kind, name }) => kind === 'committed' || (kind === 'received' && name === 'stored'));
-  return heard.length > 0 ? msg(str`Done: it is on ${count(heard.length, 'disk')}`) : msg('Done');
+  return heard.length > 0 ? msg(str`Done: ${count(heard.length, 'copy')} saved`) : msg('Done');
 }

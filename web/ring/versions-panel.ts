@@ -144,7 +144,7 @@ class VersionsPanel extends LitElement {
       ${failed ? html`<p class="notice bad small">${failed}</p>` : nothing}
       ${siblings.length > 1 ? html`<p class="small">${advice}</p>` : nothing}
       <ul>${this.#versions.map((version, at) => this.#version(version, at + 1, names, siblings.length > 1 && !isItem))}</ul>
-      ${session.embedded ? html`<p class="small soft" data-testid="clock">${msg('Version vector:')} ${clockOf(this.held, names)}</p>` : nothing}
+      ${session.embedded ? html`<p class="small soft" data-testid="clock">${msg('Version vector (vector clock):')} ${clockOf(this.held, names)}</p>` : nothing}
       ${canMerge ? html`<p><button class="primary compact" @click=${() => this.#keep({ merged: maps.reduce(merge) })}>${msg('Keep all of them, merged')}</button></p>` : nothing}
     </section>`;
   }
@@ -163,7 +163,7 @@ class VersionsPanel extends LitElement {
     const holders = version.holders.map((node) => this.session.names(node).name);
     const facts = [
       // A deletion has the dot of an earlier write, which says nothing of the tab that has deleted.
-      ...(deleted ? [] : [versionName(version, names)]),
+      ...(deleted ? [] : [msg(str`clock entry ${versionName(version, names)}`)]),
       ...(value?.shown.kind === 'item' ? [msg('item of a collection')] : []),
       ...(value?.shown.isCut || value?.shown.kind === 'binary' ? [bytes(version.bytes)] : []),
     ];

@@ -74,7 +74,7 @@ class WalkPanel extends LitElement {
     const more = all.length - shown.length;
     const key = html`<bdi class="mono">${shortened(keyName)}</bdi>`;
     return html`<table data-testid="walk">
-        <caption title=${placement.position}>${msg(html`${key} is in partition ${placement.partition} of ${model.view.ring.partitions}. Clockwise from there:`)}</caption>
+        <caption title=${placement.position}>${msg(html`${key} is in partition ${placement.partition} of ${model.view.ring.partitions}. Its preference list, clockwise from there (N = ${model.view.ring.n}):`)}</caption>
         <thead class="hidden-text"><tr><th scope="col">${msg('Stop')}</th><th scope="col">${msg('Tab')}</th><th scope="col">${msg('Role')}</th><th scope="col">${msg('Holds')}</th></tr></thead>
         <tbody>${shown.map((stop) => this.#row(stop, length))}</tbody>
       </table>
@@ -129,7 +129,7 @@ function holding(replica: ReplicaState | undefined, names: Names): string {
   if (versions.every(({ deleted }) => deleted)) return msg('a deletion');
   if (isExtra(replica)) return msg('an extra copy');
   const held = count(versions.length, 'version');
-  return hintFor.length > 0 ? msg(str`${held} for ${listed(hintFor.map((node) => names(node).name))}`) : held;
+  return hintFor.length > 0 ? msg(str`${held} as a hint for ${listed(hintFor.map((node) => names(node).name))}`) : held;
 }
 
 customElements.define('tb-walk', WalkPanel);
