@@ -5,6 +5,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { lessons } from '../../sim/lessons/lessons.ts';
 import { builtIns, byName, declarationsIn, filesIn, read, root } from './declarations.ts';
 import { codeFolders } from './walls.mjs';
 
@@ -82,6 +83,21 @@ test('every link of the documentation leads to something', () => {
       .map((link) => `${page}: ${link}`),
   );
   expect(dead).toEqual([]);
+});
+
+test('PAPER leads from each technique to its code, its test and its lesson', () => {
+  const [, table = ''] = read('docs/PAPER.md').split('\n## ');
+  const rows = idsIn(table, /^\| (\d.*) \|$/gm).map((row) => row.split(' | '));
+  const filesOf = (cell = '') => idsIn(cell, /\]\(([^)]+)\)/g).filter((link) => isAlive('docs/PAPER.md', link));
+  const isShown = ([, , code, test]: string[]): boolean =>
+    filesOf(code).some((file) => file.startsWith('../src/')) &&
+    filesOf(test).some((file) => /\.(test|contract)\.ts$/.test(file));
+  expect(rows.filter((row) => !isShown(row) && !row[2]?.startsWith('not built'))).toEqual([]);
+  const ofTable1 = rows.filter(([, technique]) => technique?.startsWith('**'));
+  expect(ofTable1.filter((row) => isShown(row) && row[4]?.includes(']('))).toHaveLength(6);
+  const linked = new Set(idsIn(table, /\[lesson (\d\]\([^)]+)\)/g).map((link) => link.replace(/\].*#\/learn\//, ' ')));
+  expect(linked).toEqual(new Set(lessons.map(({ name }, at) => `${at + 1} ${name}`)));
+  expect(linksOf('README.md')).toContain('docs/PAPER.md#techniques');
 });
 
 test('the README leads to every page of docs/', () => {
