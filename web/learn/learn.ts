@@ -5,7 +5,6 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { lessons } from '../../sim/lessons/lessons.ts';
-import type { Lesson } from '../../sim/lessons/recording.ts';
 import { translate } from '../language.ts';
 import { invitationTo } from '../room-secrets.ts';
 import { formatRoute, type Route } from '../router.ts';
@@ -14,7 +13,7 @@ import { base, controls } from '../theme/shared.ts';
 import { shortened } from '../words.ts';
 import { GoalWatch } from './goal-watch.ts';
 import { type Goal, goals } from './goals.ts';
-import './lesson.ts';
+import { techniqueOf } from './lesson.ts';
 import { goalCard, goalStrip, ownTabsStyles } from './own-tabs.ts';
 
 export class Learn extends LitElement {
@@ -124,7 +123,7 @@ export class Learn extends LitElement {
     const lesson = lessons[at];
     if (!lesson) return this.#list();
     return html`<header>
-        <div><h1>${translate(lesson.title)}</h1>${techniqueOf(lesson)}</div>
+        <h1>${translate(lesson.title)}</h1>
         <nav aria-label=${msg('Lessons')}>
           ${lessons.map(
             ({ name, title }, other) =>
@@ -144,13 +143,10 @@ export class Learn extends LitElement {
       </div>
       <ol class="list">${lessons.map(
         ({ name, title, about, paper }, at) =>
-          html`<li><a class="card" href=${formatRoute({ page: 'learn', lesson: name })}><span class="soft small">${msg(str`Lesson ${at + 1}`)}</span><h2>${translate(title)}</h2><p>${translate(about)}</p>${techniqueOf({ paper })}</a></li>`,
+          html`<li><a class="card" href=${formatRoute({ page: 'learn', lesson: name })}><span class="soft small">${msg(str`Lesson ${at + 1}`)}</span><h2>${translate(title)}</h2><p>${translate(about)}</p>${techniqueOf(paper)}</a></li>`,
       )}</ol>`;
   }
 }
-
-const techniqueOf = ({ paper }: Pick<Lesson, 'paper'>) =>
-  html`<p class="soft small" data-testid="technique">${msg(str`${translate(paper.technique)} (Dynamo paper, §${paper.section})`)}</p>`;
 
 customElements.define('tb-learn', Learn);
 

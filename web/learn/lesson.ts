@@ -146,6 +146,7 @@ export class LessonPage extends LitElement {
             : html`<p class="sentence" aria-live="polite" data-testid="sentence">${marked(translate(step.text))}</p>`
         }
         ${this.#controls(lastOf(recording))}
+        ${techniqueOf(lesson.paper)}
         ${isAsked ? html`<slot></slot>` : nothing}
         ${isOpen ? nothing : this.#said(step)}
         ${isAsked ? rulesOf(lesson) : nothing}
@@ -208,6 +209,9 @@ export class LessonPage extends LitElement {
       <span class="time">${(at / 1000).toFixed(3)}</span> <span>${marked(translateNames(who))}</span> <span>${translateNames(text)}</span></li>`;
   }
 }
+
+export const techniqueOf = (paper: Lesson['paper']) =>
+  html`<p class="soft small" data-testid="technique">${msg(str`${translate(paper.technique)} (Dynamo paper, §${paper.section})`)}</p>`;
 
 /** A link to a file of the repository, at the place of the rule. */
 const textAt = (path: string, id: string, name: string) =>

@@ -6,6 +6,7 @@ export const cartStyles = css`
   .head { position: relative; display: flex; align-items: center; justify-content: space-between; gap: 8px; block-size: max(44px, 2.75rem); }
   h2 { flex: none; max-inline-size: 55%; font-size: 1.0625rem; }
   h2:focus, .card:focus { outline: none; }
+  .head a { padding-block: 0; font-size: 0.875rem; line-height: 1.1; text-align: center; }
   tb-receipt { min-inline-size: 0; }
   .lines { display: grid; gap: 2px; margin-inline: -8px; }
   .line { display: grid; grid-template-columns: 40px minmax(0, 1fr) auto auto; column-gap: 2px; align-items: center; min-block-size: 50px; padding-inline: 8px 4px; border-radius: 10px; }

@@ -35,7 +35,7 @@ export class Cart extends LitElement {
   declare state: CartState | undefined;
   declare names: Names | undefined;
   declare room: string;
-  /** The address of the cart that the visitor has used before. */
+  /** The address of the cart that the visitor has used before. It takes the place of the receipt until there is one. */
   declare earlier: string | undefined;
   /** A quantity that is being typed; news from other tabs does not change it. */
   declare typing: { readonly item: string; readonly text: string } | undefined;
@@ -148,10 +148,9 @@ export class Cart extends LitElement {
       <section class="card" tabindex="-1" aria-labelledby="heading" data-testid="cart">
         <div class="head">
           <h2 id="heading" tabindex="-1">${msg('Your cart')}</h2>
-          <tb-receipt .save=${save} .waiting=${state.waiting} .names=${names}></tb-receipt>
+          ${this.earlier ? html`<a class="button compact" href=${this.earlier}>${msg('Open your last cart')}</a>` : html`<tb-receipt .save=${save} .waiting=${state.waiting} .names=${names}></tb-receipt>`}
         </div>
         ${save.state === 'failed' ? failedSave(save, () => cart.retry()) : nothing}
-        ${this.earlier ? html`<a class="button compact" href=${this.earlier}>${msg('Open your last cart')}</a>` : nothing}
         ${lines.length === 0 ? this.#empty(state) : nothing}
         <ul class="lines">
           ${repeat(
