@@ -450,9 +450,9 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   await openRing(stranger.page, 'Write');
   await stranger.page.getByRole('button', { name: 'Save it again' }).click();
   const life = stranger.page.getByTestId('life').getByRole('listitem');
-  await expect(life.filter({ hasText: 'Done: it is on' })).toHaveCount(1);
+  await expect(life.filter({ hasText: 'Done: ' })).toHaveCount(1);
   // Its own disk counts too, and may be slower than all three owners.
-  const [before = '', outcome = ''] = (await life.allTextContents()).join('\n').split('Done: it is on ');
+  const [before = '', outcome = ''] = (await life.allTextContents()).join('\n').split('Done: ');
   const confirmed = before.split('has it on disk').length - 1;
   expect(confirmed).toBeGreaterThanOrEqual(2);
   expect(Number.parseInt(outcome, 10)).toBe(confirmed + Number(before.includes('It is on the disk of this tab')));
