@@ -4,6 +4,7 @@ import { Random } from '../../src/core/random.ts';
 import { createInvitation, formatInvitation, type Invitation } from '../../src/room/invitations/invitation.ts';
 import { figure } from '../support/fixtures.ts';
 import { networks, test } from '../support/rooms-page/fixture.ts';
+import type { Way } from '../support/rooms-page/main.ts';
 
 const seed = Number(process.env.SEED ?? 1);
 
@@ -27,10 +28,12 @@ const synced = (page: Page) =>
     )
     .toMatchObject({ saved: 'server', freshness: 'current', status: 'live', pending: 0 });
 
+type Stop = { room: Invitation; way: Way; id: string };
+
 /** In the page: adds an item in each room without a pause, and notes the outcomes where they outlast a reload. */
-async function hurry(stops: { room: Invitation; id: string }[]): Promise<void> {
-  for (const { room, id } of stops) {
-    roomsPage.show(room);
+async function hurry(stops: Stop[]): Promise<void> {
+  for (const { room, way, id } of stops) {
+    roomsPage.show(room, way);
     await new Promise((resolve) => setTimeout(resolve));
     const note = (outcome: string): void => sessionStorage.setItem(id, outcome);
     note('pending');
@@ -41,7 +44,7 @@ async function hurry(stops: { room: Invitation; id: string }[]): Promise<void> {
   }
 }
 
-test(`[BIND-9] each edit is in its own room or has failed, through switches, outages and reloads (seed ${seed})`, async ({
+test(`[BIND-9] each edit is in its own room or has failed, through switches, fetches, outages and reloads (seed ${seed})`, async ({
   site,
   ring,
 }) => {
@@ -51,18 +54,29 @@ test(`[BIND-9] each edit is in its own room or has failed, through switches, out
   const team = createInvitation('team');
   const accounts = ['Ada', 'Ben'].map(() => [team, createInvitation('private'), createInvitation('work')]);
   const rooms = [...new Set(accounts.flat())];
-  const edits: { room: Invitation; id: string }[] = [];
+  const edits: Stop[] = [];
   const page = await visit(await ring.newContext(), site.url);
   page.on('dialog', (dialog) => dialog.accept());
   const outcomeOf = (id: string) => page.evaluate((id) => sessionStorage.getItem(id), id);
   /** The edits that were pending when the user insisted on a reload. */
   const abandoned = new Set<string>();
 
-  for (let round = 0; round < 12; round++) {
+  for (let round = 0; round < 16; round++) {
     const network = pick(networks);
     site.setNetwork(network);
     const account = pick(accounts);
-    const stops = [0, 1, 2].map((stop) => ({ room: pick(account), id: `edit ${round}.${stop}` }));
+    const ways: Way[][] = [
+      [{ passesStore: true }, { passesStore: true }, { passesStore: true }],
+      [{}, {}, {}],
+      // A slow fetch: the user edits and switches twice before an invitation arrives.
+      [{ fetches: 'options' }, { fetches: 'secret' }, {}],
+      [{ among: account }, { among: account }, { among: account }],
+    ];
+    const stops = (ways[round % ways.length] ?? []).map((way, stop) => ({
+      room: pick(account),
+      way,
+      id: `edit ${round}.${stop}`,
+    }));
     edits.push(...stops);
     await page.evaluate(hurry, stops);
     if (random.below(4) === 0) {
@@ -85,6 +99,7 @@ test(`[BIND-9] each edit is in its own room or has failed, through switches, out
   const failed = edits.filter((_, at) => outcomes[at] === 'ClosedError');
   figure(`${saved.length} edits saved, ${failed.length} refused, ${abandoned.size} pending at a reload`);
   expect(saved.length + failed.length + abandoned.size).toBe(edits.length);
+  expect(saved.filter(({ way }) => way.fetches)).toEqual([]);
   await page.close();
 
   const reader = await visit(await ring.newContext(), site.url);

@@ -6,24 +6,46 @@ import { type FullUsedCollection, useCollection, useStore, useSync } from '../..
 import { eraseRoom, type Invitation, pageInvitation, type Store, type SyncState } from '../../../src/index.ts';
 import '../../../web/elements/index.ts';
 
+/** How the page comes to its room. */
+export interface Way {
+  /** The hooks get `store`, and not the result of `useStore`. */
+  readonly passesStore?: boolean;
+  /** What the page lacks until its fetch has an answer. */
+  readonly fetches?: 'options' | 'secret';
+  /** The page keeps these three rooms open, and picks one of them. */
+  readonly among?: readonly Invitation[];
+}
+
 declare global {
   /** As of the last render. */
   var roomsPage: {
     readonly store: Store<unknown> | undefined;
     readonly list: FullUsedCollection<object>;
     readonly sync: SyncState;
-    show(room: Invitation): void;
+    show(room: Invitation, way?: Way): void;
     erase(): Promise<void>;
   };
 }
 
 const root = createRoot(document.body.appendChild(document.createElement('main')));
 
-function App({ room }: { room: Invitation }) {
+const optionsOf = (room: Invitation | undefined) => room && { ...room, keep: true };
+
+function useOpening(room: Invitation, { fetches, among = [] }: Way) {
+  const missing: object = { secret: undefined };
+  const known = { options: undefined, secret: { ...room, ...missing }, all: room };
+  const single = useStore(optionsOf(among.length === 0 ? known[fetches ?? 'all'] : undefined));
+  const several = [useStore(optionsOf(among[0])), useStore(optionsOf(among[1])), useStore(optionsOf(among[2]))];
+  return several[among.findIndex(({ secret }) => secret === room.secret)] ?? single;
+}
+
+function App({ room, way }: { room: Invitation; way: Way }) {
   const options = { ...room, keep: true };
-  const { store } = useStore(options);
-  const list = useCollection<object>(store, 'item/');
-  globalThis.roomsPage = { store, list, sync: useSync(store), show, erase: () => eraseRoom(options) };
+  const opening = useOpening(room, way);
+  const { store } = opening;
+  const source = way.passesStore ? store : opening;
+  const list = useCollection<object>(source, 'item/');
+  globalThis.roomsPage = { store, list, sync: useSync(source), show, erase: () => eraseRoom(options) };
   return createElement(
     'div',
     null,
@@ -34,13 +56,13 @@ function App({ room }: { room: Invitation }) {
   );
 }
 
-function render(room: Invitation): void {
-  flushSync(() => root.render(createElement(StrictMode, null, createElement(App, { room }))));
+function render(room: Invitation, way: Way = {}): void {
+  flushSync(() => root.render(createElement(StrictMode, null, createElement(App, { room, way }))));
 }
 
-function show(room: Invitation): void {
+function show(room: Invitation, way?: Way): void {
   sessionStorage.setItem('shown', JSON.stringify(room));
-  render(room);
+  render(room, way);
 }
 
 render(JSON.parse(sessionStorage.getItem('shown') ?? 'null') ?? pageInvitation('list'));
