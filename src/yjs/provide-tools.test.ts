@@ -1,4 +1,4 @@
-/** A page that also has a copy of 1.4.0. */
+/** A page that also has a copy of an earlier release. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { documentTools, provideDocumentTools } from '../store/extensions/document-tools.ts';
 import './provide-tools.ts';
@@ -8,8 +8,8 @@ const oldTools = { compare: vi.fn(), contentOf: vi.fn(), textOf: vi.fn() };
 
 afterEach(() => void vi.unstubAllGlobals());
 
-test('[BACK-5] the tabring/yjs of 1.4.0 does not replace this one', async () => {
-  vi.stubGlobal(oldKey, oldTools);
+test('[BACK-5] the tabring/yjs of 1.4.0 or 1.5.0 does not replace this one', async () => {
+  for (const key of [oldKey, Symbol.for('tabring.documents.2')]) vi.stubGlobal(key, oldTools);
   await expect(documentTools()?.prepare('yjs/note/', new Map())).resolves.toBeUndefined();
 });
 

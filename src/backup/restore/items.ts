@@ -1,8 +1,8 @@
 /** Restores the items of collections, and plain keys ([BACK-2]). The invariant: an item gets all fields of the backup and no other, or stays. */
 import { roomKeys } from '../../api/room-keys.ts';
 import { ItemWriter } from '../../collection/editing/item-writer.ts';
-import { isSeedText, readFields } from '../../collection/item/item-format.ts';
-import { minVersionId, tombstone } from '../../collection/item/markers.ts';
+import { hasMetadata, isSeedText, readFields } from '../../collection/item/item-format.ts';
+import { minVersionId, minVersionIn, tombstone } from '../../collection/item/markers.ts';
 import { isSameJson } from '../../collection/json.ts';
 import { utf8Of } from '../../core/utf8.ts';
 import { randomId } from '../../runtime/random-id.ts';
@@ -21,7 +21,8 @@ export const isDeleted = (texts: readonly string[]): boolean =>
   texts.includes(tombstone) && readFields(texts) === undefined;
 
 /** An old `minVersion` would lock out the pages of an application that was rolled back. */
-export const isMinVersion = (key: string): boolean => key.endsWith(minVersionId);
+export const isMinVersion = (key: string, values: Values = []): boolean =>
+  key.endsWith(minVersionId) && textsOf(values).every((text) => minVersionIn(text) > 0);
 
 /** `values`: those that must replace the present ones. `present` is undefined if the key cannot be read. */
 export function compareItem(
@@ -35,7 +36,7 @@ export function compareItem(
   // With its old metadata, the item merges with the edits of absent devices as if it had never been deleted.
   if (isDeleted(texts) || texts.every(isSeedText)) return { state: 'missing', values: saved };
   const [fields, before] = [readFields(savedTexts), readFields(texts)];
-  const isOfCollection = [...savedTexts, ...texts].some((text) => text.includes('"$tabring":{'));
+  const isOfCollection = [...savedTexts, ...texts].some(hasMetadata);
   if (!fields || !before || !isOfCollection) return { state: 'changed', values: saved };
   if (isSameJson(fields, before)) return { state: 'present', values: present };
   // The old metadata would lose in each merge with a sibling that has seen the change.
@@ -45,7 +46,7 @@ export function compareItem(
 }
 
 export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Promise<void> {
-  if (isMinVersion(key)) return;
+  if (isMinVersion(key, saved)) return;
   const { store, signal, dryRun, report } = run;
   // A room that has lost its own name gets it back with any choice, as after a move to another server.
   const isOwnName = key.startsWith(roomKeys) && report.room.isOther === false;

@@ -238,6 +238,15 @@ test('[BACK-1] the report names all that does not come back', async () => {
   await expect(restore(other, lines, { dryrun: true } as never)).rejects.toThrow('"dryrun"');
 });
 
+test.each(Object.entries(ways))("[BACK-2] %s takes no user's value for a mark of a collection", async (_, way) => {
+  const ada = await alone();
+  const textOf = async (key: string) => new TextDecoder().decode((await within(ada.store.bytes.get(key))).values[0]);
+  const [quoting, lookalike] = ['{"quoted":{"$tabring":{"v":1}}}', 'card/about $tabring.minVersion'];
+  await within(ada.store.bytes.put('settings', new TextEncoder().encode('{"theme":"dark"}')));
+  await way(ada, [`{"key":"settings","value":${quoting}}\n`, `{"key":"${lookalike}","value":{"title":"tea"}}\n`]);
+  expect([await textOf('settings'), await textOf(lookalike)]).toEqual([quoting, '{"title":"tea"}']);
+});
+
 test.each(Object.entries(ways))('[BACK-2] %s leaves `minVersion` alone', async (_, way) => {
   const ada = await alone();
   await way(ada, ['{"key":"card/$tabring.minVersion","value":["$tabring","minVersion",2]}']);

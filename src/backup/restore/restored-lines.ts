@@ -43,7 +43,7 @@ export class RestoredLines {
 
   async changeOf(line: KeyLine, present: Present): Promise<Change> {
     const { key, values: saved } = line;
-    if (isMinVersion(key)) return leaveKey(line, present);
+    if (isMinVersion(key, saved)) return leaveKey(line, present);
     const id = fileOf(key);
     if (id !== undefined) return this.#changeOfFile(id, line, present);
     return replaceKey({ ...line, values: compareItem(key, saved, present.values).values }, present);

@@ -124,6 +124,9 @@ function siblingsIn(texts: readonly string[]): Sibling[] {
 /** Whether the text is a seed that was never edited. */
 export const isSeedText = (text: string): boolean => siblingsIn([text]).map(describedPartOf).some(isSeed);
 
+/** Whether a collection has written the text. */
+export const hasMetadata = (text: string): boolean => isRecord(siblingIn(text)?.metadata);
+
 /** The merged fields of a key's siblings; undefined if none is a JSON object. A single sibling needs no look at its metadata. */
 export function readFields(texts: readonly string[]): Fields | undefined {
   const siblings = siblingsIn(texts);

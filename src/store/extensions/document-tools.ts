@@ -32,16 +32,20 @@ interface DocumentTools {
 
 /** It is global, since the inspector has its own copy of the package. Tools with other methods need another key. */
 const key = Symbol.for('tabring.documents.2');
+/** A copy of 1.5.0 in the page overwrites `key` with tools that drop the text of some clients. They serve only if there are no others. */
+const preferredKey = Symbol.for('tabring.documents.3');
 /** A copy of 1.4.0 in the page reads this key, and overwrites it with tools that lack `prepare` and `delete`. */
 const olderKey = Symbol.for('tabring.documents');
-const page: typeof globalThis & { [key]?: DocumentTools; [olderKey]?: unknown } = globalThis;
+const page: typeof globalThis & { [key]?: DocumentTools; [preferredKey]?: DocumentTools; [olderKey]?: unknown } =
+  globalThis;
 
 export function provideDocumentTools(tools: DocumentTools): void {
+  page[preferredKey] = tools;
   page[key] = tools;
   page[olderKey] ??= tools;
 }
 
-export const documentTools = (): DocumentTools | undefined => page[key];
+export const documentTools = (): DocumentTools | undefined => page[preferredKey] ?? page[key];
 
 /** The prefix of the document, if the key has a form that a provider writes. */
 export const documentOf = (key: string): string | undefined =>
