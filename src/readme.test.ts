@@ -7,9 +7,11 @@ import 'fake-indexeddb/auto';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { afterEach, expect, test, vi } from 'vitest';
+import { Doc } from 'yjs';
 import { type FileReference, freeUnusedFiles, openFiles } from './files/index.ts';
 import * as tabring from './index.ts';
 import { MemoryHub, MemoryStorage } from './testing/index.ts';
+import { TabringProvider } from './yjs/index.ts';
 
 const { addWinsMap, createEditor, exportRoom, importRoom, json, openCollection, openPresence, union } = tabring;
 
@@ -439,6 +441,21 @@ test('[SIG-40] the example of a login in the guide shows its button, and closes 
   expect(loginButton.hidden).toBe(false);
   loginButton.dispatchEvent(new Event('click'));
   await vi.waitFor(() => expect(goToLogin).toHaveReturnedWith(true));
+});
+
+test('[YJS-15] the example of a new kind of block in the guide locks its editor for a later version', async () => {
+  vi.spyOn(console, 'error').mockReturnValue();
+  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420' });
+  const [doc, editor] = [new Doc(), { setEditable: vi.fn() }];
+
+  // example begins
+  const provider = new TabringProvider(store, 'notes', doc, { version: 2, minVersion: 2 });
+  provider.on('outdated', () => editor.setEditable(false));
+  // example ends
+
+  new TabringProvider(store, 'notes', new Doc(), { version: 3, minVersion: 3 }).doc.getText().insert(0, 'tea');
+  await vi.waitFor(() => expect(editor.setEditable).toHaveBeenCalledWith(false), { timeout: 20_000 });
+  await store.close();
 });
 
 test('the example without a server in the guide runs, and prints what it says', async () => {

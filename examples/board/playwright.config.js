@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { chromium, defineConfig } from '@playwright/test';
 
@@ -19,14 +21,22 @@ function findChromium() {
   process.exit(1);
 }
 
+async function freePort() {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address();
+  await once(server.close(), 'close');
+  return port;
+}
+
+// The server and Playwright's workers inherit this variable.
+process.env.TEST_PAGE_PORT ??= await freePort();
+const port = Number(process.env.TEST_PAGE_PORT);
+
 export default defineConfig({
   testDir: 'tests',
   timeout: 120_000,
   expect: { timeout: 30_000 },
-  // Playwright puts the named group into the environment.
-  webServer: {
-    command: 'node tests/server.js',
-    wait: { stdout: /(?<page_url>http:\/\/127\.0\.0\.1:\d+)\// },
-  },
-  use: { baseURL: process.env.PAGE_URL, launchOptions: { executablePath: findChromium() } },
+  webServer: { command: 'node tests/server.js', port },
+  use: { baseURL: `http://127.0.0.1:${port}`, launchOptions: { executablePath: findChromium() } },
 });

@@ -5,6 +5,7 @@ import { createServer } from 'vite';
 
 const cacheDir = 'node_modules/.vite-tests';
 rmSync(`${cacheDir}/tabring-rooms`, { recursive: true, force: true }); // the rooms of the last run
-const server = await createServer({ server: { host: '127.0.0.1', port: 0 }, cacheDir });
+const port = Number(process.env.TEST_PAGE_PORT ?? 0);
+const server = await createServer({ server: { host: '127.0.0.1', port, strictPort: true }, cacheDir });
 await server.listen();
 server.printUrls();
