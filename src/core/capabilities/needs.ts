@@ -83,6 +83,9 @@ export interface SharedParts {
     readonly isHandedOver: boolean;
   };
   readonly unsynced: {
+    readonly keys: { has(key: string): boolean };
+    /** Whether the sync state brings this device's writes to the node, and hears when that has them. */
+    isConfirmedBy(node: NodeId): boolean;
     /** A node has acked these writes of the key, which may make them synced ([SYNC-4]). */
     committed(node: NodeId, key: string, seen: Seen): void;
     /** A write of this device has these acks. A client's copy of an earlier write counts as one ([SYNC-1]). */

@@ -304,6 +304,12 @@ export class Unsynced implements Serials {
     return forgotten.length === 0 ? state : { seen: joinSeen(state.seen, forgotten), live: state.live };
   }
 
+  /** Only the keeper is asked about every key. Of several other devices, any one is enough. */
+  isConfirmedBy(node: NodeId): boolean {
+    const { devices } = this.#parts;
+    return this.isOn && node === devices.keeper && !devices.neverAnswers(node);
+  }
+
   /** A node has committed these writes of the key. */
   committed(node: NodeId, key: string, seen: Seen): void {
     if (!this.#keys.has(key) || !this.#parts.devices.isWitness(node)) return;
