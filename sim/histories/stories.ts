@@ -7,6 +7,7 @@ import { bulkStories } from './bulk-stories.ts';
 import { crowdStories } from './crowd-stories.ts';
 import { cutStories } from './cut-stories.ts';
 import { everydayStories } from './everyday/stories.ts';
+import { familyStories } from './family-stories.ts';
 import { groupStories } from './group-stories.ts';
 import type { Edit } from './ledger.ts';
 import { lockStories } from './lock-stories.ts';
@@ -51,6 +52,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...lockStories,
   ...sleepStories,
   ...wakeStories,
+  ...familyStories,
   ...windowStories,
   ...overwriteStories,
   ...retryStories,

@@ -91,7 +91,7 @@ export class Reactions {
     if (isFirst) this.#parts.holds.opened(opened.alive);
     else this.#parts.holds.reopened();
     const summary = more ? validSummary(opened) : undefined;
-    if (summary) this.#parts.waking.opened(summary, isFirst);
+    if (summary) this.#parts.waking.opened(summary, isFirst, opened.alive?.missed);
     env.slices.begin('load', this.#load());
     puts.diskOpened();
     this.ringMayHaveChanged();

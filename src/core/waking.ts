@@ -16,6 +16,7 @@ import type { EntryLoader } from './replica/entry-loader.ts';
 import type { Replica } from './replica/replica.ts';
 import { ReplicaSummary } from './replica/replica-summary.ts';
 import { partitionsOf } from './ring/preference.ts';
+import { BREAK_MS } from './uptime.ts';
 
 interface Parts {
   readonly env: Facts;
@@ -36,14 +37,14 @@ export class Waking {
     this.#parts = parts;
   }
 
-  /** The storage has left its entries unread. `isFirst`: the node has had no other storage before. */
-  opened(summary: RoomSummary, isFirst: boolean): void {
+  /** The storage has left its entries unread. `isFirst`: the node has had no other storage before. `missed`: as in its last note. */
+  opened(summary: RoomSummary, isFirst: boolean, missed = 0): void {
     const { replica, loader, forgetting, reapedAntiEntropy, feeds, subscriptions } = this.#parts;
     loader.defer();
     replica.log.resume(summary.log ?? []);
     if (!isFirst || summary.log === undefined || !this.#ownsAll(summary.roots.length)) return loader.loadAll();
     replica.summary = new ReplicaSummary(summary);
-    forgetting.resume(summary);
+    forgetting.resume(summary, missed >= BREAK_MS);
     reapedAntiEntropy.resume(summary);
     feeds.resume(summary.prefixes);
     subscriptions.resume(summary.subscriptions);

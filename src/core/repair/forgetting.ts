@@ -10,7 +10,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { RoomSummary } from '../keeper-note.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
-import { noJump } from '../replica/retention.ts';
+import { type Jump, noJump } from '../replica/retention.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Sighting } from '../version/seen.ts';
 
@@ -28,6 +28,8 @@ export class Forgetting {
   #oldest: number | undefined;
   /** As in the summary, for the entries that are still on disk. */
   #nextOnDisk = Number.NEGATIVE_INFINITY;
+  /** Whether the room's time was up to date when the entries on disk were stored. Otherwise their dates may be too early. */
+  #trustsDatesOnDisk = false;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
   #jump = noJump;
   /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
@@ -48,8 +50,9 @@ export class Forgetting {
     return isBusy || this.#replica.retention.writersMax !== limits.writersMax ? undefined : this.#oldest;
   }
 
-  /** The last node on this disk had come so far. */
-  resume({ oldest, nextToExpire = Number.POSITIVE_INFINITY }: RoomSummary): void {
+  /** The last node on this disk had come so far. `hadLagged`: it had yet to catch up with an absence ([DEL-12]). */
+  resume({ oldest, nextToExpire = Number.POSITIVE_INFINITY }: RoomSummary, hadLagged: boolean): void {
+    this.#trustsDatesOnDisk = !hadLagged;
     this.#nextOnDisk = nextToExpire;
     this.#skipTo(oldest);
   }
@@ -97,13 +100,26 @@ export class Forgetting {
    */
   jumped(from: number, by: number): void {
     this.#jump = { from: Math.min(from, this.#jump.from), by: this.#jump.by + by };
-    if (this.#needsDates) this.#oldest = undefined;
+    if (!this.#needsDates) return;
+    if (this.#replica.summary && this.#trustsDatesOnDisk && !this.#movesAllDates) this.#dateLoaded();
+    else this.#oldest = undefined;
+  }
+
+  /**
+   * The node's absence explains the jump. The entries that it has left on disk are from before that absence, and have aged by it. So only
+   * the loaded ones may need new dates ([WAKE-2]).
+   */
+  #dateLoaded(): void {
+    Array.from(this.#date(this.#jump));
+  }
+
+  get #needsDates(): boolean {
+    return this.#jump.from < Number.POSITIVE_INFINITY || this.#movesAllDates;
   }
 
   /** Short jumps add up first: a slow clock makes one each day, and new dates mean writing all entries again. */
-  get #needsDates(): boolean {
-    const { from, by } = this.#jump;
-    return from < Number.POSITIVE_INFINITY || by * 1000 > this.#env.times.day / 2;
+  get #movesAllDates(): boolean {
+    return this.#jump.by * 1000 > this.#env.times.day / 2;
   }
 
   /** Begins to forget what is due today. Returns whether that is done. */
@@ -141,19 +157,20 @@ export class Forgetting {
   }
 
   *#forget(oldest: number): SlicedWork {
-    const jump = this.#jump;
-    if (this.#needsDates) {
-      const inWholeSeconds = { from: jump.from, by: Math.floor(jump.by) };
-      let write: number | undefined;
-      for (const key of this.#replica.names()) {
-        write = this.#replica.date(key, this.#env.clocks.second, inWholeSeconds) ?? write;
-        yield;
-      }
-      if (write !== undefined) this.#dated = { ...jump, write };
-      if (this.#jump === jump) this.#jump = noJump;
-    }
+    if (this.#needsDates) yield* this.#date(this.#jump);
     this.#replica.retention.oldest = oldest;
     yield* this.#reap();
+  }
+
+  *#date(jump: Jump): SlicedWork {
+    const inWholeSeconds = { from: jump.from, by: Math.floor(jump.by) };
+    let write: number | undefined;
+    for (const key of this.#replica.names()) {
+      write = this.#replica.date(key, this.#env.clocks.second, inWholeSeconds) ?? write;
+      yield;
+    }
+    if (write !== undefined) this.#dated = { ...jump, write };
+    if (this.#jump === jump) this.#jump = noJump;
   }
 
   /** The reaped set takes the records of all keys before any key forgets: otherwise each slice would write its shards again. */
