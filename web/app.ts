@@ -396,7 +396,8 @@ const goneFromRing = () =>
 /** The address bar is the invitation: it has the whole link, without parameters that others have added. */
 function showAddress(route: ShownRoute): void {
   const hash = formatRoute(route);
-  if (location.hash !== hash || location.search) history.replaceState(null, '', document.URL.replace(/[?#].*/s, '') + hash);
+  if (location.hash !== hash || location.search)
+    history.replaceState(null, '', document.URL.replace(/[?#].*/s, '') + hash);
 }
 
 /** `isWhole`: all parts of the page are loaded. */
