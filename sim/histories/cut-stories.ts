@@ -1,8 +1,10 @@
 /** Injected cuts, as the Playwright fixture makes them. */
 import assert from 'node:assert/strict';
 import { type CutRule, type FaultPort, openingEvent } from '../../src/api/fault-port.ts';
+import { faultPortOf } from '../../src/store/internals.ts';
 import { sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
+import { until } from './sleep-stories.ts';
 import { kept, type Story } from './story.ts';
 
 const upTo = (ms: number): number => Math.random() * ms;
@@ -41,5 +43,28 @@ export const cutStories: Readonly<Record<string, Story>> = {
     for (const page of pages) page.follow();
     await sleep(5000);
     for (const { state, items } of pages) assert.deepEqual([state.freshness, items.size], ['current', 2]);
+  }),
+
+  // The keeper follows no rule, so it notices the heal at its own time.
+  '[SYNC-13] after a cut of any length, both tabs are soon current': kept(async (world) => {
+    const device = (roundTripMs: number) => world.addDevice({ up: 2, down: 10, roundTripMs }, 5);
+    const pages = [await world.open(await world.found(device(40))), await world.open(device(250))];
+    let isCut = false;
+    const rule = { cuts: () => isCut };
+    const setCut = (isSo: boolean): void => {
+      isCut = isSo;
+      for (const { tab, store } of pages) tab.call(() => faultPortOf(store)?.follow(rule));
+    };
+    for (let cutMs = 3000; cutMs < 9000; cutMs += 290) {
+      world.onlooker.excuse(cutMs + 20_000);
+      await sleep(2000);
+      setCut(true);
+      for (const page of pages) await page.add();
+      await sleep(cutMs);
+      setCut(false);
+      await until(`both are current after a cut of ${cutMs} ms`, 10_000, () =>
+        pages.every(({ state }) => state.freshness === 'current' && state.unsynced === 0),
+      );
+    }
   }),
 };

@@ -118,8 +118,14 @@ export class Freshness {
 
   #hasAllOf(peer: NodeId): boolean {
     const { env, devices, watches } = this.#parts;
-    const { since = 0, compared } = this.#contacts.get(peer) ?? {};
+    const since = this.#contacts.get(peer)?.since ?? 0;
     if (devices.awaitsStatus(peer) || env.reach.lastMessageAt(peer) < since || watches.awaits(peer)) return false;
+    return this.#hasComparedAll(peer);
+  }
+
+  #hasComparedAll(peer: NodeId): boolean {
+    const { env } = this.#parts;
+    const compared = this.#contacts.get(peer)?.compared;
     return partitionsOf(env.ring, peer).every(
       (partition) => compared?.has(partition) || !env.placement.owns(partition),
     );
@@ -131,6 +137,7 @@ export class Freshness {
     const contact = this.#contacts.get(peer);
     if (!contact?.isResumed || env.now < contact.since + env.times.syncAgain || membership.isHidden(env.self)) return;
     contact.isResumed = false;
-    if (contact.compared.size === 0) compare(peer);
+    // A comparison that the peer began before this contact counts only for the partitions that differed.
+    if (!this.#hasComparedAll(peer)) compare(peer);
   }
 }
