@@ -150,6 +150,19 @@ test("[YJS-16] an edit is stored although it is made in the store's transaction"
   await until(() => ben.doc.getMap('seen').get('by') === 'ada');
 });
 
+test('[YJS-16] a provider that ends within a transaction stores no half of it', async () => {
+  const { a } = await ring(1);
+  const ada = await editorOf(a);
+  await ada.type('tea');
+  ada.doc.transact(() => {
+    ada.text.delete(0, 3);
+    void ada.provider.destroy();
+    ada.text.insert(0, 'rum');
+  });
+  await expect(within(ada.provider.flush())).rejects.toThrow('destroyed');
+  expect((await editorOf(a)).read()).toBe('tea');
+});
+
 test('[YJS-16] an update that waits for an earlier one is stored without a flush', async () => {
   const { a } = await ring(1);
   const [ada, source, updates] = [await editorOf(a), newDoc(), [] as Uint8Array[]];

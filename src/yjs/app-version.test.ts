@@ -1,6 +1,6 @@
 /** Two versions of an application share a document. Version 2 has quotes, which the editor of version 1 deletes. */
 import { expect, test, vi } from 'vitest';
-import { applyUpdate, type Doc, XmlElement, XmlText } from 'yjs';
+import { applyUpdate, type Doc, encodeStateAsUpdate, XmlElement, XmlText } from 'yjs';
 import { exportRoom, OutdatedError, openSync, restoreRoom } from '../index.ts';
 import { outdatedOf } from '../store/internals.ts';
 import { heal, isolate, ring, until, within } from '../store/store.fixture.ts';
@@ -145,6 +145,35 @@ test('[YJS-15] the version travels through another provider, and with a restore 
   expect(await within(restore())).toEqual([]);
   expect((await editorOf(fresh, {}, oldDoc())).provider.outdated).toBe(true);
   expect(await storedIn(fresh)).toBe('We agree');
+});
+
+test.each([
+  ['newer', {}, second],
+  ['outdated', second, {}],
+])("[YJS-15] Yjs's cleanup of formats is no edit of a reader that is %s", async (_, ofWriters, ofReader) => {
+  const { a } = await ring(1);
+  const [ada, ben] = [await editorOf(a, {}, newDoc(), ofWriters), await editorOf(a, {}, newDoc(), ofWriters)];
+  const reader = await editorOf(a, {}, newDoc(), ofReader);
+  const cleanups = vi.fn();
+  reader.doc.on('update', (_update, origin) => origin === null && cleanups());
+  await ada.type('green tea');
+  await until(() => ben.read() === 'green tea');
+  ada.text.format(0, 7, { bold: true });
+  ben.text.format(0, 9, { bold: true });
+  await vi.advanceTimersByTimeAsync(1000);
+  await within(reader.provider.flush());
+  expect(cleanups).toHaveBeenCalled();
+  expect([ada.provider.outdated, Boolean(openSync(a).snapshot().saving)]).toEqual([false, false]);
+});
+
+test('[YJS-15] a Doc that is outdated before it gets its provider is not called stored', async () => {
+  const { a } = await ring(1);
+  const [ada, doc] = [await editorOf(a, {}, newDoc(), second), newDoc()];
+  doc.getText().insert(0, 'my draft');
+  applyUpdate(doc, encodeStateAsUpdate(ada.doc));
+  const ben = await editorOf(a, {}, doc);
+  await expect(within(ben.provider.flush())).rejects.toThrow(OutdatedError);
+  expect([ben.errors, openSync(a).snapshot().saving]).toEqual([[expect.any(OutdatedError)], true]);
 });
 
 test('[YJS-15] wrong versions are refused', async () => {

@@ -8,7 +8,7 @@ import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
 import { impliedDeletions } from './restores/deletions.ts';
-import { groupedByStamps, hasStamps, restoresOf, stampedBy, withoutStamps } from './restores/stamps.ts';
+import { groupedByStamps, hasStamps, restoresOf, stamped, stampedBy, withoutStamps } from './restores/stamps.ts';
 import type { Entry, UpdateLog } from './update-log.ts';
 
 interface Listener {
@@ -49,9 +49,10 @@ export class Batches {
     this.#listener = listener;
   }
 
-  /** Stores an edit of this tab. The edits of one task share a batch. */
-  add(update: Uint8Array): void {
-    if (this.#edits.push(stampedBy(this.#doc, update)) === 1) queueMicrotask(() => this.#sendIfFree());
+  /** Stores an edit of this tab. The edits of one task share a batch. A change that no user has made outdates no page. */
+  add(update: Uint8Array, isUsers: boolean): void {
+    const withStamps = isUsers ? stampedBy(this.#doc, update) : stamped(update, restoresOf(this.#doc));
+    if (this.#edits.push(withStamps) === 1) queueMicrotask(() => this.#sendIfFree());
     this.#listener.busy();
   }
 

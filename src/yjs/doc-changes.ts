@@ -11,8 +11,11 @@ import { deletionsIn, insertionsUpTo } from './restores/notes.ts';
 export interface Change {
   readonly update: Uint8Array;
   readonly extent: Extent;
-  /** 'edit': made in this document. 'applied': made elsewhere, as by another provider. 'unknown': either. */
-  readonly kind: 'edit' | 'applied' | 'unknown';
+  /**
+   * 'edit': made in this document. 'applied': made elsewhere, as by another provider. 'unknown': either. 'cleanup': Yjs has deleted formats
+   * that concurrent edits made redundant.
+   */
+  readonly kind: 'edit' | 'applied' | 'unknown' | 'cleanup';
   /** Whether it only deletes blocks or their attributes, as an editor does by itself if its schema lacks them. */
   readonly onlyDropsBlocks: boolean;
 }
@@ -79,6 +82,8 @@ export class DocChanges {
 
   /** Tells the listener of all changes that have had no event. If there are none, it only counts. */
   check(): void {
+    // Half of a running transaction may be a deletion without its replacement.
+    if (this.#doc._transaction && this.#unheard.has(this.#doc._transaction)) return;
     this.#tellUnheard();
     const count = countChanges(this.#doc);
     if (count === this.#count) return;
@@ -117,10 +122,11 @@ export class DocChanges {
     this.#hear(extent);
     this.#unheard.delete(transaction);
     this.#hasApplied ||= !transaction.local;
+    const onlyDeletes = rangesOf(extent, '+').length === 0;
     const onlyDropsBlocks =
-      rangesOf(extent, '+').length === 0 &&
+      onlyDeletes &&
       [...transaction.changed.keys()].every((type) => type instanceof XmlFragment || type._item?.deleted);
-    this.#listener.changed({ update, extent, kind: transaction.local ? 'edit' : 'applied', onlyDropsBlocks });
+    this.#listener.changed({ update, extent, kind: kindOf(transaction, onlyDeletes), onlyDropsBlocks });
   };
 
   readonly #afterTask = (): void => {
@@ -134,6 +140,12 @@ export class DocChanges {
     for (const [from, to] of Object.values(extent).flat()) this.#count += to - from;
     if (this.#heard.push(extent) > joinedAtOnce) this.#heard = [unionOf(this.#heard)];
   }
+}
+
+function kindOf({ doc, local, origin }: Transaction, onlyDeletes: boolean): Change['kind'] {
+  if (!local) return 'applied';
+  const followsFormats = doc._transactionCleanups.some((earlier) => earlier._needFormattingCleanup);
+  return followsFormats && onlyDeletes && origin === null ? 'cleanup' : 'edit';
 }
 
 /** Yjs sets `afterState` only if the transaction ends well. */

@@ -189,7 +189,8 @@ export class TabringProvider {
       signal.addEventListener('abort', () => reject(signal.reason));
     });
     this.whenSynced.catch(() => undefined);
-    if (this.outdated) queueMicrotask(() => this.#tellIfOutdated());
+    queueMicrotask(() => this.#tellIfOutdated());
+    if (this.outdated) this.#refuse(this.#version.error(), doc.store.clients.has(doc.clientID));
     else this.#batches.offer(encodeStateAsUpdateV2(doc));
     stopUndoAtRestores(doc);
     doc.on('destroy', this.destroy);
@@ -311,7 +312,8 @@ export class TabringProvider {
   }
 
   #changed({ update, extent, kind, onlyDropsBlocks }: Change): void {
-    if (kind === 'edit' || !isEmpty(withoutStamps(extent, this.doc))) {
+    const isMoot = kind === 'cleanup' ? this.outdated : kind !== 'edit' && isEmpty(withoutStamps(extent, this.doc));
+    if (!isMoot) {
       if (this.#destroyed) this.#refuse(this.#ending.signal.reason, true);
       else if (this.outdated) this.#refuse(this.#version.error(), kind !== 'applied' && !onlyDropsBlocks);
       else this.#keep(update, kind);
@@ -321,7 +323,7 @@ export class TabringProvider {
 
   #keep(update: Uint8Array, kind: Change['kind']): void {
     this.#batches.offerUnkept();
-    if (kind === 'edit') this.#batches.add(update);
+    if (kind === 'edit' || kind === 'cleanup') this.#batches.add(update, kind === 'edit');
     else this.#batches.offer(update);
   }
 
