@@ -83,8 +83,11 @@ export class StoreUse<T> implements StoreUser {
   /** Calls `changed` when there is news. Returns a function that ends the use. */
   readonly follow = (changed: () => void): (() => void) => {
     this.changed = changed;
-    // An edit through `store` is then for no room either.
-    if (this.#name === nameless) return awaitRoom(nameless);
+    if (this.#name === nameless) {
+      // An edit through `store` is then for no room either. The wait ends at once, so that it misleads no component that comes later.
+      awaitRoom(nameless)();
+      return () => undefined;
+    }
     if (this.#find() === undefined) this.#ports = this.options.ports;
     const store = this.#find() ?? new SharedStore(this.options);
     return store.add(this);

@@ -164,20 +164,25 @@ test.each([1, 2])('[BIND-9] [BIND-10] edits reach a room that opens after %i oth
   expect([[...now().items.keys()], now().presence.states.size]).toEqual([['early', 'late'], 1]);
 });
 
-test.each(['was still opening', 'has closed'])(
-  '[BIND-9] an edit is refused with advice if the first room %s when the next one began',
-  async (fate) => {
-    const [own, team] = [slowRoom(), slowRoom()];
-    const { open, opening, now, enter } = await listBehind(own);
-    const early = fate === 'was still opening' ? open(team) : undefined;
-    for (const { admit } of [own, team]) admit();
-    const [first] = await act(() => Promise.all(opening));
-    if (early === undefined) await first?.close();
-    await enter(await act(() => early ?? open(team)));
-    expect([now().items.size, now().presence.states.size]).toEqual([0, 0]);
-    expect(String(now().error)).toMatch(/ClosedError.*pass the result of useStore/);
-  },
-);
+test.each([
+  'was still opening',
+  'has closed',
+  'was closing',
+  'was open, but closed before the component got its store,',
+])('[BIND-9] an edit is refused with advice if the first room %s when the next one began', async (fate) => {
+  const [own, team] = [slowRoom(), slowRoom()];
+  const { open, opening, now, enter } = await listBehind(own);
+  const early = fate === 'was still opening' ? open(team) : undefined;
+  for (const { admit } of [own, team]) admit();
+  const [first] = await act(() => Promise.all(opening));
+  if (fate === 'has closed') await first?.close();
+  if (fate === 'was closing') void first?.close();
+  const next = await act(() => early ?? open(team));
+  if (fate.startsWith('was open,')) await first?.close();
+  await enter(next);
+  expect([now().items.size, now().presence.states.size]).toEqual([0, 0]);
+  expect(String(now().error)).toMatch(/ClosedError.*pass the result of useStore/);
+});
 
 test('[BIND-9] [BIND-12] an edit through `store` while a secret is missing does not reach the next room', async () => {
   const team = slowRoom();
@@ -191,4 +196,13 @@ test('[BIND-9] [BIND-12] an edit through `store` while a secret is missing does 
   team.admit();
   await until(() => expect(now()).toMatchObject({ status: 'live', pending: 0 }));
   expect([[...now().items.keys()], now().error]).toEqual([['shared'], expect.any(ClosedError)]);
+});
+
+test('[BIND-9] a component that waits for its secret refuses no edit of a list that comes later', async () => {
+  const list = slowRoom();
+  await render(using(() => useStore(undefined)).component, {});
+  const { open, now, enter } = await listBehind();
+  list.admit();
+  await enter(await act(() => open(list)));
+  expect([...now().items.keys()]).toEqual(['early']);
 });
