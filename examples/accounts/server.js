@@ -45,10 +45,14 @@ const keeper = await attachKeeper(server, {
   },
 });
 
+const hasRooms = async (name) => (await Array.fromAsync(keeper.rooms(name))).length > 0;
+
 app.post('/api/login', async ({ body: { name, password, isNew } = {}, secure }, response) => {
   if (typeof name !== 'string' || !/^\S{1,64}$/.test(name) || typeof password !== 'string' || password.length < 8)
     return response.status(400).send('Enter a name without spaces, and a password of at least 8 characters.');
-  if (isNew && !(await signUp(name, password))) return response.status(409).send('This name is taken. Choose another.');
+  // A restored database may lack an account whose list the keeper has. A new account must not own that list.
+  if (isNew && ((await hasRooms(name)) || !(await signUp(name, password))))
+    return response.status(409).send('This name is taken. Choose another.');
   const token = await logIn(name, password);
   if (!token) return response.status(401).send('The name or the password is wrong.');
   response.cookie('session', token, { httpOnly: true, sameSite: 'lax', secure, maxAge: sessionMs }).end();
@@ -77,17 +81,20 @@ app.post('/api/unshare', async ({ user, body }, response) => {
 
 app.post('/api/delete', async ({ user }, response) => {
   for (const { owner } of listsOf(user).slice(1)) await unshare(owner, user, backendSignaling());
-  // The keeper learns a room's new owner only when a tab connects, so the database decides.
   const owned = invitationIdsOf(user);
   deleteUser(user);
   keeper.disconnect(user);
-  for await (const { id, invitationId } of keeper.rooms()) if (owned.includes(invitationId)) await keeper.forget(id);
+  for await (const { id, invitationId, owner } of keeper.rooms()) {
+    // The database may lack a room's latest id, as after a restore. The keeper's owner is then right, because no list here changes its owner.
+    // If yours do, follow "List and delete rooms" in the manual.
+    if (owned.includes(invitationId) || (owner === user && !ownerOf(invitationId))) await keeper.forget(id);
+  }
   response.clearCookie('session').end();
 });
 
 app.post('/api/renew', async ({ user, body }, response) => {
   // The invitation is the only key to a room, so it stays while the keeper has that room.
-  if ((await Array.fromAsync(keeper.rooms(user))).length === 0) renewList(user, String(body?.secret));
+  if (!(await hasRooms(user))) renewList(user, String(body?.secret));
   response.end();
 });
 

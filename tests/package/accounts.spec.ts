@@ -12,6 +12,7 @@ import { run } from './empty.ts';
 import { serving } from './serving.ts';
 
 const node = findNewerNode();
+const tabringCommand = '../node_modules/tabring/lib/cli/main.js';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name });
 const itemsOf = (page: Page) => page.locator('li span');
@@ -112,8 +113,7 @@ test('accounts keep their lists apart in one browser, lose no unsynced edit, and
   });
 
   await test.step('Ada starts anew after the operator has deleted her list', async () => {
-    const tabring = (...words: string[]) =>
-      run(folder, node, '../node_modules/tabring/lib/cli/main.js', ...words, '--data', '.data/rooms');
+    const tabring = (...words: string[]) => run(folder, node, tabringCommand, ...words, '--data', '.data/rooms');
     const [id = ''] = /\b[\da-f]{16}\b/.exec(await tabring('status', '--owner', 'ada')) ?? [];
     await tabring('forget', id);
     await Promise.all([laptop.waitForEvent('load'), button(laptop, 'start over').click()]);
@@ -258,6 +258,44 @@ test('[SEC-25] [SEC-27] a list outlasts a restore from before an unshare, and th
     await ben.goto(`${origin}/?list=ada`);
     await expectSaved(ben, ['tea', 'milk', 'rice']);
   });
+});
+
+test('[KEEP-60] an account ends with its list and no other, although the database is older than the rooms', async ({
+  playwright,
+}) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  const { folder, start } = await buildExample(node);
+  const [database, backup] = [join(folder, '.data/accounts.sqlite'), join(folder, 'backup.sqlite')];
+  let server = await start('0');
+  using _server = { [Symbol.dispose]: () => server[Symbol.dispose]() };
+  await using client = await playwright.request.newContext({ extraHTTPHeaders: { Connection: 'close' } });
+  const post = async (route: string, data = {}) => (await client.post(`${server.url}/api/${route}`, { data })).status();
+  const enter = (name: string, isNew = false) => post('login', { name, password: `password of ${name}`, isNew });
+  async function restartWith(from: string, to: string): Promise<void> {
+    await server.stop();
+    await cp(from, to);
+    server = await start('0');
+  }
+  const owners = async () => {
+    const status = await run(folder, node, tabringCommand, 'status', '--data', '.data/rooms');
+    return [...(status.match(/(?<=owner )\w+/g) ?? [])].sort();
+  };
+
+  for (const name of ['ada', 'ben']) await enter(name, true);
+  await restartWith(database, backup);
+  await enter('cleo', true);
+  for (const [name, guest] of Object.entries({ ada: 'ben', ben: 'ada', cleo: 'ada' })) {
+    await enter(name);
+    for (const route of ['share', 'unshare']) expect(await post(route, { guest })).toBe(200);
+  }
+  await restartWith(backup, database);
+  expect(await owners()).toEqual(['ada', 'ben', 'cleo']);
+
+  await enter('ada');
+  expect(await post('delete')).toBe(200);
+  expect(await owners()).toEqual(['ben', 'cleo']);
+  // The database has lost Cleo. A new account with her name would take her list with it.
+  expect([await enter('cleo', true), await enter('ada', true)]).toEqual([409, 200]);
 });
 
 test('the server stops although a client keeps its connection busy', async () => {

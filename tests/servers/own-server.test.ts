@@ -25,7 +25,7 @@ const recipe = /^async function deleteRooms.*?^}$/ms.exec(manual);
 
 /**
  * A PUT of /USER sets that account's quota, or ends it by null. A DELETE deletes and returns its rooms, and a POST lists them.
- * A PATCH runs the manual's `deleteRooms`.
+ * A PATCH runs the manual's `deleteRooms`, with its body as the database.
  */
 const application = `
 import { createServer } from 'node:http';
@@ -33,9 +33,15 @@ import { json } from 'node:stream/consumers';
 import { attachKeeper } from './server.js';
 
 ${recipe}
+let database;
+const findList = async (invitationId) => database.lists[invitationId];
+const recipientsOf = async (owner) => database.recipients[owner] ?? [];
 const quotas = new Map();
 const server = createServer(async (request, response) => {
-  if (request.method === 'PATCH') return response.end(await deleteRooms(await json(request)));
+  if (request.method === 'PATCH') {
+    database = await json(request);
+    return response.end(JSON.stringify(await deleteRooms(request.url.slice(1))));
+  }
   if (request.method === 'DELETE') {
     const rooms = await Array.fromAsync(keeper.rooms(request.url.slice(1)));
     for (const room of rooms) room.results = [await keeper.forget(room.id), await keeper.forget(room.id)];
@@ -152,12 +158,28 @@ test("[KEEP-60] the manual's recipe deletes what an account owns now, although n
   const roomsOf = async (owner: string) => (await fetch(`${server.url}/${owner}`, { method: 'POST' })).json();
   const placeOf = (room: string): Place => ({ room, secret: createSecret() });
   const [own, given, received] = [placeOf('~own'), placeOf('~given'), placeOf('~received')];
-  for (const owner of ['gus', 'hana']) await fetch(`${server.url}/${owner}`, { method: 'PUT', body: '{}' });
+  for (const owner of ['gus', 'hana', 'ivo']) await fetch(`${server.url}/${owner}`, { method: 'PUT', body: '{}' });
   for (const place of [own, given]) await keepKeys(as('gus'), place, ['tea']);
   await keepKeys(as('hana'), received, ['rum']);
+  const lists = {
+    [invitationIdOf(own)]: { ownerId: 'gus' },
+    [invitationIdOf(given)]: { ownerId: 'hana' },
+    [invitationIdOf(received)]: { ownerId: 'gus' },
+  };
+  const recipients = { gus: ['hana'], hana: ['gus'] };
+  const end = async (owner: string, database: object) =>
+    (await fetch(`${server.url}/${owner}`, { method: 'PATCH', body: JSON.stringify(database) })).json();
 
-  await fetch(server.url, { method: 'PATCH', body: JSON.stringify([own, received].map(invitationIdOf)) });
+  expect(await end('gus', { lists, recipients })).toEqual([]);
   expect([await roomsOf('gus'), await roomsOf('hana')]).toMatchObject([[{ room: '~given' }], []]);
+
+  // If the database lacks a room's id, the room goes only with an owner who has given no list away.
+  await keepKeys(as('ivo'), placeOf('~unknown'), ['jam']);
+  const [{ id }] = await roomsOf('gus');
+  for (const owner of ['gus', 'hana']) expect(await end(owner, { lists: {}, recipients })).toEqual([id]);
+  expect(await roomsOf('ivo')).toHaveLength(1);
+  expect(await end('ivo', { lists: {}, recipients })).toEqual([]);
+  expect(await roomsOf('ivo')).toEqual([]);
   expect(await valuesIn(as('hana'), given)).toEqual(['tea']);
 });
 
