@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { build } from 'esbuild';
 import { expect, test, vi } from 'vitest';
+import { exportInDetail } from '../backup/room-file/export-room.ts';
 import { chunkKey } from '../core/file-keys.ts';
 import {
   createSealedSecret,
@@ -338,6 +339,24 @@ test('[BLOB-2] a chunk or manifest that does not decrypt is damaged', async () =
     await within(files.delete(file));
   }
   await until(() => chunksOn(uploader.disk).length === 0);
+});
+
+test('[BLOB-8] [FILE-10] an export reports a file with a deleted chunk, or takes that chunk from the last backup', async () => {
+  const { a } = await room(1);
+  const file = await within(a.files.put(photo()));
+  const key = chunkKey(file.id, 1);
+  const text = (await within(all(exportRoom(a.store)))).find((line) => line.includes(key)) ?? '';
+  await within(a.store.delete(key));
+  const lacking = exportRoom(a.store);
+  await within(all(lacking));
+  expect(lacking.failed).toBe(1);
+
+  const { lines, copiedFiles } = exportInDetail(a.store, {}, async function* () {
+    yield { key, text };
+  });
+  const other = await device(new MemoryHub());
+  await within(all(importRoom(other.store, await within(all(lines)))));
+  expect([copiedFiles(), await digestAt(other, file)]).toEqual([1, await digestOf(photo())]);
 });
 
 test('[BLOB-8] a slow import with `restore` brings a deleted file back', async () => {

@@ -95,6 +95,11 @@ export function exportInDetail<T>(
 
   /** The spare chunks, and then an error for each file that still lacks a chunk. */
   async function* linesForPartialFiles(files: ExportedFiles): AsyncGenerator<ExportedLine> {
+    // A file may have been deleted since its record was read. A record that cannot be read again stands.
+    for (const key of files.recordsWithHoles()) {
+      const copy = await store.getCopy(key, signal && { signal }).catch(() => undefined);
+      if (copy && copy.found !== 'never') files.read(key, copy.values);
+    }
     const partial = [...files.partial(prefix)];
     const wanted = new Set(partial.flatMap(({ keys }) => keys));
     if (spareChunks && wanted.size > 0)
@@ -110,9 +115,7 @@ export function exportInDetail<T>(
     }
   }
 
-  async function* lines(): AsyncGenerator<ExportedLine, undefined> {
-    [repeated, failedKeys, missingFiles, copiedFiles] = [0, 0, [], 0];
-    const files = new ExportedFiles();
+  async function* linesOfKeys(files: ExportedFiles): AsyncGenerator<ExportedLine> {
     const underWay: Promise<ExportedLine | undefined>[] = [];
     for await (const key of keys) {
       const line = lineFor(key, files);
@@ -128,10 +131,22 @@ export function exportInDetail<T>(
       const line = await underWay.shift();
       if (line !== undefined) yield line;
     }
+  }
+
+  async function* lines(): AsyncGenerator<ExportedLine, undefined> {
+    [repeated, failedKeys, missingFiles, copiedFiles] = [0, 0, [], 0];
+    const files = new ExportedFiles();
+    // In an import, the line of a deleted chunk would win against the spare one. So it comes only if nothing replaces it.
+    const holes = new Map<string, ExportedLine>();
+    for await (const line of linesOfKeys(files)) {
+      if (files.isHole(line.key)) holes.set(line.key, line);
+      else yield line;
+    }
     for await (const line of linesForPartialFiles(files)) {
-      if (files.hasLine(line.key)) repeated += 1;
+      if (!holes.delete(line.key) && files.hasLine(line.key)) repeated += 1;
       yield line;
     }
+    yield* holes.values();
   }
 
   /** The first line names the room, and the last one says whether the export is complete ([BACK-9]). A test double has no room. */
