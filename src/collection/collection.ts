@@ -34,6 +34,7 @@ import { inverseOf } from './editing/undo.ts';
 import type { InvalidItemError } from './errors.ts';
 import { minVersionId } from './item/markers.ts';
 import { type Fields, frozen, isSameJson } from './json.ts';
+import { collectionLimits as limits } from './limits.ts';
 import { consoleReport } from './list/console-report.ts';
 import { ItemList } from './list/item-list.ts';
 import type { LazyMap } from './list/sorted-items.ts';
@@ -49,6 +50,7 @@ import {
   editOrderOf,
   followSurroundings,
   isDiskFailing,
+  maySkip,
   newEditorOf,
   receiptOfStored,
 } from './surroundings.ts';
@@ -124,6 +126,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       watchFailed: (error) => this.#report(error, undefined),
       isInvalid: (id) => this.#lens.isInvalid(id),
       siblingLeftOut: (error, id) => this.#report(error, id),
+      maySkip: (key) => maySkip(store, key),
       unchanged: (key, context) => receiptOfStored(store, key, context),
     });
     const { model } = this.#driver;
@@ -166,7 +169,10 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       patch: (id, fields, arraysBefore) => this.#edit(id, () => inspectorPatchOf(fields, arraysBefore)),
       delete: this.delete,
       beforeRead: (prefix) => this.#driver.beforeRead(prefix),
-      beforeDelete: () => this.#order.whenSent(),
+      beforeDelete: () => {
+        this.#order.sendReady();
+        return this.#pending.size > 0;
+      },
     };
     all?.add(open);
     onAbort([this.#ender.signal], () => all?.delete(open));
@@ -373,7 +379,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       checkKey(this.#prefix + id);
       checkPending(this.#pending.size - 1);
       const admitting = andThen(this.#waiting.get(id), prepare(call));
-      if (admitting instanceof Promise) this.#wait(id, admitting.catch(call.fail));
+      if (admitting instanceof Promise) this.#wait(id, call.turn, admitting.catch(call.fail));
     } catch (error) {
       call.fail(error);
     }
@@ -411,9 +417,11 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     return { call, result: outcome.promise };
   }
 
-  /** Makes later edits of the item wait for this one. */
-  #wait(id: string, admitting: Promise<void>): void {
+  /** Makes later edits of the item wait for this one. Deletes of other items wait only for `checkMs` ([COLL-33]). */
+  #wait(id: string, turn: Turn, admitting: Promise<void>): void {
+    const timer = setTimeout(() => turn.giveWay(), limits.checkMs);
     const waiting = admitting.then(() => {
+      clearTimeout(timer);
       if (this.#waiting.get(id) === waiting) this.#waiting.delete(id);
     });
     this.#waiting.set(id, waiting);

@@ -83,3 +83,88 @@ test('[COLL-33] a delete waits neither for later edits, nor for earlier ones tha
   await within(Promise.all([list.delete('1'), ...ids.map((id) => archive.set(id, tea))]));
   expect(written[0]).toBe('list/1');
 });
+
+/** An asynchronous schema that accepts each item once `check` has resolved. */
+const checkedBy = (check: () => Promise<unknown>) => ({
+  schema: z.object({ title: z.string(), done: z.boolean(), likes: z.number() }).refine(() => check().then(() => true)),
+});
+const slow = checkedBy(() => new Promise((resolve) => setTimeout(resolve, 6000)));
+
+test('[COLL-33] a slow schema holds up the deletes of another list only for a moment', async () => {
+  const { list, archive, written } = await listAndArchive(['1'], slow);
+  const patch = list.patch('1', { likes: 1 });
+  const checked = archive.set('1', tea);
+  await within(Promise.all([patch, list.delete('1'), list.close()]), 1000);
+  expect(written).toEqual(['list/1']);
+  await within(checked);
+});
+
+test('[COLL-33] a delete follows an edit whose slow schema has ended', async () => {
+  let release = (): void => undefined;
+  const gate = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  const { list, archive, written } = await listAndArchive(
+    ['1'],
+    checkedBy(() => gate),
+  );
+  const edits = ids.map((id) => archive.set(id, tea));
+  await vi.advanceTimersByTimeAsync(2000);
+  const deleted = new Promise((resolve) => {
+    const stop = archive.subscribe(({ items }) => {
+      if (items.size < ids.length) return;
+      stop();
+      resolve(list.delete('1'));
+    });
+  });
+  release();
+  await within(Promise.all([...edits, deleted]));
+  expect(written.at(-1)).toBe('list/1');
+});
+
+test('[COLL-33] a read sees a delete that waits for a schema', async () => {
+  const { store, list, archive } = await listAndArchive(
+    ['1'],
+    checkedBy(() => new Promise((resolve) => setTimeout(resolve, 300))),
+  );
+  const edits = [archive.set('1', tea), list.delete('1')];
+  await Promise.resolve();
+  expect((await within(store.get('list/1'))).values).toEqual([]);
+  await within(Promise.all(edits));
+});
+
+test('[COLL-33] a schema may await the delete of a plain key', async () => {
+  const { store, archive } = await listAndArchive(
+    [],
+    checkedBy((): Promise<unknown> => store.delete('plain')),
+  );
+  await within(archive.set('1', tea), 400);
+});
+
+test('[COLL-33] a plain delete keeps its place before a get and a close', async () => {
+  const { store, list } = await listAndArchive([]);
+  const { context } = await within(store.get('plain'));
+  const edits = [list.set('1', tea), store.delete('plain', { context })];
+  expect((await within(store.get('plain'))).values).toEqual([]);
+  edits.push(list.patch('1', { likes: 1 }), store.delete('plain', { context }));
+  await within(Promise.all([store.close(), ...edits]));
+});
+
+test('[COLL-33] a close that waits for edits also waits for the plain deletes behind them', async () => {
+  const { store, list } = await listAndArchive([]);
+  const edits = [list.set('1', tea), store.delete('plain'), ...ids.map((id) => store.delete(`plain/${id}`))];
+  await within(Promise.all([store.close(), ...edits]));
+});
+
+test('[COLL-33] [COLL-3] deletes in a loop make no put for each edit, and those of Yjs leave the backlog alone', async () => {
+  const { store, list, archive } = await listAndArchive(['1']);
+  const { context } = await within(store.get('yjs/note/1'));
+  const put = vi.spyOn(store.bytes, 'put');
+  await within(Promise.all(ids.flatMap((id) => [list.increment('1', 'likes'), store.delete(`plain/${id}`)])));
+  expect([put.mock.calls.length, list.get('1')?.likes]).toEqual([3, ids.length]);
+
+  put.mockClear();
+  const edits = [...ids.map((id) => archive.set(id, tea)), store.bytes.delete('yjs/note/1', { context })];
+  expect(put).not.toHaveBeenCalled();
+  await within(Promise.all(edits));
+});

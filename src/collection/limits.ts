@@ -16,6 +16,10 @@ export const collectionLimits = {
   paceMs: 150,
   /** [COLL-3] If more items are edited at once, their puts leave as earlier ones are saved. */
   putsAtOnce: 256,
+  /** [COLL-33] How long deletes wait for an earlier edit that a schema checks, or whose item is being read. */
+  checkMs: 500,
+  /** [COLL-33] The unsaved puts of one item that plain deletes may cause. Each becomes a sibling. */
+  unsavedPuts: 2,
   /** [COLL-2] How long an opening waits for a failing disk, and an edit for an item that is on its way. */
   diskMs: 5000,
   /** [COLL-16] The steps that undo can take back. */

@@ -39,11 +39,18 @@ export function editOrderOf(store: CollectionStore): EditOrder {
 /** A stand-in for a store cannot say how its disk is, so a collection does not wait long for it. */
 export const isDiskFailing = (store: CollectionStore): boolean => attachmentsOf(store)?.isDiskFailing() ?? true;
 
-/** The receipt of an edit that needs no write, and so no quorum ([COLL-32]). */
-export function receiptOfStored(store: CollectionStore, key: string, context: Context): Receipt {
+/** Whether a set that changes nothing needs no put ([COLL-32]). A stand-in for a store cannot say what is pending, or give a receipt. */
+export function maySkip(store: CollectionStore, key: string): boolean {
   const attachments = attachmentsOf(store);
-  const acks = attachments ? [attachments.self()] : [];
-  return { context, acks, hinted: [], quorum: 'met', durable: 0, ...(attachments?.isKept?.(key) && { kept: true }) };
+  if (attachments?.receiptOfStored === undefined) return false;
+  return !editOrderOf(store).isBeingReplaced(key, attachments.unsynced().writesOf(key));
+}
+
+/** The receipt of a set that `maySkip` has allowed. */
+export function receiptOfStored(store: CollectionStore, key: string, context: Context): Receipt {
+  const receipt = attachmentsOf(store)?.receiptOfStored?.(key);
+  if (receipt === undefined) throw new Error('only a store with receipts skips a set');
+  return { ...receipt, context };
 }
 
 const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';

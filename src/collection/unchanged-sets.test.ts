@@ -2,10 +2,12 @@
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { StorageError } from '../api/errors.ts';
-import { heal, isolate, ring, until, within } from '../store/store.fixture.ts';
+import type { Context } from '../api/request-options.ts';
+import { heal, idOf, isolate, newDisk, open, ring, until, within } from '../store/store.fixture.ts';
 import { pass, Server, synced } from '../store/sync/sync.fixture.ts';
+import { MemoryHub } from '../testing/memory-transport.ts';
 import type { FullCollection } from './api.ts';
-import { type Todo, tea, todosOf } from './collection.fixture.ts';
+import { jsonBytes, type Todo, tea, todosOf } from './collection.fixture.ts';
 
 const saveAll = (todos: FullCollection<Todo>) =>
   Promise.all([...todos.snapshot().items].map(([id, item]) => todos.set(id, structuredClone(item))));
@@ -102,4 +104,43 @@ test('[COLL-32] the receipt of an unchanged set has the context of the item, and
   expect(await within(todos.set('2', tea))).not.toHaveProperty('kept');
   await within(store.delete('todo/1', { context }));
   await until(() => todos.get('1') === undefined);
+});
+
+test('[COLL-32] a set writes an item whose delete is pending elsewhere in the store', async () => {
+  vi.spyOn(console, 'warn').mockReturnValue();
+  const { a } = await ring(1);
+  const [todos, other] = [await todosOf(a), await todosOf(a)];
+  const slowly = schema.refine(() => new Promise((resolve) => setTimeout(resolve, 300, true)));
+  const slow = await todosOf(a, { schema: slowly }, 'slow/');
+  const removals: ((context: Context) => Promise<unknown>)[] = [
+    () => other.delete('1'),
+    () => Promise.all([slow.set('1', tea), other.delete('1')]),
+    () => a.delete('todo/1'),
+    (context) => a.delete('todo/1', { context }),
+    (context) => a.bytes.put('todo/1', jsonBytes({}), { context }),
+  ];
+  for (const remove of removals) {
+    const { context } = await within(todos.set('1', tea));
+    await pass(1000);
+    await within(Promise.all([remove(context), todos.set('1', tea)]));
+    await pass(1000);
+    expect(todos.get('1'), `${remove}`).toEqual(tea);
+  }
+});
+
+test('[COLL-32] an unchanged set is under quorum on a full disk, and offline', async () => {
+  const [hub, disk] = [new MemoryHub(), newDisk()];
+  const opened = [await open(hub, disk), await open(hub)] as const;
+  const [one, two] = [await todosOf(opened[0]), await todosOf(opened[1])];
+  await until(() => opened.every((store) => store.view().members.length === 2));
+  await within(one.set('1', tea));
+  await until(async () => (await one.set('1', tea)).quorum === 'met');
+  disk.fill();
+  await within(two.set('2', tea));
+  await until(() => one.get('2') !== undefined);
+  expect(await within(one.set('2', tea))).toMatchObject({ quorum: 'under', acks: [], durable: 0 });
+
+  isolate(opened, opened[1]);
+  await pass(10_000);
+  expect(await within(two.set('1', tea))).toMatchObject({ quorum: 'under', acks: [idOf(opened[1])] });
 });

@@ -11,12 +11,13 @@ import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
 import type { Pace } from './coordinator/put.ts';
 import type { NodeId, Partition } from './ids.ts';
-import type { Message, MessageOf, Relayed } from './message.ts';
+import type { Message, MessageOf, PutOutcome, Relayed } from './message.ts';
 import { postponeCall } from './pacing/late-calls.ts';
 import { Reactions } from './reactions.ts';
 import type { Input, Ready, Send } from './ready.ts';
 import { keeperZone } from './ring/kept.ts';
 import type { Entry } from './storage.ts';
+import { outcomeOfStored } from './stored-outcome.ts';
 import type { Timer } from './timers.ts';
 import type { KeyState } from './version/state.ts';
 import {
@@ -446,12 +447,9 @@ export class RingNode {
     return this.#parts.unsynced.isNoted;
   }
 
-  /** Whether the keeper is within reach, and the key is synced. */
-  isKept(key: string): boolean {
-    const { env, devices, unsynced } = this.#parts;
-    const { keeper } = devices;
-    if (keeper === undefined || !env.reach.isUsable(keeper) || devices.awaitsStatus(keeper)) return false;
-    return !this.isReading && !unsynced.keys.has(key);
+  outcomeOfStored(key: string, isDiskRefusing: boolean): PutOutcome {
+    const isSynced = !this.isReading && !this.#parts.unsynced.keys.has(key);
+    return outcomeOfStored(this.#parts, key, { isSynced, isDiskRefusing });
   }
 
   /** Whether an entry of this node's disk will count as unsynced once it is loaded. */

@@ -1,6 +1,6 @@
 /** The parts of one store, made and wired together. store.ts calls them for the application, and the driver for the node. */
 
-import type { NodeView } from '../api/api.ts';
+import type { NodeView, Receipt } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
 import { reachesRoom, type TransportPort } from '../api/ports.ts';
 import { isSlowDisk } from '../api/slow-disk.ts';
@@ -20,6 +20,7 @@ import { RecentCommits } from '../runtime/recent-commits.ts';
 import type { OtherTabs } from './device/other-tabs.ts';
 import type { SetAside } from './device/set-aside.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
+import { allDocuments } from './extensions/document-tools.ts';
 import { createFilePort } from './extensions/file-port.ts';
 import { createSnapshotPort } from './extensions/snapshot-port.ts';
 import type { HoldPort } from './internals.ts';
@@ -28,7 +29,7 @@ import { AlarmTimes } from './monitoring/alarm-times.ts';
 import { ChangeEvents } from './monitoring/change-events.ts';
 import { nodeView } from './monitoring/node-view.ts';
 import { digestOf } from './monitoring/own-digest.ts';
-import { expectReply } from './requests/answers.ts';
+import { expectReply, receiptOf } from './requests/answers.ts';
 import { KeyRequests } from './requests/key-requests.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
 import { Shutdown } from './shutdown.ts';
@@ -105,7 +106,10 @@ export class StoreParts {
         ),
       snapshots,
       () => ({ keys: this.node.keys, alarms: this.#alarms() }),
-      (key) => this.startedNode?.isKept(key) ?? false,
+      (key) => {
+        const isDiskRefusing = this.driver.alarms().some(({ code }) => diskRefusals.includes(code));
+        return receiptOf(key, this.node.outcomeOfStored(key, isDiskRefusing));
+      },
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({
@@ -180,12 +184,17 @@ export class StoreParts {
     for (const collection of this.attachments.collections()) collection.beforeRead?.(prefix);
   }
 
-  /** Set if a delete of this key must wait for edits of collections. These order the deletes of their own keys ([COLL-33]). */
-  beforeDelete(key: string): Promise<unknown> | undefined {
+  /**
+   * Starts a delete behind the ready edits of collections ([COLL-33]). These order the deletes of their own keys, and the compaction
+   * of a text must not hurry a backlog. A `close` that waits for the edits also waits for the delete.
+   */
+  deleteAfterEdits(key: string, start: () => Promise<Receipt>): Promise<Receipt> {
     const collections = [...this.attachments.collections()];
-    if (collections.some(({ prefix }) => key.startsWith(prefix))) return undefined;
-    const waits = collections.flatMap((collection) => collection.beforeDelete?.() ?? []);
-    return waits.length > 0 ? Promise.all(waits) : undefined;
+    if (key.startsWith(allDocuments) || collections.some(({ prefix }) => key.startsWith(prefix))) return start();
+    const editing = collections.filter((collection) => collection.beforeDelete?.());
+    if (editing.length === 0) return start();
+    const deleting = start();
+    return deleting.finally(this.attachments.beforeClose(() => deleting.catch(() => undefined)));
   }
 
   isUnsyncedOnDisk(entry: Pick<Entry, 'serial'>): boolean {
@@ -240,6 +249,8 @@ export class StoreParts {
     else if (notice.kind === 'membership') this.changeEvents.membership();
   }
 }
+
+const diskRefusals: readonly string[] = ['storage-full', 'storage-failed', 'storage-lost'];
 
 /** The other devices are closed, as they mostly are. That is no error ([SYNC-11]). */
 function isAloneOnline(transport: TransportPort): boolean {

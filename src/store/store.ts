@@ -135,13 +135,13 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   async delete(key: string, options: WriteOptions = {}): Promise<Receipt> {
     const given = this.#checkOptions(options);
     checkKey(key);
-    const earlierEdits = this.#partsAsTheyAre.beforeDelete(key);
+    const parts = this.#partsAsTheyAre;
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
-    return this.#partsAsTheyAre.attachments.unsynced().during(key, async () => {
+    const remove = async (): Promise<Receipt> => {
       const { context = await this.#parts.requests.contextToDelete(key, given.signal) } = given;
-      if (earlierEdits) await abortable(earlierEdits, given.signal, this.closed);
       return this.#parts.requests.write(key, new Uint8Array(), true, { ...given, context });
-    });
+    };
+    return parts.deleteAfterEdits(key, () => parts.attachments.unsynced().during(key, remove));
   }
 
   putMany(

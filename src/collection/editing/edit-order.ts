@@ -1,12 +1,15 @@
 /**
  * The order of the edits of all collections of one store. An edit may wait for a schema, for its item's pause or last put, or in a backlog.
- * A store commits its requests in order. The invariant: a delete becomes a request only after all earlier writes have ([COLL-33]).
+ * A store commits its requests in order. The invariant: a delete becomes a request only after all earlier writes that are ready have ([COLL-33]).
  */
+import { collectionLimits as limits } from '../limits.ts';
 
 /** The place of one edit in that order. */
 export class Turn {
   readonly #order: EditOrder;
-  readonly number: number;
+  number: number;
+  /** Whether the edit has reached its model. Until then it waits for a schema or a read, which may never end. */
+  isReady = false;
   /** The number of a later delete of the item. This write then gets no put, and stands for the writes before that delete. */
   replacedAt: number | undefined;
 
@@ -18,6 +21,16 @@ export class Turn {
   /** Whether an earlier write has yet to leave. */
   get isEarly(): boolean {
     return this.#order.firstUnsent() < this.number;
+  }
+
+  ready(): void {
+    this.isReady = true;
+    this.#order.admit(this);
+  }
+
+  /** Lets later deletes pass the edit, unless it is ready. */
+  giveWay(): void {
+    if (!this.isReady) this.end();
   }
 
   /** No delete needs to wait for the edit any more. */
@@ -32,18 +45,55 @@ export class Turn {
   }
 }
 
+/** An open collection, as the others of its store see it. */
+export interface Member {
+  /** Sends all edits that can be sent, except those of items with so many unsaved puts. */
+  flush(unsavedMax?: number): void;
+  /** The number of its requests under way that put a value of this key. */
+  putsOf(key: string): number;
+  hasQueuedDelete(key: string): boolean;
+}
+
 export class EditOrder {
-  /** For each open collection, a function that sends all edits which can be sent. */
-  readonly flushes = new Set<() => void>();
+  readonly members = new Set<Member>();
   /** The edits that have yet to leave, oldest first. */
   readonly #unsent = new Set<Turn>();
   readonly #waiters = new Set<() => void>();
   #count = 0;
+  #hasNewEdits = false;
 
   begin(): Turn {
     const turn = new Turn(this, ++this.#count);
     this.#unsent.add(turn);
     return turn;
+  }
+
+  /** An edit that has given way takes the last place when it is ready. */
+  admit(turn: Turn): void {
+    this.#hasNewEdits = true;
+    if (this.#unsent.has(turn)) return;
+    turn.number = ++this.#count;
+    this.#unsent.add(turn);
+  }
+
+  /** Lets deletes pass all edits that are not ready. */
+  giveWay(): void {
+    for (const turn of this.#unsent) turn.giveWay();
+  }
+
+  /** Sends the writes that are ready, before the delete of a plain key. A loop of such deletes pays for this once. */
+  sendReady(): void {
+    if (!this.#hasNewEdits) return;
+    this.#hasNewEdits = false;
+    if (this.firstUnsent() === Number.POSITIVE_INFINITY) return;
+    for (const member of this.members) member.flush(limits.unsavedPuts);
+  }
+
+  /** Whether a delete or a plain put of the key is pending. `writes`: all writes of the key that the store has under way. */
+  isBeingReplaced(key: string, writes: number): boolean {
+    const members = [...this.members];
+    const puts = members.reduce((sum, member) => sum + member.putsOf(key), 0);
+    return writes > puts || members.some((member) => member.hasQueuedDelete(key));
   }
 
   remove(turn: Turn): void {
@@ -56,15 +106,6 @@ export class EditOrder {
   /** Calls `wake` once, when an edit leaves. Its put is not yet a request then, so `wake` must send nothing before the next microtask. */
   onProgress(wake: () => void): void {
     this.#waiters.add(wake);
-  }
-
-  /** Resolves when the edits made so far have left. Undefined if they have. */
-  whenSent(): Promise<void> | undefined {
-    const last = this.#count;
-    const wait = async (): Promise<void> => {
-      while (this.firstUnsent() <= last) await new Promise<void>((resolve) => this.onProgress(resolve));
-    };
-    return this.firstUnsent() <= last ? wait() : undefined;
   }
 
   /**

@@ -217,11 +217,16 @@ export class CollectionModel<Ticket> {
    * Takes a set that needs no put of its own ([COLL-32]). Returns undefined for any other edit. If the result has a `context`, the item is
    * stored, and the set has ended. Otherwise the set ends with the put under way.
    */
-  skip(id: string, edit: Edit, ticket: Ticket): { change: Change; context: Context | undefined } | undefined {
+  skip(
+    id: string,
+    edit: Edit,
+    ticket: Ticket,
+    maySkip: () => boolean,
+  ): { change: Change; context: Context | undefined } | undefined {
     if (edit.kind !== 'set') return undefined;
     const fields = this.#items.get(id);
     const { queue = [], flights = [] } = this.#editing.get(id) ?? {};
-    if (fields === undefined || queue.length > 0 || !changesNothing(edit, fields)) return undefined;
+    if (fields === undefined || queue.length > 0 || !changesNothing(edit, fields) || !maySkip()) return undefined;
     const change = { id, edit, saw: [], before: fields, after: fields };
     const flight = flights.findLast(({ stage }) => stage !== 'overtaken');
     if (flight === undefined)
@@ -253,18 +258,27 @@ export class CollectionModel<Ticket> {
     return false;
   }
 
+  /** The number of the item's puts under way, without deletes. */
+  putsOf(id: string): number {
+    return this.#editing.get(id)?.flights.filter(({ text }) => text !== undefined).length ?? 0;
+  }
+
+  hasQueuedDelete(id: string): boolean {
+    return this.#queuedDelete(id) !== undefined;
+  }
+
   /** Whether a delete may be waiting for the writes of other collections. */
   get hasWaitingDeletes(): boolean {
     return this.#backlog.hasDeletes;
   }
 
   /** Call it after each input. `now`: wall time in ms. A flush sends all that can be sent, because the tab is about to close. */
-  ready(now: number, isFlush = false): CollectionReady<Ticket> {
+  ready(now: number, isFlush = false, unsavedMax = Number.POSITIVE_INFINITY): CollectionReady<Ticket> {
     const due: string[] = [];
     let wakeAt = Number.POSITIVE_INFINITY;
     for (const id of this.#queued) {
       const editing = this.#editingOf(id);
-      if (isFlush ? !canOvertake(editing) : unsavedOf(editing).length > 0) continue;
+      if (isFlush ? !canOvertake(editing, unsavedMax) : unsavedOf(editing).length > 0) continue;
       if (!isFlush && editing.pause.isOn(now)) wakeAt = Math.min(wakeAt, editing.pause.endsAt);
       else due.push(id);
     }
@@ -272,7 +286,7 @@ export class CollectionModel<Ticket> {
     const puts = this.#leave(this.#outbox.splice(0));
     for (const id of due) {
       const mustWait = due.length > limits.putsAtOnce || this.#isEarly(id);
-      if (mustWait) this.#backlog.add(id, now, this.#queuedDelete(id) !== undefined);
+      if (mustWait) this.#backlog.add(id, now, this.hasQueuedDelete(id));
       else puts.push(...this.#leave(this.#send(id, now)));
     }
     const released = this.#backlog.release(isFlush, (id, dueAt) => this.#leave(this.#send(id, dueAt)));
@@ -471,10 +485,11 @@ function isSavedIn({ texts, dots }: Omit<StoredItem, 'context'>, flight: Flight<
 }
 
 /** Two puts of an item may be unsaved at once, since they merge. A delete needs the context of the put before it, and the reverse. */
-function canOvertake(editing: Editing<unknown>): boolean {
+function canOvertake(editing: Editing<unknown>, unsavedMax: number): boolean {
   const { queue } = editing;
   const flights = unsavedOf(editing);
   if (flights.length === 0) return true;
+  if (flights.length >= unsavedMax) return false;
   return flights.every(({ text }) => text !== undefined) && queue.every(({ edit }) => edit.kind !== 'delete');
 }
 

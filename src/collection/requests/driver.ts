@@ -9,7 +9,7 @@ import { Pacer } from '../../async/pacing.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { CollectionSnapshot } from '../api.ts';
 import type { Edit } from '../editing/edit.ts';
-import type { EditOrder, Turn } from '../editing/edit-order.ts';
+import type { EditOrder, Member, Turn } from '../editing/edit-order.ts';
 import { type Change, CollectionModel, type ItemPut } from '../editing/model.ts';
 import type { KeyVersions } from '../editing/stored-item.ts';
 import { collectionLimits as limits } from '../limits.ts';
@@ -29,7 +29,9 @@ export interface DriverEvents {
   isInvalid(id: string): boolean | Promise<boolean>;
   /** A sibling of this item does not decrypt, and the item shows without it ([SEAL-5]). */
   siblingLeftOut(error: Error, id: string): void;
-  /** A set has found its item stored already. Returns its receipt ([COLL-32]). */
+  /** Whether the store allows that a set of this key makes no put ([COLL-32]). */
+  maySkip(key: string): boolean;
+  /** A set has found its item stored already. Returns its receipt, or throws a QuorumError ([COLL-32]). */
   unchanged(key: string, context: Context): Receipt;
 }
 
@@ -44,6 +46,12 @@ export class CollectionDriver {
   #waiters: (() => void)[] = [];
   #status: CollectionSnapshot<unknown>['status'] = 'loading';
   readonly #pacer = new Pacer(() => this.#send(this.isUrgent));
+  readonly #member: Member = {
+    flush: (unsavedMax) => this.#sendOwn(true, unsavedMax),
+    putsOf: (key) => (key.startsWith(this.#prefix) ? this.model.putsOf(key.slice(this.#prefix.length)) : 0),
+    hasQueuedDelete: (key) =>
+      key.startsWith(this.#prefix) && this.model.hasQueuedDelete(key.slice(this.#prefix.length)),
+  };
   #isScheduled = false;
   /** The items that an asynchronous schema checks after a failed put. Meanwhile only a flush sends edits. */
   #rechecks = 0;
@@ -56,7 +64,7 @@ export class CollectionDriver {
     this.#prefix = prefix;
     this.#order = order;
     this.#events = events;
-    order.flushes.add(this.#flushOwn);
+    order.members.add(this.#member);
   }
 
   get status(): CollectionSnapshot<unknown>['status'] {
@@ -79,12 +87,13 @@ export class CollectionDriver {
   /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
   edit(id: string, edit: Edit, ticket: Ticket): Change {
     this.#stopper.signal.throwIfAborted();
-    const skipped = this.model.skip(id, edit, ticket);
+    const skipped = this.model.skip(id, edit, ticket, () => this.#events.maySkip(this.#prefix + id));
     if (skipped?.context !== undefined) ticket.succeed(this.#events.unchanged(this.#prefix + id, skipped.context));
     if (skipped) {
       ticket.turn.end();
       return skipped.change;
     }
+    ticket.turn.ready();
     const change = this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt, ticket.turn);
     this.#sendSoon();
     return change;
@@ -130,17 +139,21 @@ export class CollectionDriver {
     this.#send(true);
   }
 
-  /** Flushes if the backlog has a key with this prefix. */
+  /** Flushes if the backlog has a key with this prefix. A read waits for no schema, so the deletes that it must see wait for none either. */
   beforeRead(prefix: string): void {
     const overlaps = this.#prefix.startsWith(prefix) || prefix.startsWith(this.#prefix);
-    if (overlaps && this.model.hasBacklog(prefix.slice(this.#prefix.length))) this.flush();
+    if (!overlaps || !this.model.hasBacklog(prefix.slice(this.#prefix.length))) return;
+    this.flush();
+    if (!this.model.hasBacklog(prefix.slice(this.#prefix.length))) return;
+    this.#order.giveWay();
+    this.flush();
   }
 
   /** Ends the watch, and fails the edits that were not sent. */
   stop(reason: unknown): void {
     this.#stopper.abort(reason);
     this.#pacer.cancel();
-    this.#order.flushes.delete(this.#flushOwn);
+    this.#order.members.delete(this.#member);
     const dropped = this.model.dropQueued();
     this.#setStatus('offline');
     for (const ticket of dropped) ticket.fail(reason);
@@ -188,16 +201,14 @@ export class CollectionDriver {
   #send(isFlush: boolean): void {
     this.#sendOwn(isFlush);
     if (!isFlush || !this.model.hasWaitingDeletes) return;
-    for (const flush of this.#order.flushes) flush();
+    for (const member of this.#order.members) member.flush();
     this.#sendOwn(true);
   }
 
-  readonly #flushOwn = (): void => this.#sendOwn(true);
-
-  #sendOwn(isFlush: boolean): void {
+  #sendOwn(isFlush: boolean, unsavedMax?: number): void {
     if (this.#rechecks > 0 && !isFlush) return;
     const now = Date.now();
-    const { puts, refused, wakeAt } = this.model.ready(now, isFlush);
+    const { puts, refused, wakeAt } = this.model.ready(now, isFlush, unsavedMax);
     this.#pacer.wakeIn(wakeAt - now);
     if (this.model.hasWaitingDeletes) this.#order.onProgress(this.#sendSoon);
     for (const put of puts) {

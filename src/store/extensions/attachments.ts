@@ -1,6 +1,6 @@
 /** The functions that a store offers to the collections, documents and files that are built on it, beside its public methods. */
 
-import type { NodeView } from '../../api/api.ts';
+import type { NodeView, Receipt } from '../../api/api.ts';
 import { abortable } from '../../async/abortable.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
@@ -32,8 +32,8 @@ export interface Attachments {
   /** As in `view()`, without the work for all else. */
   condition(): Condition;
   unsynced(): UnsyncedKeys;
-  /** Whether the keeper is within reach, and lacks no write of the key that this device has made. A copy of 1.5.0 has none. */
-  isKept?(key: string): boolean;
+  /** What is known of the copies of a key that this node has, as a receipt ([COLL-32]). A copy of 1.5.0 has none. */
+  receiptOfStored?(key: string): Omit<Receipt, 'context'>;
   files(): FilePort;
   /** Another version's copy of an entry calls it by this name. */
   days(): SnapshotPort;
@@ -53,7 +53,7 @@ export function createAttachments(
   files: () => FilePort,
   snapshots: SnapshotPort,
   condition: () => Condition,
-  isKept: (key: string) => boolean,
+  receiptOfStored: (key: string) => Omit<Receipt, 'context'>,
 ): Attachments {
   const { closed, alarms } = driver;
   const flushes = new Set<Flush>();
@@ -67,7 +67,7 @@ export function createAttachments(
     isDiskFailing: () => alarms().some(({ code }) => code === 'storage-lost' || code === 'storage-failed'),
     unsynced: () => unsynced,
     condition,
-    isKept,
+    receiptOfStored,
     files,
     days: () => snapshots,
     borrowing,

@@ -7,6 +7,8 @@ export class UnsyncedKeys {
   readonly saving = new Saving();
   /** By key, the number of reasons. */
   readonly #reasons = new Map<string, number>();
+  /** By key, the number of calls of `during` that have not ended. */
+  readonly #writes = new Map<string, number>();
   readonly #listeners = new Set<Listener>();
 
   get size(): number {
@@ -15,6 +17,10 @@ export class UnsyncedKeys {
 
   keys(): Iterable<string> {
     return this.#reasons.keys();
+  }
+
+  writesOf(key: string): number {
+    return this.#writes.get(key) ?? 0;
   }
 
   /** Adds a reason for the key, or takes one back. `kind` is set if the reason is a write under way. */
@@ -29,10 +35,13 @@ export class UnsyncedKeys {
 
   /** Counts the key until the write has ended. The node names the key before it gives the receipt. */
   async during<T>(key: string, write: () => Promise<T>, kind: WriteKind = 'put'): Promise<T> {
+    this.#writes.set(key, this.writesOf(key) + 1);
     this.count(key, 1, kind);
     try {
       return await write();
     } finally {
+      if (this.writesOf(key) > 1) this.#writes.set(key, this.writesOf(key) - 1);
+      else this.#writes.delete(key);
       this.count(key, -1, kind);
     }
   }

@@ -1,0 +1,24 @@
+/** What a node knows of the copies of a key that it has, as the outcome of a put that is not needed ([COLL-32]). In doubt, it is `under`. */
+import type { Subsystems } from './compose.ts';
+import { underPolicy } from './coordinator/quorum.ts';
+import type { NodeId } from './ids.ts';
+import type { PutOutcome } from './message.ts';
+import { nothing } from './version/state.ts';
+
+export function outcomeOfStored(
+  { env, devices }: Pick<Subsystems, 'env' | 'devices'>,
+  key: string,
+  { isSynced, isDiskRefusing }: { readonly isSynced: boolean; readonly isDiskRefusing: boolean },
+): PutOutcome {
+  const { keeper } = devices;
+  const isKept = isSynced && keeper !== undefined && env.reach.isUsable(keeper) && !devices.awaitsStatus(keeper);
+  const acks = [...(isDiskRefusing ? [] : [env.self]), ...(isKept ? [keeper] : [])];
+  // Other owners count towards the quorum, but are no acks: nobody has asked them.
+  const counts = (owner: NodeId): boolean =>
+    owner !== env.self && env.reach.isUsable(owner) && (isSynced || devices.isHere(owner));
+  const copies = new Set([...acks, ...env.placement.preferenceOf(key).primaries.filter(counts)]);
+  const needed = Math.min(env.ring.w, env.reach.copies);
+  const quorum = !isDiskRefusing && copies.size >= needed ? 'met' : 'under';
+  const outcome = { ok: true, context: nothing, acks, hinted: [], quorum, durable: 0, needed } as const;
+  return underPolicy({ ...outcome, ...(isKept && { kept: true }) }, env.options.underQuorum);
+}
