@@ -93,8 +93,11 @@ export function exportInDetail<T>(
     }
   }
 
-  /** The spare chunks, and then an error for each file that still lacks a chunk. */
-  async function* linesForPartialFiles(files: ExportedFiles): AsyncGenerator<ExportedLine> {
+  /** The spare chunks, the `holes` that none of them fills, and then an error for each file that still lacks a chunk. */
+  async function* linesForPartialFiles(
+    files: ExportedFiles,
+    holes: Map<string, ExportedLine>,
+  ): AsyncGenerator<ExportedLine> {
     // A file may have been deleted since its record was read. A record that cannot be read again stands.
     for (const key of files.recordsWithHoles()) {
       const copy = await store.getCopy(key, signal && { signal }).catch(() => undefined);
@@ -102,14 +105,19 @@ export function exportInDetail<T>(
     }
     const partial = [...files.partial(prefix)];
     const wanted = new Set(partial.flatMap(({ keys }) => keys));
-    if (spareChunks && wanted.size > 0)
-      for await (const line of spareChunks(wanted)) if (wanted.delete(line.key)) yield line;
+    for await (const line of spareChunks && wanted.size > 0 ? spareChunks(wanted) : []) {
+      if (!wanted.delete(line.key)) continue;
+      holes.delete(line.key);
+      yield line;
+    }
+    yield* holes.values();
     for (const { name, keys, error } of partial) {
       const key = keys.find((each) => wanted.has(each));
       if (key === undefined) {
         copiedFiles += 1;
       } else {
         missingFiles.push(name);
+        if (files.hasLine(key)) repeated += 1;
         yield { key, text: textOf({ key, error }) };
       }
     }
@@ -142,11 +150,7 @@ export function exportInDetail<T>(
       if (files.isHole(line.key)) holes.set(line.key, line);
       else yield line;
     }
-    for await (const line of linesForPartialFiles(files)) {
-      if (!holes.delete(line.key) && files.hasLine(line.key)) repeated += 1;
-      yield line;
-    }
-    yield* holes.values();
+    yield* linesForPartialFiles(files, holes);
   }
 
   /** The first line names the room, and the last one says whether the export is complete ([BACK-9]). A test double has no room. */
