@@ -19,8 +19,8 @@ export const claims: readonly Mutant[] = [
   {
     name: 'a node that reads its disk does not answer a list',
     file: 'node.ts',
-    find: 'if (message.prefix !== undefined) return loader',
-    replace: 'if (false) return loader',
+    find: 'if (message.prefix !== undefined)',
+    replace: 'if (false)',
     test: 'src/store/requests/keys.test.ts',
   },
   {
