@@ -73,6 +73,9 @@ test('a visitor who returns by the plain URL is offered the last cart, also afte
   await page.getByRole('button', { name: 'Add Honey' }).click();
   await expect.poll(() => page.evaluate(async () => (await tabring.get('cart/main')).values.length)).toBe(1);
   await visit();
+  await page.getByRole('button', { name: 'Cut the network' }).click();
+  await page.getByRole('button', { name: 'Heal the network' }).click();
+  await expect.poll(() => page.evaluate(async () => (await tabring.get('cart/main')).values.length)).toBe(1);
   await visit();
   await offer.click();
   await expect(page.getByTestId('line-honey')).toBeVisible();

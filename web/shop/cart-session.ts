@@ -97,6 +97,8 @@ export class CartSession {
     heard: [],
   };
   readonly key: string;
+  /** Whether the user has edited the cart in this session. A merge is saved too, but is no edit. */
+  isEdited = false;
   readonly #store: Store<unknown>;
   readonly #changed: () => void;
   readonly #closing = new AbortController();
@@ -179,6 +181,7 @@ export class CartSession {
   }
 
   #edit(cart: AddWinsMap): void {
+    this.isEdited = true;
     this.#local = cart;
     this.#unsaved += 1;
     const cut = this.state.cut?.isOver === false ? ({ ...this.state.cut, isEdited: true } as const) : undefined;

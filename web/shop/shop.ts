@@ -65,8 +65,8 @@ export class Shop extends LitElement {
 
   /** The items of helpers do not count, since they leave with them. */
   get #isUsed(): boolean {
-    const state = this.#cart?.state;
-    return state !== undefined && (state.save.state !== 'none' || (state.lines.length > 0 && !this.session?.helpers));
+    const cart = this.#cart;
+    return cart !== undefined && (cart.isEdited || (cart.state.lines.length > 0 && !this.session?.helpers));
   }
 
   #close(): void {
