@@ -39,6 +39,9 @@ export interface Sibling {
   readonly text?: string | undefined;
 }
 
+/** A node tells of no more concurrent versions than this, so that a test with many conflicts does not slow down. */
+export const mostSiblingEvents = 100;
+
 export type SiblingEvent =
   | { readonly kind: 'siblings'; readonly key: string; readonly versions: readonly Sibling[] }
   /** The name with which the dots of this node's writes begin. */

@@ -1,12 +1,12 @@
 /** Tells which concurrent versions a node stores, for a test's report ([FIX-4]). It reads only the node's own disk, so it repairs nothing. */
 import type { Store } from '../../api/api.ts';
-import type { SiblingEvent } from '../../api/fault-port.ts';
+import { mostSiblingEvents, type SiblingEvent } from '../../api/fault-port.ts';
 import { dotName } from '../../core/ids.ts';
 import type { VersionMetadata } from '../../core/version/state.ts';
 import type { StoreParts } from '../store-parts.ts';
 
-/** These limits keep a test with many conflicts or large values from slowing down. */
-const most = { events: 100, valueBytes: 16_384 };
+/** Reading larger values would slow a test down. */
+const mostValueBytes = 16_384;
 
 export function observeSiblings(parts: StoreParts, store: Store<unknown>, tell: (event: SiblingEvent) => void): void {
   let writer = '';
@@ -21,7 +21,7 @@ export function observeSiblings(parts: StoreParts, store: Store<unknown>, tell: 
   store.addEventListener('change', async ({ detail: { key } }) => {
     if (!writer) tellWriter();
     const live = parts.startedNode?.state(key).live ?? [];
-    if (live.length < 2 || told++ >= most.events) return;
+    if (live.length < 2 || told++ >= mostSiblingEvents) return;
     // A node may take a new writer name while it runs.
     tellWriter();
     const read = async (version: VersionMetadata) => ({
@@ -34,7 +34,7 @@ export function observeSiblings(parts: StoreParts, store: Store<unknown>, tell: 
 }
 
 async function storedText({ host, cipher }: StoreParts, key: string, { dot, size }: VersionMetadata) {
-  if (size > most.valueBytes) return undefined;
+  if (size > mostValueBytes) return undefined;
   const [stored] = (await host.ports.storage.read({ id: 0, key, dots: [dot], withEntry: false })).values;
   return stored && new TextDecoder().decode(cipher.open(key, stored));
 }

@@ -28,3 +28,10 @@ test('[FIX-4] versions are listed together only if a node has stored them side b
   ]);
   expect(recorded()).toEqual(['No tab has stored concurrent versions of a key.']);
 });
+
+test('[FIX-4] a counter is marked, and so is a list that may be cut off', () => {
+  const item = '{"count":1,"$tabring":{"counters":[["count",0,0,[]]]}}';
+  expect(recorded({ 'ada:1': item, 'ben:1': item })[0]).toBe('"tea" (counters, whose increments add up: count)');
+  const many = Array.from({ length: 100 }, (_, at) => ({ [`ada:${at}`]: 'a', [`ben:${at}`]: 'b' }));
+  expect(recorded(...many).at(-1)).toContain('There may be more');
+});

@@ -1,6 +1,6 @@
 /** The concurrent versions that the pages of a test have stored, and who wrote them ([FIX-4]). A later merge does not remove them here. */
 import type { NodeId } from '../../api/api.ts';
-import type { Sibling } from '../../api/fault-port.ts';
+import { mostSiblingEvents, type Sibling } from '../../api/fault-port.ts';
 import { excerptOf, shownValue } from './excerpts.ts';
 import type { Report } from './page-reports.ts';
 
@@ -8,11 +8,14 @@ export class ConcurrentWrites<Place> {
   readonly #writers = new Map<string, { readonly place: Place; readonly node: NodeId }>();
   /** For each key, the groups of versions that a node has stored side by side. No group is a part of another. */
   readonly #groups = new Map<string, readonly (readonly Sibling[])[]>();
+  #conflicts = 0;
 
   /** `place`: where the report comes from. */
   take(place: Place, report: Report): void {
     if (report.kind === 'writer') this.#writers.set(report.writer, { place, node: report.node });
-    if (report.kind === 'siblings') this.#add(report.key, report.versions);
+    if (report.kind !== 'siblings') return;
+    this.#conflicts += 1;
+    this.#add(report.key, report.versions);
   }
 
   text(nameOf: (place: Place, node: NodeId) => string): string {
@@ -25,8 +28,10 @@ export class ConcurrentWrites<Place> {
       return group.map((version, at) => `  ${authorOf(version)}: ${excerptOf(values[at] ?? '', values)}`).sort();
     };
     const lines = [...this.#groups].flatMap(([key, groups]) =>
-      groups.flatMap((group) => [JSON.stringify(key), ...linesOf(group)]),
+      groups.flatMap((group) => [JSON.stringify(key) + countersNote(group), ...linesOf(group)]),
     );
+    if (this.#conflicts >= mostSiblingEvents)
+      lines.push(`There may be more: each page records its first ${mostSiblingEvents} conflicts.`);
     return lines.join('\n') || 'No tab has stored concurrent versions of a key.';
   }
 
@@ -37,6 +42,20 @@ export class ConcurrentWrites<Place> {
     const read = [...versions, ...groups.flat()].filter(({ text }) => text !== undefined);
     const filled = whole.map((version) => read.find(({ dot }) => dot === version.dot) ?? version);
     this.#groups.set(key, [...groups.filter((group) => !includes(whole, group)), filled]);
+  }
+}
+
+/** Equal values of a counter are no lost update. */
+function countersNote(group: readonly Sibling[]): string {
+  const names = new Set(group.flatMap(({ text = '' }) => countersIn(text)));
+  return names.size === 0 ? '' : ` (counters, whose increments add up: ${[...names].join(', ')})`;
+}
+
+function countersIn(text: string): string[] {
+  try {
+    return JSON.parse(text).$tabring.counters.map(([name]: [string]) => name);
+  } catch {
+    return [];
   }
 }
 
