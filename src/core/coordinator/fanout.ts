@@ -1,5 +1,5 @@
 /**
- * The nodes that one request asks: the first N reachable nodes of the preference list (P§4.6), or at first
+ * The sloppy quorum of one request: it asks the first N reachable nodes of the preference list (P§4.6), or at first
  * only some of them. If a node does not answer, the next one is asked. A Fanout only chooses and records nodes: its caller sends
  * the messages. The invariant: no node is chosen twice.
  */

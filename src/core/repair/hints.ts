@@ -1,5 +1,5 @@
 /**
- * Delivers hints ([HINT-1]) when an owner is back, and on a scan. An old hint goes to the other
+ * Hinted handoff (P§4.6): delivers hints ([HINT-1]) when an owner is back, and on a scan. An old hint goes to the other
  * primaries, which mostly have the write already. The absent owner gets it from them later,
  * since primaries compare all that they share when a link between them comes up ([AE-4]).
  *

@@ -1,4 +1,7 @@
-/** Where a key is on the ring ([KEY-2]): MD5 of its UTF-8 bytes, 128 bits as 32 hex digits. */
+/**
+ * The first half of consistent hashing (P§4.2). A key's position on the ring is the MD5 of its UTF-8 bytes, as 32 hex digits ([KEY-2]).
+ * claim.ts gives the ring's partitions to nodes, and preference.ts walks them clockwise.
+ */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Partition } from '../ids.ts';
 import { limits } from '../limits.ts';

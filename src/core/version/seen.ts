@@ -1,5 +1,6 @@
 /**
- * The writes of a key that a node has seen. The set is exact: it names no other write. So any part of it is true as well, and two
+ * A key's vector clock (P§4.4): the writes of the key that a node has seen.
+ * The set is exact: it names no other write. So any part of it is true as well, and two
  * sets join by union. It is short, because a writer numbers its writes of a key from 1: mostly it has one span for each writer.
  *
  * Each writer's entry has the time at which one of its writes was last made or replaced. That decides when it is forgotten

@@ -1,6 +1,7 @@
 /**
  * The state of a key ([VER-2]): the writes that were seen, and the versions that are live. A write that was seen and is not live
  * is obsolete: it was replaced or deleted. That is the whole rule of merging. A deleted key has seen writes, and no live version.
+ * The seen writes are the key's vector clock (P§4.4), and several live versions are its concurrent siblings.
  *
  * The contexts of readers and sessions, and the states in messages, have the same
  * shape, and merge by the same rule. No function here changes its arguments.
