@@ -24,8 +24,8 @@ export const layers = [
   'src/runtime src/network',
   'src/browser',
   'src/store',
-  'src/collection src/presence src/sqlite src/testing',
-  'src/backup src/bindings',
+  'src/collection src/presence src/sqlite',
+  'src/backup src/bindings src/testing',
   'src/index.ts',
   // Entries of their own, so that a page without them loads none of their code.
   'src/files src/yjs',

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Edit } from '../../collection/editing/edit.ts';
+import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { ConcurrentWrites } from './concurrent-writes.ts';
 
 function recorded(...groups: Record<string, string | undefined>[]): string[] {
@@ -29,9 +31,18 @@ test('[FIX-4] versions are listed together only if a node has stored them side b
   expect(recorded()).toEqual(['No tab has stored concurrent versions of a key.']);
 });
 
-test('[FIX-4] a counter is marked, and so is a list that may be cut off', () => {
-  const item = '{"count":1,"$tabring":{"counters":[["count",0,0,[]]]}}';
-  expect(recorded({ 'ada:1': item, 'ben:1': item })[0]).toBe('"tea" (counters, whose increments add up: count)');
+test('[FIX-4] a counter is marked, unless both versions have set it', () => {
+  const edited = (texts: string[], editor: string, edit: Edit): string =>
+    new ItemWriter('tea', editor).write(texts, [edit], 1000).text ?? '';
+  const increment: Edit = { kind: 'increment', field: 'count', by: 1 };
+  const shared = edited([edited([], 'ada', { kind: 'set', fields: { count: 1 } })], 'ada', increment);
+  const headingAfter = (edit: Edit) =>
+    recorded({ 'ada:3': edited([shared], 'ada', edit), 'ben:1': edited([shared], 'ben', edit) })[0];
+  expect(headingAfter(increment)).toBe('"tea" (counters, whose increments add up: count)');
+  expect(headingAfter({ kind: 'patch', fields: { count: 3 } })).toBe('"tea"');
+});
+
+test('[FIX-4] a list that may be cut off says so', () => {
   const many = Array.from({ length: 100 }, (_, at) => ({ [`ada:${at}`]: 'a', [`ben:${at}`]: 'b' }));
   expect(recorded(...many).at(-1)).toContain('There may be more');
 });

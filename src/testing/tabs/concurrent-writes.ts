@@ -1,6 +1,7 @@
 /** The concurrent versions that the pages of a test have stored, and who wrote them ([FIX-4]). A later merge does not remove them here. */
 import type { NodeId } from '../../api/api.ts';
 import { mostSiblingEvents, type Sibling } from '../../api/fault-port.ts';
+import { readItem } from '../../collection/item/item-format.ts';
 import { excerptOf, shownValue } from './excerpts.ts';
 import type { Report } from './page-reports.ts';
 
@@ -45,18 +46,13 @@ export class ConcurrentWrites<Place> {
   }
 }
 
-/** Equal values of a counter are no lost update. */
+/** Equal values of a counter are no lost update, unless the versions have also set the field concurrently. */
 function countersNote(group: readonly Sibling[]): string {
-  const names = new Set(group.flatMap(({ text = '' }) => countersIn(text)));
-  return names.size === 0 ? '' : ` (counters, whose increments add up: ${[...names].join(', ')})`;
-}
-
-function countersIn(text: string): string[] {
-  try {
-    return JSON.parse(text).$tabring.counters.map(([name]: [string]) => name);
-  } catch {
-    return [];
-  }
+  const items = group.flatMap(({ text = '' }) => readItem([text]) ?? []);
+  const isSetOnce = (name: string): boolean =>
+    new Set(items.map(({ fields }) => JSON.stringify(fields.get(name)?.map(({ stamp }) => stamp)))).size === 1;
+  const names = [...new Set(items.flatMap(({ counters }) => [...counters.keys()]))].filter(isSetOnce);
+  return names.length === 0 ? '' : ` (counters, whose increments add up: ${names.join(', ')})`;
 }
 
 const includes = (whole: readonly Sibling[], part: readonly Sibling[]): boolean =>

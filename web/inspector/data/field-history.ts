@@ -118,5 +118,6 @@ export function historyOf(item: MergedItem, name: string, authors: Authors): Fie
   const isCounter = isNumber && item.counters.has(name);
   if (!isShared) return isCounter ? { writes: [], rule: counterRule } : { writes, rule: '' };
   const agreement = sentenceOf(`${named(writes)} wrote the same value: ${relation}`);
-  return { writes, rule: isNumber ? `${agreement} ${isCounter ? counterRule : lostUpdate}` : agreement };
+  // An increment is no write of the field, so these have set it, even if it is a counter.
+  return { writes, rule: isNumber ? `${agreement} ${lostUpdate}` : agreement };
 }
