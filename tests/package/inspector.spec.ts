@@ -49,8 +49,11 @@ const surroundingsOf = (page: Page) =>
     symbols: Object.getOwnPropertyNames(Symbol),
     markup: document.documentElement.outerHTML,
     sheets: document.adoptedStyleSheets.length,
+    // A further key may change the order of the others.
     storage: [localStorage, sessionStorage].map((storage) =>
-      Object.keys(storage).filter((name) => !name.startsWith('tabring-inspector/')),
+      Object.keys(storage)
+        .filter((name) => !name.startsWith('tabring-inspector/'))
+        .sort(),
     ),
     violations: Reflect.get(globalThis, 'violations'),
   }));
