@@ -67,3 +67,12 @@ test('a cut that is healed right after an edit still shows its merge', async () 
   control.heal();
   await until(() => expect([...mergedLines(cart.state.merged).keys()]).toEqual(['eggs', 'pear']));
 }, 120_000);
+
+test("the visitor's edit during a cut makes no helper buy its item again", async () => {
+  const { cart, control } = await cutAmongHelpers();
+  cart.add('pear');
+  await vi.advanceTimersByTimeAsync(1000);
+  control.heal();
+  await until(() => expect(itemsOf(cart.state.lines)).toContain('eggs'));
+  expect(cart.state.lines.find(({ item }) => item === 'eggs')?.quantity).toBe(1);
+}, 120_000);

@@ -4,7 +4,7 @@
  */
 import { type AddWinsMap, addWinsMap, createEditor, type NodeId, type Receipt } from '../../src/index.ts';
 import type { Helpers } from '../state/room-controller.ts';
-import { type CartSession, type CartState, changedLines, type Line } from './cart-session.ts';
+import { type CartSession, changedLines, type Line } from './cart-session.ts';
 
 const { add, emptyMap, entries, isAddWinsMap, merge } = addWinsMap;
 
@@ -32,7 +32,7 @@ export class HelperShopping {
   readonly #cart: CartSession;
   readonly #changed: () => void;
   #timers: ReturnType<typeof setTimeout>[] = [];
-  #cut: CartState['cut'];
+  #isCut = false;
 
   constructor(helpers: Helpers, cart: CartSession, changed: () => void) {
     this.#helpers = helpers;
@@ -47,10 +47,11 @@ export class HelperShopping {
   /** Takes each new state of the cart. */
   follow(): void {
     const { cut } = this.#cart.state;
-    if (cut === this.#cut) return;
-    this.#cut = cut;
+    const isCut = cut?.isOver === false;
+    if (isCut === this.#isCut) return;
+    this.#isCut = isCut;
     this.dispose();
-    if (!cut || cut.isOver) return;
+    if (!isCut) return;
     this.farLines = undefined;
     const before = cut.before ?? emptyMap();
     let far = before;
