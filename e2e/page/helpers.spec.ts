@@ -74,7 +74,9 @@ test('a visitor who returns by the plain URL is offered the last cart, also afte
   await expect.poll(() => page.evaluate(async () => (await tabring.get('cart/main')).values.length)).toBe(1);
   await visit();
   await page.getByRole('button', { name: 'Cut the network' }).click();
+  await expect(page.getByTestId('stage')).toHaveAttribute('data-moment', 'two versions');
   await page.getByRole('button', { name: 'Heal the network' }).click();
+  await expect(page.getByTestId('stage')).toHaveAttribute('data-moment', 'merged');
   await expect.poll(() => page.evaluate(async () => (await tabring.get('cart/main')).values.length)).toBe(1);
   await visit();
   await offer.click();
