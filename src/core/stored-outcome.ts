@@ -1,4 +1,4 @@
-/** What a node knows of the copies of a key that it has, as the outcome of a put that is not needed ([COLL-32]). In doubt, it is `under`. */
+/** If a put is not needed, the node derives its outcome from the key's known copies ([COLL-32]). In doubt, the outcome is `under`. */
 import type { Subsystems } from './compose.ts';
 import { underPolicy } from './coordinator/quorum.ts';
 import type { NodeId } from './ids.ts';

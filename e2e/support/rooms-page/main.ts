@@ -10,7 +10,7 @@ import '../../../web/elements/index.ts';
 export interface Way {
   /** The hooks get `store`, and not the result of `useStore`. */
   readonly passesStore?: boolean;
-  /** What the page lacks until its fetch has an answer. */
+  /** The page lacks this part until its fetch has an answer. */
   readonly fetches?: 'options' | 'secret';
   /** The page keeps these three rooms open, and picks one of them. */
   readonly among?: readonly Invitation[];

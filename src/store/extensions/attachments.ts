@@ -32,7 +32,7 @@ export interface Attachments {
   /** As in `view()`, without the work for all else. */
   condition(): Condition;
   unsynced(): UnsyncedKeys;
-  /** What is known of the copies of a key that this node has, as a receipt ([COLL-32]). A copy of 1.5.0 has none. */
+  /** A receipt for the known copies of a key that this node stores ([COLL-32]). A copy of 1.5.0 lacks this method. */
   receiptOfStored?(key: string): Omit<Receipt, 'context'>;
   files(): FilePort;
   /** Another version's copy of an entry calls it by this name. */

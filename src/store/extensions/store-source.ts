@@ -1,4 +1,4 @@
-/** What a hook or a controller takes its store from: the store itself, or an opening, which also names the room ([BIND-11]). */
+/** A hook or a controller takes either a store or an opening, which also names the room ([BIND-11]). */
 
 /** The result of `useStore`, or a `StoreController`. */
 export interface StoreOpening<S> {
