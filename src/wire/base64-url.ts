@@ -5,6 +5,10 @@ interface Bytes extends Uint8Array {
   toBase64?(options: { alphabet: 'base64url'; omitPadding: boolean }): string;
 }
 
+interface BytesClass extends Uint8ArrayConstructor {
+  fromBase64?(text: string, options: { alphabet: 'base64url' }): Uint8Array;
+}
+
 export function toBase64Url(bytes: Bytes): string {
   if (bytes.toBase64) return bytes.toBase64({ alphabet: 'base64url', omitPadding: true });
   let text = '';
@@ -15,6 +19,8 @@ export function toBase64Url(bytes: Bytes): string {
 /** Undefined if the text is no such encoding. */
 export function fromBase64Url(text: string): Uint8Array | undefined {
   if (!/^[\w-]*$/.test(text) || text.length % 4 === 1) return undefined;
+  const { fromBase64 } = Uint8Array as BytesClass;
+  if (fromBase64) return fromBase64(text, { alphabet: 'base64url' });
   const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
   const bytes = new Uint8Array(binary.length);
   for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at);

@@ -148,7 +148,8 @@ function seedTextOf(fields: Fields): string {
 function boundedTextOf(item: Item): string {
   trim(item, collectionLimits.valuesOfField);
   const text = textOf(item);
-  if (utf8Of(text).length <= limits.valueBytes) return text;
+  // A code unit takes at most three bytes, so most texts need not be encoded to be measured.
+  if (3 * text.length <= limits.valueBytes || utf8Of(text).length <= limits.valueBytes) return text;
   trim(item, 1);
   item.tags.clear();
   return textOf(item);

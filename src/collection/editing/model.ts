@@ -39,7 +39,7 @@ export interface ItemPut {
   readonly key: string;
   /** Undefined for a delete. */
   readonly value: Uint8Array | undefined;
-  /** Undefined for a delete of an item that this tab does not know: the store reads the key first ([DEL-4]). */
+  /** Undefined if this tab does not know the item. A write then replaces nothing, and for a delete the store reads the key first ([DEL-4]). */
   readonly context: Context | undefined;
 }
 
@@ -312,11 +312,15 @@ export class CollectionModel<Ticket> {
   /** The put has a receipt with this context. Returns the edits that have succeeded. */
   stored(put: ItemPut, context: Context): readonly Ticket[] {
     const flight = this.#flightOf(put);
-    // The driver may take the receipt before the watch's result of the same moment.
     const written = storedByReceipt(put.key, flight.text, context);
     const known = this.#stored.get(put.id);
+    const isShown = flight.stage !== 'sent' && written.dots.some((dot) => known?.dots.includes(dot));
+    if (isShown) return this.#end(flight);
+    // The driver may take the receipt before the watch's result of the same moment.
     this.#stored.set(put.id, known ? joinStored(put.key, known, written) : written);
-    return this.#end(flight);
+    const tickets = this.#end(flight);
+    this.#show(put.id);
+    return tickets;
   }
 
   /** Returns the edits that have failed, and takes them back. Returns none if `ready` will give the same put again ([COLL-7]). */
@@ -361,12 +365,12 @@ export class CollectionModel<Ticket> {
 
     const key = this.#prefix + id;
     const stored = areSeeds(edits) ? undefined : this.#stored.get(id);
-    const isBlindDelete = text === undefined && edits.every(({ kind }) => kind === 'delete');
+    const undoesOwnSet = text === undefined && edits.some(({ kind }) => kind !== 'delete');
     const put: ItemPut = {
       id,
       key,
       value: text === undefined ? undefined : utf8Of(text),
-      context: stored?.context ?? (isBlindDelete ? undefined : emptyContext(key)),
+      context: stored?.context ?? (undoesOwnSet ? emptyContext(key) : undefined),
     };
     for (const earlier of editing.flights) if (earlier.stage === 'saved') earlier.stage = 'overtaken';
     const flight: Flight<Ticket> = {
@@ -392,7 +396,6 @@ export class CollectionModel<Ticket> {
     editing.flights = editing.flights.filter((other) => other !== flight);
     const tickets = [...flight.tickets, ...flight.followers.map(({ ticket }) => ticket)];
     this.#pending -= tickets.length;
-    this.#show(id);
     return tickets;
   }
 
@@ -422,7 +425,7 @@ export class CollectionModel<Ticket> {
     const { texts = [], dots = [] } = this.#stored.get(id) ?? {};
     const flight = unsavedOf(this.#editing.get(id)).at(-1);
     if (flight === undefined) return texts;
-    if (flight.put.context === undefined) return [];
+    if (isBlindDelete(flight.put)) return [];
     const replaced = new Set<string | undefined>(flight.replaces);
     const others = texts.filter((_, at) => !replaced.has(dots[at]));
     return flight.text === undefined ? others : [flight.text, ...others];
@@ -474,13 +477,15 @@ export class CollectionModel<Ticket> {
   }
 }
 
+const isBlindDelete = ({ value, context }: ItemPut): boolean => value === undefined && context === undefined;
+
 const unsavedOf = <Ticket>(editing: Editing<Ticket> | undefined): Flight<Ticket>[] =>
   editing?.flights.filter(({ stage }) => stage === 'sent') ?? [];
 
 /** The state cannot tell a repeat from the first attempt, or say what a delete without a context will remove. */
 function isSavedIn({ texts, dots }: Omit<StoredItem, 'context'>, flight: Flight<unknown>): boolean {
   const { put, text, replaces, attempts } = flight;
-  if (attempts > 1 || put.context === undefined || dots.some((dot) => replaces.includes(dot))) return false;
+  if (attempts > 1 || isBlindDelete(put) || dots.some((dot) => replaces.includes(dot))) return false;
   return text === undefined || texts.includes(text);
 }
 

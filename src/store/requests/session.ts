@@ -55,6 +55,8 @@ export class Session {
     const state = this.#recent(merge<SeenVersion>(this.#seen.get(key) ?? nothing, news));
     this.#seen.delete(key);
     this.#seen.set(key, withLastWriters(state, limits.writersMax));
+    // Many keys go at once: an iterator has to pass all deleted keys before it finds the oldest one.
+    if (this.#seen.size <= this.#limit * 1.1) return;
     for (const oldest of this.#seen.keys()) {
       if (this.#seen.size <= this.#limit) return;
       this.#seen.delete(oldest);
