@@ -50,7 +50,8 @@ export class HeldView implements PrefixView {
     this.#hold = hold;
     this.#written = replica.lastWritten;
     this.listener = listener;
-    this.shown = new ShownKeys(env, replica.reaped, (key, news) => {
+    // With more writers in its context than the owners have, a put would be sent twice ([VER-9]).
+    this.shown = new ShownKeys(env, replica.reaped, replica.retention.writersMax, (key, news) => {
       if (news === 'versions') this.#changed.add(key);
     });
   }

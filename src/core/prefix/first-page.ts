@@ -9,12 +9,16 @@ import { allBuckets, BUCKETS, bucketOf, equalRanges, NARROW_RANGES } from './ran
 /** The holder most likely has the other keys of a range that differs. */
 const KEYS_PER_RANGE = 3;
 
+/** A short list gets several ranges for each key, up to this many: a checksum takes 3 bytes, and a much edited item 2 kB. */
+const SHORT_LIST = { rangesPerKey: 4, ranges: 128 };
+
 /** With more differences, the comparison costs less. */
 const MOST_BYTES = 32_768;
 
 export function openingChecksums(buckets: Feed['buckets']): number[] {
   const used = [...buckets.usedIn(allBuckets)].length;
-  const count = Math.min(NARROW_RANGES, 2 ** Math.ceil(Math.log2(Math.max(1, used / KEYS_PER_RANGE))));
+  const least = Math.max(1, used / KEYS_PER_RANGE, Math.min(SHORT_LIST.ranges, used * SHORT_LIST.rangesPerKey));
+  const count = Math.min(NARROW_RANGES, 2 ** Math.ceil(Math.log2(least)));
   return equalRanges(count).map((range) => buckets.checksum([range], true));
 }
 

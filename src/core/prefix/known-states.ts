@@ -5,10 +5,12 @@
  * state. If a push was skipped wrongly, the next checksum shows that.
  */
 import { limits } from '../limits.ts';
+import { newsOf } from '../version/seen.ts';
 import { type KeyState, lacks, merge, metadataOf, nothing } from '../version/state.ts';
+import { withLastWriters } from '../version/writer-limit.ts';
 
-/** If further keys change, the oldest ones are forgotten, and their next push is whole. */
-const MOST_KEYS = 256;
+/** If further keys change, the oldest ones are forgotten, and their next push is whole. An import has up to 1,000 puts under way. */
+const MOST_KEYS = 2048;
 
 export class KnownStates {
   /** The key that was noted last is last. */
@@ -19,8 +21,9 @@ export class KnownStates {
     return this.#states.get(key) ?? nothing;
   }
 
-  includes(key: string, state: KeyState): boolean {
-    return this.#states.has(key) && !lacks(this.of(key), state);
+  /** A put names only the last writers that its sender has seen ([VER-9]), so only those are compared. */
+  includes(key: string, { seen, live }: KeyState): boolean {
+    return this.#states.has(key) && !lacks(this.of(key), { seen: newsOf(seen, limits.writersTold).seen, live });
   }
 
   /** The subscriber was asked to store this state, and may refuse it. */
@@ -42,10 +45,8 @@ export class KnownStates {
   }
 
   add(key: string, state: KeyState): void {
-    const { seen, live } = merge(this.of(key), state);
+    const { seen, live } = withLastWriters(merge(this.of(key), state), limits.writersMax);
     this.#states.delete(key);
-    // A replica forgets old writers and this merge does not, so it would grow without end.
-    if (seen.length > limits.writersMax) return this.#forget(key);
     this.#states.set(key, { seen, live: live.map(metadataOf) });
     if (this.#states.size <= MOST_KEYS) return;
     for (const old of [...this.#states.keys()].slice(0, MOST_KEYS / 4)) this.#forget(old);

@@ -24,18 +24,13 @@ import {
 import { isOutnumbered, remembered } from '../version/writer-limit.ts';
 import { hasValue } from './sink.ts';
 
-/**
- * A watch remembers so many times as many writers of a key as a replica ([VER-5]). It merges all sources, which may know different
- * writers. With their limit, it would forget a delete that each owner still remembers.
- */
-const WRITERS_FACTOR = 2;
-
 /** `versions`: the key has other live versions. `seen`: only further writes are obsolete. `none`: no more than dates, or less. */
 export type News = 'versions' | 'seen' | 'none';
 
 export class ShownKeys {
   readonly #env: Needs<'clocks'>;
   readonly #reaped: ReapedSet;
+  readonly #writersMax: number;
   readonly #changed: (key: string, news: News) => void;
   readonly #states = new Map<string, KeyState<Version>>();
   /** The keys without a live version, the oldest first. They stop a source that is behind from bringing a value back. */
@@ -43,9 +38,11 @@ export class ShownKeys {
   /** Bytes of the values. */
   bytes = 0;
 
-  constructor(env: Needs<'clocks'>, reaped: ReapedSet, changed: (key: string, news: News) => void) {
+  /** `writersMax`: how many writers of a key it remembers ([VER-5]). */
+  constructor(env: Needs<'clocks'>, reaped: ReapedSet, writersMax: number, changed: (key: string, news: News) => void) {
     this.#env = env;
     this.#reaped = reaped;
+    this.#writersMax = writersMax;
     this.#changed = changed;
   }
 
@@ -69,7 +66,7 @@ export class ShownKeys {
     if (merged === before) return [];
     const { live } = merged;
     if (!live.every(hasValue)) return live.filter((version) => !hasValue(version));
-    const seen = remembered(merged.seen, live, WRITERS_FACTOR * this.#env.limits.writersMax);
+    const seen = remembered(merged.seen, live, this.#writersMax);
     const otherNews = includes(before.seen, seen) ? 'none' : 'seen';
     this.#set(key, { seen, live }, haveSameDots(live, before.live) ? otherNews : 'versions');
     return [];

@@ -13,6 +13,12 @@ import { Buckets } from './buckets.ts';
 import { haveSameDots, type News, ShownKeys } from './shown-keys.ts';
 import type { MemorySink } from './sink.ts';
 
+/**
+ * A watch remembers so many times as many writers of a key as a replica ([VER-5]). It merges all sources, which may know different
+ * writers. With their limit, it would forget a delete that each owner still remembers.
+ */
+const WRITERS_FACTOR = 2;
+
 export class WatchedKeys implements MemorySink {
   readonly kind = 'memory';
   readonly buckets = new Buckets();
@@ -32,7 +38,9 @@ export class WatchedKeys implements MemorySink {
 
   /** `isShared`: the watch serves visitors. These may have a deleted version that the watch has never shown. */
   constructor(env: Needs<'clocks'>, reaped: ReapedSet, known: readonly KnownKey[], isShared: boolean) {
-    this.shown = new ShownKeys(env, reaped, (key, news) => this.#shownAnew(key, news));
+    this.shown = new ShownKeys(env, reaped, WRITERS_FACTOR * env.limits.writersMax, (key, news) =>
+      this.#shownAnew(key, news),
+    );
     this.#toKnow = [...known];
     this.#isShared = isShared;
   }
