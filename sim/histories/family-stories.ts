@@ -1,5 +1,7 @@
 /** Five phones take turns in a kept room. The keeper should read only the keys that a visit needs. */
 import assert from 'node:assert/strict';
+import { limits } from '../../src/core/limits.ts';
+import type { Message } from '../../src/core/message.ts';
 import type { Page } from './page.ts';
 import { clock, sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
@@ -66,4 +68,44 @@ export const familyStories: Readonly<Record<string, Story>> = {
       );
     },
   ),
+
+  '[WAKE-6] the keeper loads nothing for phones that close right after they have edited the same items': kept(
+    async (world) => {
+      const phones = await family(world);
+      await asleep(world);
+      const { loads } = world.server;
+      for (const phone of [...phones, ...phones, ...phones]) {
+        await world.visit(phone, async (page) => {
+          await sleep(3000);
+          await Promise.all([0, 1, 2, 3].map((at) => page.rename(idAt(page, at))));
+          await world.synced(page);
+        });
+        await asleep(world);
+      }
+      assert.equal(world.server.loads - loads, 0);
+    },
+  ),
+
+  '[VER-9] [PREFIX-14] [PREFIX-15] of items with many writers, a visit gets only the changed one, and sends its edit once':
+    kept(async (world) => {
+      const phones = [await world.found(), world.addDevice()];
+      await world.visit(phones[0] ?? assert.fail(), (page) => Promise.all([page.add(), page.add(), page.add()]));
+      const visit = (at: number, edited: number[]) =>
+        world.visit(phones[at % 2] ?? assert.fail(), async (page) => {
+          await until('the tab is current', 10_000, () => page.state.freshness === 'current');
+          await Promise.all(edited.map((item) => page.rename(idAt(page, item))));
+          await world.synced(page);
+          await sleep(1000);
+        });
+      const visits = limits.writersMax + 10;
+      for (let at = 0; at < visits; at++) await visit(at, at < visits - 2 ? [0, 1, 2] : [0]);
+      const sent: Message[] = [];
+      world.wiretap.listeners.push((node, _, { sends }) => {
+        for (const { to, message } of sends) if (to !== node.id) sent.push(message);
+      });
+      await visit(visits, [0]);
+      const pushed = sent.flatMap((message) => (message.type === 'prefix-changed' ? message.states : []));
+      assert.equal(pushed.length, 1, `the keeper pushes ${pushed.map(({ key }) => key)}`);
+      assert.equal(sent.filter(({ type }) => type === 'store').length, 1);
+    }),
 };

@@ -80,6 +80,7 @@ export interface SharedParts {
     readonly count: number;
     covers(key: string): boolean;
     prefixOf(key: string): string | undefined;
+    readonly isCatchingUp: boolean;
     readonly isHandedOver: boolean;
   };
   readonly unsynced: {

@@ -325,7 +325,7 @@ export class HandOff {
     const isBehindHub = this.#env.group.bringsKeysOf(peer);
     return partitionsOf(ring, peer).filter((partition) => {
       if (this.#env.placement.owns(partition)) return isBehindHub ? this.#mustLearn(partition, peer) : begins;
-      if (this.#isLeftToSyncState(peer, partition)) return false;
+      if (this.#isLeftToHolds(peer, partition)) return false;
       // Also what the peer had already: its storage may have lost some of it since.
       return this.#replica.forest.has(partition) && this.#dropping !== partition;
     });
@@ -357,23 +357,22 @@ export class HandOff {
 
   #isUncovered(peer: NodeId, partition: Partition): boolean {
     if (!this.#replica.forest.has(partition) || this.#dropping === partition) return false;
-    const { unsynced } = this.#env;
-    if (this.#isLeftToSyncState(peer, partition))
-      return this.#replica.forest.allKeys(partition).some((key) => unsynced.keys.has(key));
+    const { unsynced, holds } = this.#env;
+    if (this.#isLeftToHolds(peer, partition))
+      return holds.isCatchingUp || this.#replica.forest.allKeys(partition).some((key) => unsynced.keys.has(key));
     return this.#covered.get(peer)?.get(partition) !== this.#replica.revision(partition);
   }
 
   /**
-   * Whether the peer is the keeper, and all that this node has to hand over of the partition are held keys that its device has written.
-   * The sync state confirms those by name, whereas a comparison would make the keeper load all its entries ([WAKE-6]).
+   * Whether the peer is the keeper, and all that this node has to hand over of the partition are held keys. The sync state and
+   * the holds send it those by name, whereas a comparison would make it load all its entries ([WAKE-6]).
    */
-  #isLeftToSyncState(peer: NodeId, partition: Partition): boolean {
+  #isLeftToHolds(peer: NodeId, partition: Partition): boolean {
     const { unsynced, holds, leaves } = this.#env;
     const replica = this.#replica;
     // Only a comparison tells the keeper that a former owner had all of the partition ([GET-13]).
     if (!unsynced.isConfirmedBy(peer) || leaves || !replica.isOpen || this.#wereWhole.has(partition)) return false;
-    const isOwnHeld = (key: string): boolean => holds.covers(key) && Boolean(replica.entryOf(key)?.serial);
-    return replica.forest.has(partition) && replica.forest.allKeys(partition).every(isOwnHeld);
+    return replica.forest.has(partition) && replica.forest.allKeys(partition).every((key) => holds.covers(key));
   }
 
   /** The primaries that still have to take something over. */
