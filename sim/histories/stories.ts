@@ -9,6 +9,7 @@ import { cutStories } from './cut-stories.ts';
 import { everydayStories } from './everyday/stories.ts';
 import { familyStories } from './family-stories.ts';
 import { groupStories } from './group-stories.ts';
+import { importStories } from './import-stories.ts';
 import type { Edit } from './ledger.ts';
 import { lockStories } from './lock-stories.ts';
 import { overwriteStories } from './overwrite-stories.ts';
@@ -58,6 +59,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...retryStories,
   ...cutStories,
   ...bulkStories,
+  ...importStories,
   ...profileStories,
 
   '[PUT-18] [YJS-3] in a group, edits on a silent connection outlast a killed tab': kept(async (world) => {

@@ -49,8 +49,8 @@ export const files: readonly Mutant[] = [
   {
     name: 'own disk: a held put waits for admission',
     file: 'coordinator/held-puts.ts',
-    find: 'if (this.#isHeld(request)) this.#open(request.key)',
-    replace: 'if (false) this.#open(request.key)',
+    find: 'if (!this.#isHeld(request)) return reply();',
+    replace: 'if (true) return reply();',
     test: 'src/files/own-disk.test.ts',
   },
   {

@@ -7,8 +7,15 @@ export const pages: readonly Mutant[] = [
   {
     name: 'a page is acked before its commit',
     file: 'replica/page-answers.ts',
-    find: 'write > 0 ? write : undefined',
+    find: '[...writes][0]',
     replace: 'undefined',
+    test,
+  },
+  {
+    name: 'a page is acked after the first of its writes',
+    file: 'replica/page-answers.ts',
+    find: ' || (complete && writes.size > 0)',
+    replace: '',
     test,
   },
   {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
 import { defaultTimes } from '../../src/core/config.ts';
 import type { PutOutcome } from '../../src/core/message.ts';
+import type { Input, Send } from '../../src/core/ready.ts';
 import { keptZone } from '../../src/core/ring/kept.ts';
 import type { KeyContext } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
@@ -108,6 +109,31 @@ test('[PAGE-2] [VER-6] a key with too many siblings fails alone, also if the pag
   cluster.of(to).feed({ type: 'message', from: writer.id, message });
   cluster.settle();
   expect(cluster.read(writer, 'key3')).toEqual(['one']);
+});
+
+test.each([
+  ['acks it when both writes are complete', false],
+  ['wants its puts one by one if the earlier write fails', true],
+])('[PAGE-2] an owner that is writing a key of a page already %s', (_, fails) => {
+  const cluster = ring(2);
+  const [writer, owner] = [cluster.host(0), cluster.host(1)];
+  cluster.isolate(owner);
+  putAll(cluster, writer, keys.slice(0, 2));
+  const { message } = must(cluster.sends('store-page')[0], 'a page');
+  const step = (input: Input) => must(owner.core, 'a node').step(owner.localNow, input);
+  const { writes: first } = step({
+    type: 'message',
+    from: writer.id,
+    message: { ...message, id: 0, states: message.states.slice(0, 1) },
+  });
+  const { writes: second, sends } = step({ type: 'message', from: writer.id, message });
+  const answers = (all: readonly Send[]) =>
+    all.map((send) => send.message).filter((answer) => 'id' in answer && answer.id === message.id);
+  expect(answers(sends)).toEqual([]);
+  const afterFirst = step({ type: fails ? 'write-failed' : 'written', id: must(first, 'a write').id });
+  expect(answers(afterFirst.sends)).toMatchObject(fails ? [{ type: 'refused', why: 'page' }] : []);
+  const afterSecond = step({ type: 'written', id: must(second, 'a write').id });
+  expect(answers(afterSecond.sends)).toMatchObject(fails ? [] : [{ type: 'stored' }]);
 });
 
 test('[PAGE-2] [KEEP-2] a receipt waits for the kept node', () => {

@@ -79,7 +79,7 @@ export class Host {
   readonly #isAlwaysBusy: boolean;
   readonly #isBulk: boolean;
   /** The requests in bulk that have not reached the core yet. */
-  #bulk: Input[] = [];
+  #bulk: (Input & { type: 'request' })[] = [];
   #load = new ClientLoad();
   /** The gets and puts that have no reply yet. */
   readonly #underWay = new Set<number>();
@@ -241,7 +241,8 @@ export class Host {
   #requestInBulk(id: number, request: ClientRequest): void {
     if (this.#bulk.push({ type: 'request', id, request, isBulk: true }) > 1) return;
     const turn = this.#later(() => {
-      for (const input of this.#bulk.splice(0)) this.#step(input);
+      const inputs = this.#bulk.splice(0);
+      for (const input of inputs) this.#step({ ...input, isFollowed: input !== inputs.at(-1) });
       this.#step({ type: 'wake' });
     });
     this.#events.at(this.#events.now() + bulkMs, turn);

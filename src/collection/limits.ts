@@ -16,6 +16,8 @@ export const collectionLimits = {
   paceMs: 150,
   /** [COLL-3] If more items are edited at once, their puts leave as earlier ones are saved. */
   putsAtOnce: 256,
+  /** [PAGE-1] If so many puts leave together, they share pages. */
+  putsInBulk: 32,
   /** [COLL-33] How long deletes wait for an earlier edit that a schema checks, or whose item is being read. */
   checkMs: 500,
   /** [COLL-33] The unsaved puts of one item that plain deletes may cause. Each becomes a sibling. */

@@ -9,6 +9,7 @@ import { Gets } from './coordinator/get.ts';
 import { GetPages } from './coordinator/get-pages.ts';
 import { HedgeBudget } from './coordinator/hedging.ts';
 import { HeldPuts } from './coordinator/held-puts.ts';
+import { Importing } from './coordinator/importing.ts';
 import { Inspections } from './coordinator/inspect.ts';
 import { Listings } from './coordinator/listings.ts';
 import { Loads } from './coordinator/loads.ts';
@@ -130,9 +131,13 @@ export function compose(options: NodeOptions) {
   });
   const answers = new ReplicaAnswers(env, replica, entrance, values, handOff);
 
+  const importing = new Importing(env);
   const feeds = new ReplicaFeeds(env, replica, values, loader, (partition) => handOff.coversWatch(partition));
   const shared = new SharedFeeds(env, replica.reaped, prefixWatches);
-  const subscriptions = new Subscriptions(env, replica, { own: feeds, shared }, uplink);
+  const subscriptions = new Subscriptions(env, replica, { own: feeds, shared }, uplink, {
+    isUnderWay: () => importing.isUnderWay,
+    brings: (key) => heldPuts.isWaiting(key),
+  });
 
   const firstKeys = new FirstKeys({ env, replica, entrance, arrived: () => prefixWatches.update() });
   const refills = new Refills(env, outgoing);
@@ -155,6 +160,7 @@ export function compose(options: NodeOptions) {
     entrance,
     isAboutToBePut: (key) => heldPuts.isWaiting(key),
     beingPut: (key) => puts.versionsOf(key),
+    importing,
     note: () => noteAlive(),
     released: (prefix) => chunks.release(prefix),
   });
@@ -190,6 +196,7 @@ export function compose(options: NodeOptions) {
     holds,
     puts,
     bulk,
+    importing,
     receipts: new Receipts({ env, loader, entrance, unsynced, holds, prefixClients }),
     isHidden: () => peers.membership.isHidden(env.self),
   });
@@ -223,8 +230,8 @@ export function compose(options: NodeOptions) {
     heldPrefixes: () => holds.followed().slice(0, env.limits.heldPrefixes),
   });
   const holders: Holders = {
-    get isFillingReplica() {
-      return prefixWatches.isFillingReplica || firstKeys.areAwaited;
+    get movesManyKeys() {
+      return prefixWatches.isFillingReplica || firstKeys.areAwaited || importing.isUnderWay;
     },
     awaits: (peer) => prefixWatches.awaits(peer),
   };
@@ -328,7 +335,8 @@ export function compose(options: NodeOptions) {
       isRefilling: (owner, key) => outgoing.has(owner, key, 'repair'),
       refusing,
       uploads: new FileUploads({ env, refusing, unsynced, refills }),
-      isPulling: (key) => pulls.isUnderWay(env.placement.partitionOf(key)),
+      comesInPages: (key) =>
+        pulls.isUnderWay(env.placement.partitionOf(key)) || (holds.covers(key) && prefixWatches.isFillingReplica),
     }),
     feeds,
     subscriptions,

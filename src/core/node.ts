@@ -37,6 +37,8 @@ import {
  */
 const LATE_MS = 50;
 
+const noEffects = { writes: undefined, reads: [], sends: [], replies: [], notices: [], dial: undefined } as const;
+
 export class RingNode {
   readonly #parts: Subsystems;
   readonly #reactions: Reactions;
@@ -64,6 +66,7 @@ export class RingNode {
     if (input.type !== 'request' || !input.isBulk) this.#parts.bulk.flush();
     if (mayWait(input)) this.#parts.busy.extend(now);
     this.#input(input);
+    if (input.type === 'request' && input.isFollowed) return { ...noEffects, wakeAt: timers.next };
     for (let timer = timers.due(now); timer; timer = timers.due(now)) this.#timer(timer);
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(env.self, said);

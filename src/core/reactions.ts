@@ -131,6 +131,7 @@ export class Reactions {
     if (complete && replica.isRefusing) forgetting.clear();
     membership.ended(write, complete);
     answers.ended(write, complete);
+    this.#parts.pageAnswers.writeEnded(write, complete);
     this.#parts.gatheredAcks.writeEnded(write, complete);
     this.#parts.inheritance.writeEnded(write, complete);
     const changes = complete ? replica.changesOf(write) : [];

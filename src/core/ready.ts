@@ -40,6 +40,8 @@ export type Input =
       readonly mayWait?: boolean;
       /** The request is one of many, and begins with the next input of another kind. Feed `wake` after the last one ([PAGE-1]). */
       readonly isBulk?: boolean;
+      /** Another input follows at once. The effects of this one come with its Ready, so that both share a write. */
+      readonly isFollowed?: boolean;
     }
   | { readonly type: 'written'; readonly id: number }
   /** `isClosed`: the database is closed, and is being opened again. */

@@ -294,7 +294,9 @@ export class Driver {
       if (isBulk) this.#endBulkSoon();
     };
     const isHeld = request.kind === 'put' && !request.isLocal && !request.dot && this.#env?.holds.covers(request.key);
-    const save = isHeld ? (client: number) => this.request({ kind: 'save', client, put: request }) : undefined;
+    const save = isHeld
+      ? (client: number) => this.request({ kind: 'save', client, put: request }, undefined, undefined, isBulk)
+      : undefined;
     return this.requests.ask(request, send, signal, mayWait, save);
   }
 

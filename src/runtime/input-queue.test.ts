@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Input } from '../core/ready.ts';
 import { Deadlines } from './deadlines.ts';
 import { InputQueue } from './input-queue.ts';
 import { timerClock } from './timer-clock.ts';
@@ -42,4 +43,22 @@ test('[REQ-1] a node is woken in time after a pause without inputs', async () =>
   turns.resume();
   await vi.advanceTimersByTimeAsync(600);
   expect(steps).toEqual(['wake']);
+});
+
+test('[PAGE-1] a request in bulk is followed only if the same turn takes another one next', async () => {
+  const followed: boolean[] = [];
+  const step = (input: Input): number => {
+    if (input.type === 'request') followed.push(input.isFollowed === true);
+    return Number.POSITIVE_INFINITY;
+  };
+  const turns = new InputQueue(new Deadlines(timerClock()), {
+    step,
+    turnEnded: () => undefined,
+    failed: () => undefined,
+  });
+  turns.begin();
+  const request = { kind: 'unwatch', watch: 0 } as const;
+  for (let id = 0; id < 1004; id++) turns.feed({ type: 'request', id, request, isBulk: id !== 2 });
+  await vi.advanceTimersByTimeAsync(10);
+  expect([...followed.keys()].filter((id) => !followed[id])).toEqual([1, 2, 999, 1003]);
 });

@@ -21,6 +21,9 @@ interface Handlers {
   failed(error: unknown): void;
 }
 
+const isBulk = (input: Input | undefined): input is Input & { type: 'request'; isBulk: true } =>
+  input?.type === 'request' && input.isBulk === true;
+
 export class InputQueue {
   readonly #deadlines: Deadlines;
   readonly #handlers: Handlers;
@@ -118,7 +121,8 @@ export class InputQueue {
     try {
       for (let steps = 0; steps < turnSteps && this.#isBusy; steps++) {
         const input = this.#completions.shift() ?? this.#inputs.shift();
-        if (input !== undefined) wakeAt = this.#handlers.step(input);
+        const isFollowed = input && isBulk(input) && isBulk(this.#inputs[0]) && steps + 1 < turnSteps;
+        if (input !== undefined) wakeAt = this.#handlers.step(isFollowed ? { ...input, isFollowed } : input);
         if (this.isClosed) return;
       }
       this.#handlers.turnEnded();

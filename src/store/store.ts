@@ -48,6 +48,7 @@ import { eventsOf } from './monitoring/trace-events.ts';
 import { expectReply, replicaStateOf, versionsOf } from './requests/answers.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './requests/bulk-requests.ts';
 import { leastOf, writesOf } from './requests/copies.ts';
+import { inBulk } from './requests/in-bulk.ts';
 import { type KeysRequest, keysOf } from './requests/keys.ts';
 import { configureRing, removeMember, revokeSecret, rotateSecret } from './ring-changes.ts';
 import type { StoreSettings } from './settings.ts';
@@ -128,12 +129,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   async put(key: string, value: T, options: WriteOptions = {}, codec = this.#codec): Promise<Receipt> {
-    const given = this.#checkOptions(options);
+    const given = { ...this.#checkOptions(options), isBulk: inBulk in options };
     return this.#parts.requests.write(key, encodedBy(codec, key, value), false, given);
   }
 
   async delete(key: string, options: WriteOptions = {}): Promise<Receipt> {
-    const given = this.#checkOptions(options);
+    const given = { ...this.#checkOptions(options), isBulk: inBulk in options };
     checkKey(key);
     const parts = this.#partsAsTheyAre;
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.

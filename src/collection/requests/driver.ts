@@ -7,6 +7,7 @@ import { UnreachableError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
 import { Pacer } from '../../async/pacing.ts';
 import { withTimeout } from '../../async/timeout.ts';
+import { inBulk } from '../../store/requests/in-bulk.ts';
 import type { CollectionSnapshot } from '../api.ts';
 import type { Edit } from '../editing/edit.ts';
 import type { EditOrder, Member, Turn } from '../editing/edit-order.ts';
@@ -211,8 +212,10 @@ export class CollectionDriver {
     const { puts, refused, wakeAt } = this.model.ready(now, isFlush, unsavedMax);
     this.#pacer.wakeIn(wakeAt - now);
     if (this.model.hasWaitingDeletes) this.#order.onProgress(this.#sendSoon);
+    // The last page of a bulk leaves in a later task, which a closing page may not have.
+    const isBulk = !isFlush && puts.length >= limits.putsInBulk;
     for (const put of puts) {
-      this.#request(put).then(
+      this.#request(put, isBulk).then(
         (receipt) => this.#stored(put, receipt),
         (error: unknown) => this.#failed(put, error),
       );
@@ -220,8 +223,8 @@ export class CollectionDriver {
     for (const { ticket, error } of refused) ticket.fail(error);
   }
 
-  async #request({ key, value, context }: ItemPut): Promise<Receipt> {
-    const options = context === undefined ? {} : { context };
+  async #request({ key, value, context }: ItemPut, isBulk: boolean): Promise<Receipt> {
+    const options = { ...(context !== undefined && { context }), ...(isBulk && { [inBulk]: true }) };
     return value === undefined ? this.#bytes.delete(key, options) : this.#bytes.put(key, value, options);
   }
 

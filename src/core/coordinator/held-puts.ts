@@ -17,6 +17,7 @@ import { hasTooManySiblings } from '../replica/sibling-limit.ts';
 import { contextOf, type KeyState, merge, sizeOf, type Version } from '../version/state.ts';
 import { withLastWriters } from '../version/writer-limit.ts';
 import type { Bulk } from './bulk.ts';
+import type { Importing } from './importing.ts';
 import type { NamedPut, Pace, Puts } from './put.ts';
 import type { Receipts } from './receipts.ts';
 
@@ -31,6 +32,7 @@ interface Parts {
   readonly puts: Pick<Puts, 'begin' | 'request'>;
   readonly bulk: Pick<Bulk, 'gather'>;
   readonly receipts: Receipts;
+  readonly importing: Importing;
   isHidden(): boolean;
 }
 
@@ -83,6 +85,7 @@ export class HeldPuts {
     if (request.isLocal) return this.#putLocally(client, request);
     const saved = this.#keys.get(request.key)?.waiting.get(client);
     if (saved === undefined && !this.#isHeld(request)) return this.#sendToOwners(client, request, pace);
+    if (saved || pace.isBulk) this.#parts.importing.progressed();
     const put = saved ?? this.#commit(client, request);
     const open = this.#open(request.key);
     open.waiting.delete(client);
@@ -93,8 +96,9 @@ export class HeldPuts {
   /** Commits a put whose request comes later. */
   save(id: number, client: number, request: PutRequest): void {
     const reply = (): void => this.#parts.env.out.reply(id, { kind: 'done' });
-    if (this.#isHeld(request)) this.#open(request.key).waiting.set(client, this.#commit(client, request, reply));
-    else reply();
+    if (!this.#isHeld(request)) return reply();
+    this.#parts.importing.progressed();
+    this.#open(request.key).waiting.set(client, this.#commit(client, request, reply));
   }
 
   /** The page may end without another step. */
@@ -181,6 +185,7 @@ export class HeldPuts {
       receipts.give(put.client, key, this.#outcomeOf(put, outcome), write && put.write);
     if (hasRoom(open)) this.#send(open);
     if (open.waiting.size + open.underWay.size === 0) this.#keys.delete(key);
+    if (this.#keys.size === 0) this.#parts.importing.drained();
   }
 
   /** The other errors say that no node has the write. */

@@ -13,12 +13,14 @@ import type { PutRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import type { PagedState } from '../message.ts';
+import { lengthOf } from '../pacing/contents.ts';
 import { contextOf } from '../version/state.ts';
 import { withLastWriters } from '../version/writer-limit.ts';
 import type { Asked } from './bulk.ts';
 import type { Puts, SentPut } from './put.ts';
+import { goesThroughHub } from './spread.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'unsynced'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'unsynced' | 'holds' | 'group'>;
 
 interface PagedPut extends SentPut {
   /** The first N owners. Only their acks count towards W. */
@@ -73,7 +75,9 @@ export class PutPages implements CallOwner {
     const { primaries } = preference;
     const counted = primaries.slice(0, env.ring.n);
     const needed = Math.min(w || env.ring.w, env.reach.copies);
-    if (counted.length < needed || !primaries.every((node) => env.reach.isUsableDirectly(node))) return undefined;
+    // A hub passes no page on, and a phone should send each put once ([GROUP-4]).
+    const takesPage = (node: NodeId): boolean => env.reach.isUsableDirectly(node) && !goesThroughHub(env, key, node);
+    if (counted.length < needed || !primaries.every(takesPage)) return undefined;
     const kept = primaries.filter((node) => env.placement.isKept(node));
     const write = this.#puts.begin(client, request);
     return {
@@ -91,7 +95,7 @@ export class PutPages implements CallOwner {
   }
 
   #send(puts: readonly PagedPut[]): void {
-    const { calls, out, timers, now, times, options } = this.#env;
+    const { calls, out, timers, now, times, options, self, limits } = this.#env;
     const shares = new Map<NodeId, PagedPut[]>();
     for (const put of puts) {
       for (const owner of put.preference.primaries) {
@@ -106,7 +110,12 @@ export class PutPages implements CallOwner {
       ({ type: 'store-page', id, states: share.map(stateOf), strict: mustBeStrict(options) }) as const;
     // Owners of all the keys share one message, so that it is encoded once.
     const whole = messageOf(puts);
-    for (const [owner, share] of shares) out.send(owner, share.length === puts.length ? whole : messageOf(share));
+    for (const [owner, share] of shares) {
+      const message = share.length === puts.length ? whole : messageOf(share);
+      // On a slow connection, a long page in the control lane would hold up the pings until its owner is suspected.
+      if (owner !== self && lengthOf(message) > limits.frameBytes) out.sendBehind(owner, message);
+      else out.send(owner, message);
+    }
     out.mark('put-page');
     const bytes = puts.reduce((sum, { write }) => sum + (write.live[0]?.size ?? 0), 0);
     timers.at(now + lateAfter(bytes, times), { kind: 'hedge', of: 'put-page', id });

@@ -44,6 +44,7 @@ export interface HoldParts {
   isAboutToBePut(key: string): boolean;
   /** The versions of this node's puts of the key that are under way. */
   beingPut(key: string): readonly Told[];
+  readonly importing: { readonly isUnderWay: boolean };
 }
 
 /** If an outer watch loads for so many ms, this many of its inner holds fetch their own keys. A document then does not wait for all others. */
@@ -208,8 +209,8 @@ export class Hold implements ReplicaSink {
     return this.#feed.isReady && !this.#parts.firstKeys.areAwaited && this.#parts.env.holds.covers(this.#watch.prefix);
   }
 
-  get isRefusing(): boolean {
-    return this.#parts.replica.isRefusing;
+  get isBoundToDiffer(): boolean {
+    return this.#parts.replica.isRefusing || this.#parts.importing.isUnderWay;
   }
 
   context(key: string): KeyState {

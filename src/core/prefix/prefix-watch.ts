@@ -280,7 +280,7 @@ export class PrefixWatch {
       if (source.comparison?.isOver && source.unsaved.size === 0) source.comparison = undefined;
     }
     for (const source of this.#sources.values()) this.#ask(source);
-    if (this.#expectsKeys || (sink.kind === 'replica' && sink.isRefusing)) return;
+    if (this.#expectsKeys || (sink.kind === 'replica' && sink.isBoundToDiffer)) return;
     for (const source of this.#sources.values()) {
       if (source.needsCheck && source.isSynced && source.isCurrent && !source.hasWork) this.#check(source);
     }

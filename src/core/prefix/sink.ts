@@ -27,8 +27,8 @@ export interface MemorySink extends AnySink {
 
 export interface ReplicaSink extends AnySink {
   readonly kind: 'replica';
-  /** Whether the disk has refused its last write. */
-  readonly isRefusing: boolean;
+  /** Whether a check of the checksums must wait: the disk has refused its last write, or an import has yet to reach the sources. */
+  readonly isBoundToDiffer: boolean;
   /** The write after which the disk has these keys; undefined if it has them. */
   uncommitted(keys: readonly string[]): number | undefined;
   /** Whether the node is known to have all records of a reaped set with this digest. */

@@ -68,6 +68,8 @@ export class Source {
   /** The first renewal since the source was last heard. */
   #unansweredSince: number | undefined;
   #wasHeard = false;
+  /** Whether its last page had no summary, since changes still wait there. */
+  #hasFurtherChanges = false;
   /** The end of the keeper's last sleep that this subscription has caught up with. */
   #sleptUntil: number;
   /** Whether the next page may be of a new subscription only because of that sleep. */
@@ -96,9 +98,9 @@ export class Source {
     return this.#since !== undefined && !this.isSilent;
   }
 
-  /** Whether the source has answered the last renewal, so that its checksum is recent. */
+  /** Whether the source has answered the last renewal, and has no further changes to send. Its checksum is then recent. */
   get isCurrent(): boolean {
-    return this.#unansweredSince === undefined;
+    return this.#unansweredSince === undefined && !this.#hasFurtherChanges;
   }
 
   /** Whether the source has just said that its uplink serves another peer ([NET-22]). */
@@ -269,6 +271,7 @@ export class Source {
     // A source that has just become an owner may lack what a holder has.
     if (summary && ringOf(summary) !== ringOf(this.summary)) this.needsCheck = true;
     this.summary = summary ?? this.summary;
+    this.#hasFurtherChanges = since !== undefined && summary === undefined;
     if (this.isHolder !== wasHolder) this.compareAgain();
   }
 

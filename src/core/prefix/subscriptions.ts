@@ -21,7 +21,9 @@ import { deltaOf, type Naming, Page } from './page.ts';
 import { answerQuery } from './queries.ts';
 import { outside, ownedRanges } from './ranges.ts';
 
-type Env = Needs<'out' | 'calls' | 'clocks' | 'placement' | 'reach' | 'pacing' | 'holds' | 'group' | 'rest'>;
+type Env = Needs<
+  'out' | 'calls' | 'clocks' | 'placement' | 'reach' | 'pacing' | 'holds' | 'group' | 'rest' | 'storing'
+>;
 
 /** In ms. A feed without subscribers is kept for so long, since a tab that reloads soon asks for it again. */
 const LINGER_MS = 60_000;
@@ -74,6 +76,13 @@ interface Subscriber {
   unconfirmed: Unconfirmed | 'reading' | undefined;
 }
 
+/** The puts of an import bring its keys to their owners, so no push has to ([AE-11]). */
+interface Import {
+  isUnderWay(): boolean;
+  /** Whether a put of the key has yet to leave. */
+  brings(key: string): boolean;
+}
+
 interface Unconfirmed {
   readonly message: MessageOf<'prefix-changed'>;
   readonly bytes: number;
@@ -97,11 +106,19 @@ export class Subscriptions {
   readonly #replica: Pick<Replica, 'reaped'>;
   readonly #feeds: { readonly own: Feeds; readonly shared: Feeds };
   readonly #uplink: Uplink;
+  readonly #import: Import;
   readonly #topics = new Set<Topic>();
   /** By node and id. */
   readonly #subscribers = new Map<NodeId, Map<number, Subscriber>>();
 
-  constructor(env: Env, replica: Pick<Replica, 'reaped'>, feeds: { own: Feeds; shared: Feeds }, uplink: Uplink) {
+  constructor(
+    env: Env,
+    replica: Pick<Replica, 'reaped'>,
+    feeds: { own: Feeds; shared: Feeds },
+    uplink: Uplink,
+    ownImport: Import,
+  ) {
+    this.#import = ownImport;
     this.#uplink = uplink;
     this.#env = env;
     this.#replica = replica;
@@ -265,9 +282,10 @@ export class Subscriptions {
   /** A holder also has the states that this node asks it to store, for itself or as a relay. */
   sent(to: NodeId, message: Message): void {
     const inner = message.type === 'relay' && message.from !== undefined ? message.message : message;
-    if (inner.type !== 'store') return;
+    if (inner.type !== 'store' && inner.type !== 'store-page') return;
     for (const { holds, topic, known } of this.#subscribers.get(to)?.values() ?? [])
-      if (holds && inner.key.startsWith(topic.prefix)) known?.addRefusable(inner.key, inner);
+      for (const state of holds ? statesIn(inner) : [])
+        if (state.key.startsWith(topic.prefix)) known?.addRefusable(state.key, state);
   }
 
   /** Whether a node watches exactly this prefix here, or has just done so. */
@@ -338,14 +356,16 @@ export class Subscriptions {
     subscriber.seq = seq;
     if (summary) subscriber.since ??= seq;
     const page = this.#firstPage(subscriber) ?? this.#newPage(subscriber);
+    const awaitsImport = !isNews && this.#awaitsImport(subscriber);
     for (const key of changed) {
       if (page.isFull) break;
       changed.delete(key);
+      if (awaitsImport && this.#import.brings(key) && this.#env.storing.isOwner(subscriber.node, key)) continue;
       if (isBrief) page.add(key, feed.state(key), []);
       else page.addShort(key, known?.of(key));
     }
     // The summary holds for the subscriber only when it has all changes so far.
-    const last = changed.size === 0 && summary && { summary };
+    const last = changed.size === 0 && !awaitsImport && summary && { summary };
     const since = subscriber.since !== undefined && { since: subscriber.since };
     if (last) subscriber.told = summary;
     subscriber.isDue = changed.size > 0;
@@ -360,6 +380,11 @@ export class Subscriptions {
       subscriber.unconfirmed = { message, bytes: page.bytes, sentAt: this.#env.now };
       this.#env.out.send(subscriber.node, message);
     });
+  }
+
+  #awaitsImport({ node, holds, topic }: Subscriber): boolean {
+    const { self, holds: own } = this.#env;
+    return holds === true && node !== self && this.#import.isUnderWay() && own.covers(topic.prefix);
   }
 
   #newPage(subscriber: Subscriber): Page {

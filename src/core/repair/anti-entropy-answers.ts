@@ -94,7 +94,7 @@ export class AntiEntropyAnswers {
   }
 
   #awaitsLists(peer: NodeId): boolean {
-    return this.#holders.awaits(peer) && !this.#holders.isFillingReplica;
+    return this.#holders.awaits(peer) && !this.#holders.movesManyKeys;
   }
 
   /** Runs at the end of each step. */
@@ -115,7 +115,7 @@ export class AntiEntropyAnswers {
     const env = this.#env;
     const replica = this.#replica;
     const { forest, hasRoots } = replica;
-    if (hasRoots && (!this.#forgetting.catchUp() || this.#holders.isFillingReplica)) return this.#putOff(from, id);
+    if (hasRoots && (!this.#forgetting.catchUp() || this.#holders.movesManyKeys)) return this.#putOff(from, id);
     // A node that is still loading answers that all partitions are foreign, whatever their roots.
     const roots = brief?.partitions.map((each) => [each, hasRoots ? replica.root(each) : ''] as const) ?? told;
     if (brief && hasRoots && brief.digest !== digestOfRoots(roots))
@@ -166,7 +166,7 @@ export class AntiEntropyAnswers {
   }
 
   #list(from: NodeId, { id, partition, leaves, after, strict, prefix, runs }: MessageOf<'list'>): void {
-    if (prefix === undefined && this.#holders.isFillingReplica) return this.#putOff(from, id);
+    if (prefix === undefined && this.#holders.movesManyKeys) return this.#putOff(from, id);
     const fresh = [...this.#replica.underWay()].filter((key) => {
       const indexed = this.#replica.indexed(key);
       return (

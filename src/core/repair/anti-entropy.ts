@@ -188,7 +188,7 @@ export class AntiEntropy {
     const { now, out, calls } = this.#env;
     if (this.#sessions.has(peer) || !this.#env.reach.isUsable(peer) || !this.#replica.hasRoots) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
-    if (this.#holders.isFillingReplica) return;
+    if (this.#holders.movesManyKeys) return;
     this.#due.delete(peer);
     const partitions = this.#handOff.toCompare(peer).filter((partition) => !this.#pulls.isUnderWay(partition));
     if (partitions.length === 0) return;
@@ -365,7 +365,7 @@ export class AntiEntropy {
   #listed(session: Comparison, { partition, entries, more }: MessageOf<'listed'>): void {
     const stage = session.stages.get(partition);
     if (stage?.kind !== 'listing') return;
-    if (this.#holders.isFillingReplica) return this.#putOff(session, this.#env.times.syncAgain);
+    if (this.#holders.movesManyKeys) return this.#putOff(session, this.#env.times.syncAgain);
     const upTo = more ? entries.at(-1)?.key : undefined;
     // A peer that says that there is more, and gets no further, is ignored.
     if (upTo !== undefined && upTo <= stage.after) return;

@@ -11,9 +11,9 @@ export interface ChunksInTrees {
   wantsChunk(listed: Listed): boolean;
 }
 
-/** A comparison waits while a hold gets many keys, since it would bring them a second time ([AE-11]). */
+/** A comparison waits while a hold gets many keys or an import sends them, since it would move them a second time ([AE-11]). */
 export interface Holders {
-  readonly isFillingReplica: boolean;
+  readonly movesManyKeys: boolean;
   /** Whether the peer may have keys that a watch has yet to get. */
   awaits(peer: NodeId): boolean;
 }

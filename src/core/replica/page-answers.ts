@@ -1,6 +1,6 @@
 /**
- * The owner's side of pages of puts and gets ([PAGE-2], [PAGE-3]). The invariant: a page of puts is stored in one write, or not at
- * all. Whatever needs an answer of its own is left to single requests, which replica-answers.ts handles.
+ * The owner's side of pages of puts and gets ([PAGE-2], [PAGE-3]). The invariant: a page of puts is acked only when all of it
+ * is on disk. Whatever needs an answer of its own is left to single requests, which replica-answers.ts handles.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -17,6 +17,14 @@ import { hasTooManySiblings } from './sibling-limit.ts';
 /** A message is repeated within seconds, if at all. */
 const refusalsKept = 256;
 
+/** The ack of a page that waits for several writes, since some of its keys were being written already. A holder does that to its own puts. */
+interface WaitingAck {
+  readonly to: NodeId;
+  readonly id: number;
+  readonly strict: boolean;
+  readonly writes: Set<number>;
+}
+
 export class PageAnswers {
   readonly #env: Needs<'out' | 'reach'>;
   readonly #replica: Replica;
@@ -24,6 +32,7 @@ export class PageAnswers {
   readonly #entrance: Entrance;
   /** The last pages that were refused. A client may have been told since that its put is not stored ([VER-6]). */
   #refused: readonly string[] = [];
+  readonly #waiting = new Set<WaitingAck>();
 
   constructor(env: Needs<'out' | 'reach'>, replica: Replica, answers: ReplicaAnswers, entrance: Entrance) {
     this.#env = env;
@@ -44,20 +53,29 @@ export class PageAnswers {
       this.#refused = [name, ...this.#refused].slice(0, refusalsKept);
       return this.#env.out.send(from, { type: 'refused', id, why: 'page' });
     }
-    let write = 0;
     const origin = { way: 'put', from, hintFor: [], strict } as const;
-    for (const { key, seen, live } of states)
-      write = Math.max(write, this.#entrance.enter(key, { seen, live }, origin) ?? 0);
-    this.#answers.acknowledge(from, id, strict, write > 0 ? write : undefined);
+    const writes = new Set(
+      states.flatMap(({ key, seen, live }) => this.#entrance.enter(key, { seen, live }, origin) ?? []),
+    );
+    if (writes.size > 1) this.#waiting.add({ to: from, id, strict, writes });
+    else this.#answers.acknowledge(from, id, strict, [...writes][0]);
+  }
+
+  /** If one of a page's writes fails, the others may succeed. Each put then needs an answer of its own. */
+  writeEnded(write: number, complete: boolean): void {
+    for (const ack of this.#waiting) {
+      const { to, id, strict, writes } = ack;
+      if (!writes.delete(write) || (complete && writes.size > 0)) continue;
+      this.#waiting.delete(ack);
+      this.#env.out.send(to, complete ? { type: 'stored', id, strict } : { type: 'refused', id, why: 'page' });
+    }
   }
 
   #canStore(states: readonly PagedState[]): boolean {
     const replica = this.#replica;
     if (!replica.hasRoots || new Set(states.map(({ key }) => key)).size < states.length) return false;
-    // A write of the key that is under way may have the put already, and may still fail. But the ack waits for one write only.
-    const isBeingWritten = ({ key }: PagedState): boolean => replica.uncommitted(key) !== undefined;
     const isFull = (put: PagedState): boolean => hasTooManySiblings(replica.state(put.key), put, this.#env.limits);
-    return !states.some(isBeingWritten) && !states.some(isFull);
+    return !states.some(isFull);
   }
 
   #fetch(from: NodeId, { id, keys }: MessageOf<'fetch-page'>): void {

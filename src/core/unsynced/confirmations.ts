@@ -31,7 +31,7 @@ const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
 const REFILL_PAUSE_MS = 10_000;
 /** More unsynced keys are not sent unasked, since the witness may have them. */
 const FEW_KEYS = 256;
-/** So many keys overtake a pull. */
+/** So many keys overtake the pages. */
 const FEW_EDITS = 32;
 /** A round asks about so many of the long values that are being sent. Another device with a faster connection may have brought them. */
 const KEYS_UNDER_WAY = 16;
@@ -56,8 +56,8 @@ interface Parts {
   /** Whether such a refill has not ended yet. */
   isRefilling(owner: NodeId, key: string): boolean;
   readonly refusing: { isPaused(peer: NodeId): boolean; restart(peer: NodeId): void };
-  /** Whether this node is copying the key's partition in pages ([AE-7]). */
-  isPulling(key: string): boolean;
+  /** Whether this node is copying the key's partition or its held prefix in pages ([AE-7], [AE-11]). */
+  comesInPages(key: string): boolean;
 }
 
 /** The questions to one peer. One page of them is under way at a time. */
@@ -314,12 +314,12 @@ export class Confirmations {
     );
   };
 
-  /** A pull brings many keys more cheaply. But a few edits must not wait behind its pages. */
+  /** Pages bring many keys more cheaply. But a few edits must not wait behind them. */
   #wanted(states: readonly SeenKey[]): WantedKey[] {
-    const { env, replica, isPulling } = this.#parts;
+    const { env, replica, comesInPages } = this.#parts;
     return states.flatMap(({ key, seen }): WantedKey[] => {
       if (includes(replica.state(key).seen, seen) || this.#isStored({ key, seen })) return [];
-      if (!env.storing.isOwner(env.self, key) || (states.length > FEW_EDITS && isPulling(key))) return [];
+      if (!env.storing.isOwner(env.self, key) || (states.length > FEW_EDITS && comesInPages(key))) return [];
       return [[key, replica.storedEntry(key)?.live.map(({ dot }) => dot) ?? []]];
     });
   }

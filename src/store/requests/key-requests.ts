@@ -17,7 +17,7 @@ import { type CallOptions, checkKey, encodedBy, type Given } from '../validation
 import { contextOf, expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
 import { Session } from './session.ts';
 
-/** `isBulk` marks the requests of `putMany`, `getMany`, an export or an import ([PAGE-1], [BATCH-1]). */
+/** `isBulk` marks the requests of `putMany`, `getMany`, an export, an import, or many edits of a collection ([PAGE-1], [BATCH-1]). */
 type Options = Partial<Given<CallOptions>> & {
   readonly isBulk?: boolean;
   readonly isLocal?: true;

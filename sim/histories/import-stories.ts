@@ -1,0 +1,82 @@
+/** A long list crosses a slow connection: as an import, and to a new device. Each item should cross it once. */
+import assert from 'node:assert/strict';
+import { dotName } from '../../src/core/ids.ts';
+import { statesIn } from '../../src/core/pacing/contents.ts';
+import { openCollection } from '../../src/index.ts';
+import type { Page } from './page.ts';
+import { sleep } from './platform/clock.ts';
+import { until } from './sleep-stories.ts';
+import { kept, type Story, unkept } from './story.ts';
+import type { World } from './world.ts';
+
+const items = 1500;
+const slow = { up: 0.25, down: 0.25, roundTripMs: 60 };
+
+/** Counts the values that nodes are sent from now on. */
+function countValues({ wiretap }: World) {
+  const names = new Set<string>();
+  const counts = { all: 0, repeated: 0, inPages: 0 };
+  wiretap.listeners.push((node, _, { sends }) => {
+    for (const { to, message } of sends.filter(({ to }) => to !== node.id)) {
+      for (const { key, live } of statesIn(message)) {
+        for (const { dot } of live.filter(({ value }) => value !== undefined)) {
+          counts.all += 1;
+          if (message.type === 'store-page') counts.inPages += 1;
+          names.add(`${to} ${key} ${dotName(dot)}`);
+        }
+      }
+    }
+    counts.repeated = counts.all - names.size;
+  });
+  return counts;
+}
+
+async function listOf({ tab, store }: Page) {
+  return (await tab.do(() => openCollection(store, 'long/'))) ?? assert.fail('the tab has ended');
+}
+
+async function addAll(page: Page): Promise<void> {
+  const list = await listOf(page);
+  await sleep(4000);
+  await page.tab.do(() => Promise.all(Array.from({ length: items }, (_, at) => list.set(`${at}`, { at }))));
+}
+
+async function assertSentOnce(world: World, page: Page, counts: ReturnType<typeof countValues>): Promise<void> {
+  await world.synced(page);
+  await sleep(12_000);
+  assert.ok(counts.all >= items, `only ${counts.all} values were sent`);
+  assert.ok(counts.repeated < items / 100, `${counts.repeated} of ${items} items were sent again`);
+}
+
+export const importStories: Readonly<Record<string, Story>> = {
+  '[AE-11] [PAGE-1] a slow import reaches the keeper once, in pages': kept(async (world) => {
+    const page = await world.open(await world.found(world.addDevice(slow)));
+    const counts = countValues(world);
+    await addAll(page);
+    await assertSentOnce(world, page, counts);
+    assert.ok(counts.inPages > 0.9 * items, `${counts.inPages} of ${items} items were sent in pages`);
+  }),
+
+  '[AE-11] a slow import reaches another device that shows the list once': unkept(async (world) => {
+    const page = await world.open(await world.found(world.addDevice(slow)));
+    const other = await world.open(world.addDevice(slow));
+    const list = await listOf(other);
+    const counts = countValues(world);
+    await addAll(page);
+    await assertSentOnce(world, page, counts);
+    assert.equal(
+      other.tab.call(() => list.snapshot().items.size),
+      items,
+    );
+  }),
+
+  '[AE-11] a new device gets a long list once from the only device that has it': unkept(async (world) => {
+    const page = await world.open(await world.found(world.addDevice(slow)));
+    await addAll(page);
+    const counts = countValues(world);
+    const other = await world.open(world.addDevice(slow));
+    const list = await listOf(other);
+    await until('the list has come', 120_000, () => other.tab.call(() => list.snapshot().items.size) === items);
+    await assertSentOnce(world, page, counts);
+  }),
+};
