@@ -1,12 +1,21 @@
 /** If a put is not needed, the node derives its outcome from the key's known copies ([COLL-32]). In doubt, the outcome is `under`. */
-import type { Subsystems } from './compose.ts';
+import type { Needs } from './capabilities/needs.ts';
 import { underPolicy } from './coordinator/quorum.ts';
 import type { NodeId } from './ids.ts';
 import type { PutOutcome } from './message.ts';
 import { nothing } from './version/state.ts';
 
+interface Parts {
+  readonly env: Needs<'placement' | 'reach'>;
+  readonly devices: {
+    readonly keeper: NodeId | undefined;
+    awaitsStatus(node: NodeId): boolean;
+    isHere(node: NodeId): boolean;
+  };
+}
+
 export function outcomeOfStored(
-  { env, devices }: Pick<Subsystems, 'env' | 'devices'>,
+  { env, devices }: Parts,
   key: string,
   { isSynced, isDiskRefusing }: { readonly isSynced: boolean; readonly isDiskRefusing: boolean },
 ): PutOutcome {
