@@ -1,6 +1,6 @@
 /** Edits, tabs and devices stay with their rooms. `SEED` chooses another order of switches. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { Random } from '../../src/core/random.ts';
+import { Random } from '../../src/core/step/random.ts';
 import { createInvitation, formatInvitation, type Invitation } from '../../src/room/invitations/invitation.ts';
 import { figure } from '../support/fixtures.ts';
 import { networks, test } from '../support/rooms-page/fixture.ts';

@@ -11,7 +11,7 @@ export const histories: readonly Mutant[] = [
   },
   {
     name: 'histories: retries wake the keeper twice a minute',
-    file: 'retry-policy.ts',
+    file: 'basics/retry-policy.ts',
     find: 'retries < quickRetries',
     replace: 'true',
     inHistories: {

@@ -39,7 +39,7 @@ export const reaped: readonly Mutant[] = [
   },
   {
     name: 'the reaped set is never stored',
-    file: 'outbox.ts',
+    file: 'step/outbox.ts',
     find: 'this.#effects.reaped = shards;',
     replace: 'this.#effects.reaped = shards.map(({ shard }) => ({ shard, records: [] }));',
     needs: weeksAway,

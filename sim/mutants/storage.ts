@@ -124,7 +124,7 @@ export const storage: readonly Mutant[] = [
   },
   {
     name: 'background work has no bound in a step',
-    file: 'slices.ts',
+    file: 'step/slices.ts',
     find: 'this.#left = this.#clock.limits.sliceKeys;',
     replace: 'this.#left = 1e9;',
     test: 'sim/scenarios/slices.test.ts',

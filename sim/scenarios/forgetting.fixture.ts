@@ -1,6 +1,7 @@
 /** Rooms with short days, and keys that are deleted in them. */
+
+import { digest } from '../../src/core/basics/utf8.ts';
 import { fingerprintOf } from '../../src/core/replica/reaped-set.ts';
-import { digest } from '../../src/core/utf8.ts';
 import type { Sighting } from '../../src/core/version/seen.ts';
 import { partOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';

@@ -1,6 +1,6 @@
 /** Ready-made codecs: values as they are, and values as JSON. */
-import { bytesOf } from '../core/bytes.ts';
-import { utf8Of } from '../core/utf8.ts';
+import { bytesOf } from '../core/basics/bytes.ts';
+import { utf8Of } from '../core/basics/utf8.ts';
 import type { Codec } from './api.ts';
 
 /** Bytes in, bytes out. The store copies both: the caller may go on changing its own. */

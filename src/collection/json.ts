@@ -1,5 +1,5 @@
 /** JSON values as a collection keeps them. A field may have any name, so objects are read by `Object.entries` and built by `fromEntries`. */
-import { checksumOf } from '../core/utf8.ts';
+import { checksumOf } from '../core/basics/utf8.ts';
 
 /** The fields of an item, without metadata. */
 export type Fields = Readonly<Record<string, unknown>>;

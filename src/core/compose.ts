@@ -2,7 +2,6 @@
 
 import { Alarms } from './alarms.ts';
 import { BusyTime } from './batching/busy-time.ts';
-import type { CallOwner, PeerPurpose } from './calls.ts';
 import type { NodeOptions } from './config.ts';
 import { Bulk } from './coordinator/bulk.ts';
 import { Gets } from './coordinator/get.ts';
@@ -75,6 +74,7 @@ import { PageAnswers } from './replica/page-answers.ts';
 import { Replica } from './replica/replica.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
 import { ValueReader } from './replica/value-reader.ts';
+import type { CallOwner, PeerPurpose } from './step/calls.ts';
 import { Confirmations } from './unsynced/confirmations.ts';
 import { Devices } from './unsynced/devices.ts';
 import { FileUploads } from './unsynced/file-uploads.ts';

@@ -3,7 +3,6 @@
  * tests/repository/walls.mjs demands. Each part gets the same object, under a type that names its needs (capabilities/needs.ts).
  */
 
-import { Calls } from './calls.ts';
 import { Clocks } from './capabilities/clocks.ts';
 import { Disk } from './capabilities/disk.ts';
 import type { Facts } from './capabilities/facts.ts';
@@ -15,12 +14,13 @@ import { Storing, type StoringSources } from './capabilities/storing.ts';
 import type { NodeOptions, Times } from './config.ts';
 import type { NodeId } from './ids.ts';
 import type { Limits } from './limits.ts';
-import { Outbox } from './outbox.ts';
-import { Random } from './random.ts';
 import type { Ring } from './ring/fold.ts';
 import { keeperZone } from './ring/kept.ts';
-import { Slices } from './slices.ts';
-import { Timers } from './timers.ts';
+import { Calls } from './step/calls.ts';
+import { Outbox } from './step/outbox.ts';
+import { Random } from './step/random.ts';
+import { Slices } from './step/slices.ts';
+import { Timers } from './step/timers.ts';
 import type { Uptime } from './uptime.ts';
 
 /** The parts that the capabilities ask. These are made after the environment, so no constructor may read them. */

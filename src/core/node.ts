@@ -4,7 +4,6 @@
  */
 
 import { mayWait } from './batching/batcher.ts';
-import { type Answer, isAnswer } from './calls.ts';
 import type { Needs } from './capabilities/needs.ts';
 import type { ClientRequest } from './client-requests.ts';
 import { compose, type Subsystems } from './compose.ts';
@@ -16,9 +15,10 @@ import { postponeCall } from './pacing/late-calls.ts';
 import { Reactions } from './reactions.ts';
 import type { Input, Ready, Send } from './ready.ts';
 import { keeperZone } from './ring/kept.ts';
+import { type Answer, isAnswer } from './step/calls.ts';
+import type { Timer } from './step/timers.ts';
 import type { Entry } from './storage.ts';
 import { outcomeOfStored } from './stored-outcome.ts';
-import type { Timer } from './timers.ts';
 import type { KeyState } from './version/state.ts';
 import {
   type CoreView,

@@ -9,7 +9,7 @@ import { validSummary } from './keeper-note.ts';
 import type { MessageOf, StatusReport } from './message.ts';
 import { foundedAt } from './ring/history.ts';
 import { keeperZone, keptNodesOf } from './ring/kept.ts';
-import type { SlicedWork } from './slices.ts';
+import type { SlicedWork } from './step/slices.ts';
 import type { Opened, StoredEntries } from './storage.ts';
 
 /** The timers that repeat, from the first opening on. */

@@ -1,5 +1,4 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { Answer, CallOwner, PeerPurpose } from './calls.ts';
 import { compose } from './compose.ts';
 import { defaultOptions } from './config.ts';
 import { Gets } from './coordinator/get.ts';
@@ -31,6 +30,7 @@ import { Pulls } from './repair/pulls.ts';
 import { ReapedAntiEntropy } from './repair/reaped-anti-entropy.ts';
 import { PageAnswers } from './replica/page-answers.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
+import type { Answer, CallOwner, PeerPurpose } from './step/calls.ts';
 import { Confirmations } from './unsynced/confirmations.ts';
 import { SecondHand } from './unsynced/second-hand.ts';
 

@@ -2,8 +2,9 @@
  * What a disk says about unsynced writes ([SYNC-2]). An entry gets a serial when a write of this device changes it, and the node's note
  * says which serials are synced. So one small record confirms any number of entries, and none of them is written again.
  */
+
+import { placeIn } from './basics/sorted.ts';
 import type { NodeId } from './ids.ts';
-import { placeIn } from './sorted.ts';
 
 /** What makes a write synced: any other device, a keeper that the node has yet to meet, or the keeper with this id. */
 export type SyncedBy = 'devices' | 'keeper' | NodeId;

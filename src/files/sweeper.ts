@@ -5,8 +5,8 @@
  * looks like one that was finished offline, however long ago it began.
  */
 
+import { wakingRetryDelay } from '../core/basics/retry-policy.ts';
 import { fileOf, isChunk } from '../core/file-keys.ts';
-import { wakingRetryDelay } from '../core/retry-policy.ts';
 import { releasePrefix, type Store } from '../index.ts';
 import { recordIn } from '../store/extensions/file-record.ts';
 import type { Entry } from './catalog.ts';

@@ -1,5 +1,5 @@
 /** A sleeping room's database that refuses every write. Finds out without the room's node when that ends ([RETRY-6]). */
-import { retryDelay } from '../core/retry-policy.ts';
+import { retryDelay } from '../core/basics/retry-policy.ts';
 import type { RoomDisk } from './room-disk.ts';
 
 /** Writes a row, and changes no data. */

@@ -7,7 +7,7 @@
  *
  * The invariant: one node or one restore has the room's files at a time. A wake meanwhile waits as `next`.
  */
-import { retryDelay } from '../core/retry-policy.ts';
+import { retryDelay } from '../core/basics/retry-policy.ts';
 
 /** In ms. A room that has failed is not opened again sooner, however many tabs ask. */
 const againMs = 5000;

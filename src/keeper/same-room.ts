@@ -1,5 +1,5 @@
 /** The secrets in a room's record: which records are of one room, and how a record takes a new secret ([KEEP-20], [KEEP-32]). */
-import { checksumOf } from '../core/utf8.ts';
+import { checksumOf } from '../core/basics/utf8.ts';
 import { namespaceOf } from '../network/namespace.ts';
 import {
   handleOf,

@@ -8,7 +8,7 @@ import { equalBytes } from '@noble/ciphers/utils.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { hexToBytes } from '@noble/hashes/utils.js';
-import { utf8Of } from '../core/utf8.ts';
+import { utf8Of } from '../core/basics/utf8.ts';
 import type { KeepRequest } from '../wire/signaling/client-messages.ts';
 
 /** Undefined if the token is good. `now`: wall time in ms. */

@@ -11,7 +11,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { StoreOptions } from '../api/api.ts';
-import { jsonBytes } from '../core/utf8.ts';
+import { jsonBytes } from '../core/basics/utf8.ts';
 import { labelOf } from '../room/revocation/successor.ts';
 import { keysOf } from '../room/secret/keys.ts';
 import { invitationParameterFor } from '../wire/signaling/invitation-id.ts';

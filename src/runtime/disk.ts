@@ -6,7 +6,7 @@
 
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import { isSlowDisk, slowDiskMessage } from '../api/slow-disk.ts';
-import { backoff } from '../core/backoff.ts';
+import { backoff } from '../core/basics/backoff.ts';
 import { diskTimeoutMs, type Found, type Read, type StoredEntries, type WriteBatch } from '../core/storage.ts';
 import type { DriverAlarms } from './alarms.ts';
 import { soundEntries, soundStored } from './damaged-records.ts';

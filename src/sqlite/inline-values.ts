@@ -5,9 +5,10 @@
  * The invariant: a live value is either inline or in `bytes`, and a row of `meta` names each key that has inline values.
  * Code that reads `bytes` calls `moveInlineValues` first, or adds `inlineValuesIn`. Callers make the transactions.
  */
+
+import { utf8Of } from '../core/basics/utf8.ts';
 import { dotName } from '../core/ids.ts';
 import type { Write } from '../core/storage.ts';
-import { utf8Of } from '../core/utf8.ts';
 import { sizeOf } from '../core/version/state.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
 import type { Sqlite } from './sqlite.ts';

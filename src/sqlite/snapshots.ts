@@ -9,10 +9,10 @@
  * So a snapshot reads only what has changed. Numbers order the snapshots, since the clock may go back. Callers make the transactions.
  */
 
+import { utf8Of } from '../core/basics/utf8.ts';
 import { allRecords } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
 import type { Write } from '../core/storage.ts';
-import { utf8Of } from '../core/utf8.ts';
 import { sizeOf } from '../core/version/state.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { allDocuments } from '../store/extensions/document-tools.ts';

@@ -5,11 +5,11 @@
  * batches of a turn are one transaction.
  */
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
+import { utf8Of } from '../core/basics/utf8.ts';
 import { isChunk } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
 import { validSummary } from '../core/keeper-note.ts';
 import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
-import { utf8Of } from '../core/utf8.ts';
 import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { fromBase64Url } from '../wire/base64-url.ts';

@@ -5,10 +5,10 @@ import { KeyError, ValueTooLargeError } from '../api/errors.ts';
 import type { WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { Context, KeysOptions } from '../api/request-options.ts';
 import { isSignal } from '../async/on-abort.ts';
-import { bytesOf, kindOf } from '../core/bytes.ts';
+import { bytesOf, kindOf } from '../core/basics/bytes.ts';
+import { utf8Of } from '../core/basics/utf8.ts';
 import type { NodeOptions } from '../core/config.ts';
 import { limits } from '../core/limits.ts';
-import { utf8Of } from '../core/utf8.ts';
 import { isWellFormed } from '../wire/text.ts';
 
 /** The options as given: one that was left out is undefined. */

@@ -4,8 +4,8 @@
  */
 
 import type { TransportPort } from '../api/ports.ts';
+import { utf8Of } from '../core/basics/utf8.ts';
 import type { NodeId } from '../core/ids.ts';
-import { utf8Of } from '../core/utf8.ts';
 
 export interface ContractWorld {
   /** A new transport, not yet started, in the same room as all others of this world. */

@@ -3,7 +3,7 @@
  * The invariant: an answer has at most 64 KiB and 1,000 members. A longer one is refused, and of a larger room a part is sent.
  */
 
-import { jsonBytes } from '../core/utf8.ts';
+import { jsonBytes } from '../core/basics/utf8.ts';
 import { counter, nodeId } from './schema-parts.ts';
 import { parseJson } from './validation/parse.ts';
 import * as v from './validation/valibot.ts';

@@ -12,8 +12,8 @@
  * It travels as a message of the core does, in the control lane, in frames (frames.ts). So the format of frames is fixed for good, too.
  */
 
+import { utf8Of } from '../core/basics/utf8.ts';
 import type { Protocols } from '../core/protocol.ts';
-import { utf8Of } from '../core/utf8.ts';
 
 export interface Greeting extends Protocols {
   /** Whether the sender has had the receiver's greeting. If not, it must be sent again. */

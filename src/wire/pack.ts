@@ -3,7 +3,7 @@
  * becomes nil, which no peer takes. All is written into one buffer, and the result is a copy.
  * unpack.ts says why Tabring has its own MessagePack.
  */
-import { utf8Of } from '../core/utf8.ts';
+import { utf8Of } from '../core/basics/utf8.ts';
 import { shortOf } from './short-field-names.ts';
 
 let buffer = new Uint8Array(4096);

@@ -4,7 +4,7 @@
  * data is lost. A change of any schema is a new version of the database: see src/browser/indexeddb/upgrade.ts.
  */
 
-import { bytesOf } from '../core/bytes.ts';
+import { bytesOf } from '../core/basics/bytes.ts';
 import type { KeeperNote } from '../core/keeper-note.ts';
 import type { Entry, ReapedShard } from '../core/storage.ts';
 import {

@@ -1,5 +1,5 @@
 /** Whether a text survives encoding and decoding. Otherwise sender and receiver would see different keys or histories ([KEY-1]). */
-import { utf8Of } from '../core/utf8.ts';
+import { utf8Of } from '../core/basics/utf8.ts';
 
 /** If a text has more bytes, the codec's reader drops a byte order mark in front. */
 const markedBytes = 200;

@@ -1,7 +1,7 @@
 /** A provider stores every valid update, whichever library has made it, and however it has reached the document. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { applyUpdate, Doc, encodeStateAsUpdate, Text } from 'yjs';
-import { Random } from '../core/random.ts';
+import { Random } from '../core/step/random.ts';
 import { openSync, StorageError } from '../index.ts';
 import { newDisk, nobody, open, ring, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';

@@ -1,6 +1,6 @@
 /** The updates of this tab on their way into the store. The invariant: an update waits here until it has a receipt ([YJS-7]). */
 import type { Doc } from 'yjs';
-import { retryDelay } from '../core/retry-policy.ts';
+import { retryDelay } from '../core/basics/retry-policy.ts';
 import { ValueTooLargeError } from '../index.ts';
 import type { AppVersion } from './app-version.ts';
 import { excerptOf } from './excerpt.ts';

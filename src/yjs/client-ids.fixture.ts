@@ -1,5 +1,5 @@
 /** Client ids from all of Yjs's 53 bits. */
-import { Random } from '../core/random.ts';
+import { Random } from '../core/step/random.ts';
 
 /** The first and last ids of Yjs, and of the ranges in which Tabring makes its own clients. */
 export const edgeClients = [2 ** 32, 2 ** 33, 2 ** 41, 2 ** 51, 2 ** 52, 2 ** 52 + 2 ** 32, 2 ** 52 + 2 ** 33]

@@ -1,7 +1,7 @@
 /** Random histories of restores, with real providers. `SEEDS_FROM` and `SEEDS` choose the seeds, and any must pass. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs';
-import { Random } from '../core/random.ts';
+import { Random } from '../core/step/random.ts';
 import { clientIds } from './client-ids.fixture.ts';
 import { limits } from './limits.ts';
 import { applyAll } from './merge.ts';

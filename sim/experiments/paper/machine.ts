@@ -11,8 +11,8 @@ import type { Message } from '../../../src/core/message.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import type { Input, Ready, Send } from '../../../src/core/ready.ts';
 import type { MembershipHistory } from '../../../src/core/ring/history.ts';
+import { WaitingSends } from '../../../src/core/step/waiting-sends.ts';
 import type { Opened } from '../../../src/core/storage.ts';
-import { WaitingSends } from '../../../src/core/waiting-sends.ts';
 import { type DiskTimes, TimedDisk } from './timed-disk.ts';
 
 export interface MachineEvents {

@@ -2,8 +2,9 @@
  * The writes that restore a file ([BACK-3]). All devices that undo the same deletion give a chunk the same dot. So their writes are one
  * version, and the file takes its space once.
  */
+
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { type Dot, dotName } from '../../core/ids.ts';
-import { utf8Of } from '../../core/utf8.ts';
 import { covers, joinSeen, seenOf } from '../../core/version/seen.ts';
 import { type KeyContext, merge, nothing, versionAt } from '../../core/version/state.ts';
 import { decodeToken } from '../../wire/token.ts';

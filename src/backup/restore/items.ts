@@ -4,7 +4,7 @@ import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { hasMetadata, isSeedText, readFields } from '../../collection/item/item-format.ts';
 import { minVersionId, minVersionIn, tombstone } from '../../collection/item/markers.ts';
 import { isSameJson } from '../../collection/json.ts';
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { randomId } from '../../runtime/random-id.ts';
 import { checkValue } from '../../store/validation.ts';
 import { isAmong } from '../room-file/changes.ts';

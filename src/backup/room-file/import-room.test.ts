@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Store } from '../../api/api.ts';
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { type CartItems, ring, within } from '../../store/store.fixture.ts';
 import { type ImportOptions, importRoom } from '../restore/import-room.ts';
 import { exportRoom } from './export-room.ts';

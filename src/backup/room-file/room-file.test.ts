@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Receipt, Versions } from '../../api/api.ts';
 import type { KeyCopy } from '../../api/request-options.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { dotName } from '../../core/ids.ts';
-import { utf8Of } from '../../core/utf8.ts';
 import { type KeyContext, type KeyState, merge, nothing } from '../../core/version/state.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 import { importRoom } from '../restore/import-room.ts';

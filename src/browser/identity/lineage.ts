@@ -4,7 +4,7 @@
  *
  * The invariant: only a holder of a secret can name it, so no stranger can join two rooms of a device. Nor can the keeper of sealed rooms.
  */
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { isServerless, type Namespace } from '../../network/namespace.ts';
 import {
   isRevokedIn,

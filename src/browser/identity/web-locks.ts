@@ -8,7 +8,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import type { DatabaseLocks } from '../indexeddb/locks.ts';
 
 type Granted = (lock: Lock | null) => Promise<void> | undefined;

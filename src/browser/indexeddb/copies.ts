@@ -6,9 +6,9 @@
  */
 import { deleteDB, openDB } from 'idb';
 import { withTimeout } from '../../async/timeout.ts';
+import { checksumOf, utf8Of } from '../../core/basics/utf8.ts';
 import { dotName } from '../../core/ids.ts';
 import type { PagedState } from '../../core/message.ts';
-import { checksumOf, utf8Of } from '../../core/utf8.ts';
 import type { Copies } from '../../runtime/host.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { atOnce } from './at-once.ts';

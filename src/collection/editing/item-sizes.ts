@@ -1,5 +1,5 @@
 /** The bytes of a collection's items as JSON ([COLL-13]). Items are measured only once the limit may be near, so most lists never are. */
-import { borrowedUtf8Of } from '../../core/utf8.ts';
+import { borrowedUtf8Of } from '../../core/basics/utf8.ts';
 import type { Fields } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 

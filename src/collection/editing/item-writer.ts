@@ -3,8 +3,8 @@
  * writes of that editor, or has replaced them. `seen` relies on that.
  */
 
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { limits } from '../../core/limits.ts';
-import { utf8Of } from '../../core/utf8.ts';
 import { hasRemoval, horizonOf } from '../item/forgotten-editors.ts';
 import {
   emptyItem,

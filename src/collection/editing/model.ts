@@ -11,7 +11,7 @@
 import { OverloadedError, UnknownOutcomeError, ValueTooLargeError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
 import { Pause } from '../../async/pacing.ts';
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { conflictsOf } from '../item/item.ts';
 import { readFields, readItem } from '../item/item-format.ts';
 import { isMarker } from '../item/markers.ts';

@@ -1,6 +1,6 @@
 /** Reads and puts the markers of a collection: the tombstones of seeds ([COLL-14]), and the oldest version that may edit ([COLL-18]). */
 import type { ByteStore } from '../../api/api.ts';
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import type { CollectionSnapshot } from '../api.ts';
 import { emptyContext, isForgotten, type KeyVersions, type StoredItem, storedItemOf } from '../editing/stored-item.ts';
 import { OutdatedError } from '../errors.ts';

@@ -1,6 +1,6 @@
 /** Reads from the node's storage, and the state of that storage. Writes go through the outbox. */
-import type { Calls } from '../calls.ts';
-import type { Outbox } from '../outbox.ts';
+import type { Calls } from '../step/calls.ts';
+import type { Outbox } from '../step/outbox.ts';
 import type { Found, Read } from '../storage.ts';
 
 export class Disk {

@@ -2,12 +2,13 @@
  * The capabilities that the parts of a node share. Each part names those that it uses, as in `Needs<'out' | 'reach'>`, and the
  * compiler denies it the others. So a part without `out` sends nothing by itself, and one without `timers` sets no timer.
  */
-import type { Calls } from '../calls.ts';
+
 import type { NodeId } from '../ids.ts';
-import type { Outbox } from '../outbox.ts';
-import type { Random } from '../random.ts';
-import type { Slices } from '../slices.ts';
-import type { Timers } from '../timers.ts';
+import type { Calls } from '../step/calls.ts';
+import type { Outbox } from '../step/outbox.ts';
+import type { Random } from '../step/random.ts';
+import type { Slices } from '../step/slices.ts';
+import type { Timers } from '../step/timers.ts';
 import type { Seen } from '../version/seen.ts';
 import type { Clocks } from './clocks.ts';
 import type { Disk } from './disk.ts';

@@ -7,13 +7,14 @@
  * The invariant: a page answers a get only if that get, with the same answers, would have ended with `met` alone.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
-import type { Answer, CallOwner } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { GetRequest } from '../client-requests.ts';
 import { lateAfter } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import type { KeyedState } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import { Answers } from './answers.ts';
 import type { Asked } from './bulk.ts';
 import { keptReadersOf } from './fanout.ts';

@@ -11,11 +11,11 @@
  * answers.ts merges the answers. Scenarios: sim/scenarios/gets.test.ts, sim/scenarios/locked-phones.test.ts.
  */
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
-import type { Answer, CallOwner } from '../calls.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { GetOutcome, GetRequest } from '../client-requests.ts';
 import type { NodeId } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
 import { contextOf, nothing, sizeOf, wholeOf } from '../version/state.ts';
 import { Answers, countsTowardsR } from './answers.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../config.ts';
-import { Random } from '../random.ts';
+import { Random } from '../step/random.ts';
 import { HedgeBudget, PeerLatencies } from './hedging.ts';
 
 const { hedgeAfter, suspectAfter } = defaultTimes;

@@ -1,9 +1,10 @@
 /** For people who look on: what each node of a key's preference list has of it right now ([MON-4]). It repairs nothing. */
-import type { Answer, CallOwner } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { ClientRequest, ReplicaVersions } from '../client-requests.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import { type KeyState, versionAt } from '../version/state.ts';
 import type { Loads } from './loads.ts';
 

@@ -3,7 +3,7 @@
  * The invariant: `unreached` is empty only if every node that this node knows of has answered ([KEY-6]).
  * Scenarios: sim/scenarios/keys.test.ts.
  */
-import type { Answer, CallOwner } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { ClientRequest } from '../client-requests.ts';
 import type { NodeId } from '../ids.ts';
@@ -11,6 +11,7 @@ import type { Listed, MessageOf } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { OwnRuns } from '../replica/listed-runs.ts';
 import { primariesOf } from '../ring/preference.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'reach' | 'inventory' | 'crowd' | 'holds'>;
 

@@ -5,7 +5,7 @@
  * A node that owns or holds the key stores what it loads, so that no repair brings the value a second time ([NET-18]).
  * Scenarios: sim/scenarios/large-values.test.ts.
  */
-import type { Answer, CallOwner } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import { lateAfter } from '../config.ts';
 import { dotName, type NodeId } from '../ids.ts';
@@ -13,6 +13,7 @@ import type { Entrance } from '../replica/entrance.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { partsOf } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import { covers } from '../version/seen.ts';
 import {
   type KeyState,

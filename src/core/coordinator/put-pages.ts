@@ -7,13 +7,14 @@
  * The invariant: a page handles only owners that ack in time. So a put gets the receipt that it would have got alone.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
-import type { Answer, CallOwner } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { PutRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import type { PagedState } from '../message.ts';
 import { lengthOf } from '../pacing/contents.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import { contextOf } from '../version/state.ts';
 import { withLastWriters } from '../version/writer-limit.ts';
 import type { Asked } from './bulk.ts';

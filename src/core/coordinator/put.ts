@@ -9,7 +9,6 @@
  */
 
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
-import type { Answer, CallOwner } from '../calls.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { PutRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
@@ -17,6 +16,7 @@ import type { NodeId } from '../ids.ts';
 import type { Hinted, MessageOf, PutOutcome } from '../message.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { Preference } from '../ring/preference.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyState, metadataOf, sizeOf, type Version, writeOf } from '../version/state.ts';
 import { dateAfter, withLastWriters } from '../version/writer-limit.ts';

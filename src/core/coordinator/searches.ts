@@ -6,11 +6,12 @@
  * The invariant: a client gets one reply, and a search writes to no other node.
  * Tests: src/files/visits.test.ts.
  */
-import type { Answer, CallOwner } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { GetRequest } from '../client-requests.ts';
 import type { NodeId } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import { Answers } from './answers.ts';
 import { outcomeOf } from './get.ts';
 import type { Loads } from './loads.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { limits } from '../limits.ts';
-import { Random } from '../random.ts';
+import { Random } from '../step/random.ts';
 import { seenOf } from '../version/seen.ts';
 import { Writer } from './writer.ts';
 

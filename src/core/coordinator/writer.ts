@@ -3,10 +3,11 @@
  * invariant: no two writes have one name. The counts are only in memory. So the node takes a new name after each opening
  * of the storage, and when there are too many keys to count. Names need no disk, and a copied database cannot repeat them.
  */
+
+import { digest } from '../basics/utf8.ts';
 import type { Actor, Dot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Opened } from '../storage.ts';
-import { digest } from '../utf8.ts';
 import { type Seen, spansOf } from '../version/seen.ts';
 import { actorOf } from '../version/writer-name.ts';
 

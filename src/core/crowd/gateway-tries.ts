@@ -3,8 +3,9 @@
  * The invariant: while nothing changes, the pauses grow, whether or not the links open.
  * Scenarios: sim/scenarios/relays.test.ts.
  */
+
+import { linkRetryDelay } from '../basics/retry-policy.ts';
 import type { Facts } from '../capabilities/facts.ts';
-import { linkRetryDelay } from '../retry-policy.ts';
 
 export class GatewayTries {
   readonly #env: Facts;

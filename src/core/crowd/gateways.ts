@@ -5,7 +5,7 @@
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
 
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';

@@ -5,7 +5,7 @@
  * The invariant: a parent is earlier than its child, so the links form no circle.
  * Scenarios: sim/scenarios/groups.test.ts.
  */
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { ListedTab, TabLinks } from '../group-messages.ts';
 import type { NodeId } from '../ids.ts';

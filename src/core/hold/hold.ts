@@ -24,7 +24,7 @@ import { hasValue, missingValues, type ReplicaSink, withValuesOf } from '../pref
 import type { Entrance } from '../replica/entrance.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { SlicedWork } from '../step/slices.ts';
 import type { StoredEntries } from '../storage.ts';
 import { dotsInBoth, type KeyState, lacks, partOf } from '../version/state.ts';
 import type { FirstKeys } from './first-keys.ts';

@@ -6,12 +6,12 @@
  * Scenarios: sim/scenarios/holds.test.ts. docs/decisions/holding.md has the reasons.
  */
 
+import { retryDelay, wakingRetryDelay } from '../basics/retry-policy.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { HoldRequest } from '../client-requests.ts';
 import type { PrefixView, ViewListener } from '../prefix/prefix-clients.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
-import { retryDelay, wakingRetryDelay } from '../retry-policy.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { SlicedWork } from '../step/slices.ts';
 import type { Alive, StoredEntries } from '../storage.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
 import { Hold, type HoldParts } from './hold.ts';

@@ -11,7 +11,7 @@
  * the more links there are. A peer is judged only while it owes an answer, to a ping or to a request.
  */
 
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Message, MessageOf, MessageType } from '../message.ts';

@@ -14,7 +14,7 @@
  * Scenarios: sim/scenarios/visitors.test.ts and short-visits.test.ts.
  */
 
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { GatewayLoad, VisitorStatus } from '../message.ts';
 import { type Fact, hasRoomFor, type MembershipHistory } from '../ring/history.ts';

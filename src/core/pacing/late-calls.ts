@@ -1,7 +1,7 @@
 /** Postpones the hedges and deadlines of requests while their links still deliver ([NET-14]). */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
-import type { CallTimer } from '../timers.ts';
+import type { CallTimer } from '../step/timers.ts';
 import type { Pacing } from './pacing.ts';
 
 /** In ms, between two looks at a timer that is postponed. */

@@ -4,8 +4,8 @@
  */
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import type { Outbox } from '../outbox.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
+import type { Outbox } from '../step/outbox.ts';
 import { type KeyState, merge, versionAt } from '../version/state.ts';
 
 interface Parts {

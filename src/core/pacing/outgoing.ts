@@ -9,12 +9,13 @@
  * The invariant: each copy ends once. A lost one is not repeated: its part finds again that the peer lacks the key.
  * Scenarios: sim/scenarios/slow-links.test.ts, sim/scenarios/large-values.test.ts.
  */
-import type { Answer, CallOwner } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import { type Dot, type NodeId, sameDot } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { pagedBytes, partsOf } from '../replica/message-bytes.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import {
   foundPartOf,
   type KeyState,

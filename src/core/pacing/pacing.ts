@@ -5,13 +5,14 @@
  * The invariant: time that a message spends on a link that still delivers counts towards no deadline ([NET-14]).
  * Scenarios: sim/scenarios/slow-links.test.ts. docs/decisions/slow-connections.md has the reasons.
  */
-import type { Calls } from '../calls.ts';
+
 import type { LinkPacing, LongAnswer, Wait } from '../capabilities/link-pacing.ts';
 import type { Times } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import { limits, SLOWEST } from '../limits.ts';
 import type { Message, MessageOf } from '../message.ts';
 import type { Send } from '../ready.ts';
+import type { Calls } from '../step/calls.ts';
 import { AnswerQueue } from './answer-queue.ts';
 import { CarriedValues } from './carried-values.ts';
 import { lengthOf } from './contents.ts';

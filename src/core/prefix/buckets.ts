@@ -6,9 +6,10 @@
  * remembers it. The *exact* checksum also covers the writes that were seen, so that replicas pass their deletions on.
  * The invariant: a range without a key has the checksums 0, and one without a live version has the plain checksum 0.
  */
+
+import { md5Of } from '../basics/utf8.ts';
 import { dotName } from '../ids.ts';
 import type { BucketRange } from '../prefix-messages.ts';
-import { md5Of } from '../utf8.ts';
 import type { KeyContext } from '../version/state.ts';
 import { BUCKETS, bucketOf } from './ranges.ts';
 

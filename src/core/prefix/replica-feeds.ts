@@ -14,7 +14,7 @@ import type { StoredChange } from '../replica/key-writes.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { partitionsOf } from '../ring/preference.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { SlicedWork } from '../step/slices.ts';
 import type { Entry } from '../storage.ts';
 import { dateOf } from '../version/seen.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';

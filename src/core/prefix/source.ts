@@ -3,7 +3,7 @@
  * watcher has compared its keys with the source's, and has got each change that the source has sent since.
  */
 
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';

@@ -3,7 +3,7 @@
  * confirms it. The next update has the newest states, so a slow peer skips states and never misses the last one ([PRES-3]).
  */
 
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { PresenceEntry, PresenceUpdate } from '../message.ts';

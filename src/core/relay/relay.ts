@@ -10,13 +10,14 @@
  *   requests and their answers, so that a visitor costs nothing at rest ([CROWD-3]).
  * Scenarios: sim/scenarios/relays.test.ts, sim/scenarios/crowd.test.ts.
  */
-import { isAnswer } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { Gateways } from '../crowd/gateways.ts';
 import type { NodeId } from '../ids.ts';
 import type { Detector } from '../membership/detector.ts';
 import { isRelayed, isVisitorMessage, type Relayed } from '../message.ts';
 import type { Send } from '../ready.ts';
+import { isAnswer } from '../step/calls.ts';
 import type { RelayedLinks } from './relayed-links.ts';
 
 type Env = Needs<'out' | 'calls' | 'reach' | 'group'>;

@@ -11,7 +11,7 @@
  * Scenarios: sim/scenarios/relays.test.ts.
  */
 
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { Gateways } from '../crowd/gateways.ts';
 import type { NodeId } from '../ids.ts';

@@ -4,6 +4,7 @@
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
 
+import { firstOf } from '../basics/sorted.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import type { NodeId, Partition } from '../ids.ts';
@@ -14,7 +15,6 @@ import { digestOfRoots } from '../replica/merkle.ts';
 import { bytesOf } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import { keepersOf } from '../ring/kept.ts';
-import { firstOf } from '../sorted.ts';
 import { type ChunksInTrees, type Holders, WINDOW } from './comparison.ts';
 import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';

@@ -15,7 +15,7 @@
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
 
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import type { Dot, NodeId, Partition } from '../ids.ts';

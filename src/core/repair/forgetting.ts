@@ -11,7 +11,7 @@ import type { RoomSummary } from '../keeper-note.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import { type Jump, noJump } from '../replica/retention.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { SlicedWork } from '../step/slices.ts';
 import type { Sighting } from '../version/seen.ts';
 
 type Env = Needs<'slices' | 'clocks'>;

@@ -17,7 +17,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { Ring } from '../ring/fold.ts';
 import { keeperZone } from '../ring/kept.ts';
 import { partitionsOf } from '../ring/preference.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { SlicedWork } from '../step/slices.ts';
 import type { Alive } from '../storage.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 

@@ -15,7 +15,7 @@ import type { CopyOutcome } from '../pacing/copy-queue.ts';
 import type { Outgoing } from '../pacing/outgoing.ts';
 import type { Replica } from '../replica/replica.ts';
 import { keptNodesOf } from '../ring/kept.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { SlicedWork } from '../step/slices.ts';
 import type { Entry } from '../storage.ts';
 import type { Seen } from '../version/seen.ts';
 import { merge } from '../version/state.ts';

@@ -3,6 +3,8 @@
  * The invariant: a page has at most `pageKeys` keys and `pageBytes`. A key that would not fit into an empty page is left out.
  * Scenarios: sim/scenarios/pulls.test.ts.
  */
+
+import { firstOf } from '../basics/sorted.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
@@ -10,7 +12,6 @@ import { SHORT_BYTES } from '../pacing/link-progress.ts';
 import { pagedBytes } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
-import { firstOf } from '../sorted.ts';
 import { foundPartOf, sizeOf } from '../version/state.ts';
 
 type Env = Needs<'out' | 'pacing' | 'reach' | 'placement'>;

@@ -8,7 +8,7 @@
  * The invariant: a shard counts as told only after the peer has it on disk. A node with an empty set sends nothing.
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/old-rooms.test.ts.
  */
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Wait } from '../capabilities/link-pacing.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';

@@ -3,7 +3,7 @@
  * records are compared in the order of their dates, in ever shorter *periods*. The invariant: each answer settles or splits a period.
  */
 
-import type { Random } from '../random.ts';
+import type { Random } from '../step/random.ts';
 import { PERIODS_MAX, type Period, type PeriodSummary } from '../version/periods.ts';
 import { digestOf, type Seen } from '../version/seen.ts';
 

@@ -6,8 +6,8 @@
  * The invariant: each pause ends, with or without an event.
  */
 
+import { retryDelay, wakingRetryDelay } from '../basics/retry-policy.ts';
 import type { NodeId } from '../ids.ts';
-import { retryDelay, wakingRetryDelay } from '../retry-policy.ts';
 import { keeperZone } from '../ring/kept.ts';
 
 /** After so many acks in a row, the peer is like any other. */

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { limits } from '../limits.ts';
-import { Outbox } from '../outbox.ts';
+import { Outbox } from '../step/outbox.ts';
 import type { Entry, Found } from '../storage.ts';
 import { metadataOf, type Version } from '../version/state.ts';
 import { EntryLoader } from './entry-loader.ts';

@@ -6,7 +6,7 @@
  * Scenarios: sim/scenarios/opening.test.ts.
  */
 import type { Disk } from '../capabilities/disk.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { SlicedWork } from '../step/slices.ts';
 import type { Opened, OpenedEntry, StoredEntries } from '../storage.ts';
 import type { Entrance } from './entrance.ts';
 import type { Replica } from './replica.ts';

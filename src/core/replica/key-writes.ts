@@ -7,9 +7,9 @@
  *
  * Scenarios: sim/scenarios/storage.test.ts.
  */
-import { assert } from '../assert.ts';
+import { assert } from '../basics/assert.ts';
 import { type Dot, dotName, sameDot } from '../ids.ts';
-import type { Outbox } from '../outbox.ts';
+import type { Outbox } from '../step/outbox.ts';
 import type { Entry } from '../storage.ts';
 import { textOf, type Version, type VersionMetadata, versionAt } from '../version/state.ts';
 import type { KeyIndex } from './key-index.ts';

@@ -5,7 +5,7 @@
 import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { SlicedWork } from '../step/slices.ts';
 
 export class Leases {
   readonly #env: Pick<Facts, 'now'>;

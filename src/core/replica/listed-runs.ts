@@ -3,9 +3,10 @@
  * these states leaves them out, and the asker puts them back. The invariant: the asker ends with the list that the peer would have sent,
  * but for the dates.
  */
+
+import { firstOf } from '../basics/sorted.ts';
+import { digest } from '../basics/utf8.ts';
 import type { Listed, ListedRun, MessageOf } from '../message.ts';
-import { firstOf } from '../sorted.ts';
-import { digest } from '../utf8.ts';
 import { type KeyState, textOf } from '../version/state.ts';
 import type { Replica } from './replica.ts';
 

@@ -7,8 +7,9 @@
  * The hash of a key and its versions is an MD5. The hash of a leaf, a branch or a root is the exclusive or of all hashes
  * below it. So a change of one key costs one MD5. Hashes are 16 hex digits, '' if empty. docs/decisions/repair.md
  */
+
+import { digest, md5Of } from '../basics/utf8.ts';
 import type { Partition } from '../ids.ts';
-import { digest, md5Of } from '../utf8.ts';
 
 const FAN_OUT = 16;
 

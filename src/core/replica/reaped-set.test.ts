@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { limits } from '../limits.ts';
-import { Outbox } from '../outbox.ts';
+import { Outbox } from '../step/outbox.ts';
 import { ReapedSet } from './reaped-set.ts';
 
 test('[SYNC-4] a reaped write counts as stored only when the disk has its record', () => {

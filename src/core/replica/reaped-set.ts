@@ -10,12 +10,13 @@
  * room, whoever owns the keys, and two sets join by union (repair/reaped-anti-entropy.ts).
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/overwrites.test.ts.
  */
+
+import { placeIn } from '../basics/sorted.ts';
+import { digest } from '../basics/utf8.ts';
 import type { Actor, Dot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
-import type { Outbox } from '../outbox.ts';
-import { placeIn } from '../sorted.ts';
+import type { Outbox } from '../step/outbox.ts';
 import { REAPED_SHARDS, type ReapedShard } from '../storage.ts';
-import { digest } from '../utf8.ts';
 import { byAge, byFingerprint, type Period } from '../version/periods.ts';
 import { covers, includes, joinSeen, latestDate, type Seen, type Sighting, seenOf, withDate } from '../version/seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from '../version/state.ts';

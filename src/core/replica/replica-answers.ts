@@ -4,10 +4,10 @@
  * Scenarios: sim/scenarios/puts.test.ts.
  */
 
+import { digest } from '../basics/utf8.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { compareDots, type NodeId, type Partition, sameDot } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
-import { digest } from '../utf8.ts';
 import { covers, digestOf, newsOf } from '../version/seen.ts';
 import { type KeyState, partOf, sizeOf, textOf, type Version, wholeOf } from '../version/state.ts';
 import type { Entrance } from './entrance.ts';

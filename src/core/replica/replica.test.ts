@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Dot } from '../ids.ts';
 import { limits } from '../limits.ts';
-import { Outbox } from '../outbox.ts';
+import { Outbox } from '../step/outbox.ts';
 import type { Entry, WriteBatch } from '../storage.ts';
 import { covers, seenOf } from '../version/seen.ts';
 import { contextOf, type KeyState, merge, metadataOf, nothing, type Version, writeOf } from '../version/state.ts';

@@ -5,8 +5,8 @@
 
 import { type Dot, dotName, type NodeId, type Partition, sameDot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
-import type { Outbox } from '../outbox.ts';
-import type { SlicedWork } from '../slices.ts';
+import type { Outbox } from '../step/outbox.ts';
+import type { SlicedWork } from '../step/slices.ts';
 import type { Entry, OpenedEntry } from '../storage.ts';
 import { without } from '../version/seen.ts';
 import {

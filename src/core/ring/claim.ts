@@ -5,9 +5,9 @@
  * invariant: the same claims in the same order give the same table anywhere, and no partition moves needlessly.
  * Scenarios: src/core/ring/fold.test.ts.
  */
-import { assert } from '../assert.ts';
+import { assert } from '../basics/assert.ts';
+import { md5Of } from '../basics/utf8.ts';
 import type { NodeId, Partition } from '../ids.ts';
-import { md5Of } from '../utf8.ts';
 
 /** Shares are quotients, so surpluses that are equal may differ in their last bits. */
 const epsilon = 1e-9;

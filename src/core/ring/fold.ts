@@ -3,8 +3,8 @@
  * byte-identical rings, whatever the order in which the events came.
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { md5Of } from '../basics/utf8.ts';
 import type { NodeId } from '../ids.ts';
-import { md5Of } from '../utf8.ts';
 import { Claim } from './claim.ts';
 import { departuresOf } from './dropped-events.ts';
 import {

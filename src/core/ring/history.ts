@@ -7,10 +7,10 @@
  * stamp (dropped-events.ts).
  */
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
+import { md5Of } from '../basics/utf8.ts';
 import { type RingTimes, ringTimeNames } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
-import { md5Of } from '../utf8.ts';
 
 /** The lamport first, then the node that made the event: a total order, and no two events share a stamp. */
 export type Stamp = readonly [lamport: number, by: NodeId];

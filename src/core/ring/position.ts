@@ -3,9 +3,9 @@
  * claim.ts gives the ring's partitions to nodes, and preference.ts walks them clockwise.
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { md5Of } from '../basics/utf8.ts';
 import type { Partition } from '../ids.ts';
 import { limits } from '../limits.ts';
-import { md5Of } from '../utf8.ts';
 
 /** A request needs the position of its key several times. */
 const recent = new Map<string, string>();

@@ -8,7 +8,7 @@
  * Scenarios: sim/scenarios/unsynced.test.ts.
  */
 
-import { backoff } from '../backoff.ts';
+import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { Dot, NodeId } from '../ids.ts';
 import type { MessageOf, SeenKey, WantedKey } from '../message.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { KeeperNote } from '../keeper-note.ts';
-import { Random } from '../random.ts';
 import { keeperZone } from '../ring/kept.ts';
+import { Random } from '../step/random.ts';
 import { OwnRuns, TrustedRuns } from './keeper-runs.ts';
 
 function newRoom() {

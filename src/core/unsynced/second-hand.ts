@@ -7,7 +7,7 @@
  * The invariant: the keeper is asked about a key once, and not at each visit. If it loses the key later, [SYNC-6] or [SYNC-12] applies.
  * Tests: src/files/second-hand.test.ts.
  */
-import type { Answer, CallOwner } from '../calls.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import { allChunks, isChunk } from '../file-keys.ts';
@@ -15,6 +15,7 @@ import type { NodeId } from '../ids.ts';
 import type { Origin } from '../origin.ts';
 import type { Outgoing } from '../pacing/outgoing.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { Answer, CallOwner } from '../step/calls.ts';
 import type { Alive } from '../storage.ts';
 import { dotsInBoth, lacks } from '../version/state.ts';
 import type { Devices } from './devices.ts';

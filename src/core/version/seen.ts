@@ -6,9 +6,10 @@
  * Each writer's entry has the time at which one of its writes was last made or replaced. That decides when it is forgotten
  * ([DEL-2], [VER-5]). No function here changes its arguments. A join returns its first argument itself if the second one brings no news.
  */
+
+import { placeIn } from '../basics/sorted.ts';
+import { digest } from '../basics/utf8.ts';
 import type { Actor, Dot } from '../ids.ts';
-import { placeIn } from '../sorted.ts';
-import { digest } from '../utf8.ts';
 
 /**
  * `at`: in seconds that the room has run. `spans`: the first and the last number

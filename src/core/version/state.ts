@@ -6,8 +6,9 @@
  * The contexts of readers and sessions, and the states in messages, have the same
  * shape, and merge by the same rule. No function here changes its arguments.
  */
+
+import { placeIn } from '../basics/sorted.ts';
 import { compareDots, type Dot, dotName } from '../ids.ts';
-import { placeIn } from '../sorted.ts';
 import { covers, dateOf, digestOf, includes, joinSeen, type Seen, seenOf, without } from './seen.ts';
 
 /** The least that is known of a version. */

@@ -1,5 +1,5 @@
+import { md5Of } from '../basics/utf8.ts';
 import type { Actor, Dot } from '../ids.ts';
-import { md5Of } from '../utf8.ts';
 
 const letters = 'abcdefghijklmnopqrstuvwxyz234567';
 const nameLength = 10;

@@ -4,8 +4,9 @@
  *   source_…    the tables of a twin or a backup, from its first page until the merge
  *   displaced   the entries that have lost a version in a restore. Snapshots have their values
  */
+
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { dotName } from '../../core/ids.ts';
-import { utf8Of } from '../../core/utf8.ts';
 import { entryIn, mergedEntry } from '../../sqlite/arrivals.ts';
 import { moveInlineValues } from '../../sqlite/inline-values.ts';
 import { hasSnapshots, keepForSnapshots, snapshotBytesSql } from '../../sqlite/snapshots.ts';

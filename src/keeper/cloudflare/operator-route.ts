@@ -1,7 +1,7 @@
 /** The route of the command `tabring`, which hands out secrets. The invariant: without the token, a request reaches no object ([EDGE-21]). */
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { answer } from '../../server/cloudflare/page.ts';
 import { variablesOf } from '../../server/cloudflare/settings.ts';
 import { messageOf } from '../message-of.ts';

@@ -1,5 +1,5 @@
 /** A room's database as pages of JSON, for a host without files ([EDGE-20]). The invariant: reading pages writes no row. */
-import { digest } from '../../core/utf8.ts';
+import { digest } from '../../core/basics/utf8.ts';
 import { createSnapshotsSql, hasSnapshots } from '../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../sqlite/sqlite.ts';
 import { fromBase64Url, toBase64Url } from '../../wire/base64-url.ts';

@@ -5,8 +5,8 @@
  * backoff allows, however often it asks or the signaling server lists it.
  */
 
-import { backoff } from '../../core/backoff.ts';
-import { linkRetryDelay } from '../../core/retry-policy.ts';
+import { backoff } from '../../core/basics/backoff.ts';
+import { linkRetryDelay } from '../../core/basics/retry-policy.ts';
 import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
 import { timings } from './link-state.ts';
 

@@ -1,5 +1,5 @@
 /** Payloads between the ends of a link, beside the core's messages. A build ignores those that it does not know ([NET-5]). */
-import { jsonBytes } from '../../core/utf8.ts';
+import { jsonBytes } from '../../core/basics/utf8.ts';
 import type { ToldLineage } from '../../wire/signaling/protocol.ts';
 
 const payload = (type: string): Uint8Array => jsonBytes({ type });

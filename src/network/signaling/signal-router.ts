@@ -5,8 +5,9 @@
  *
  *     A ──{to: C, payload}──► B ──{from: A, payload}──► C
  */
+
+import { jsonBytes } from '../../core/basics/utf8.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { jsonBytes } from '../../core/utf8.ts';
 import { newSecretIn } from '../../room/revocation/rotation.ts';
 import type { ClientMessage } from '../../wire/signaling/client-messages.ts';
 import {

@@ -5,7 +5,7 @@
  *   tab ◄─ 101, and the keeper's hello ───────────── keeper     the keeper is its initiator
  *   tab ── the tab's hello, and its first frames ──► keeper
  */
-import { jsonBytes, utf8Of } from '../../core/utf8.ts';
+import { jsonBytes, utf8Of } from '../../core/basics/utf8.ts';
 import { type Ciphers, Handshake, type KeyPair } from '../../room/secret/noise.ts';
 import type { Gate } from '../../room/secret/open-gate.ts';
 import type { LinkSocket } from '../../wire/signaling/link-request.ts';

@@ -2,8 +2,9 @@
  * The earlier secrets of a room, each by its lineage key ([SEC-20]). docs/decisions/one-room.md has the reasons.
  * The invariant: a lineage only grows, and a revoked secret stays revoked.
  */
+
+import { utf8Of } from '../../core/basics/utf8.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { utf8Of } from '../../core/utf8.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
 import { lineageMax, type ToldLineage } from '../../wire/signaling/protocol.ts';
 import { deriveKey } from '../secret/derive.ts';

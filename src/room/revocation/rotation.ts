@@ -3,7 +3,7 @@
  * It has only the new secret's admission, since a keeper gets it too. Each tab of a sealed room adds its own root ([SEAL-4]).
  */
 import { equalBytes } from '@noble/ciphers/utils.js';
-import { jsonBytes, utf8Of } from '../../core/utf8.ts';
+import { jsonBytes, utf8Of } from '../../core/basics/utf8.ts';
 import { isSecret } from '../secret/keys.ts';
 import { admissionOf, isKeeperSecret, isSealed, rootOf, withEpochOf } from '../secret/sealed-secret.ts';
 

@@ -2,7 +2,7 @@
  * A tab's requests to the keeper about the room's secret. Each method makes one attempt, and may be repeated.
  * A room's *lineage* lists its earlier secrets, so that the keeper can refuse their invitations.
  */
-import { retryDelay } from '../../core/retry-policy.ts';
+import { retryDelay } from '../../core/basics/retry-policy.ts';
 import { lineageMax } from '../../wire/signaling/protocol.ts';
 import { admissionOf } from '../secret/sealed-secret.ts';
 import type { KeeperRequests } from './keeper-requests.ts';

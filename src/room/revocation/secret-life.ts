@@ -15,7 +15,7 @@
  *
  * The invariant: once a new secret has left this device, the device asks again until the keeper has answered, also in later visits.
  */
-import { retryDelay } from '../../core/retry-policy.ts';
+import { retryDelay } from '../../core/basics/retry-policy.ts';
 
 export type SecretState =
   /** The invitation works, as far as this tab knows. */

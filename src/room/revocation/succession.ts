@@ -7,7 +7,7 @@
  *   device ── the succession, encrypted ─────────────────► keeper
  *   device ◄─ the outcome, encrypted ───────────────────── keeper
  */
-import { jsonBytes, utf8Of } from '../../core/utf8.ts';
+import { jsonBytes, utf8Of } from '../../core/basics/utf8.ts';
 import { fromBase64Url, toBase64Url } from '../../wire/base64-url.ts';
 import { toldLineage } from '../../wire/signaling/protocol.ts';
 import { parseJson } from '../../wire/validation/parse.ts';

@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { nextTask } from '../../async/next-task.ts';
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { createSecret, roomNameOf } from '../secret/keys.ts';
 import { isSealed, withNextEpoch } from '../secret/sealed-secret.ts';
 import type { Named } from './lineage.ts';

@@ -8,8 +8,8 @@
  * The associated data is the name of the value's key, or the id of the presence's node. So no node can move a ciphertext to another.
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { borrowedUtf8Of, utf8Of } from '../../core/basics/utf8.ts';
 import { limits } from '../../core/limits.ts';
-import { borrowedUtf8Of, utf8Of } from '../../core/utf8.ts';
 import { deriveKey } from '../secret/derive.ts';
 import { isSealed, rootOf } from '../secret/sealed-secret.ts';
 

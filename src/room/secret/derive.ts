@@ -1,7 +1,7 @@
 /** Random bytes, and keys from other keys. */
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { jsonBytes, utf8Of } from '../../core/utf8.ts';
+import { jsonBytes, utf8Of } from '../../core/basics/utf8.ts';
 
 export const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length));
 

@@ -4,7 +4,7 @@
  *
  *   HKDF-SHA-256 (RFC 5869): salt 'tabring/1', info: the list [use, app, room]
  */
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { fromBase64Url, toBase64Url } from '../../wire/base64-url.ts';
 import { deriveKey, randomBytes } from './derive.ts';
 import { admissionOf, isSealed } from './sealed-secret.ts';

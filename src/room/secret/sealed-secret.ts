@@ -9,7 +9,7 @@
  *
  * The invariant: the root goes to no server and no peer. Because of the dot, version 1.0.0 takes neither text for a secret.
  */
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
 import { deriveKey, randomBytes } from './derive.ts';
 

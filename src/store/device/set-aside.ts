@@ -4,8 +4,9 @@
  *
  * The invariant: a database is deleted only when the node has committed its trusted part, and nothing else is left or the user has decided.
  */
+
+import { wakingRetryDelay } from '../../core/basics/retry-policy.ts';
 import type { RingNode } from '../../core/node.ts';
-import { wakingRetryDelay } from '../../core/retry-policy.ts';
 import { keepersOf } from '../../core/ring/kept.ts';
 import type { StoredEntries } from '../../core/storage.ts';
 import { mayLackOwnWrite } from '../../core/sync-note.ts';

@@ -4,7 +4,7 @@
  */
 import type { NodeId, Store } from '../../api/api.ts';
 import { onAbort } from '../../async/on-abort.ts';
-import { retryDelay, wakingRetryDelay } from '../../core/retry-policy.ts';
+import { retryDelay, wakingRetryDelay } from '../../core/basics/retry-policy.ts';
 import { attachmentsOf } from '../internals.ts';
 import type { FilePort } from './file-port.ts';
 

@@ -1,5 +1,5 @@
 /** Tells rooms apart in their backups, without revealing a secret ([BACK-9]). */
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 import { deriveKey } from '../../room/secret/derive.ts';
 import { rootOf } from '../../room/secret/sealed-secret.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';

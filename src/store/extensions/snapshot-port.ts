@@ -1,7 +1,7 @@
 /** The functions that a store offers to both ends of the transfer of a snapshot ([DAY-4]). */
 import type { TransportPort } from '../../api/ports.ts';
+import { jsonBytes } from '../../core/basics/utf8.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { jsonBytes } from '../../core/utf8.ts';
 import type { Cipher } from '../../room/sealed/sealing.ts';
 import { typeOf } from '../../wire/signaling/protocol.ts';
 

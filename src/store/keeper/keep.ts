@@ -8,7 +8,7 @@
 import type { KeepOptions, NodeView } from '../../api/api.ts';
 import type { KeeperAnswer, TransportPort } from '../../api/ports.ts';
 import { abortable } from '../../async/abortable.ts';
-import { backoff } from '../../core/backoff.ts';
+import { backoff } from '../../core/basics/backoff.ts';
 import type { KeysOutcome } from '../../core/client-requests.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { limits } from '../../core/limits.ts';

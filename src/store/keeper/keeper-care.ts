@@ -10,7 +10,7 @@ import { isReplaced } from '../../api/link-replaced.ts';
 import type { KeeperLink, TransportPort } from '../../api/ports.ts';
 import { onUserActivity } from '../../async/user-activity.ts';
 import type { Alarm } from '../../core/alarms.ts';
-import { loginRetryDelay, retryDelay, wakingRetryDelay } from '../../core/retry-policy.ts';
+import { loginRetryDelay, retryDelay, wakingRetryDelay } from '../../core/basics/retry-policy.ts';
 import { describeValue } from '../validation.ts';
 import { isToken } from './keep.ts';
 import { keepError, refusalError } from './keeper-errors.ts';

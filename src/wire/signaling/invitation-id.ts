@@ -4,7 +4,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { utf8Of } from '../../core/utf8.ts';
+import { utf8Of } from '../../core/basics/utf8.ts';
 
 /** `name`: the room's name at the server. Backends store the result, so it MUST NOT change between versions. */
 export const invitationIdFor = (name: string): string => bytesToHex(sha256(utf8Of(`invitation ${name}`))).slice(0, 32);

@@ -5,7 +5,7 @@
  *   tabring                  signaling. It comes first, since an earlier server chooses the first one
  *   tabring-link.REQUEST     a link. REQUEST is JSON in base64url
  */
-import { jsonBytes } from '../../core/utf8.ts';
+import { jsonBytes } from '../../core/basics/utf8.ts';
 import { fromBase64Url, toBase64Url } from '../base64-url.ts';
 import { parseJson } from '../validation/parse.ts';
 import * as v from '../validation/valibot.ts';

@@ -2,7 +2,7 @@
 import { Schema } from 'prosemirror-model';
 import { updateYFragment } from 'y-prosemirror';
 import { type Doc, Text, XmlText } from 'yjs';
-import type { Random } from '../../core/random.ts';
+import type { Random } from '../../core/step/random.ts';
 import { plainTextOf } from '../plain-text.ts';
 
 /** Adds the word, and may delete or format others. Only y-prosemirror deletes a nested type, and only if a paragraph has two texts. */

@@ -1,6 +1,6 @@
 /** Going back to the version of a conflict, with a keeper that answers when the test says so. */
 import { expect, test, vi } from 'vitest';
-import { jsonBytes } from '../../core/utf8.ts';
+import { jsonBytes } from '../../core/basics/utf8.ts';
 import { exportRoom, restoreRoom } from '../../index.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { open, until, within } from '../../store/store.fixture.ts';

@@ -3,13 +3,13 @@
  * accept all messages of the node, and each client gets an answer ([VER-8], [NET-3]).
  */
 import fc from 'fast-check';
-import { isAnswer } from '../../../src/core/calls.ts';
 import type { ClientRequest } from '../../../src/core/client-requests.ts';
 import { defaultOptions } from '../../../src/core/config.ts';
 import type { Dot } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import type { Input, Ready } from '../../../src/core/ready.ts';
+import { isAnswer } from '../../../src/core/step/calls.ts';
 import type { Found } from '../../../src/core/storage.ts';
 import { nothing } from '../../../src/core/version/state.ts';
 import { decode, encode } from '../../../src/wire/codec.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Send } from './ready.ts';
+import type { Send } from '../ready.ts';
 import { WaitingSends } from './waiting-sends.ts';
 
 const send = (to: string, after?: number): Send => {

@@ -3,8 +3,8 @@
  * only to the part that asked, and the suspicion of a peer goes to all parts that wait for it. A call stays
  * until its owner ends it, so that a late answer of a suspected peer still counts. Its deadlines end with it.
  */
-import type { NodeId } from './ids.ts';
-import type { Message, MessageOf } from './message.ts';
+import type { NodeId } from '../ids.ts';
+import type { Message, MessageOf } from '../message.ts';
 import type { Random } from './random.ts';
 import type { Timers } from './timers.ts';
 

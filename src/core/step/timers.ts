@@ -2,8 +2,9 @@
  * Deadlines as plain data, in order of time, then of setting. The deadlines of a request are dropped with it,
  * so that they do not wake the node. For all others, the part that gets one checks whether it still matters.
  */
-import type { NodeId } from './ids.ts';
-import { placeIn } from './sorted.ts';
+
+import { placeIn } from '../basics/sorted.ts';
+import type { NodeId } from '../ids.ts';
 
 /** For a request under way, by its id. `hedge`: other nodes are asked as well. `end`: the request ends with what it has. */
 export type CallTimer = {

@@ -2,7 +2,7 @@
  * The messages of a node that wait for a write, as each driver must keep them (see ready.ts). The invariant: a message with `after` leaves
  * when that write is complete, and never if it failed. The browser's driver and the simulator's use this; the node itself does not.
  */
-import type { Ready, Send } from './ready.ts';
+import type { Ready, Send } from '../ready.ts';
 
 export class WaitingSends {
   /** Every write under way has an entry. */

@@ -3,11 +3,11 @@
  * batch, so `writeId` is known before the batch is closed and a message can wait for it.
  */
 
-import type { ClientReply } from './client-requests.ts';
-import type { NodeId } from './ids.ts';
-import type { Message } from './message.ts';
-import type { Notice, Ready, Send } from './ready.ts';
-import type { Read, ReapedShard, Write } from './storage.ts';
+import type { ClientReply } from '../client-requests.ts';
+import type { NodeId } from '../ids.ts';
+import type { Message } from '../message.ts';
+import type { Notice, Ready, Send } from '../ready.ts';
+import type { Read, ReapedShard, Write } from '../storage.ts';
 
 const noEffects = () => ({
   writes: [] as Write[],

@@ -7,7 +7,7 @@
  * change while a job rests, so a job looks at each as it is then. Changes behind it are left to the next job.
  * Scenarios: sim/scenarios/slices.test.ts.
  */
-import type { Limits } from './limits.ts';
+import type { Limits } from '../limits.ts';
 import type { Timers } from './timers.ts';
 
 /** Work that yields once for each key, so that it can pause. */
