@@ -10,7 +10,7 @@
  */
 import type { KnownKey } from '../../src/core/client-requests.ts';
 import { type Dot, dotName } from '../../src/core/ids.ts';
-import type { PrefixStatus } from '../../src/core/prefix-messages.ts';
+import type { PrefixStatus } from '../../src/core/messages/prefix-messages.ts';
 import type { Input } from '../../src/core/ready.ts';
 import { type KeyContext, type KeyState, nothing, type Version } from '../../src/core/version/state.ts';
 import { type CollectionTab, prefix, type TabListener } from '../load/collection-tab.ts';

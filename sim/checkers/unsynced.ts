@@ -5,11 +5,11 @@
  */
 import type { ClientRequest } from '../../src/core/client-requests.ts';
 import type { Dot } from '../../src/core/ids.ts';
+import type { SyncedBy } from '../../src/core/notes/sync-note.ts';
 import { SHORT_BYTES } from '../../src/core/pacing/link-progress.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
-import type { SyncedBy } from '../../src/core/sync-note.ts';
 import { covers, includes } from '../../src/core/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';

@@ -1,7 +1,7 @@
 /** The knowledge from which a liar makes its lies. Invariant: it knows only what a member hears. */
 import type { Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message, MessageOf } from '../../src/core/message.ts';
-import type { KeyedState } from '../../src/core/prefix-messages.ts';
+import type { KeyedState } from '../../src/core/messages/prefix-messages.ts';
 import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Seen } from '../../src/core/version/seen.ts';
 import { type KeyState, merge, nothing, type Version } from '../../src/core/version/state.ts';

@@ -1,6 +1,7 @@
 /** Lies of a source to the watchers of a prefix. Each is the counterpart of the lie with the same name in lies-of-keys.ts. */
+
+import type { KeyedState, SourceSummary } from '../../src/core/messages/prefix-messages.ts';
 import { BUCKETS } from '../../src/core/prefix/ranges.ts';
-import type { KeyedState, SourceSummary } from '../../src/core/prefix-messages.ts';
 import { joinSeen } from '../../src/core/version/seen.ts';
 import type { Forger, PrefixPage } from './forger.ts';
 

@@ -10,7 +10,7 @@ import { inverseOf } from '../../src/collection/editing/undo.ts';
 import { editorName } from '../../src/collection/item/stamp.ts';
 import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
 import { dotName } from '../../src/core/ids.ts';
-import type { PrefixStatus } from '../../src/core/prefix-messages.ts';
+import type { PrefixStatus } from '../../src/core/messages/prefix-messages.ts';
 import { contextOf, type KeyContext, type KeyState, nothing, type Version } from '../../src/core/version/state.ts';
 import { decodeToken, encodeToken } from '../../src/wire/token.ts';
 import type { Host } from '../world/host.ts';

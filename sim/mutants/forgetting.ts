@@ -39,14 +39,14 @@ export const forgetting: readonly Mutant[] = [
   },
   {
     name: 'the time of a node goes on while its machine sleeps',
-    file: 'uptime.ts',
+    file: 'version/uptime.ts',
     find: 'this.#bornAt += ms;',
     replace: '',
     test: 'sim/scenarios/room-time.test.ts',
   },
   {
     name: 'no time passes for an absent node',
-    file: 'uptime.ts',
+    file: 'version/uptime.ts',
     find: 'this.#bornAt -= ms;',
     replace: '',
     test: 'sim/scenarios/forgetting.test.ts',
@@ -60,14 +60,14 @@ export const forgetting: readonly Mutant[] = [
   },
   {
     name: 'no time passes while all tabs are closed',
-    file: 'uptime.ts',
+    file: 'version/uptime.ts',
     find: 'return this.at(now) + behind;',
     replace: 'return undefined;',
     test: 'sim/scenarios/old-rooms.test.ts',
   },
   {
     name: 'a node follows a clock that no other device confirms',
-    file: 'uptime.ts',
+    file: 'version/uptime.ts',
     find: 'Math.abs(own - theirs) < AGREEMENT_MS',
     replace: 'true',
     test: 'sim/scenarios/old-rooms.test.ts',

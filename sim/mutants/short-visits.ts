@@ -10,7 +10,7 @@ const changes: readonly Change[] = [
   },
   {
     name: 'a reloaded tab is a regular',
-    file: 'uptime.ts',
+    file: 'version/uptime.ts',
     find: 'this.away >= BREAK_MS',
     replace: 'this.away > 0',
   },
@@ -82,7 +82,7 @@ const changes: readonly Change[] = [
   },
   {
     name: 'a short visit adds nothing to the time of the room',
-    file: 'uptime.ts',
+    file: 'version/uptime.ts',
     find: 'NOTE.leastMs * 2 ** doublings',
     replace: 'most',
   },

@@ -1,6 +1,6 @@
 /** Groups without a keeper: phones that meet with photos, and holders at rest. */
 import { expect, test } from 'vitest';
-import { allFiles, chunkKey } from '../../src/core/file-keys.ts';
+import { allFiles, chunkKey } from '../../src/core/ring/file-keys.ts';
 import { sizeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { InternetConnection } from '../world/internet-connection.ts';

@@ -1,6 +1,6 @@
 /** Watchers of a prefix for scenarios, and what their messages cost. */
 import type { KnownKey } from '../../src/core/client-requests.ts';
-import { isPrefixMessage, type PrefixMessage, type PrefixStatus } from '../../src/core/prefix-messages.ts';
+import { isPrefixMessage, type PrefixMessage, type PrefixStatus } from '../../src/core/messages/prefix-messages.ts';
 import { contextOf, type KeyState, type Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { lengthOnWire } from '../world/wire.ts';

@@ -1,8 +1,8 @@
 /** Plain keys in rings with more members than copies. `UnsyncedChecker` watches each scenario, and sim/histories has the collections. */
 import { expect, test } from 'vitest';
 import type { Message } from '../../src/core/message.ts';
+import { isUnsynced } from '../../src/core/notes/sync-note.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
-import { isUnsynced } from '../../src/core/sync-note.ts';
 import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';

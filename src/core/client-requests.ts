@@ -3,9 +3,9 @@
 import type { RingSettings } from './config.ts';
 import type { Dot, NodeId } from './ids.ts';
 import type { MessageOf, PagedState, PutOutcome, SeenKey } from './message.ts';
-import type { PrefixStatus } from './prefix-messages.ts';
+import type { PrefixStatus } from './messages/prefix-messages.ts';
+import type { SyncGrounds } from './notes/sync-note.ts';
 import type { MembershipHistory } from './ring/history.ts';
-import type { SyncGrounds } from './sync-note.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 

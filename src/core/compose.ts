@@ -82,7 +82,7 @@ import { Freshness } from './unsynced/freshness.ts';
 import { OwnRuns } from './unsynced/keeper-runs.ts';
 import { SecondHand } from './unsynced/second-hand.ts';
 import { Unsynced } from './unsynced/unsynced.ts';
-import { Uptime } from './uptime.ts';
+import { Uptime } from './version/uptime.ts';
 import { Waking } from './waking.ts';
 
 export type Subsystems = ReturnType<typeof compose>;

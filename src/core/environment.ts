@@ -21,7 +21,7 @@ import { Outbox } from './step/outbox.ts';
 import { Random } from './step/random.ts';
 import { Slices } from './step/slices.ts';
 import { Timers } from './step/timers.ts';
-import type { Uptime } from './uptime.ts';
+import type { Uptime } from './version/uptime.ts';
 
 /** The parts that the capabilities ask. These are made after the environment, so no constructor may read them. */
 export type Sources = SharedParts &

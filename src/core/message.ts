@@ -2,11 +2,12 @@
  * Every message between nodes, as one discriminated union. A message is plain data; the wire folder
  * turns it into bytes and back, and lets nothing else through ([NET-3]).
  */
-import type { GroupMessage, GroupStatus } from './group-messages.ts';
+
 import type { Dot, NodeId, Partition } from './ids.ts';
-import type { KeyedState, PrefixMessage } from './prefix-messages.ts';
+import type { GroupMessage, GroupStatus } from './messages/group-messages.ts';
+import type { KeyedState, PrefixMessage } from './messages/prefix-messages.ts';
+import type { SyncedBy } from './notes/sync-note.ts';
 import type { RingEvent } from './ring/history.ts';
-import type { SyncedBy } from './sync-note.ts';
 import type { Period, PeriodSummary } from './version/periods.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';

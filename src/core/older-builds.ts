@@ -5,7 +5,7 @@
 import type { Needs } from './capabilities/needs.ts';
 import type { NodeId, Partition } from './ids.ts';
 import type { Listed } from './message.ts';
-import { hasFeature } from './protocol.ts';
+import { hasFeature } from './messages/protocol.ts';
 import type { ChunksInTrees } from './repair/comparison.ts';
 import type { Forgetting } from './repair/forgetting.ts';
 import type { Replica } from './replica/replica.ts';

@@ -5,8 +5,8 @@
  */
 import type { Subsystems } from './compose.ts';
 import type { NodeId } from './ids.ts';
-import { validSummary } from './keeper-note.ts';
 import type { MessageOf, StatusReport } from './message.ts';
+import { validSummary } from './notes/keeper-note.ts';
 import { foundedAt } from './ring/history.ts';
 import { keeperZone, keptNodesOf } from './ring/kept.ts';
 import type { SlicedWork } from './step/slices.ts';

@@ -3,8 +3,8 @@
  * data. A change of these shapes is a new version of the database (docs/decisions/versions-of-formats.md).
  */
 import type { Dot, NodeId, Partition } from './ids.ts';
+import type { SyncNote } from './notes/sync-note.ts';
 import type { MembershipHistory } from './ring/history.ts';
-import type { SyncNote } from './sync-note.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyState } from './version/state.ts';
 

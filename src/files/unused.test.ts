@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
-import { Uptime } from '../core/uptime.ts';
+import { Uptime } from '../core/version/uptime.ts';
 import { openCollection } from '../index.ts';
 import { within } from '../store/store.fixture.ts';
 import { TabringProvider } from '../yjs/index.ts';

@@ -2,7 +2,7 @@
  * Frees files by mark and sweep ([BLOB-13]). The invariant: unless the user has chosen it, a file goes only if two tabs that were up to
  * date, a long time apart, have found no value that names it, and no tab has found one in between.
  */
-import { allFiles, allRecords } from '../core/file-keys.ts';
+import { allFiles, allRecords } from '../core/ring/file-keys.ts';
 import { type KeyChange, openSync, type Store } from '../index.ts';
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
 import { attachmentsOf, forElementsOf } from '../store/internals.ts';

@@ -10,7 +10,7 @@ import { KeepError, UnreachableError } from '../api/errors.ts';
 import type { KeeperAnswer } from '../api/ports.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { withTimeout } from '../async/timeout.ts';
-import { isChunk } from '../core/file-keys.ts';
+import { isChunk } from '../core/ring/file-keys.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { keepersIn } from '../store/keeper/keep.ts';
 import { refusalError } from '../store/keeper/keeper-errors.ts';

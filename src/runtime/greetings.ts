@@ -11,7 +11,7 @@
  * only with peers in `talks`, and hears of each in strict alternation that it is `up` and `down`.
  */
 import type { NodeId } from '../core/ids.ts';
-import { canTalk, isOlder, isTooOldFor, type Protocols } from '../core/protocol.ts';
+import { canTalk, isOlder, isTooOldFor, type Protocols } from '../core/messages/protocol.ts';
 import { decodeGreeting, encodeGreeting, greetsNobody } from '../wire/greeting.ts';
 import type { DriverAlarms } from './alarms.ts';
 import type { Deadlines } from './deadlines.ts';

@@ -10,8 +10,8 @@
  */
 
 import { utf8Of } from '../core/basics/utf8.ts';
-import { allRecords } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
+import { allRecords } from '../core/ring/file-keys.ts';
 import type { Write } from '../core/storage.ts';
 import { sizeOf } from '../core/version/state.ts';
 import { randomId } from '../runtime/random-id.ts';

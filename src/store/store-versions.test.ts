@@ -2,7 +2,7 @@
 import { encode as pack } from '@msgpack/msgpack';
 import { expect, test } from 'vitest';
 import type { TransportHandlers, TransportPort } from '../api/ports.ts';
-import type { Protocols } from '../core/protocol.ts';
+import type { Protocols } from '../core/messages/protocol.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { decode, encode } from '../wire/codec.ts';
 import { decodeGreeting, encodeGreeting } from '../wire/greeting.ts';

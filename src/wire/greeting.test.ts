@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { canTalk } from '../core/protocol.ts';
+import { canTalk } from '../core/messages/protocol.ts';
 import { decode } from './codec.ts';
 import { decodeGreeting, encodeGreeting } from './greeting.ts';
 import { protocols } from './version.ts';

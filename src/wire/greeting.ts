@@ -13,7 +13,7 @@
  */
 
 import { utf8Of } from '../core/basics/utf8.ts';
-import type { Protocols } from '../core/protocol.ts';
+import type { Protocols } from '../core/messages/protocol.ts';
 
 export interface Greeting extends Protocols {
   /** Whether the sender has had the receiver's greeting. If not, it must be sent again. */

@@ -6,10 +6,10 @@
 import { utf8Of } from '../core/basics/utf8.ts';
 import { boundsOf, isRingTime, type RingTimes } from '../core/config.ts';
 import { limits } from '../core/limits.ts';
+import { RUNS_MAX } from '../core/notes/sync-note.ts';
 import { DEPARTURES_REMEMBERED } from '../core/ring/dropped-events.ts';
 import { compareStamps } from '../core/ring/history.ts';
 import { REAPED_SHARDS } from '../core/storage.ts';
-import { RUNS_MAX } from '../core/sync-note.ts';
 import { byAge, PERIODS_MAX } from '../core/version/periods.ts';
 import { covers } from '../core/version/seen.ts';
 import type { KeyContext } from '../core/version/state.ts';

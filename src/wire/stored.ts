@@ -5,7 +5,7 @@
  */
 
 import { bytesOf } from '../core/basics/bytes.ts';
-import type { KeeperNote } from '../core/keeper-note.ts';
+import type { KeeperNote } from '../core/notes/keeper-note.ts';
 import type { Entry, ReapedShard } from '../core/storage.ts';
 import {
   counter,

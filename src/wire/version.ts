@@ -25,7 +25,7 @@
  *       A busy source puts long values off, and presence has longer leases. Earlier nodes answer at once, and their links do not rest.
  *       A keeper lists its tabs, and passes their puts on. An earlier tab links with the others and follows them
  */
-import type { Protocols } from '../core/protocol.ts';
+import type { Protocols } from '../core/messages/protocol.ts';
 
 /** `oldest`: the lowest protocol that this build can talk with. */
 export const protocols: Protocols = { protocol: 12, oldest: 7 };

@@ -3,7 +3,7 @@
  * given all its chunks with the right hashes. An export has the chunks of a file in a row, so only those of one file wait.
  */
 import type { Search } from '../../core/client-requests.ts';
-import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../../core/file-keys.ts';
+import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../../core/ring/file-keys.ts';
 import { nothing } from '../../core/version/state.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { type FileRecord, hashOf, standingRecord } from '../room-file/imported-files.ts';

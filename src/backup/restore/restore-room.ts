@@ -3,7 +3,7 @@
  * and is counted in the report or named as a problem. It keeps no state, so a restore that was cut off is simply repeated.
  */
 import type { Store } from '../../api/api.ts';
-import { allFiles, isChunk } from '../../core/file-keys.ts';
+import { allFiles, isChunk } from '../../core/ring/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';

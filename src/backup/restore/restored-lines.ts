@@ -1,7 +1,7 @@
 /** An import with `restore`: it applies the rules of items.ts, file-writes.ts and documents.ts, and gives each line an outcome ([FILE-5]). */
 import type { Receipt } from '../../api/api.ts';
 import type { KeyCopy } from '../../api/request-options.ts';
-import { allRecords, fileOf, isChunk } from '../../core/file-keys.ts';
+import { allRecords, fileOf, isChunk } from '../../core/ring/file-keys.ts';
 import { nothing } from '../../core/version/state.ts';
 import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';
 import { type Change, changeTo, haveSameValues, leaveKey, type Present, replaceKey } from '../room-file/changes.ts';

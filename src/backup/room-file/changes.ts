@@ -4,8 +4,8 @@
  */
 
 import type { KeyCopy } from '../../api/request-options.ts';
-import { isChunk } from '../../core/file-keys.ts';
 import { compareDots, type Dot } from '../../core/ids.ts';
+import { isChunk } from '../../core/ring/file-keys.ts';
 import { covers, includes, joinSeen, type Seen, seenOf } from '../../core/version/seen.ts';
 import { type KeyContext, merge, nothing, versionAt } from '../../core/version/state.ts';
 import { randomId } from '../../runtime/random-id.ts';

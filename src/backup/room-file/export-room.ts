@@ -5,7 +5,7 @@
 import type { NodeId, Store } from '../../api/api.ts';
 import type { KeyListing, KeysOptions } from '../../api/request-options.ts';
 import { withRoomKeys } from '../../api/room-keys.ts';
-import { isChunk } from '../../core/file-keys.ts';
+import { isChunk } from '../../core/ring/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { type ExportedLine, withParts } from './document-parts.ts';

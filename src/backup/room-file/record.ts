@@ -15,7 +15,7 @@
 
 import type { KeyCopy } from '../../api/request-options.ts';
 import { md5Of, utf8Of } from '../../core/basics/utf8.ts';
-import { isChunk } from '../../core/file-keys.ts';
+import { isChunk } from '../../core/ring/file-keys.ts';
 import { type KeyContext, nothing } from '../../core/version/state.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the unsynced keys of a node's database, without its lock ([SYNC-2]). The invariant: this changes nothing in the database. */
 import type { SeenKey } from '../../core/message.ts';
-import { isUnsynced } from '../../core/sync-note.ts';
+import { isUnsynced } from '../../core/notes/sync-note.ts';
 import { isKey, soundAlive, soundEntry } from '../../wire/stored.ts';
 import { atOnce } from './at-once.ts';
 import { BlockedError } from './blocked.ts';

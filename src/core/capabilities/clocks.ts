@@ -1,6 +1,6 @@
 /** The room's time, and the time of this node's visit, as of the running step. */
 import type { MessageOf } from '../message.ts';
-import type { Uptime } from '../uptime.ts';
+import type { Uptime } from '../version/uptime.ts';
 import type { Facts } from './facts.ts';
 import type { Placement } from './placement.ts';
 

@@ -1,6 +1,6 @@
 /** The nodes that this one can talk to, by a link, a relay or a gateway, and those of the room that it cannot. */
 import type { NodeId } from '../ids.ts';
-import type { Feature } from '../protocol.ts';
+import type { Feature } from '../messages/protocol.ts';
 import type { Facts } from './facts.ts';
 
 export interface ReachSources {

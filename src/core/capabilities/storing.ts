@@ -3,11 +3,12 @@
  * owners: it is stored by the nodes that store all files, and by its readers ([BLOB-10]). Parts ask here, and so treat both alike.
  * Tests: src/files/visits.test.ts, sim/scenarios/holds.test.ts.
  */
-import { allFiles, fileOf, isChunk, isLongChunk } from '../file-keys.ts';
+
 import type { NodeId } from '../ids.ts';
-import type { Origin } from '../origin.ts';
+import { allFiles, fileOf, isChunk, isLongChunk } from '../ring/file-keys.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { OpenedEntry } from '../storage.ts';
+import type { Origin } from '../version/origin.ts';
 import { type KeyState, sizeOf } from '../version/state.ts';
 import type { Facts } from './facts.ts';
 import type { Placement } from './placement.ts';

@@ -12,7 +12,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { GetRequest } from '../client-requests.ts';
 import { lateAfter } from '../config.ts';
 import type { NodeId } from '../ids.ts';
-import type { KeyedState } from '../prefix-messages.ts';
+import type { KeyedState } from '../messages/prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Answer, CallOwner } from '../step/calls.ts';
 import { Answers } from './answers.ts';

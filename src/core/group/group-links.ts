@@ -6,8 +6,8 @@
  * Scenarios: sim/scenarios/groups.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
-import type { GroupStatus, ListedTab, TabLinks } from '../group-messages.ts';
 import type { NodeId } from '../ids.ts';
+import type { GroupStatus, ListedTab, TabLinks } from '../messages/group-messages.ts';
 import type { LinkPlan } from '../ready.ts';
 import { keepersOf, keeperZone } from '../ring/kept.ts';
 import type { Group } from './group.ts';

@@ -11,9 +11,9 @@
  * Scenarios: sim/scenarios/groups.test.ts. docs/decisions/groups.md has the reasons.
  */
 import type { Needs } from '../capabilities/needs.ts';
-import type { GroupStatus, ListedTab } from '../group-messages.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
+import type { GroupStatus, ListedTab } from '../messages/group-messages.ts';
 import { keepersOf, keeperZone } from '../ring/kept.ts';
 
 export type Tabs = ReadonlyMap<NodeId, ListedTab>;

@@ -9,8 +9,8 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import type { Origin } from '../origin.ts';
 import { keeperZone } from '../ring/kept.ts';
+import type { Origin } from '../version/origin.ts';
 import { listedTabOf, TabList } from './tab-list.ts';
 
 /** In ms for each tab. After news to all tabs, further arrivals and departures within this time wait for the next tick. */

@@ -5,11 +5,11 @@
  * Scenarios: sim/scenarios/groups.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
-import type { ListedTab } from '../group-messages.ts';
 import type { NodeId } from '../ids.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { StatusReport } from '../message.ts';
+import type { ListedTab } from '../messages/group-messages.ts';
 import type { Group } from './group.ts';
 import type { GroupLinks } from './group-links.ts';
 import { reportOf } from './tab-list.ts';

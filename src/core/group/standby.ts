@@ -7,8 +7,8 @@
  */
 import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
-import type { ListedTab, TabLinks } from '../group-messages.ts';
 import type { NodeId } from '../ids.ts';
+import type { ListedTab, TabLinks } from '../messages/group-messages.ts';
 import type { Tabs } from './group.ts';
 
 /** An idle WebRTC link still costs packets, so a tab has at most this many children. */

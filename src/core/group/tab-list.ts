@@ -1,9 +1,9 @@
 /** The hub's list of its tabs at one moment. Each tab gets it without its own entry. */
 
 import { checksumOf } from '../basics/utf8.ts';
-import type { ListedTab } from '../group-messages.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, StatusReport } from '../message.ts';
+import type { ListedTab } from '../messages/group-messages.ts';
 import type { Ring } from '../ring/fold.ts';
 
 export function listedTabOf(node: NodeId, status: MessageOf<'status'> | undefined, ring: Ring): ListedTab {

@@ -4,11 +4,11 @@
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { Told } from '../message.ts';
+import type { PrefixStatus } from '../messages/prefix-messages.ts';
 import type { Feed } from '../prefix/feed.ts';
 import type { PrefixView, ViewListener, ViewStatus } from '../prefix/prefix-clients.ts';
 import { ShownKeys } from '../prefix/shown-keys.ts';
 import { hasValue, withValuesOf } from '../prefix/sink.ts';
-import type { PrefixStatus } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import { covers } from '../version/seen.ts';
 import { type KeyState, partOf, type Version } from '../version/state.ts';

@@ -13,7 +13,6 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Told } from '../message.ts';
-import type { Watched } from '../origin.ts';
 import type { Feed } from '../prefix/feed.ts';
 import type { ViewListener } from '../prefix/prefix-clients.ts';
 import type { PrefixWatch } from '../prefix/prefix-watch.ts';
@@ -26,6 +25,7 @@ import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../step/slices.ts';
 import type { StoredEntries } from '../storage.ts';
+import type { Watched } from '../version/origin.ts';
 import { dotsInBoth, type KeyState, lacks, partOf } from '../version/state.ts';
 import type { FirstKeys } from './first-keys.ts';
 import { HeldView, type ViewedHold } from './held-view.ts';

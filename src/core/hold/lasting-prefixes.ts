@@ -1,8 +1,9 @@
 /**
  * The prefixes that a node holds through restarts. The invariant: only its client ends a hold that it has asked for ([HOLD-7]).
  */
-import { allChunks, isChunk } from '../file-keys.ts';
+
 import type { Limits } from '../limits.ts';
+import { allChunks, isChunk } from '../ring/file-keys.ts';
 import type { Alive } from '../storage.ts';
 
 /** `watched`: only a watch has begun the hold. */

@@ -11,7 +11,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Absence, Alive } from '../storage.ts';
-import { BREAK_MS, type Uptime } from '../uptime.ts';
+import { BREAK_MS, type Uptime } from '../version/uptime.ts';
 import { spareMembers } from './crowd.ts';
 
 const DAY_MS = 86_400_000;

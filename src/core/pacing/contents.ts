@@ -1,6 +1,6 @@
 /** Pacing reads these facts about a message's content. */
 import type { Message, Told } from '../message.ts';
-import type { KeyedState } from '../prefix-messages.ts';
+import type { KeyedState } from '../messages/prefix-messages.ts';
 import type { KeyState } from '../version/state.ts';
 
 /** Bytes that the parts of a message take on the wire, roughly. */

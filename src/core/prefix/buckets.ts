@@ -9,7 +9,7 @@
 
 import { md5Of } from '../basics/utf8.ts';
 import { dotName } from '../ids.ts';
-import type { BucketRange } from '../prefix-messages.ts';
+import type { BucketRange } from '../messages/prefix-messages.ts';
 import type { KeyContext } from '../version/state.ts';
 import { BUCKETS, bucketOf } from './ranges.ts';
 

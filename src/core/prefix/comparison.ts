@@ -10,7 +10,7 @@
  */
 import type { Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import type { BucketRange, PrefixQuery } from '../prefix-messages.ts';
+import type { BucketRange, PrefixQuery } from '../messages/prefix-messages.ts';
 import type { Feed } from './feed.ts';
 import { allBuckets, BUCKETS, joined, rangeOf, rangesFrom, sharesOf, split, widthOf } from './ranges.ts';
 

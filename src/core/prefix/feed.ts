@@ -1,6 +1,6 @@
 /** The keys of one prefix, as a source serves them: from its disk (replica-feeds.ts), or from a watch (shared-feeds.ts). */
 import type { Told } from '../message.ts';
-import type { BucketRange, SourceSummary } from '../prefix-messages.ts';
+import type { BucketRange, SourceSummary } from '../messages/prefix-messages.ts';
 import type { KeyState, Version } from '../version/state.ts';
 import type { Buckets } from './buckets.ts';
 

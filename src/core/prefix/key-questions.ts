@@ -6,8 +6,8 @@
 import { type Dot, type NodeId, sameDot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Told } from '../message.ts';
-import type { Watched } from '../origin.ts';
-import type { KeyQuestion } from '../prefix-messages.ts';
+import type { KeyQuestion } from '../messages/prefix-messages.ts';
+import type { Watched } from '../version/origin.ts';
 import { includes, joinSeen, type Seen } from '../version/seen.ts';
 import { type KeyState, merge, sizeOf } from '../version/state.ts';
 import { type Sink, withValuesOf } from './sink.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { limits } from '../limits.ts';
-import type { KeyedState } from '../prefix-messages.ts';
+import type { KeyedState } from '../messages/prefix-messages.ts';
 import { seenOf } from '../version/seen.ts';
 import type { Feed } from './feed.ts';
 import { Page } from './page.ts';

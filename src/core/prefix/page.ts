@@ -1,7 +1,7 @@
 /** Gathers the states of one message from a feed. The invariant: a page is bounded in keys and bytes, but for its first value. */
 import type { Limits } from '../limits.ts';
 import type { Told } from '../message.ts';
-import type { KeyedState, PushedState } from '../prefix-messages.ts';
+import type { KeyedState, PushedState } from '../messages/prefix-messages.ts';
 import {
   dotsInBoth,
   type KeyState,

@@ -6,7 +6,7 @@
 
 import type { Needs } from '../capabilities/needs.ts';
 import type { KnownKey, PrefixRefusal, WatchPrefixRequest } from '../client-requests.ts';
-import type { PrefixStatus } from '../prefix-messages.ts';
+import type { PrefixStatus } from '../messages/prefix-messages.ts';
 import type { ReapedSet } from '../replica/reaped-set.ts';
 import type { KeyState, Version } from '../version/state.ts';
 import type { PrefixWatches } from './prefix-watches.ts';

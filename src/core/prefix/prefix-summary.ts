@@ -2,8 +2,9 @@
  * The checksums of a prefix whose entries are still on disk ([WAKE-1]): of the whole, and the exact ones of narrow ranges.
  * The invariant: they are what `Buckets` would compute from all committed entries.
  */
-import type { PrefixSums } from '../keeper-note.ts';
-import type { BucketRange } from '../prefix-messages.ts';
+
+import type { BucketRange } from '../messages/prefix-messages.ts';
+import type { PrefixSums } from '../notes/keeper-note.ts';
 import type { StoredChange } from '../replica/key-writes.ts';
 import { add, changeOfHashes } from './buckets.ts';
 import type { Feed } from './feed.ts';

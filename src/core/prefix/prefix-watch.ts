@@ -13,8 +13,8 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
-import type { Watched } from '../origin.ts';
-import type { KeyedState, KeyQuestion, PrefixStatus, PushedState } from '../prefix-messages.ts';
+import type { KeyedState, KeyQuestion, PrefixStatus, PushedState } from '../messages/prefix-messages.ts';
+import type { Watched } from '../version/origin.ts';
 import { covers } from '../version/seen.ts';
 import { type Dotted, type KeyState, lacks, merge, nothing, versionAt } from '../version/state.ts';
 import { differenceOf } from './buckets.ts';

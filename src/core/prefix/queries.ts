@@ -2,7 +2,7 @@
 import { type Dot, dotName } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { MessageOf, Told } from '../message.ts';
-import type { BucketRange, KeyQuestion, PrefixQuery } from '../prefix-messages.ts';
+import type { BucketRange, KeyQuestion, PrefixQuery } from '../messages/prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Feed } from './feed.ts';
 import { type Naming, Page } from './page.ts';

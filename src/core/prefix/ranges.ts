@@ -4,7 +4,7 @@
  */
 import type { NodeId, Partition } from '../ids.ts';
 import { limits } from '../limits.ts';
-import type { BucketRange } from '../prefix-messages.ts';
+import type { BucketRange } from '../messages/prefix-messages.ts';
 import type { Ring } from '../ring/fold.ts';
 import { bucketAt, positionOf } from '../ring/position.ts';
 import { partitionsOf } from '../ring/preference.ts';

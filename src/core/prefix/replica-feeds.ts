@@ -5,10 +5,9 @@
 
 import type { Needs } from '../capabilities/needs.ts';
 import type { Partition } from '../ids.ts';
-import type { PrefixSums } from '../keeper-note.ts';
 import type { Told } from '../message.ts';
-import type { Origin } from '../origin.ts';
-import type { Completeness, SourceSummary } from '../prefix-messages.ts';
+import type { Completeness, SourceSummary } from '../messages/prefix-messages.ts';
+import type { PrefixSums } from '../notes/keeper-note.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { StoredChange } from '../replica/key-writes.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -16,6 +15,7 @@ import type { ValueReader } from '../replica/value-reader.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../step/slices.ts';
 import type { Entry } from '../storage.ts';
+import type { Origin } from '../version/origin.ts';
 import { dateOf } from '../version/seen.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
 import { Buckets } from './buckets.ts';

@@ -3,7 +3,7 @@
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
-import type { Completeness } from '../prefix-messages.ts';
+import type { Completeness } from '../messages/prefix-messages.ts';
 import type { ReapedSet } from '../replica/reaped-set.ts';
 import { versionAt } from '../version/state.ts';
 import type { Feed, FeedListener, Feeds } from './feed.ts';

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../ids.ts';
 import type { Told } from '../message.ts';
-import type { Watched } from '../origin.ts';
+import type { Watched } from '../version/origin.ts';
 import { type KeyContext, type KeyState, merge, type Version, versionAt } from '../version/state.ts';
 import type { Feed } from './feed.ts';
 

@@ -7,7 +7,7 @@ import { backoff } from '../basics/backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import type { BucketRange, PrefixQuery, SourceSummary } from '../prefix-messages.ts';
+import type { BucketRange, PrefixQuery, SourceSummary } from '../messages/prefix-messages.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { Comparison } from './comparison.ts';
 import { shortened } from './first-page.ts';

@@ -7,12 +7,12 @@
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
-import type { SavedSubscription } from '../keeper-note.ts';
 import type { Message, MessageOf } from '../message.ts';
+import type { SourceSummary } from '../messages/prefix-messages.ts';
+import type { SavedSubscription } from '../notes/keeper-note.ts';
 import { statesIn } from '../pacing/contents.ts';
 import { SHORT_BYTES } from '../pacing/link-progress.ts';
 import type { Uplink } from '../pacing/uplink.ts';
-import type { SourceSummary } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Feed, Feeds, UnreadKeys } from './feed.ts';
 import { addDifferences, missedKeys } from './first-page.ts';

@@ -1,7 +1,7 @@
 /** The peers to which the driver has a link. The detector cannot tell, since it also counts relayed links. */
 import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';
-import { type Feature, hasFeature } from '../protocol.ts';
+import { type Feature, hasFeature } from '../messages/protocol.ts';
 
 interface DirectLink {
   readonly openedAt: number;

@@ -7,7 +7,7 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
-import type { RoomSummary } from '../keeper-note.ts';
+import type { RoomSummary } from '../notes/keeper-note.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import { type Jump, noJump } from '../replica/retention.ts';

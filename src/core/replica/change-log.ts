@@ -2,7 +2,7 @@
  * The keys that have changed last on a keeper's disk. A returning device has most likely missed only some of these ([WAKE-5]).
  * The invariant: the log only saves work. A comparison follows, and finds whatever the log lacks.
  */
-import { isChunk } from '../file-keys.ts';
+import { isChunk } from '../ring/file-keys.ts';
 import { lacks, nothing } from '../version/state.ts';
 import type { StoredChange } from './key-writes.ts';
 

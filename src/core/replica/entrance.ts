@@ -8,11 +8,11 @@
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import type { NodeId } from '../ids.ts';
-import type { Origin } from '../origin.ts';
 import type { Entry, OpenedEntry } from '../storage.ts';
-import type { Uptime } from '../uptime.ts';
+import type { Origin } from '../version/origin.ts';
 import type { Seen } from '../version/seen.ts';
 import type { KeyState, Version } from '../version/state.ts';
+import type { Uptime } from '../version/uptime.ts';
 import type { Replica } from './replica.ts';
 
 /** The part that numbers the entries with writes of this device ([SYNC-2]). */

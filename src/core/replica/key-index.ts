@@ -2,9 +2,10 @@
  * The entries of all keys in memory ([STO-3]), with the changes that are still on their way to the disk.
  * The invariant: the lists of hints, held keys and oversized keys agree with the entries.
  */
-import { allFiles, isChunk } from '../file-keys.ts';
+
 import type { Partition } from '../ids.ts';
 import type { Limits } from '../limits.ts';
+import { allFiles, isChunk } from '../ring/file-keys.ts';
 import { bucketAt, leafOf, partitionOf, positionOf } from '../ring/position.ts';
 import type { Entry } from '../storage.ts';
 import { HintIndex } from './hint-index.ts';

@@ -1,7 +1,7 @@
 /** The node's note on disk: the room's time, and all that its parts remember through a restart beside keys and ring. */
 import type { Needs } from '../capabilities/needs.ts';
-import type { KeeperNote } from '../keeper-note.ts';
-import type { Uptime } from '../uptime.ts';
+import type { KeeperNote } from '../notes/keeper-note.ts';
+import type { Uptime } from '../version/uptime.ts';
 import type { EntryLoader } from './entry-loader.ts';
 
 interface Parts {

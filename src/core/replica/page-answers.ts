@@ -6,7 +6,7 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
-import type { KeyedState } from '../prefix-messages.ts';
+import type { KeyedState } from '../messages/prefix-messages.ts';
 import { sizeOf } from '../version/state.ts';
 import type { Entrance } from './entrance.ts';
 import { pagedBytes } from './message-bytes.ts';

@@ -3,7 +3,7 @@
  * The invariant: both are what a node would compute from all committed entries.
  */
 import type { Partition } from '../ids.ts';
-import type { RoomSummary } from '../keeper-note.ts';
+import type { RoomSummary } from '../notes/keeper-note.ts';
 import type { Entry } from '../storage.ts';
 import { isUncounted } from './key-index.ts';
 import type { StoredChange } from './key-writes.ts';

@@ -4,8 +4,9 @@
  * The invariant: a tree has only what is on disk and stays there, because other nodes drop their copies if it matches. So a key
  * enters its tree when its write is complete, and leaves it when its removal begins ([XFER-1]).
  */
-import { isChunk } from '../file-keys.ts';
+
 import type { Partition } from '../ids.ts';
+import { isChunk } from '../ring/file-keys.ts';
 import type { Entry } from '../storage.ts';
 import { textOf } from '../version/state.ts';
 import type { KeyIndex } from './key-index.ts';

@@ -5,8 +5,8 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { StatusReport } from '../message.ts';
+import type { SyncedBy, SyncGrounds } from '../notes/sync-note.ts';
 import { keeperZone, keptNodesOf } from '../ring/kept.ts';
-import type { SyncedBy, SyncGrounds } from '../sync-note.ts';
 import { TrustedRuns } from './keeper-runs.ts';
 
 export class Devices {

@@ -5,9 +5,9 @@
  * The invariant: a taker that fails holds no file up. Tests: sim/scenarios/meetings.test.ts, src/files/visits.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
-import { fileOf, isLongChunk } from '../file-keys.ts';
 import type { Dot, NodeId } from '../ids.ts';
 import type { CopyOutcome } from '../pacing/copy-queue.ts';
+import { fileOf, isLongChunk } from '../ring/file-keys.ts';
 import { sizeOf } from '../version/state.ts';
 import type { Unsynced } from './unsynced.ts';
 

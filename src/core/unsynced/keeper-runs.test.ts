@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { KeeperNote } from '../keeper-note.ts';
+import type { KeeperNote } from '../notes/keeper-note.ts';
 import { keeperZone } from '../ring/kept.ts';
 import { Random } from '../step/random.ts';
 import { OwnRuns, TrustedRuns } from './keeper-runs.ts';

@@ -9,10 +9,10 @@
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
-import type { KeeperNote } from '../keeper-note.ts';
 import type { MessageOf } from '../message.ts';
+import type { KeeperNote } from '../notes/keeper-note.ts';
+import { RUNS_MAX } from '../notes/sync-note.ts';
 import { keeperZone } from '../ring/kept.ts';
-import { RUNS_MAX } from '../sync-note.ts';
 
 /** Stands for any run of a keeper of an earlier build, and for the runs that an earlier build has not noted. */
 const UNNAMED = [''];

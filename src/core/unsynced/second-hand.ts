@@ -10,13 +10,13 @@
 
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
-import { allChunks, isChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
-import type { Origin } from '../origin.ts';
 import type { Outgoing } from '../pacing/outgoing.ts';
 import type { Replica } from '../replica/replica.ts';
+import { allChunks, isChunk } from '../ring/file-keys.ts';
 import type { Answer, CallOwner } from '../step/calls.ts';
 import type { Alive } from '../storage.ts';
+import type { Origin } from '../version/origin.ts';
 import { dotsInBoth, lacks } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 import type { Unsynced } from './unsynced.ts';

@@ -2,8 +2,9 @@
  * The unsynced keys of each file, and the witnesses that have them. The invariant: these keys become synced together, when one witness
  * has all of them ([BLOB-11]). Otherwise two devices could each confirm half of a file that neither can open.
  */
-import { fileOf } from '../file-keys.ts';
+
 import type { NodeId } from '../ids.ts';
+import { fileOf } from '../ring/file-keys.ts';
 
 export class UnsyncedFiles {
   /** By file and key. */

@@ -9,15 +9,15 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
-import { allRecords, fileOf } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
 import type { SeenKey } from '../message.ts';
-import type { Origin } from '../origin.ts';
+import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../notes/sync-note.ts';
 import type { Serials } from '../replica/entrance.ts';
 import type { Replica } from '../replica/replica.ts';
+import { allRecords, fileOf } from '../ring/file-keys.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Alive, Entry } from '../storage.ts';
-import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../sync-note.ts';
+import type { Origin } from '../version/origin.ts';
 import { covers, includes, joinSeen, type Seen, type Sighting } from '../version/seen.ts';
 import type { KeyState } from '../version/state.ts';
 import type { Devices } from './devices.ts';

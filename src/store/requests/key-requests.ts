@@ -8,7 +8,7 @@ import type { Context } from '../../api/request-options.ts';
 import { abortable } from '../../async/abortable.ts';
 import type { GetOutcome, Search } from '../../core/client-requests.ts';
 import type { Times } from '../../core/config.ts';
-import { isChunk } from '../../core/file-keys.ts';
+import { isChunk } from '../../core/ring/file-keys.ts';
 import type { CopiedWrite } from '../../core/version/copy.ts';
 import type { Cipher } from '../../room/sealed/sealing.ts';
 import type { Driver } from '../../runtime/driver.ts';

@@ -1,6 +1,6 @@
 /** The fields that only a keeper adds to its node's note. Earlier builds ignore them, and drop them with their first note. */
-import type { NodeId } from './ids.ts';
-import type { Alive, Opened } from './storage.ts';
+import type { NodeId } from '../ids.ts';
+import type { Alive, Opened } from '../storage.ts';
 
 export interface KeeperNote extends Alive {
   /** The last runs in which each peer was linked, the latest first. Valid only beside `runs` ([SYNC-12]). */

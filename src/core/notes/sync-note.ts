@@ -3,8 +3,8 @@
  * says which serials are synced. So one small record confirms any number of entries, and none of them is written again.
  */
 
-import { placeIn } from './basics/sorted.ts';
-import type { NodeId } from './ids.ts';
+import { placeIn } from '../basics/sorted.ts';
+import type { NodeId } from '../ids.ts';
 
 /** What makes a write synced: any other device, a keeper that the node has yet to meet, or the keeper with this id. */
 export type SyncedBy = 'devices' | 'keeper' | NodeId;

@@ -1,7 +1,7 @@
 /** The messages between the watcher of a prefix and one of its sources ([PREFIX-1]). See prefix/prefix-watch.ts. */
-import type { Dot, Partition } from './ids.ts';
-import type { Seen } from './version/seen.ts';
-import type { KeyState, Version, VersionMetadata } from './version/state.ts';
+import type { Dot, Partition } from '../ids.ts';
+import type { Seen } from '../version/seen.ts';
+import type { KeyState, Version, VersionMetadata } from '../version/state.ts';
 
 /** `live`: the watcher has all keys of the prefix. `offline`: owners are out of reach, so it may lack some ([PREFIX-4]). */
 export type PrefixStatus = 'loading' | 'live' | 'offline';

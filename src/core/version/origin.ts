@@ -1,7 +1,7 @@
 /** Where a state comes from. The origin travels with its state, also while that waits for a value or for the disk. */
-import type { NodeId } from './ids.ts';
-import type { StoreReason } from './message.ts';
-import type { SyncGrounds } from './sync-note.ts';
+import type { NodeId } from '../ids.ts';
+import type { StoreReason } from '../message.ts';
+import type { SyncGrounds } from '../notes/sync-note.ts';
 
 /** A node asks this one to store the state, and waits for the ack. `hintFor`: the absent owners; empty for a plain copy. */
 interface Sent {

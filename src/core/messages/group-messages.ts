@@ -1,5 +1,5 @@
 /** The messages between the hub of a group and its tabs ([GROUP-2]). See group/group.ts. */
-import type { NodeId, Partition } from './ids.ts';
+import type { NodeId, Partition } from '../ids.ts';
 
 /** The links that a tab has or needs beside the one to the hub. */
 export interface TabLinks {

@@ -6,9 +6,9 @@
  * The invariant: wall time orders nothing, and one wrong clock makes no entry forget.
  * Scenarios: sim/scenarios/room-time.test.ts, sim/scenarios/old-rooms.test.ts.
  */
-import type { NodeId } from './ids.ts';
-import { limits } from './limits.ts';
-import type { Alive } from './storage.ts';
+import type { NodeId } from '../ids.ts';
+import { limits } from '../limits.ts';
+import type { Alive } from '../storage.ts';
 
 /** In ms. A tab that had no contact for this long is on a new visit, and was not just reloaded ([MEM-32]). */
 export const BREAK_MS = 1_800_000;
