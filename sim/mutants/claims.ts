@@ -102,7 +102,7 @@ export const claims: readonly Mutant[] = [
   },
   {
     name: 'the founder of a ring apart stays complete in the ring that it meets',
-    file: 'reactions.ts',
+    file: 'wiring/reactions.ts',
     find: 'if (hasUnited &&',
     replace: 'if (false &&',
     test: 'sim/scenarios/former-owners.test.ts',

@@ -26,7 +26,7 @@ export const peers: readonly Mutant[] = [
   },
   {
     name: 'a node that stood still blames the others',
-    file: 'reactions.ts',
+    file: 'wiring/reactions.ts',
     find: 'detector.stalled();',
     replace: '',
     test: 'sim/scenarios/membership.test.ts',

@@ -101,7 +101,7 @@ export const puts: readonly Mutant[] = [
   },
   {
     name: 'a node that wakes ends its requests before it reads their answers',
-    file: 'reactions.ts',
+    file: 'wiring/reactions.ts',
     find: 'this.#parts.env.timers.postponeAnswers(ms);',
     replace: '',
     test: 'sim/scenarios/puts.test.ts',

@@ -92,7 +92,7 @@ export const reads: readonly Mutant[] = [
   },
   {
     name: 'a long copy is sent again after each suspicion',
-    file: 'reactions.ts',
+    file: 'wiring/reactions.ts',
     find: 'refusing.clear(peer);',
     replace: 'refusing.clear(peer); this.#parts.pacing.lost(peer);',
     test: 'sim/scenarios/slow-links.test.ts',

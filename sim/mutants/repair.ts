@@ -160,7 +160,7 @@ export const repair: readonly Mutant[] = [
   },
   {
     name: 'a comparison outlasts a change of the owners',
-    file: 'reactions.ts',
+    file: 'wiring/reactions.ts',
     find: 'antiEntropy.ringChanged();',
     replace: '',
     test: 'sim/scenarios/changing-owners.test.ts',

@@ -94,7 +94,7 @@ export const ring: readonly Mutant[] = [
   },
   {
     name: 'a node has left before it has handed everything over',
-    file: 'reactions.ts',
+    file: 'wiring/reactions.ts',
     find: 'if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedAntiEntropy.isHandedOver)) return;',
     replace: 'if (!isLast && !isTold) return;',
     seed: 1,
@@ -102,7 +102,7 @@ export const ring: readonly Mutant[] = [
   },
   {
     name: 'a node has left before two others have it on disk',
-    file: 'reactions.ts',
+    file: 'wiring/reactions.ts',
     find: 'const isTold = !known.has(env.self) || membership.isTold;',
     replace: 'const isTold = known.size > 0;',
     test: 'sim/scenarios/membership.test.ts',
@@ -116,7 +116,7 @@ export const ring: readonly Mutant[] = [
   },
   {
     name: 'the last member leaves although a node could take over',
-    file: 'reactions.ts',
+    file: 'wiring/reactions.ts',
     find: '!isAwaited && isAlone &&',
     replace: '!isAwaited &&',
     test: 'sim/scenarios/last-members.test.ts',

@@ -76,7 +76,7 @@ export const writers: readonly Mutant[] = [
   },
   {
     name: 'an entry has fewer writers than a peer of an earlier build expects',
-    file: 'older-builds.ts',
+    file: 'repair/older-builds.ts',
     find: 'this.#parts.replica.retention.writersMax = EARLIER_WRITERS_MAX;',
     replace: '',
     test: 'sim/scenarios/page-loads.test.ts',

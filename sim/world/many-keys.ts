@@ -2,7 +2,7 @@
  * One node that stores the same entry under many keys. It takes steps when its timers fire, and its disk completes at
  * once. It shows what a single step costs. Invariant: the result depends only on the arguments.
  */
-import { compose } from '../../src/core/compose.ts';
+
 import { defaultOptions, defaultTimes, type Times } from '../../src/core/config.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Limits } from '../../src/core/limits.ts';
@@ -10,6 +10,7 @@ import { RingNode } from '../../src/core/node.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Entry, Opened } from '../../src/core/storage.ts';
+import { compose } from '../../src/core/wiring/compose.ts';
 
 export const self = 'aaaaaaaaaaaa';
 export const peer = 'bbbbbbbbbbbb';

@@ -1,8 +1,9 @@
 /** The types of the public API. Ids such as [PUT-3] are rules of docs/SPEC.md. */
 // Compilers that are told of ES2022 alone know no AsyncDisposable.
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { AlarmCode } from '../core/alarms.ts';
+
 import type { NodeId } from '../core/ids.ts';
+import type { AlarmCode } from '../core/monitoring/alarms.ts';
 import type { FaultInjection } from './faults.ts';
 import type { EventWith, IceServer, Listener, ListenerOptions } from './host-types.ts';
 import type { NodeDigest } from './node-digest.ts';

@@ -1,6 +1,7 @@
 /** A node's view of itself and its ring, and the settings of the ring. */
-import type { AlarmCode } from '../core/alarms.ts';
+
 import type { NodeId } from '../core/ids.ts';
+import type { AlarmCode } from '../core/monitoring/alarms.ts';
 
 /** How long this tab's own requests took, in milliseconds, as percentiles. All are 0 while `count` is 0. */
 export interface Latency {

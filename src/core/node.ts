@@ -6,19 +6,17 @@
 import { mayWait } from './batching/batcher.ts';
 import type { Needs } from './capabilities/needs.ts';
 import type { ClientRequest } from './client-requests.ts';
-import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
 import type { Pace } from './coordinator/put.ts';
+import { outcomeOfStored } from './coordinator/stored-outcome.ts';
 import type { NodeId, Partition } from './ids.ts';
 import type { Message, MessageOf, PutOutcome, Relayed } from './message.ts';
 import { postponeCall } from './pacing/late-calls.ts';
-import { Reactions } from './reactions.ts';
 import type { Input, Ready, Send } from './ready.ts';
 import { keeperZone } from './ring/kept.ts';
 import { type Answer, isAnswer } from './step/calls.ts';
 import type { Timer } from './step/timers.ts';
 import type { Entry } from './storage.ts';
-import { outcomeOfStored } from './stored-outcome.ts';
 import type { KeyState } from './version/state.ts';
 import {
   type CoreView,
@@ -30,6 +28,8 @@ import {
   syncViewOf,
   viewOf,
 } from './view.ts';
+import { compose, type Subsystems } from './wiring/compose.ts';
+import { Reactions } from './wiring/reactions.ts';
 
 /**
  * In ms. A node that is only busy is late by less. After a longer stall, deadlines are

@@ -1,5 +1,4 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { compose } from './compose.ts';
 import { defaultOptions } from './config.ts';
 import { Gets } from './coordinator/get.ts';
 import { GetPages } from './coordinator/get-pages.ts';
@@ -33,6 +32,7 @@ import { ReplicaAnswers } from './replica/replica-answers.ts';
 import type { Answer, CallOwner, PeerPurpose } from './step/calls.ts';
 import { Confirmations } from './unsynced/confirmations.ts';
 import { SecondHand } from './unsynced/second-hand.ts';
+import { compose } from './wiring/compose.ts';
 
 const peer = 'bbbbbbbbbbbb';
 const store = { type: 'store', id: 1, key: 'k', seen: [], live: [], hintFor: [], reason: 'put', strict: true } as const;

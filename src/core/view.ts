@@ -1,13 +1,14 @@
 /** The view of a node for observers: plain data, made at each call, without side effects. */
-import type { Alarm } from './alarms.ts';
-import type { Subsystems } from './compose.ts';
+
 import type { RingTimes } from './config.ts';
 import type { Actor, NodeId, Partition } from './ids.ts';
 import type { GatewayLoad } from './message.ts';
+import type { Alarm } from './monitoring/alarms.ts';
 import type { SyncedBy } from './notes/sync-note.ts';
 import { lengthOf } from './ring/history.ts';
 import { positionOf } from './ring/position.ts';
 import { primariesOf, type WalkStep, walk } from './ring/preference.ts';
+import type { Subsystems } from './wiring/compose.ts';
 
 /** How this node sees a member. */
 export type MemberStatus = 'up' | 'suspect' | 'unreachable' | 'hidden' | 'out' | 'left';

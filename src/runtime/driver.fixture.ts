@@ -4,8 +4,8 @@
  */
 import { afterEach, beforeEach, vi } from 'vitest';
 import type { Lane, StoragePort, Stored, TransportHandlers, TransportPort } from '../api/ports.ts';
-import type { Alarm } from '../core/alarms.ts';
 import type { Message } from '../core/message.ts';
+import type { Alarm } from '../core/monitoring/alarms.ts';
 import type { Input, Ready } from '../core/ready.ts';
 import type { Found, Read, WriteBatch } from '../core/storage.ts';
 import { nothing } from '../core/version/state.ts';

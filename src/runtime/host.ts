@@ -2,9 +2,9 @@
 
 import type { FaultPort } from '../api/fault-port.ts';
 import type { Ports, StoragePort, Stored } from '../api/ports.ts';
-import type { AlarmCode } from '../core/alarms.ts';
 import type { Actor, NodeId } from '../core/ids.ts';
 import type { PagedState, SeenKey } from '../core/message.ts';
+import type { AlarmCode } from '../core/monitoring/alarms.ts';
 import type { BorrowingStorage } from './borrowing-storage.ts';
 import type { ReadPacked } from './disk-loading.ts';
 import type { Bucket } from './quota.ts';

@@ -122,7 +122,7 @@ test('the index of the guide leads to each of its pages, and each page begins wi
 test('TROUBLESHOOTING has every error and alarm, and quotes what the commands print', () => {
   const page = read('docs/TROUBLESHOOTING.md');
   const errors = idsIn(read('src/api/errors.ts'), /readonly (?:name|code) = '([\w-]+)'/g);
-  const [, codes = ''] = /^export type AlarmCode =(.*?);/ms.exec(read('src/core/alarms.ts')) ?? [];
+  const [, codes = ''] = /^export type AlarmCode =(.*?);/ms.exec(read('src/core/monitoring/alarms.ts')) ?? [];
   const alarms = idsIn(codes, /'([\w-]+)'/g);
   expect([errors.length, alarms.length].map((count) => count > 20)).toEqual([true, true]);
   expect([...errors, ...alarms].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);

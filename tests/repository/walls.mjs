@@ -14,9 +14,9 @@ export const layers = [
   'src/core/replica',
   'src/core/pacing',
   'src/core/coordinator src/core/membership src/core/prefix src/core/repair src/core/unsynced',
-  'src/core/crowd src/core/group src/core/hold src/core/presence',
+  'src/core/crowd src/core/group src/core/hold src/core/keeper src/core/presence',
   'src/core/relay',
-  'src/core/{node,compose,environment,older-builds,reactions,stored-outcome,view,waking}.ts',
+  'src/core/{node.ts,wiring,view.ts}',
   'src/wire',
   // The simulator runs the core without a store.
   'src/api sim/{world,faults,scenarios,transcripts,lessons}',

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { compose } from '../compose.ts';
 import { defaultOptions } from '../config.ts';
 import { RingNode } from '../node.ts';
 import type { Input } from '../ready.ts';
 import { nothing } from '../version/state.ts';
+import { compose } from '../wiring/compose.ts';
 
 /** A node that is stepped by hand, with links to `peers`, which answer pings only when told to. */
 function watched(...peers: string[]) {

@@ -3,11 +3,12 @@
  * folded from it. The invariant: the history only grows, and only an event in it changes the ring; an outage never does.
  * Scenarios: sim/scenarios/membership.test.ts.
  */
-import type { Condition } from '../alarms.ts';
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { RingSettings } from '../config.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf, StatusReport } from '../message.ts';
+import type { Condition } from '../monitoring/alarms.ts';
 import { droppedFacts } from '../ring/dropped-events.ts';
 import { checkpoint, foldHistory, type Ring } from '../ring/fold.ts';
 import { isGuestRing } from '../ring/guest-ring.ts';

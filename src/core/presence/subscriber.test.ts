@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { compose } from '../compose.ts';
 import { defaultOptions } from '../config.ts';
+import { compose } from '../wiring/compose.ts';
 import { Subscriber } from './subscriber.ts';
 
 test.each([true, false])('[SLEEP-2] a subscriber outlasts a sleep only if it confirms its updates (%s)', (confirms) => {

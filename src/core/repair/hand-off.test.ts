@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { compose } from '../compose.ts';
 import { defaultOptions } from '../config.ts';
 import { RingNode } from '../node.ts';
 import { asCopy } from '../replica/opened.fixture.ts';
 import type { RingEvent } from '../ring/history.ts';
+import { compose } from '../wiring/compose.ts';
 import { HandOff } from './hand-off.ts';
 
 const names = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc', 'dddddddddddd', 'eeeeeeeeeeee'];

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { compose } from '../compose.ts';
 import { defaultOptions } from '../config.ts';
 import { limits } from '../limits.ts';
 import { RingNode } from '../node.ts';
@@ -8,6 +7,7 @@ import { asHint, open } from '../replica/opened.fixture.ts';
 import { Replica } from '../replica/replica.ts';
 import { ValueReader } from '../replica/value-reader.ts';
 import type { RingEvent } from '../ring/history.ts';
+import { compose } from '../wiring/compose.ts';
 import { Hints } from './hints.ts';
 import { RefusingPeers } from './refusing-peers.ts';
 

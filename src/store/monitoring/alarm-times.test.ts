@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { AlarmCode } from '../../core/alarms.ts';
+import type { AlarmCode } from '../../core/monitoring/alarms.ts';
 import { AlarmTimes } from './alarm-times.ts';
 
 const hour = 3_600_000;

@@ -2,7 +2,7 @@
  * The wall time at which each alarm began ([MON-1]). A node's clock stands still while the machine sleeps, so its distance to the wall
  * clock changes. It is taken once for each alarm, when that is first seen. The invariant: the time of a lasting alarm does not change.
  */
-import type { Alarm } from '../../core/alarms.ts';
+import type { Alarm } from '../../core/monitoring/alarms.ts';
 
 export class AlarmTimes {
   /** Wall time at which the node's clock stood at 0, by the present distance of the two clocks. */

@@ -1,5 +1,5 @@
 /** Alarms that a node can raise from what it knows, each with a cause and a next step ([MON-1]). */
-import type { NodeId } from './ids.ts';
+import type { NodeId } from '../ids.ts';
 
 /** The subject of an alarm. Only earlier builds raise `contradiction` and `reaping-waits`. */
 export type AlarmCode =

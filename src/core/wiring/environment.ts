@@ -3,25 +3,25 @@
  * tests/repository/walls.mjs demands. Each part gets the same object, under a type that names its needs (capabilities/needs.ts).
  */
 
-import { Clocks } from './capabilities/clocks.ts';
-import { Disk } from './capabilities/disk.ts';
-import type { Facts } from './capabilities/facts.ts';
-import { Inventory, type InventorySources } from './capabilities/inventory.ts';
-import type { SharedParts } from './capabilities/needs.ts';
-import { Placement, type PlacementSources } from './capabilities/placement.ts';
-import { Reach, type ReachSources } from './capabilities/reach.ts';
-import { Storing, type StoringSources } from './capabilities/storing.ts';
-import type { NodeOptions, Times } from './config.ts';
-import type { NodeId } from './ids.ts';
-import type { Limits } from './limits.ts';
-import type { Ring } from './ring/fold.ts';
-import { keeperZone } from './ring/kept.ts';
-import { Calls } from './step/calls.ts';
-import { Outbox } from './step/outbox.ts';
-import { Random } from './step/random.ts';
-import { Slices } from './step/slices.ts';
-import { Timers } from './step/timers.ts';
-import type { Uptime } from './version/uptime.ts';
+import { Clocks } from '../capabilities/clocks.ts';
+import { Disk } from '../capabilities/disk.ts';
+import type { Facts } from '../capabilities/facts.ts';
+import { Inventory, type InventorySources } from '../capabilities/inventory.ts';
+import type { SharedParts } from '../capabilities/needs.ts';
+import { Placement, type PlacementSources } from '../capabilities/placement.ts';
+import { Reach, type ReachSources } from '../capabilities/reach.ts';
+import { Storing, type StoringSources } from '../capabilities/storing.ts';
+import type { NodeOptions, Times } from '../config.ts';
+import type { NodeId } from '../ids.ts';
+import type { Limits } from '../limits.ts';
+import type { Ring } from '../ring/fold.ts';
+import { keeperZone } from '../ring/kept.ts';
+import { Calls } from '../step/calls.ts';
+import { Outbox } from '../step/outbox.ts';
+import { Random } from '../step/random.ts';
+import { Slices } from '../step/slices.ts';
+import { Timers } from '../step/timers.ts';
+import type { Uptime } from '../version/uptime.ts';
 
 /** The parts that the capabilities ask. These are made after the environment, so no constructor may read them. */
 export type Sources = SharedParts &

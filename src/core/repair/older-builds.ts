@@ -2,14 +2,14 @@
  * The work that a node does only for peers of older protocols. The invariant: only the composition imports this file, so each
  * section can go when `oldest` in src/wire/version.ts passes its protocol. protocol.ts says which messages a peer knows.
  */
-import type { Needs } from './capabilities/needs.ts';
-import type { NodeId, Partition } from './ids.ts';
-import type { Listed } from './message.ts';
-import { hasFeature } from './messages/protocol.ts';
-import type { ChunksInTrees } from './repair/comparison.ts';
-import type { Forgetting } from './repair/forgetting.ts';
-import type { Replica } from './replica/replica.ts';
-import { lacks } from './version/state.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import type { NodeId, Partition } from '../ids.ts';
+import type { Listed } from '../message.ts';
+import { hasFeature } from '../messages/protocol.ts';
+import type { Replica } from '../replica/replica.ts';
+import { lacks } from '../version/state.ts';
+import type { ChunksInTrees } from './comparison.ts';
+import type { Forgetting } from './forgetting.ts';
 
 /** Nodes before protocol 8 keep this many writers of a key, and expect them of their peers. */
 const EARLIER_WRITERS_MAX = 500;

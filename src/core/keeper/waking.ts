@@ -6,17 +6,17 @@
  *
  * The invariant: a summary replaces the work of hashing, and never a comparison. Tests: sim/histories/wake-stories.ts.
  */
-import type { Facts } from './capabilities/facts.ts';
-import type { KeeperNote, RoomSummary } from './notes/keeper-note.ts';
-import type { ReplicaFeeds } from './prefix/replica-feeds.ts';
-import type { Subscriptions } from './prefix/subscriptions.ts';
-import type { Forgetting } from './repair/forgetting.ts';
-import type { ReapedAntiEntropy } from './repair/reaped-anti-entropy.ts';
-import type { EntryLoader } from './replica/entry-loader.ts';
-import type { Replica } from './replica/replica.ts';
-import { ReplicaSummary } from './replica/replica-summary.ts';
-import { partitionsOf } from './ring/preference.ts';
-import { BREAK_MS } from './version/uptime.ts';
+import type { Facts } from '../capabilities/facts.ts';
+import type { KeeperNote, RoomSummary } from '../notes/keeper-note.ts';
+import type { ReplicaFeeds } from '../prefix/replica-feeds.ts';
+import type { Subscriptions } from '../prefix/subscriptions.ts';
+import type { Forgetting } from '../repair/forgetting.ts';
+import type { ReapedAntiEntropy } from '../repair/reaped-anti-entropy.ts';
+import type { EntryLoader } from '../replica/entry-loader.ts';
+import type { Replica } from '../replica/replica.ts';
+import { ReplicaSummary } from '../replica/replica-summary.ts';
+import { partitionsOf } from '../ring/preference.ts';
+import { BREAK_MS } from '../version/uptime.ts';
 
 interface Parts {
   readonly env: Facts;

@@ -3,14 +3,15 @@
  * happened, and tells each part that it concerns. The order matters only where a comment says so.
  * Scenarios: sim/scenarios/membership.test.ts.
  */
+
+import type { NodeId } from '../ids.ts';
+import type { MessageOf, StatusReport } from '../message.ts';
+import { validSummary } from '../notes/keeper-note.ts';
+import { foundedAt } from '../ring/history.ts';
+import { keeperZone, keptNodesOf } from '../ring/kept.ts';
+import type { SlicedWork } from '../step/slices.ts';
+import type { Opened, StoredEntries } from '../storage.ts';
 import type { Subsystems } from './compose.ts';
-import type { NodeId } from './ids.ts';
-import type { MessageOf, StatusReport } from './message.ts';
-import { validSummary } from './notes/keeper-note.ts';
-import { foundedAt } from './ring/history.ts';
-import { keeperZone, keptNodesOf } from './ring/kept.ts';
-import type { SlicedWork } from './step/slices.ts';
-import type { Opened, StoredEntries } from './storage.ts';
 
 /** The timers that repeat, from the first opening on. */
 const PERIODIC = ['ping', 'gossip', 'hints', 'anti-entropy', 'scrub', 'alive'] as const;

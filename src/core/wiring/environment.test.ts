@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { defaultOptions, ringTimesOf } from '../config.ts';
+import { RingNode } from '../node.ts';
+import type { RingEvent } from '../ring/history.ts';
 import { compose } from './compose.ts';
-import { defaultOptions, ringTimesOf } from './config.ts';
-import { RingNode } from './node.ts';
-import type { RingEvent } from './ring/history.ts';
 
 const [self, near, far] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc'] as const;
 const config: RingEvent = {

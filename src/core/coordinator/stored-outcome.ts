@@ -1,9 +1,9 @@
 /** If a put is not needed, the node derives its outcome from the key's known copies ([COLL-32]). In doubt, the outcome is `under`. */
-import type { Needs } from './capabilities/needs.ts';
-import { underPolicy } from './coordinator/quorum.ts';
-import type { NodeId } from './ids.ts';
-import type { PutOutcome } from './message.ts';
-import { nothing } from './version/state.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import type { NodeId } from '../ids.ts';
+import type { PutOutcome } from '../message.ts';
+import { nothing } from '../version/state.ts';
+import { underPolicy } from './quorum.ts';
 
 interface Parts {
   readonly env: Needs<'placement' | 'reach'>;
