@@ -1,4 +1,10 @@
-/** Finds the edits that are concurrent with a restore, and the version of the document without it ([BACK-10]). */
+/**
+ * Finds the edits whose authors had not seen a restore, such as those of an offline device. Yjs merges them with the restore, which may hide them
+ * or mix them with restored text. So this file also rebuilds the document without that restore, for the user to choose ([BACK-10]).
+ *
+ * Each stored update says which restores its author knew (stamps.ts), and each restore records which changes it has seen (notes.ts). A change
+ * conflicts with a restore if neither knew the other, and no user has dismissed the conflict.
+ */
 import { Doc, decodeUpdateV2, getState, ID, Item } from 'yjs';
 import { excerptOf } from '../excerpt.ts';
 import { type Extent, extentOf, isEmpty, unionOf, without } from '../extent.ts';
@@ -11,7 +17,7 @@ import { authorsOf, groupedByStamps, hasStamps, knownTo, knowsOnly, restoresOf, 
 
 /** The changes of all authors who knew the same restores, and have missed `restores`. */
 export interface Conflict extends Unseen {
-  /** It stays the same when further such changes arrive. */
+  /** Lists the restores that the authors knew. So the name stays the same when further changes of these authors arrive. */
   readonly name: string;
   /** The document without the missed restores, and without the edits that followed them. */
   version(): Doc;
@@ -19,10 +25,11 @@ export interface Conflict extends Unseen {
   isHarmless(): boolean;
 }
 
-/** Leaves out the restores of another room, and those before a deletion. */
+/** The restores that can cause a conflict. Leaves out those that a backup has brought from another room, and those from before a deletion. */
 function presentRestores(doc: Doc, log: UpdateLog): Restore[] {
   const all = restoresIn(doc);
-  // A backup may also bring a restore of this room to a device that is behind. Then the log has an earlier update with it.
+  // A backup may also bring a restore of this room to a device that is behind. The log then also has that restore in an update without the stamp
+  // of the restore that brought it.
   const isOfThisRoom = (client: number): boolean => {
     const bringers = all.filter(({ brought }) => brought.includes(client));
     const isEarlier = (update: Uint8Array): boolean => !bringers.some((each) => hasStamps(update, [each.client]));
@@ -31,7 +38,7 @@ function presentRestores(doc: Doc, log: UpdateLog): Restore[] {
   return all.filter(({ client, generation }) => generation >= log.generation && isOfThisRoom(client));
 }
 
-/** `doc` has the updates of the log. */
+/** `doc` must have all updates of the log. */
 export function conflictsIn(doc: Doc, log: UpdateLog): Conflict[] {
   const restores = presentRestores(doc, log).map((each) => ({ ...each, settled: changesSettledBy(doc, each) }));
   if (restores.length === 0) return [];
@@ -50,7 +57,7 @@ export function conflictsIn(doc: Doc, log: UpdateLog): Conflict[] {
     const isInMerge = (update: Uint8Array): boolean =>
       isInVersion(update) ||
       missed.some(({ client, after }) => authorsOf(update).includes(client) || knowsOnly(update, after));
-    // The content on which these changes build may arrive later, in an update that causes no new search.
+    // Reads the log again at each call: the content on which these changes build may arrive later, in an update that starts no new search.
     const version = (): Doc => completed(docOf(all.filter(isInVersion)), readable());
     return {
       name: `${known}`,
@@ -65,14 +72,18 @@ export function conflictsIn(doc: Doc, log: UpdateLog): Conflict[] {
   });
 }
 
-/** An edit that followed a restore may reach an author before that restore. Adds the insertions on which such an author has built. */
+/**
+ * Adds to `version` the insertions on which its edits build and which it lacks. Yjs would otherwise keep these edits pending. This happens if an
+ * author has received an edit that followed a restore, but not yet the restore itself.
+ */
 function completed(version: Doc, all: readonly Uint8Array[]): Doc {
   if (!version.store.pendingStructs) return version;
   const whole = new Doc({ gc: false });
-  // An insertion may be stored twice, and a tab that knew more restores may have freed its content.
+  // An insertion may be stored twice, and a tab that knew more restores may have garbage-collected its content. So the updates that know the
+  // fewest restores are applied first.
   for (const group of groupedByStamps(all).sort((a, b) => knownTo(a).length - knownTo(b).length))
     applyReadable(whole, group);
-  // Each turn adds insertions of `whole`, so the loop ends.
+  // Each iteration adds insertions of `whole`, so the loop ends.
   for (let added = extentOf(version.store.pendingStructs.update); ; ) {
     const awaited = without(awaitedBy(version, whole), added);
     const update = isEmpty(awaited) ? undefined : excerptOf(whole, awaited);

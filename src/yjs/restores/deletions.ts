@@ -1,4 +1,8 @@
-/** The deletions that follow from a restore, and that no user makes. */
+/**
+ * After a restore, a tab must delete content that no user has deleted: the copies of a restore that has lost (rivals.ts), and the remains of a
+ * deleted document (incoming.ts). These functions delete Yjs items by their ids, and describe deletions as extents, which are ranges of Yjs
+ * clocks (extent.ts). With an extent, the caller can store exactly these deletions, or leave them out.
+ */
 import { createID, type Doc, getItemCleanStart, getState, Item, snapshot, type Transaction } from 'yjs';
 import { deletionsOf, type Extent, includes, rangesOf, without } from '../extent.ts';
 import { deletionsIn, restoresName } from './notes.ts';
@@ -27,7 +31,10 @@ export function deleteInsertions(transaction: Transaction, extent: Extent): Exte
 export const deletionsBefore = ({ doc, deleteSet }: Transaction): Extent =>
   without(deletionsIn(snapshot(doc).ds), deletionsIn(deleteSet));
 
-/** Yjs deletes each edit that arrives in a deleted type. If a tab stored these deletions, they would look like a user's. */
+/**
+ * The deletions that Yjs makes by itself: it deletes each edit that arrives in a deleted type. If a tab stored them, they would look like a
+ * user's deletions.
+ */
 export const impliedDeletions = (doc: Doc): Extent =>
   deletionsOf(
     [...doc.store.clients.values()]

@@ -1,4 +1,7 @@
-/** Editors that write lines of words into a document, each in its own way. */
+/**
+ * Random edits for the tests of restores. Each editor writes words into a document in its own way: as plain text, as formatted text, in maps, or
+ * through y-prosemirror.
+ */
 import { Schema } from 'prosemirror-model';
 import { updateYFragment } from 'y-prosemirror';
 import { type Doc, Text, XmlText } from 'yjs';

@@ -1,21 +1,27 @@
-/** Each restore notes itself in a map of the document, under its client. The map also has the conflicts that users have dismissed. */
+/**
+ * A Yjs update does not say that it is a restore, or which changes it has seen. Readers need both, to choose among concurrent restores
+ * (rivals.ts) and to find the edits that conflict with a restore (conflicts.ts).
+ *
+ * So each restore writes a *note* into a reserved map of the document, under the restore's own Yjs client id. The same map records the conflicts
+ * that users have dismissed.
+ */
 import { type Doc, decodeSnapshotV2, getState, type Snapshot } from 'yjs';
 import { type Extent, unionOf } from '../extent.ts';
 
 export const restoresName = '$tabring.restores';
 
 export interface Note {
-  /** The restores that its document had. */
+  /** The restores that the document had before this one, by their client ids. */
   readonly after: readonly number[];
-  /** Those of them that only the backup had. */
+  /** The restores in `after` that came with the backup, and that the room's document lacked. */
   readonly brought: readonly number[];
-  /** The Yjs snapshot of the document that it has changed. */
+  /** The changes that this restore has seen, as an encoded Yjs snapshot. */
   readonly seen: Uint8Array;
-  /** The log's generation, or a higher one of a restore in `after`. */
+  /** How often the document was deleted before: the log's generation, or the generation of a restore in `after` if that is higher. */
   readonly generation: number;
-  /** Whether it has copied all content, since the document was deleted. */
+  /** Whether the restore has copied all content to new ids, because the document had been deleted. */
   readonly isAnew: boolean;
-  /** The client that has written its values of maps (rivals.ts). */
+  /** The client id under which the restore has written map values. It also ranks the restore among concurrent ones (rivals.ts). */
   readonly rank: number;
 }
 

@@ -1,4 +1,8 @@
-/** The conflicts of an open document, as the application and the badge get them ([BACK-11]). */
+/**
+ * Keeps the list of an open document's conflicts current, so that the application and the badge can tell the user about edits that were
+ * concurrent with a restore ([BACK-11]). For each conflict, the user can preview the document without the restore, and then restore that version
+ * or dismiss it. conflicts.ts does the search; this file decides when to repeat it.
+ */
 import type { Doc } from 'yjs';
 import { plainTextOf } from '../plain-text.ts';
 import { writeRestore } from '../restore-document.ts';
@@ -24,7 +28,7 @@ export interface RestoreConflict {
 
 interface Editor {
   readonly doc: Doc;
-  /** Throws unless the log follows the store. */
+  /** Throws unless the log is receiving the store's changes. */
   assertConnected(): void;
   flush(): Promise<void>;
   announceRestore(): Promise<void>;
@@ -43,7 +47,7 @@ export class OpenConflicts {
     this.#editor = editor;
   }
 
-  /** Call it when the document has these updates of the log. An edit that follows all restores causes no search. */
+  /** Call it after these updates of the log were applied to the document. An edit whose author knew all restores starts no search. */
   took({ added, unkept, isDeleted }: News): void {
     const { doc } = this.#editor;
     if (countNotes(doc) === 0) return;

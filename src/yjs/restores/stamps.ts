@@ -1,9 +1,12 @@
 /**
- * Yjs does not record what the author of an update knew. So each update has a *stamp* for every restore that its document had: one
- * deleted clock of a client that stands for that restore. Any Yjs reads it, and shows nothing ([BACK-10]). One more stamp has the
- * document's `minVersion` as its length ([YJS-15]).
+ * To find the edits that were concurrent with a restore, a reader must know which restores the author of each update had seen. Yjs does not
+ * record that. So each stored update carries a *stamp* for every restore that its document had ([BACK-10]).
  *
- * Users have client ids in all of Yjs's 53 bits. So an id alone proves nothing: a restore has its note, and a stamp has no content.
+ * A stamp is one deleted clock of a reserved client id, which stands for that restore. Any Yjs can read it, and shows nothing for it. One more
+ * stamp carries the document's `minVersion` as its length ([YJS-15]).
+ *
+ * The client ids of users may use all of Yjs's 53 bits, so an id in a reserved range proves nothing. A client counts as a restore only if it has
+ * a note (notes.ts), and as a stamp only if it has no content.
  */
 import { createID, Doc, decodeUpdateV2, encodeStateAsUpdateV2, GC, getState, Item, parseUpdateMetaV2 } from 'yjs';
 import { type Extent, extentOfItem, unionOf, without } from '../extent.ts';
@@ -13,20 +16,20 @@ import { restoresName } from './notes.ts';
 /** Each restore is a Yjs client, with one of the 2³² ids from this one on. */
 export const firstRestoreClient = 2 ** 32;
 const stampOffset = 2 ** 52;
-/** An arbitrary id. A user draws it as seldom as that of another user. */
+/** The client of the `minVersion` stamp. The id is arbitrary: a user's random id collides with it as rarely as with another user's id. */
 export const versionClient = 0xf_7ab1_2169_5e03;
 
 export const isRestoreId = (client: number): boolean => client >= firstRestoreClient && client < 2 * firstRestoreClient;
 
 type Struct = ReturnType<typeof decodeUpdateV2>['structs'][number];
 
-/** Whether these structs of a client are one deleted clock. */
+/** Whether these structs of a client are a *mark*: one deleted clock, and nothing else. The stamp of a restore is a mark. */
 const isMark = ([first, ...others]: readonly Struct[]): boolean =>
   first instanceof GC && first.id.clock === 0 && first.length === 1 && others.length === 0;
 
 const inOrder = (clients: readonly number[]): number[] => [...new Set(clients)].sort();
 
-/** The migration of 1.4.0's restores counts as one, and has a mark in place of a note. */
+/** The client ids of the document's restores. The migration of 1.4.0's restores counts as a restore, and has a mark in place of a note. */
 export const restoresOf = ({ store, share }: Doc): number[] =>
   inOrder(
     [...store.clients.keys()].filter(
@@ -56,7 +59,7 @@ export function stamped(update: Uint8Array, restores: readonly number[], minVers
 export const stampedBy = (doc: Doc, update: Uint8Array, restores: readonly number[] = restoresOf(doc)): Uint8Array =>
   stamped(update, restores, minVersionOf(doc));
 
-/** Leaves out the stamps that the document has, or gives to its updates. */
+/** Removes from the extent the stamps that the document contains, and those that it adds to its updates. */
 export function withoutStamps(extent: Extent, doc: Doc): Extent {
   const { clients } = doc.store;
   const stamps = [
@@ -77,7 +80,7 @@ interface Origins {
 
 const parsed = new WeakMap<Uint8Array, Origins>();
 
-/** A damaged update has none. */
+/** A damaged update has no authors, notes or stamps. */
 function originsOf(update: Uint8Array): Origins {
   const origins = parsed.get(update) ?? readOrigins(update);
   parsed.set(update, origins);
@@ -120,7 +123,10 @@ export const hasStamps = (update: Uint8Array, restores: readonly number[]): bool
 export const knowsOnly = (update: Uint8Array, restores: readonly number[]): boolean =>
   knownTo([update]).every((restore) => restores.includes(restore));
 
-/** Only the updates of one group may be merged. */
+/**
+ * Groups updates by the restores that their authors knew. Only updates of one group may be merged: a merged update has the stamps of all its
+ * parts, which would hide that an edit has missed a restore.
+ */
 export function groupedByStamps(updates: readonly Uint8Array[]): Uint8Array[][] {
   const groups: Record<string, Uint8Array[]> = {};
   for (const update of updates) {
