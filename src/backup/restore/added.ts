@@ -1,6 +1,8 @@
 /**
- * Lists the things that the room has and a backup lacks, and removes the chosen ones ([BACK-21], [BACK-22]). The invariant: a thing is
- * removed only in the state in which the preview has shown it.
+ * A restore leaves alone the items, files and documents that were added since the backup, since they may be another member's new work. This file
+ * lists them for the preview (`listAdded`, [BACK-21]), and removes those that the user picks (`remove`, [BACK-22]).
+ *
+ * The invariant: a thing is removed only if it is still as the preview has shown it, which its checksum proves.
  */
 import type { ParsedLine } from '../room-file/parse.ts';
 import type { AddedEntry } from './api.ts';
@@ -12,7 +14,7 @@ export class AddedThings {
   readonly #run: Run;
   /** The keys of the backup's things, damaged ones too. */
   readonly #saved = new Set<string>();
-  /** The backup covers the keys with this prefix. Undefined for lines that do not say so, such as those picked from an export. */
+  /** The backup covers the keys with this prefix. Undefined if the backup does not say, as when its lines were picked from an export. */
   #prefix: string | undefined;
   #hasLostKeys = false;
   #hasReadAll = true;
@@ -74,7 +76,7 @@ export class AddedThings {
     }
   }
 
-  /** By key. A dry run leaves the `removed` things in the room. */
+  /** The added things, by key. Treats the `removed` things as gone, since a dry run leaves them in the room. */
   async #find(removed?: ReadonlyMap<string, unknown>): Promise<Map<string, RoomThing>> {
     const { store, signal } = this.#run;
     const [listing, listed] = [store.keys({ signal }), new Map<string, Thing>()];
@@ -86,7 +88,7 @@ export class AddedThings {
     const unsaved = await this.#read(all.filter(this.#isAdded));
     const added = unsaved.filter((thing) => !thing.isEmpty?.());
     const entries = added.map(({ entry }) => entry);
-    // The other things matter only as the users of files and documents.
+    // The things that were not added are read only to learn which files and documents they use.
     const others = entries.every(({ kind }) => kind === 'item') ? [] : all.filter((thing) => !this.#isAdded(thing));
     const things = [...unsaved, ...(await this.#read(others))];
 
@@ -98,7 +100,7 @@ export class AddedThings {
     if (this.#hasReadAll) references.markUnused(entries);
 
     const byKey = new Map(added.map((thing) => [thing.entry.key, thing]));
-    // An edit of a note's text also keeps its item.
+    // An item's checksum includes those of its documents, so an edit of a document also keeps its item from being removed.
     for (const entry of entries)
       for (const key of entry.documents ?? []) entry.checksum += byKey.get(key)?.entry.checksum;
     return byKey;
@@ -118,7 +120,7 @@ export class AddedThings {
 const keysOf = (things: readonly Thing[], wanted: Thing['kind']): string[] =>
   things.flatMap(({ kind, key }) => (kind === wanted ? key : []));
 
-/** A chosen document stays with a chosen item that could not be removed. */
+/** The chosen documents, except those of a chosen item that could not be removed. */
 function documentsToRemove(
   chosen: readonly AddedEntry[],
   things: ReadonlyMap<string, RoomThing>,

@@ -1,4 +1,10 @@
-/** Restores Yjs documents, each as a whole ([BACK-4]). A program without Yjs can do that only if the room has no later update ([BACK-5]). */
+/**
+ * A Yjs document is stored under several keys, and restoring only some of them could show a text that never existed. So this file collects the
+ * backup's lines by document, checks that none is missing, and restores each document as a whole ([BACK-4]).
+ *
+ * Undoing later edits needs `tabring/yjs`. A program without it can only copy the stored updates, and does so only if the room has no later
+ * update of the document ([BACK-5]).
+ */
 import type { Store } from '../../api/api.ts';
 import {
   allDocuments,
@@ -18,7 +24,7 @@ const needsYjs =
   "a document that was edited since comes back only with Yjs: import 'tabring/yjs', or for the command, run `npm install yjs`";
 
 export interface DocumentTarget {
-  /** The test double of an import has none of these. */
+  /** All optional, since `importRoom` also accepts a test double without these members. */
   readonly store: Partial<Pick<Store<unknown>, 'bytes' | 'view' | 'closed' | 'keys' | 'getCopy'>>;
   readonly signal: AbortSignal | undefined;
   /** Stores a value beside the key's others. */
@@ -28,7 +34,7 @@ export interface DocumentTarget {
 /** The documents of a backup. */
 export class SavedDocuments {
   readonly all = new Documents();
-  /** The prefixes of those that have lost a line. The rest of their updates may show a text that never existed. */
+  /** The prefixes of the documents with a damaged line. Their other updates may show a text that never existed. */
   readonly #damaged = new Set<string | undefined>();
   /** By prefix, the number of parts that the export has counted. */
   readonly #parts = new Map<string | undefined, number>();
@@ -36,7 +42,8 @@ export class SavedDocuments {
 
   /** Takes each line of the backup. Returns whether it is a usable line of a document. */
   take(parsed: ParsedLine): boolean {
-    // The keys are in order, so a line without a key may belong to the document before it, unless that one's parts are counted.
+    // The keys are in order, so a line without a key may belong to the previous line's document. If the export has counted that document's parts,
+    // the count shows a loss, and this guess is not needed.
     this.#lastKey = parsed.key ?? parsed.likelyKey ?? this.#lastKey;
     const prefix = documentOf(this.#lastKey);
     if ('problem' in parsed) this.#damaged.add(prefix);
@@ -45,7 +52,7 @@ export class SavedDocuments {
     return 'content' in parsed && this.all.take(parsed.content.key, parsed.content.values);
   }
 
-  /** Also of those that have only damaged lines. */
+  /** The prefixes of all documents, including those that have only damaged lines. */
   get prefixes(): string[] {
     return [...new Set([...this.all.keys(), ...this.#damaged])].flatMap((prefix) => prefix ?? []);
   }
@@ -62,7 +69,7 @@ export class SavedDocuments {
     if (!tools || !bytes || node === undefined) return compareWithoutYjs(saved, present, target);
     for (const values of [saved, present]) await tools.prepare(prefix, values);
     const { state, isWhole, content, words, write } = tools.compare(prefix, saved, present);
-    // The room itself could not read some updates. The content that it showed then may fill a gap, but replaces nothing.
+    // The backup has all lines, but its room could not read some updates. Such content may fill a missing document, but replaces nothing.
     if (!isWhole && state !== 'missing') throw damaged();
     return {
       state,

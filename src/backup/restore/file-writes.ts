@@ -1,6 +1,9 @@
 /**
- * The writes that restore a file ([BACK-3]). All devices that undo the same deletion give a chunk the same dot. So their writes are one
- * version, and the file takes its space once.
+ * If several devices restored the same file with ordinary puts, each chunk would get siblings, and the file would take its space several times.
+ * This file builds the writes of a restored file so that this does not happen ([BACK-3]).
+ *
+ * The dot of a chunk (the name of its write) is derived from the deletion that the restore undoes. So all devices that undo the same deletion
+ * write the same version. The *manifest* is the record of a whole file, with the hashes of its chunks.
  */
 
 import { utf8Of } from '../../core/basics/utf8.ts';
@@ -15,7 +18,10 @@ import { nameOf } from '../room-file/record.ts';
 export const chunksIn = ({ state, chunks }: FileRecord): { sha256: string; context: string }[] | undefined =>
   state === 'whole' && Array.isArray(chunks) ? chunks.map(Object) : undefined;
 
-/** A restored manifest names its writer, for a device that joins or completes that restore. */
+/**
+ * The writer in the dots of the restored chunks. A restored manifest stores it as `restoredAs`, so that a device which joins or completes that
+ * restore uses the same writer.
+ */
 function writerFor({ values = [], context }: Present): string {
   const { restoredAs } = standingRecord(values);
   if (typeof restoredAs === 'string' && /^[a-z2-7]{10}$/.test(restoredAs)) return restoredAs;
@@ -26,7 +32,10 @@ function writerFor({ values = [], context }: Present): string {
 export const restoredManifest = (saved: FileRecord, record: Present, node: string): Uint8Array =>
   utf8Of(JSON.stringify({ ...saved, restoredBy: node, restoredAs: writerFor(record) }));
 
-/** The state of a chunk with these bytes. It also replaces the versions that the manifests name, which may be out of reach. */
+/**
+ * The context with which to write these bytes as the chunk's only version. It also replaces the versions that the manifests name, which may be
+ * stored only on nodes that are out of reach.
+ */
 export function restoredChunk(
   key: string,
   bytes: Uint8Array,

@@ -1,6 +1,9 @@
 /**
- * Restores the files of `tabring/files` under their old ids ([BACK-3]). The invariant: nothing of a file is written before the backup has
- * given all its chunks with the right hashes. An export has the chunks of a file in a row, so only those of one file wait.
+ * Restores the files of `tabring/files`. They keep their old ids, since any value may refer to them ([BACK-3]). A file is stored as several keys:
+ * its chunks, and a record (the *manifest*) with their hashes. So this file collects the backup's lines until a file is complete.
+ *
+ * The invariant: nothing of a file is written before the backup has given all its chunks with the right hashes. An export has the chunks of a
+ * file in consecutive lines, so only the chunks of one file are buffered.
  */
 import type { Search } from '../../core/client-requests.ts';
 import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../../core/ring/file-keys.ts';
@@ -39,7 +42,7 @@ export class RestoredFiles {
 
   async take({ key, values }: KeyLine): Promise<void> {
     const id = fileOf(key);
-    // The mark of an unused file stays behind, so that the file gets its whole time again.
+    // An id with a slash is the mark that a file is unused. It is not restored, so the time until an unused file is freed starts again.
     if (id === undefined || id.includes('/') || this.#done.has(id)) return;
     this.#run.references.addFile(allRecords + id);
     if (this.#run.chosen?.has(allRecords + id) === false) return;
@@ -50,7 +53,10 @@ export class RestoredFiles {
     if (isWhole(file)) await this.#restore(id, file);
   }
 
-  /** Deals with the files whose chunks have not come. Yields the number of chunks that each needs from a snapshot. A dry run fetches none. */
+  /**
+   * Call it after the last line. Restores or reports the files whose chunks were not in the lines, and yields for each the number of chunks that
+   * it needs from a snapshot. A dry run fetches none.
+   */
   async *end(distant: DistantChunks | undefined): AsyncGenerator<number> {
     for (const [id, file] of this.#waiting)
       if (file.record.state !== 'deleted' && file.record.state !== 'uploading') yield this.#restore(id, file, distant);
@@ -76,7 +82,7 @@ export class RestoredFiles {
     return toFetch.length;
   }
 
-  /** Fetches no chunk. */
+  /** Whether the room has the file's manifest and the keys of all its chunks, and no restore of it was interrupted. Fetches no chunk. */
   async #isPresent(id: string): Promise<boolean> {
     const record = standingRecord((await read(this.#run, allRecords + id)).values ?? []);
     const chunks = chunksIn(record);
@@ -93,7 +99,7 @@ export class RestoredFiles {
     return keys;
   }
 
-  /** The manifest comes first, since tabs free the chunks of a deleted file. It comes again at the end, with the contexts of the chunks. */
+  /** Writes the manifest first, since tabs free the chunks of a deleted file. Writes it again at the end, with the contexts of the chunks. */
   async #write(id: string, file: SavedFile): Promise<void> {
     const { store, port, signal } = this.#run;
     const record = await this.#read(allRecords + id, 'everywhere');
@@ -103,7 +109,7 @@ export class RestoredFiles {
       return store.bytes.put(allRecords + id, manifest, { context, signal });
     };
     const announced = await writeManifest(record.token);
-    // Other nodes may know that the dots of an earlier restore were deleted.
+    // If the file was restored before, other nodes may know that the dots of that restore were deleted. These dots must not be used again.
     const search = standingRecord(record.values ?? []).restoredAs === undefined ? 'here' : 'everywhere';
     for (const [index, chunk] of chunks.entries()) {
       const key = chunkKey(id, index);

@@ -1,6 +1,8 @@
 /**
- * A file into a room ([FILE-2], [FILE-5]). The invariant: each line that is taken has one outcome, which says what the line has
- * done to its key ([FILE-6]).
+ * `importRoom` writes the lines of an exported file into a room, and reports on each line. By default, it merges a line like the state of another
+ * replica, so newer versions in the room stay ([FILE-2]). With `restore`, the file's values replace them ([FILE-5], restored-lines.ts).
+ *
+ * The invariant: each imported line has one outcome, which says what the line has done to its key ([FILE-6]).
  */
 
 import type { Receipt, Store } from '../../api/api.ts';
@@ -40,7 +42,7 @@ export type LineOutcome<R = Receipt> = { line: number; key: string | undefined }
   | PromiseRejectedResult
 );
 
-/** Without `getCopy`, the room counts as empty when effects are named, and nothing can be restored. */
+/** Without `getCopy`, the effect of each line is reported as if the room were empty, and nothing can be restored. */
 type Target<T> = Pick<Store<T>, 'putCopy'> & Partial<Pick<Store<T>, 'getCopy'>>;
 
 type Place = Pick<LineOutcome, 'line' | 'key'>;
@@ -50,7 +52,7 @@ interface Done {
   readonly receipt: Receipt | undefined;
 }
 
-/** The pause before a line is tried again that the store had no room for, in ms. */
+/** The pause in ms before a line is retried that the store has refused because it had too many requests. */
 const againMs = 100;
 
 /**
@@ -90,7 +92,7 @@ async function* importLines<T>(
   if (typeof onIncomplete !== 'function') throw new TypeError('importRoom: onIncomplete must be a function');
   if (store.getCopy === undefined && (restore || dryRun))
     throw new TypeError('importRoom: restore and dryRun need a store with getCopy');
-  // If files were joined, a key has several lines. Each of them is judged after the one before.
+  // If exports were concatenated, a key has several lines. Each is compared with the room only after the previous one is done.
   const turns = new KeyedQueue(Number.POSITIVE_INFINITY);
   const files = new ImportedFiles(async (key) => (await read(store, key, options.signal)).values ?? []);
   const restored = new RestoredLines({
@@ -101,7 +103,7 @@ async function* importLines<T>(
     write: (key, copy) => store.putCopy(key, copy, ofWrites),
   });
 
-  /** A damaged line without a key stays, since it may be one of those that are asked for. */
+  /** The lines to import now. A damaged line without a key passes the `prefix` filter, since its key may have had that prefix. */
   async function* lines(): AsyncGenerator<ParsedLine> {
     for await (const parsed of restore ? parseBackup(file, onIncomplete) : parseFile(file)) {
       if (restore) warnOfOtherRoom(store, parsed);
@@ -110,7 +112,7 @@ async function* importLines<T>(
   }
 
   async function apply(at: number, line: KeyLine, signal: AbortSignal, came: (bytes: number) => void): Promise<Done> {
-    // A dry run names the values that a put would refuse, too.
+    // Checked here, so that a dry run also reports the values that a put would refuse.
     line.values.forEach(checkValue);
     const present = await read(store, line.key, signal);
     came(Math.max(sizeOf(line.values), sizeOf(present.values ?? [])));
@@ -126,7 +128,7 @@ async function* importLines<T>(
     async request(signal, came) {
       if ('problem' in parsed) throw parsed.problem;
       const { content } = parsed;
-      // Long lines narrow the window before the next one is taken.
+      // Reports the size before the next line is taken, so that fewer lines are in flight if they are long.
       came(sizeOf(content.values));
       return turns.run(content.key, () => apply(parsed.line, content, signal, came), { signal });
     },
@@ -159,7 +161,7 @@ function warnOfIncompleteFile(): void {
   );
 }
 
-/** It is no failure: a restore may fill another room on purpose ([BACK-9]). */
+/** Only a warning: a user may restore a backup into another room on purpose ([BACK-9]). */
 function warnOfOtherRoom(store: object, { room }: ParsedLine): void {
   const own = room && attachmentsOf(store)?.room?.();
   if (own === undefined || own.id === room?.id) return;

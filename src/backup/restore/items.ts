@@ -1,4 +1,9 @@
-/** Restores the items of collections, and plain keys ([BACK-2]). The invariant: an item gets all fields of the backup and no other, or stays. */
+/**
+ * Restores the items of collections, and plain keys ([BACK-2]). Items merge by field, so the backup's bytes would lose against later edits. A
+ * changed item is therefore restored by a new edit, and only a missing item or a plain key gets the old bytes.
+ *
+ * The invariant: an item either gets all fields of the backup and no others, or stays unchanged.
+ */
 import { roomKeys } from '../../api/room-keys.ts';
 import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { hasMetadata, isSeedText, readFields } from '../../collection/item/item-format.ts';
@@ -20,11 +25,11 @@ export const textsOf = (values: Values): string[] => values.map((value) => new T
 export const isDeleted = (texts: readonly string[]): boolean =>
   texts.includes(tombstone) && readFields(texts) === undefined;
 
-/** An old `minVersion` would lock out the pages of an application that was rolled back. */
+/** Whether the key is a collection's `minVersion`. That is never restored: it would lock out the pages of an application that was rolled back. */
 export const isMinVersion = (key: string, values: Values = []): boolean =>
   key.endsWith(minVersionId) && textsOf(values).every((text) => minVersionIn(text) > 0);
 
-/** `values`: those that must replace the present ones. `present` is undefined if the key cannot be read. */
+/** Returns how the backup compares with the room, and the `values` to write. `present` is undefined if the key cannot be read. */
 export function compareItem(
   key: string,
   saved: Values,
@@ -48,7 +53,7 @@ export function compareItem(
 export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Promise<void> {
   if (isMinVersion(key, saved)) return;
   const { store, signal, dryRun, report } = run;
-  // A room that has lost its own name gets it back with any choice, as after a move to another server.
+  // If a room has lost its name, as after a move to another server, its own backup restores the name whichever entries the user has chosen.
   const isOwnName = key.startsWith(roomKeys) && report.room.isOther === false;
   await restoreThing(isOwnName ? { ...run, chosen: undefined } : run, { kind: 'item', key, name: key }, async () => {
     saved.forEach(checkValue);
@@ -56,7 +61,7 @@ export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Pr
     const put = (values: Values) => Promise.all(values.map((each) => store.bytes.put(key, each, { context, signal })));
     const texts = textsOf(saved);
     if (key.startsWith(roomKeys) || isDeleted(texts)) {
-      // The room's name ([NAME-2]) and the tombstone of a seed are no items, and replace nothing.
+      // The room's name ([NAME-2]) and the tombstone of a seeded item are not reported as items, and are written only if the key has no value.
       if (present?.length === 0 && !dryRun) await put(saved);
       return undefined;
     }

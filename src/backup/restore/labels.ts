@@ -1,4 +1,4 @@
-/** The names under which a preview lists things ([BACK-8]). */
+/** Keys mean nothing to users, so the preview of a restore lists items and documents by a short title or excerpt of their content ([BACK-8]). */
 import type { Fields } from '../../collection/json.ts';
 
 const titleFields = ['title', 'name', 'label', 'subject', 'text'];
@@ -10,7 +10,7 @@ export const shortened = (text: string): string =>
     .trim()
     .replace(/^(.{79}).{2,}$/u, '$1…');
 
-/** The item's title, or else its text field with the most letters in words. Ids and dates have none. */
+/** The item's title, or else the text field with the most letters in whole words. Ids and dates contain no words, so they are never chosen. */
 export function titleOf(fields: Fields): string | undefined {
   const isText = (value: unknown): value is string => typeof value === 'string' && value.trim() !== '';
   const letters = (text: string): number => text.match(/(?<!\S)\p{L}+(?![\w\p{L}-])/gu)?.join('').length ?? 0;

@@ -1,10 +1,16 @@
-/** Finds the files and documents that belong to the things of a backup, or of a room ([BACK-20]). */
+/**
+ * An item that is restored without its photo or its text would be incomplete. So this file finds the files and documents that belong to each item
+ * of a backup or a room, and the files that nothing uses ([BACK-20]).
+ *
+ * Applications declare no references, so they are inferred. A file belongs to each item or document whose content has the random end of the
+ * file's id. A document belongs to the items whose key matches its name, or else to those that have its name in a field.
+ */
 import type { Fields } from '../../collection/json.ts';
 import { documentNameOf } from '../../store/extensions/document-tools.ts';
 import type { RestoreEntry } from './api.ts';
 import { titleOf } from './labels.ts';
 
-/** Generated ids are this long, and do not match by chance as "1" or "notes" would. */
+/** Generated ids have at least 16 characters, so they do not match by chance as "1" or "notes" would. */
 const isLongId = (value: unknown): value is string => typeof value === 'string' && /^\S{16,200}$/.test(value);
 
 /** The random end of a file's id. */
@@ -45,8 +51,8 @@ export class References {
   }
 
   /**
-   * Gives the entries their `documents`, `files` and `title`. `documents`: the keys of those to look at. `goesAlong` gets one of them, and the
-   * keys of the items to which it belongs.
+   * Sets the entries' `documents`, `files` and `title`. `documents`: the keys of the documents to link. `goesAlong` gets the key of a document
+   * and the keys of its items, and says whether those items list the document.
    */
   link(
     entries: readonly Entry[],
@@ -68,13 +74,13 @@ export class References {
     }
   }
 
-  /** Call it only if all items and documents were added. */
+  /** Call it only if all items and documents were added. Otherwise a file that is in use could be marked as unused. */
   markUnused(entries: readonly Entry[]): void {
     const used = new Set([...this.#ends.values()].flat());
     for (const entry of entries) if (entry.kind === 'file' && !used.has(endOf(entry.key))) entry.isUnused = true;
   }
 
-  /** Fields count last, since one may only link to another note. */
+  /** The items to which the named document belongs. Fields count only if no key matches, since a field may merely link to another item's document. */
   #itemsOf(name: string): Item[] {
     const keyEnds = isLongId(name) ? [name] : [`/${name}`, `:${name}`];
     const named = this.#items.filter(

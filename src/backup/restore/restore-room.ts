@@ -1,6 +1,9 @@
 /**
- * Brings the content of a backup back as new writes ([BACK-1]). The invariants: each thing ends as it is or as in the backup,
- * and is counted in the report or named as a problem. It keeps no state, so a restore that was cut off is simply repeated.
+ * `restoreRoom` brings back the content of a backup ([BACK-1]). Merging the old versions into the room would not do that, because later edits and
+ * deletions supersede them. So it compares each item, file and document with the room, and makes new writes (docs/decisions/restore.md).
+ *
+ * The invariants: each of them either stays unchanged or ends up as in the backup, and the report counts it or names it as a problem. A restore
+ * stores no progress, so an interrupted one is simply repeated.
  */
 import type { Store } from '../../api/api.ts';
 import { allFiles, isChunk } from '../../core/ring/file-keys.ts';
@@ -148,7 +151,7 @@ async function* restoreLines(
     await restoreThing(run, { kind: 'document', key, name: documentNameOf(key) }, compare);
     yield size;
   }
-  // The files of a snapshot take longest, and the visit may be short.
+  // The files of a snapshot come last: fetching them takes longest, and the user may close the tab soon.
   yield* files.end(snapshot?.chunks);
   linkEntries(run, documents.prefixes);
   report.entries.sort((one, other) => (one.key < other.key ? -1 : 1));
@@ -158,7 +161,7 @@ async function* restoreLines(
 
 function linkEntries({ references, chosen, report }: Run, documents: string[]): void {
   const { entries, problems, isIncomplete } = report;
-  // A text that was edited since is replaced only if the user picks the text itself.
+  // A document that was edited since the backup does not come along with its item. The user must pick the document itself.
   const changed = new Set(entries.flatMap(({ key, state }) => (state === 'changed' ? key : [])));
   references.link(entries, documents, (key) => !changed.has(key));
   if (!chosen && !isIncomplete && problems.every(({ kind }) => kind === 'file')) references.markUnused(entries);
@@ -175,7 +178,7 @@ function noteRoom({ store, report: { room } }: Run, parsed: ParsedLine): void {
 function noteDamage({ report, chosen }: Run, parsed: ParsedLine & { problem: unknown }): void {
   const { key, problem } = parsed;
   if (problem instanceof OtherFileError) throw problem;
-  // A file that lacks a chunk is reported by its name.
+  // Skips damaged chunks, since files.ts reports their file by its name, and things that the user has not chosen.
   if (key !== undefined && (isChunk(key) || chosen?.has(documentOf(key) ?? key) === false)) return;
   report.problems.push({ ...thingOf(parsed), reason: 'damaged', message: messageOf(problem) });
 }

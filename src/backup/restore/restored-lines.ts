@@ -1,4 +1,8 @@
-/** An import with `restore`: it applies the rules of items.ts, file-writes.ts and documents.ts, and gives each line an outcome ([FILE-5]). */
+/**
+ * `importRoom` with `restore` must follow the same rules as `restoreRoom`, but report an outcome for each line ([FILE-5]). This file applies the
+ * rules of items.ts, file-writes.ts and documents.ts to single lines. It holds back the lines of Yjs documents until the end, since a document is
+ * restored as a whole.
+ */
 import type { Receipt } from '../../api/api.ts';
 import type { KeyCopy } from '../../api/request-options.ts';
 import { allRecords, fileOf, isChunk } from '../../core/ring/file-keys.ts';
@@ -67,7 +71,10 @@ export class RestoredLines {
     return changeTo(key, { context: restoredChunk(key, bytes, present, record), values: [bytes] }, present);
   }
 
-  /** The lines of a document share its outcome. Its prefix has a further one if the restore has undone updates of the room. */
+  /**
+   * Restores the documents, and yields a document's outcome for each of its lines. If the restore has undone updates of the room, it yields one
+   * more outcome, with the document's prefix as its key.
+   */
   async *documents() {
     for (const [prefix, places] of this.#places) {
       const first = places[0] ?? { line: 1, key: prefix };

@@ -1,4 +1,8 @@
-/** Reads the room's items, files and documents. It deletes an item or a file as its own API would, and empties a document ([BACK-22]). */
+/**
+ * To list and remove what was added since a backup, added.ts must treat the room's items, files and documents alike. This file reads each as a
+ * `RoomThing`: its entry for the preview, its content, and a function that removes it. That function deletes an item or a file as their own APIs
+ * would, and restores a document to empty ([BACK-22]).
+ */
 import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { readFields } from '../../collection/item/item-format.ts';
 import type { Fields } from '../../collection/json.ts';
@@ -27,7 +31,7 @@ export interface RoomThing {
   remove(): Promise<unknown>;
 }
 
-/** Undefined for chunks and markers, which alone make no thing. */
+/** The item, file or document to which a key belongs. Undefined for chunks and markers, which alone do not show that one exists. */
 export function thingAt(key: string): Thing | undefined {
   const prefix = documentOf(key);
   if (prefix !== undefined) return hasUpdates(key) ? { kind: 'document', key: prefix } : undefined;
@@ -40,7 +44,7 @@ export const isGone = (kind: Thing['kind'], values: Uint8Array[]): boolean =>
   (kind === 'item' && isDeleted(textsOf(values))) ||
   (kind === 'file' && standingRecord(values).state !== 'whole');
 
-/** Undefined if the room does not have it. */
+/** Undefined if the room does not have the item or the file. */
 export async function readThing(run: Run, { kind, key }: Thing): Promise<RoomThing | undefined> {
   if (kind === 'document') return readDocument(run, key);
   const { store, signal } = run;
@@ -52,7 +56,7 @@ export async function readThing(run: Run, { kind, key }: Thing): Promise<RoomThi
       : store.bytes.put(key, utf8Of(text), { context, signal });
   if (kind === 'file') {
     const name = String(standingRecord(values ?? []).name || fileOf(key));
-    // A file never changes. Tabs free the chunks when they see this record ([BLOB-4]).
+    // A file never changes, so it needs no checksum. Tabs free the chunks when they see this record ([BLOB-4]).
     const remove = () => replaceBy(JSON.stringify({ state: 'deleted' }));
     return { entry: { kind, key, name, files: [], checksum: '' }, content: '', remove };
   }
@@ -85,7 +89,7 @@ async function readDocument(run: Run, key: string): Promise<RoomThing> {
     entry: { kind: 'document', key, name, excerpt, files: [], checksum },
     content,
     isEmpty: () => compareWithEmpty()?.state === 'present',
-    // After a restore, open editors follow, and an unseen edit becomes a conflict. A deletion would do neither.
+    // Restores the document to empty: open editors then show that, and a concurrent edit becomes a conflict. A deletion would do neither.
     async remove() {
       const restore = compareWithEmpty();
       if (!restore) throw new Unrestorable('needs-yjs', "only Yjs can remove a document: import 'tabring/yjs'");

@@ -1,4 +1,8 @@
-/** The shared state of one call of `restoreRoom`, and the one place that decides whether a thing is written ([BACK-8]). */
+/**
+ * Items, files and documents (together: *things*) must all obey the options `dryRun`, `keepChanges` and `only` in the same way, and appear in the
+ * report ([BACK-8]). So each kind only compares its backup with the room, and `restoreThing` decides whether to write. `Run` is the state that
+ * all parts of one call of `restoreRoom` share.
+ */
 import type { Store } from '../../api/api.ts';
 import type { Context } from '../../api/request-options.ts';
 import type { Fields } from '../../collection/json.ts';
@@ -28,7 +32,7 @@ export interface Comparison {
   readonly shown?: Partial<Pick<RestoreEntry, 'name' | 'excerpt'>>;
   /** The backup's content as text. */
   readonly content?: string;
-  /** Those of an item. */
+  /** Set only for an item. */
   readonly fields?: Fields;
   /** Set if only a part can come back. */
   readonly flaw?: Unrestorable | undefined;
@@ -73,19 +77,19 @@ export async function restoreThing(
   }
 }
 
-/** Throws the error if it ends the whole restore. */
+/** Adds the error to the report's problems. Throws it instead if the whole restore must end. */
 export function noteFailure(
   { signal, report }: Run,
   { kind, name }: Pick<RestoreEntry, 'kind' | 'name'>,
   error: unknown,
 ): void {
-  // An outage of the keeper ends the restore of a snapshot.
+  // The code 'keep' is that of a KeepError: the restore of a snapshot cannot go on without the keeper.
   if (signal.aborted || isClosedError(error) || Object(error).code === 'keep') throw error;
   const reason = error instanceof Unrestorable ? error.reason : 'failed';
   report.problems.push({ kind, name, reason, message: messageOf(error) });
 }
 
-/** `values` is undefined if they are too large to read, or do not decrypt. */
+/** Reads a key of the room. `values` is undefined if the values are too large to read, or do not decrypt. */
 export async function read(
   { port, signal }: Run,
   key: string,

@@ -1,4 +1,7 @@
-/** The content that `fetchDay` hands to `restoreRoom`. */
+/**
+ * `fetchDay` returns a snapshot whose public type shows no content, but `restoreRoom` must read that content. So the content is attached under a
+ * private symbol, which this file defines for both.
+ */
 import type { ParsedLine } from '../room-file/parse.ts';
 
 /** The chunks of a backup that are fetched only for files which the room lacks. */
@@ -12,7 +15,7 @@ export interface SnapshotContent {
   readonly chunks: DistantChunks;
 }
 
-/** The key of a function that returns the content. So no Proxy such as Vue's wraps that. */
+/** The key of a function that returns the content. A function keeps the content out of reach of reactive proxies, such as Vue's. */
 export const snapshotContent: unique symbol = Symbol('snapshot content');
 
 export function contentOf(backup: unknown): SnapshotContent | undefined {

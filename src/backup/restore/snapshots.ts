@@ -1,4 +1,10 @@
-/** The snapshots of a room at its keeper, as backups ([DAY-4]). The invariant: each value that a snapshot has lost becomes a problem. */
+/**
+ * Lets users restore a room without an exported file, from a snapshot that its keeper has taken ([DAY-4]). `listDays` lists the snapshots.
+ * `fetchDay` downloads and decrypts one, and turns it into the lines of a backup for `restoreRoom`. The chunks of files are fetched later, on
+ * demand.
+ *
+ * The invariant: each value that a snapshot has lost becomes a problem in the restore's report.
+ */
 import { concatBytes } from '@noble/hashes/utils.js';
 import type { Store } from '../../api/api.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
@@ -13,7 +19,7 @@ import type { ParsedLine } from '../room-file/parse.ts';
 import type { EarlierDay, FetchDayOptions, FetchedDay } from './api.ts';
 import { type SnapshotContent, snapshotContent } from './snapshot-content.ts';
 
-/** For the progress: about so many bytes travel with each value. */
+/** The approximate overhead of each value in a transfer. Only the progress estimate uses it. */
 const nameBytes = 50;
 
 function partsOf(caller: string, store: Pick<Store<unknown>, 'closed'>) {
@@ -81,7 +87,7 @@ class Values {
   count = 0;
   bytes = 0;
   readonly #port: SnapshotPort;
-  /** By key and dot. A value that the keeper has lost has no part. */
+  /** The parts of each value, by key and dot. A value that the keeper has lost has no parts. */
   readonly #parts = new Map<string, Map<string, Uint8Array[]>>();
 
   constructor(port: SnapshotPort) {
@@ -106,7 +112,7 @@ class Values {
     return this.#found(key).length > 0;
   }
 
-  /** Without those that do not decrypt. */
+  /** The key's decrypted values. Leaves out those that do not decrypt. */
   opened(key: string): Uint8Array[] {
     return this.#found(key).flatMap((parts) => {
       try {
