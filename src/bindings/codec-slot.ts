@@ -1,11 +1,9 @@
 /**
- * The codec with which a component reads and writes ([BIND-2]).
+ * An inline codec is a new object at each render, and functions cannot be compared by what they do. If the codec decided which store is opened,
+ * each render would open another one. So a component's `store` reads its codec from a mutable *slot*, into which the component puts its latest
+ * codec ([BIND-2]).
  *
- * Nothing shows whether two functions do the same: a codec that is written within a component is new at each render.
- * So the codec never decides which store is opened. A component has a slot, and puts its latest codec into it.
- *
- * Components with the very same codec share a slot, and so get the same `store` object. The invariant: a slot that is
- * shared never changes.
+ * Components with the very same codec share a slot, and so get the same `store` object. The invariant: a shared slot never changes.
  */
 import type { Codec } from '../api/api.ts';
 import { json, raw } from '../api/codec.ts';
@@ -13,12 +11,12 @@ import { isSame } from './same.ts';
 
 /** A key that a component shows with the codec of a slot. */
 export interface SlotReader {
-  /** Whether this codec would make other values of the key. */
+  /** Whether this codec would decode the key to other values. */
   wouldChangeWith(codec: Codec<unknown>): boolean;
   codecChanged(): void;
 }
 
-/** These have the same functions at each render, so a change from or to one of them is meant. */
+/** The built-in codecs have the same functions at each render, so a change from or to one of them is deliberate. */
 const isReadyMade = (codec: Codec<unknown>): boolean => isSame(codec, raw) || isSame(codec, json());
 
 /** Slots that still have their first codec, by its `decode`. */
@@ -48,14 +46,14 @@ export class CodecSlot {
     return this.#codec;
   }
 
-  /** Whether the codec is known to be another one, and not the slot's own, written anew in a render. */
+  /** Whether the codec is known to behave differently, rather than being the slot's inline codec from a later render. */
   differsFrom(codec: Codec<unknown>): boolean {
     if (isSame(this.#codec, codec)) return false;
     if (isReadyMade(this.#codec) || isReadyMade(codec)) return true;
     return [...this.readers].some((reader) => reader.wouldChangeWith(codec));
   }
 
-  /** A slot that `set` may give this codec: this one, or a copy if other components rely on it. */
+  /** Returns a slot on which `set(codec)` is allowed: this one, or a copy if other components rely on this one. */
   ownFor(codec: Codec<unknown>): CodecSlot {
     return this.#isShared && !isSame(this.#codec, codec) ? new CodecSlot(this.#codec) : this;
   }
@@ -64,7 +62,7 @@ export class CodecSlot {
     if (isSame(this.#codec, codec)) return;
     if (unchanged.get(this.#codec.decode) === this) unchanged.delete(this.#codec.decode);
     this.#codec = codec;
-    // React allows no update of a component in the phase in which this is called.
+    // `useStore` calls this in an insertion effect, in which React allows no update of a component.
     queueMicrotask(() => {
       for (const reader of this.readers) reader.codecChanged();
     });

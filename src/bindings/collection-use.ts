@@ -1,7 +1,11 @@
 /**
- * One component's use of a collection. At each render, the component calls `next`. If it then shows that render, it sets
- * `options`. The invariant: each edit reaches the collection of its own room in the order of the calls, or fails visibly, also if it was
- * made before the store had opened ([BIND-9]).
+ * Connects one component to a shared collection (shared-collection.ts), for `useCollection` and `CollectionController`. A component may edit
+ * before its store is open, and may change its room or prefix meanwhile. Such an edit must neither vanish nor reach the wrong room.
+ *
+ * At each render, the component calls `next`, which returns a new *use* if the store, the room or the prefix has changed. Once that render is
+ * shown, it sets `options`. A use without a store queues its edits, and the use that replaces it takes over those for its own room and prefix.
+ *
+ * The invariant: each edit reaches the collection of its own room in the order of the calls, or fails visibly ([BIND-9]).
  */
 import { ClosedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
@@ -28,7 +32,7 @@ export type CollectionMethods<T, Input = T> = Pick<
   'set' | 'patch' | 'unset' | 'increment' | 'delete' | 'newId' | 'conflicts'
 >;
 
-/** These methods, and those that a `FullCollection` adds. */
+/** The `CollectionMethods`, and those that a `FullCollection` adds. */
 export type FullCollectionMethods<T, Input = T> = CollectionMethods<T, Input> &
   Pick<FullCollection<T, Input>, 'seed' | 'add' | 'remove' | 'undo' | 'redo'>;
 
@@ -50,17 +54,17 @@ export class CollectionUse implements CollectionUser {
   /** Undefined if the component passes a store, or `undefined`. */
   readonly #room: NamedRoom | undefined;
   readonly #prefix: string;
-  /** A schema that is written within a component is new at each render. So the options of the first render name the collection. */
+  /** An inline schema is a new object at each render. So the options of the first render identify the collection. */
   readonly #name: CollectionName | undefined;
   #isFollowed = false;
   /** The use without a store that this one replaces. */
   #before: CollectionUse | undefined;
-  /** The use that has replaced this one, which has no store. */
+  /** The use that has replaced this one. Set only if this one has no store. */
   #after: CollectionUse | undefined;
   /** The replaced uses whose edits belong to this one's room and prefix. */
   #earlier: CollectionUse[] = [];
   #hadStore = false;
-  /** Only if the room is not named. */
+  /** Infers the awaited room if the component passes `undefined` instead of an opening (awaited-rooms.ts). */
   #wait: StoreWait | undefined;
   /** The edits that wait for the store. */
   readonly #early: (() => void)[] = [];
@@ -79,7 +83,7 @@ export class CollectionUse implements CollectionUser {
     this.options = options;
   }
 
-  /** This use, if it is of the same store and prefix, and waits for the same room; else another one. */
+  /** Returns this use if the store, the prefix and the awaited room are the same, and otherwise a new one. */
   next(source: StoreSource<CollectionStore>, prefix: string, options: CollectionOptions<unknown>): CollectionUse {
     const store = storeOf(source);
     if (store === undefined) this.#wait?.narrow();
@@ -91,7 +95,7 @@ export class CollectionUse implements CollectionUser {
     return next;
   }
 
-  /** The same object until there is news. */
+  /** Returns the same object until the state changes. */
   readonly now = (): FullCollectionValues<unknown> => {
     const values = this.#find()?.values ?? this.#withoutStore;
     if (this.#refusal === undefined) return values;
@@ -100,7 +104,7 @@ export class CollectionUse implements CollectionUser {
     return this.#withRefusal.values;
   };
 
-  /** Calls `changed` when there is news. Returns a function that ends the use. */
+  /** Calls `changed` when the state changes. Returns a function that ends the use. */
   readonly follow = (changed: () => void): (() => void) => {
     this.changed = changed;
     this.#isFollowed = true;
@@ -109,7 +113,7 @@ export class CollectionUse implements CollectionUser {
     return () => {
       this.#isFollowed = false;
       remove();
-      // StrictMode follows again at once, and a use with a store takes over at once.
+      // The waiting edits fail only in the next task: until then, StrictMode may subscribe again, or a use with a store may take them over.
       if (this.#early.length > 0) void nextTask().then(() => this.#isFollowed || this.#endWaiting());
     };
   };
@@ -132,7 +136,7 @@ export class CollectionUse implements CollectionUser {
     newId: () => this.#opened()?.newId() ?? newId(),
   };
 
-  /** If the page changes its room, a component that has named none renders again, and gets methods for that room. */
+  /** If the page changes its room, a component that has passed no opening renders again, and gets methods for the new room. */
   #followWait(): () => void {
     if (this.#room !== undefined) return () => undefined;
     this.#wait ??= new StoreWait(this.#hadStore);
@@ -149,7 +153,7 @@ export class CollectionUse implements CollectionUser {
 
   /** `madeIn`: the use whose method was called. */
   #edit<Result>(id: string | undefined, call: EditCall<Result>, madeIn: CollectionUse = this): Promise<Result> {
-    // A function of an earlier render may be called late.
+    // The application may call a method of an earlier render, whose use has been replaced.
     if (this.#after !== undefined) return this.#after.#edit(id, call, madeIn);
     this.#takeOver();
     if (madeIn.#room === noRoom) return this.#refuse(id, 'noRoom');
@@ -180,7 +184,7 @@ export class CollectionUse implements CollectionUser {
     const before = this.#before;
     if (before === undefined) return;
     this.#before = undefined;
-    // React may have replaced that use before it was followed.
+    // React may have replaced `before` without ever subscribing to it, so `before` may not have taken over from its own predecessor.
     before.#takeOver();
     before.#after = this;
     const hasLeftRoom = before.#room !== undefined && !isSameRoom(before.#room, this.#room);
@@ -194,7 +198,7 @@ export class CollectionUse implements CollectionUser {
     return use.#room !== undefined || this.#store === undefined || use.#wait?.isFor(this.#store) === true;
   }
 
-  /** Passes the waiting edits to the next use. Without one, they fail. */
+  /** Passes the waiting edits to the use that has replaced this one. If there is none, they fail. */
   #endWaiting(): void {
     for (const start of this.#early.splice(0)) start();
     this.#guardEdits(false);

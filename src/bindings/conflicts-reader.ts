@@ -1,6 +1,7 @@
 /**
- * The function `conflicts` of `useCollection`. React Compiler and `useMemo` call a function again only if it is another one. So it is
- * replaced when one of its answers is outdated, and only then ([BIND-13]).
+ * React Compiler and `useMemo` repeat a call such as `conflicts(id)` only if the function's identity changes, so a stable function would show
+ * outdated conflicts. This wrapper of `useCollection`'s `conflicts` remembers its answers, and becomes a new function when one of them is
+ * outdated, and only then ([BIND-13]).
  */
 import { isSame } from './same.ts';
 

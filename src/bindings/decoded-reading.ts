@@ -1,11 +1,14 @@
-/** The bytes of a shared watcher, as the codec of one component reads them. */
+/**
+ * Components with different codecs share one watcher of a key's bytes (shared-watch.ts). This file decodes a result of that watcher with one
+ * component's codec, including the values within errors, and tells whether a new codec would change the decoded values.
+ */
 import type { Codec } from '../api/api.ts';
 import { DecodeError, SiblingsTooLargeError } from '../api/errors.ts';
 import { decoded } from '../store/requests/answers.ts';
 import { isSame } from './same.ts';
 import type { Reading } from './shared-watch.ts';
 
-/** `reading` is of a store without a codec. */
+/** `reading` must come from a store without a codec, so that its values are bytes. */
 export function decodeReading(key: string, reading: Reading, codec: Codec<unknown>): Reading {
   const siblings = (reading.values as Uint8Array[]).map((value) => ({ value }));
   try {
@@ -21,15 +24,15 @@ export function decodeReading(key: string, reading: Reading, codec: Codec<unknow
 function withValues(reading: Reading, values: unknown[]): Reading {
   const error = reading.state === 'failed' ? reading.error : undefined;
   if (!(error instanceof SiblingsTooLargeError || error instanceof DecodeError)) return { ...reading, values };
-  // Without a codec, a DecodeError comes of a value that does not decrypt ([SEAL-5]).
+  // The shared store has no codec, so its DecodeError means that a value does not decrypt ([SEAL-5]).
   const HalfRead = error instanceof DecodeError ? DecodeError : SiblingsTooLargeError;
   return { state: 'failed', values, error: new HalfRead(error.message, error.context, values, { cause: error.cause }) };
 }
 
 /**
- * Whether the codec `after` makes other values of these bytes than `before`. A codec that is written within a component
- * is new at each render. If that counted as news, the component would render for ever. So two objects of one class
- * count as alike, and so do the values of a codec that disagrees with itself, as one does that adds a random id.
+ * Whether the codec `after` decodes these bytes to other values than `before`. An inline codec is a new object at each render. If that counted as
+ * a change, the component would render forever. So two instances of one class count as alike, and so do the values of a codec that gives another
+ * result at each call, such as one that adds a random id.
  */
 export function readsDifferently(
   key: string,

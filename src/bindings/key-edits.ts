@@ -1,10 +1,12 @@
 /**
- * The edits that components have made to one key, from the call until a reading has them ([BIND-6], [BIND-7]).
+ * A text field that is bound to a key must show each keystroke at once, without one put for each. So this file shows the components' edits of one
+ * key optimistically ([BIND-6]), and combines those in quick succession into one put ([BIND-7]). It keeps an edit until a *reading*, which is a
+ * result of the key's watcher, includes it.
  *
  *   waiting ──one write at a time──► being written ──receipt──► written ──a reading has seen it──► forgotten
  *
- * The invariant: `values` is the result of all these edits, in their order. While it is defined, components show it in
- * place of the watcher's values, which may be older than the last letter typed.
+ * The invariant: `values` is the result of all these edits, in their order. While it is defined, components show it in place of the watcher's
+ * values, which may be older than the last letter typed.
  */
 import type { Context, Receipt, RequestOptions } from '../api/api.ts';
 import { ValueTooLargeError } from '../api/errors.ts';
@@ -13,7 +15,7 @@ import { hasSeen } from '../store/requests/answers.ts';
 import type { KeyStore } from './key-store.ts';
 import { copyOf, isSame } from './same.ts';
 
-/** The pause begins when a write has ended. */
+/** After a write has ended, further edits wait this long, so that they share a put. */
 const pauseMs = 250;
 /** These end the pause: a page that is hidden may be closed next. */
 const pageEvents = ['pagehide', 'visibilitychange'];
@@ -29,13 +31,13 @@ export interface Edit {
 interface PendingEdit extends Edit {
   readonly resolve: (receipt: Receipt) => void;
   readonly reject: (error: unknown) => void;
-  /** Whether it needs a write of its own. */
+  /** Whether the edit needs a write of its own. */
   isAlone: boolean;
   /** The last call of `change`. If the write reads the same versions as were shown, `change` is not called again. */
   last?: { readonly siblings: unknown[]; readonly result: unknown };
 }
 
-/** What the watcher has read. Without a context, the key could not be read. */
+/** The watcher's last reading. Without a context, the key could not be read. */
 interface Read {
   readonly values: unknown[];
   readonly context?: Context;
@@ -78,7 +80,7 @@ export class KeyEdits {
       if (this.#isIdle && this.#pacer.isAfterReceipt) this.#pause.skip();
       this.#waiting.push(edit);
       this.error = undefined;
-      // Before the first reading, nothing is known that the edit could change.
+      // Before the first reading, there are no values to apply the edit to, so nothing is shown.
       const shown = this.values ?? this.#read?.values;
       this.values = shown && preview([edit], shown);
       this.#writeNext();
@@ -157,7 +159,7 @@ export class KeyEdits {
     this.#changed();
   }
 
-  /** An edit whose `change` throws fails alone. Throws if none is left, so that nothing is written. */
+  /** If an edit's `change` throws, only that edit fails. Throws if no edit is left, so that nothing is written. */
   #applyWriting(siblings: unknown[]): unknown[] {
     let values = siblings;
     for (const edit of this.#writing) {
@@ -176,7 +178,7 @@ export class KeyEdits {
   #failed(error: unknown): void {
     const isValueRefused = error instanceof ValueTooLargeError || error instanceof TypeError;
     if (isValueRefused && this.#writing.length > 1) {
-      // Nothing was written, and only one of the edits may be at fault.
+      // Nothing was written, and perhaps only one of the edits is at fault. So each is retried in a write of its own.
       for (const edit of this.#writing) edit.isAlone = true;
       this.#waiting = [...this.#writing, ...this.#waiting];
       return;

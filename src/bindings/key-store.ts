@@ -1,3 +1,4 @@
+/** The type of store that `useKey` and `KeyController` accept. It is narrower than `Store`, so that test doubles and wrappers keep compiling. */
 import type { Store } from '../api/api.ts';
 
 type Needed = 'get' | 'watch' | 'update' | 'delete';

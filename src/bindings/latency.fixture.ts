@@ -1,3 +1,4 @@
+/** Network latency for tests. */
 import { vi } from 'vitest';
 import type { Ports } from '../api/ports.ts';
 

@@ -33,7 +33,10 @@ export type {
   SyncState,
 };
 
-/** Follows an object while its host is connected. Each update of the host names the object. */
+/**
+ * The base of all controllers. While the host is connected, it subscribes to an object and updates the host when that object changes. At each
+ * update of the host, `next` says which object to subscribe to.
+ */
 class Following<F extends { follow(changed: () => void): () => void }> implements ReactiveController {
   protected followed: F | undefined;
   readonly #host: ReactiveControllerHost;
@@ -53,7 +56,7 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
     this.#isConnected = true;
     this.#reader.connect();
     this.#follow();
-    // Lit does not render an element again when it comes back, and it may have missed news ([BIND-3]).
+    // Lit does not render an element again when it is reconnected, and the element may have missed changes ([BIND-3]).
     this.#host.requestUpdate();
   }
 
@@ -61,7 +64,7 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
     this.refresh();
   }
 
-  /** Follows the object that the host names now, and returns it. */
+  /** Switches to the object that `next` returns now, and returns that object. */
   protected refresh(): F {
     const next = this.#next();
     if (next === this.followed) return next;
@@ -88,9 +91,9 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
 }
 
 /**
- * Opens the store of a room while its host is connected. Components with the same `room`, `app`, `signaling` and `secret` share one store,
- * and each uses it with its own codec. The first component sets its other options. It closes after the last component has gone and its
- * calls have ended. `options` is called at each update of the host, so a component can change its room.
+ * Opens the store of a room while its host is connected. Components with the same `room`, `app`, `signaling` and `secret` share one store, and
+ * each uses it with its own codec. The first component sets the store's other options. The store closes after the last component has disconnected
+ * and all calls have ended. `options` is called at each update of the host, so a component can change its room.
  *
  * Pass the controller to the other controllers, also those of other elements. It opens nothing and stays 'opening' while `options` returns
  * undefined, or while a room whose name begins with ~ has a property `secret` that is undefined.
@@ -107,7 +110,7 @@ export class StoreController<T = Uint8Array> extends Following<StoreUse<T>> {
       next.commit(now);
       return next;
     });
-    // An edit may come before the first update, and needs its room.
+    // An edit may be made before the host's first update, and must already know its room.
     const now = () => this.followed?.now() ?? new StoreUse(options()).unopened;
     openingsOfControllers.set(this, { host, readers: this.#readers, now });
   }
@@ -314,7 +317,7 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
   /** As `Collection.conflicts`. */
   readonly conflicts: CollectionMethods<T, Input>['conflicts'] = (id) => this.#methods.conflicts(id);
 
-  /** The schema, or else the caller, answers for the types. */
+  /** The cast relies on the schema to check the types, or on the caller if there is no schema. */
   get #now(): FullCollectionValues<T> {
     return (this.followed?.now() ?? notOpen) as FullCollectionValues<T>;
   }

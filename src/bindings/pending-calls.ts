@@ -1,4 +1,7 @@
-/** Holds a store during each of its calls, so that it closes only after them ([BIND-1]). */
+/**
+ * A shared store closes when its last component unmounts, which would abort the calls that are still running. So each call holds a reference to
+ * the store (registry.ts) until the call ends ([BIND-1]).
+ */
 import type { Release } from './registry.ts';
 
 export class PendingCalls {
@@ -8,7 +11,7 @@ export class PendingCalls {
     this.#hold = hold;
   }
 
-  /** The caller gets another promise, so a rejection that it does not handle is still reported. */
+  /** Returns a derived promise, so a rejection that the caller does not handle is still reported as unhandled. */
   promise<R>(call: Promise<R>): Promise<R> {
     return call.finally(this.#hold());
   }

@@ -1,6 +1,8 @@
 /**
- * One component's use of presence ([BIND-10]). The invariant: its presence is open while the component follows it, and has
- * the state that the component has set last, also if that was before the store had opened.
+ * Ties a presence state to the lifetime of one component, for `usePresence` and `PresenceController` ([BIND-10]). A state that is set before the
+ * store is open waits here, and is published only in the room for which it was set.
+ *
+ * The invariant: the presence is open while the component is subscribed, and has the state that the component has set last.
  */
 import type { NodeId, Store } from '../api/api.ts';
 import { openPresence, type Presence, type PresenceOptions } from '../presence/open-presence.ts';
@@ -19,7 +21,7 @@ export interface PresenceValues<T> {
   readonly error: unknown;
 }
 
-/** Also the state that a server renders. */
+/** The state before the store is open. Server-side rendering shows it too. */
 export const nobody: PresenceValues<never> = { states: new Map<NodeId, never>(), self: undefined, error: undefined };
 
 type AnyStore = Pick<Store<unknown>, 'view' | 'closed'>;
@@ -33,7 +35,7 @@ export class PresenceUse<T extends object> {
   #state: T | undefined;
   /** The state that the component has passed at its last render. */
   #declared: T | undefined;
-  /** Since `set` was last called without a store or a named room. */
+  /** Infers the room for which the state is meant, if `set` was last called with neither a store nor an opening (awaited-rooms.ts). */
   #wait: StoreWait | undefined;
   #hadStore = false;
   #now: PresenceValues<T> = nobody;
@@ -45,7 +47,7 @@ export class PresenceUse<T extends object> {
     this.#options = options;
   }
 
-  /** This use, if it is of the same store and name, and waits for the same room; else another one. */
+  /** Returns this object if the store, the presence's name and the awaited room are the same, and otherwise a new one. */
   next(source: StoreSource<AnyStore>, options: PresenceOptions<T>): PresenceUse<T> {
     const store = storeOf(source);
     const hasSameName = options.name === this.#options.name;
@@ -69,7 +71,7 @@ export class PresenceUse<T extends object> {
     return next.#store === undefined || this.#wait.isFor(next.#store);
   }
 
-  /** A state that is written within a component is new at each render, so only other contents count. */
+  /** An inline state is a new object at each render, so it is set again only if its contents have changed. */
   commit(state: T | undefined, options: PresenceOptions<T>): void {
     this.#options = options;
     if (isSame(state, this.#declared)) return;
@@ -77,10 +79,10 @@ export class PresenceUse<T extends object> {
     this.set(state);
   }
 
-  /** The same object until there is news. */
+  /** Returns the same object until the values change. */
   readonly now = (): PresenceValues<T> => this.#now;
 
-  /** Calls `changed` when there is news. Returns a function that ends the use. */
+  /** Opens the presence, and calls `changed` when the values change. Returns a function that closes the presence. */
   readonly follow = (changed: () => void): (() => void) => {
     this.#changed = changed;
     if (this.#store === undefined || this.#store.closed.aborted) return () => undefined;

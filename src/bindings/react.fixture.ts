@@ -1,4 +1,4 @@
-/** Components that only use hooks, rendered as React checks them. Each is unmounted after its test. */
+/** Renders hooks for tests, in StrictMode and in components without output. Each component is unmounted after its test. */
 import { act, createElement, type FunctionComponent, StrictMode } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, vi } from 'vitest';
@@ -26,7 +26,7 @@ export function using<T, P extends object>(hook: (props: P) => T) {
   return { component, returned, now };
 }
 
-/** As React checks components: each is mounted twice. */
+/** Renders in StrictMode, which mounts each component twice. */
 export async function render<P extends object>(
   component: FunctionComponent<P>,
   props: P,

@@ -43,16 +43,16 @@ export type UsedKey<T> = KeyValues<T> & Pick<WatchedKey<T>, 'update' | 'delete'>
 
 /**
  * Opens the store of a room. Components with the same `room`, `app`, `signaling` and `secret` share one store, and each uses it with its own
- * codec. The first component sets its other options. It closes after the last component has gone and its calls have ended.
+ * codec. The first component sets the store's other options. The store closes after the last component has unmounted and all calls have ended.
  *
- * Pass the result to the other hooks. It opens nothing and stays 'opening' while `options` is undefined, or while a room whose name begins
+ * Pass the result to the other hooks. The hook opens nothing and stays 'opening' while `options` is undefined, or while a room whose name begins
  * with ~ has a property `secret` that is undefined.
  */
 export function useStore<T = Uint8Array>(options: SharedStoreOptions<T> | undefined): Opening<T> {
   const [held, hold] = useState(() => new StoreUse(options));
   const use = held.next(options);
   if (use !== held) hold(use);
-  // Before all other effects, also those of children: they may write with this render's codec.
+  // An insertion effect runs before all other effects, including those of children, which may write with this render's codec.
   useInsertionEffect(() => use.commit(options));
   return useSyncExternalStore(use.follow, use.now, () => use.unopened);
 }
@@ -92,8 +92,7 @@ export type FullUsedCollection<T, Input = T> = FullCollectionValues<T> & FullCol
 
 /**
  * Follows the items under a prefix, as `openCollection` does. `source` is the result of `useStore`, or a store. Edits wait until the store is
- * open. The options may be written within the component. It keeps the schema, `migrate` and the versions that it had when it got this store
- * and prefix.
+ * open. The options may be written inline. The hook keeps the schema, `migrate` and the versions of the first render with this store and prefix.
  */
 export function useCollection<Schema extends StandardSchemaV1>(
   source: StoreSource<Store<unknown>>,
@@ -126,7 +125,7 @@ export type UsedPresence<T extends object> = PresenceValues<T> & Pick<PresenceUs
 
 /**
  * Shows who is here. `source` is the result of `useStore`, or a store. Other tabs see `state` while the component is mounted; it may be
- * written within the component. For a state that changes with each event, such as a cursor, leave it undefined and call `set`.
+ * written inline. For a state that changes with each event, such as a cursor, leave it undefined and call `set`.
  */
 export function usePresence<T extends object = Record<string, unknown>>(
   source: StoreSource<Store<unknown>>,

@@ -1,5 +1,7 @@
 /**
- * Counts the references to the stores, collections and watchers that components share.
+ * Components share stores, collections and watchers, so no single component may close one. A registry counts the references (*holds*) to each,
+ * and closes it when the last one is released.
+ *
  * The invariant: an entry can be found until it is closed. It is closed once, and only while nothing holds it.
  */
 import { nextTask } from '../async/next-task.ts';

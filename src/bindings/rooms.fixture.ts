@@ -1,10 +1,10 @@
-/** Rooms that open when a test says so. */
+/** Rooms that open only when a test says so, for tests of edits that are made while a store opens. */
 import { act } from 'react';
 import { onTestFinished, vi } from 'vitest';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 
-/** React renders only between two calls of `act`, so each look has its own. */
+/** React renders only between two calls of `act`, so each check has its own call. */
 export const until = (check: () => void) =>
   vi.waitFor(
     async () => {
@@ -16,7 +16,7 @@ export const until = (check: () => void) =>
 
 let rooms = 0;
 
-/** Its stores open only after `admit`. */
+/** A room whose stores open only after `admit` is called. */
 export function slowRoom() {
   let admit = (): void => undefined;
   const admitted = new Promise<void>((resolve) => {

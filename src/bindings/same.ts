@@ -1,7 +1,8 @@
+/** Decoding and rendering make new objects with the same contents. Comparing them by contents keeps components from rendering needlessly. */
+
 /**
- * Whether two values are alike, so that a component that has the first need not hear of the second. Plain data and
- * bytes are compared by their contents. An object of a class may hide its state, so two of those differ unless
- * `areAlike` says otherwise.
+ * Whether two values are alike, so that replacing one by the other needs no render. Plain data and bytes are compared by their contents. An
+ * instance of a class may hide its state, so two instances differ unless `areAlike` says otherwise.
  */
 export function isSame(a: unknown, b: unknown, areAlike?: (a: object, b: object) => boolean): boolean {
   if (Object.is(a, b)) return true;

@@ -1,6 +1,9 @@
 /**
- * One collection for all components that name the same store, prefix and options ([BIND-8]). The invariant: it is open while a
- * component uses it or an edit is pending, and until the end of that task. So StrictMode opens it once.
+ * Components that ask for the same store, prefix and options share one collection, so that the list is loaded once and all of them see each
+ * other's edits at once ([BIND-8]). Edits that are made while the collection opens wait here, in order.
+ *
+ * The invariant: the collection is open while a component uses it or an edit is pending, and until the end of that task. So React's StrictMode,
+ * which mounts a component twice, opens it once.
  */
 import { callListener } from '../async/call-listener.ts';
 import { editGuardOf } from '../browser/edit-guard.ts';
@@ -24,7 +27,7 @@ export interface CollectionValues<T> extends CollectionSnapshot<T> {
 /** The state of a collection in a component, with all fields of its snapshot. */
 export interface FullCollectionValues<T> extends CollectionValues<T>, FullCollectionSnapshot<T> {}
 
-/** Also the state that a server renders. */
+/** The state before the collection is open. Server-side rendering shows it too. */
 export const notOpen: FullCollectionValues<never> = {
   items: new Map<string, never>(),
   status: 'loading',
@@ -43,16 +46,16 @@ export type EditCall<Result> = (collection: LiveCollection<unknown>) => Promise<
 /** Components that differ in one of these options have collections of their own. */
 const namingOptions = ['schema', 'migrate', 'version', 'minVersion'] as const;
 
-/** What a component asks for. */
+/** Identifies the collection that a component asks for. */
 export interface CollectionName {
   readonly store: CollectionStore;
   readonly prefix: string;
   readonly options: CollectionOptions<unknown>;
 }
 
-/** A component, as its collection knows it. */
+/** A component that uses the collection. */
 export interface CollectionUser {
-  /** Its latest options. */
+  /** The options of the component's latest render. */
   readonly options: CollectionOptions<unknown>;
   changed(): void;
 }
@@ -60,7 +63,7 @@ export interface CollectionUser {
 const shared = /* @__PURE__ */ new Registry<SharedCollection>({ lingers: true });
 
 export class SharedCollection {
-  /** The same object until there is news. */
+  /** The same object until the state changes. */
   values: FullCollectionValues<unknown> = notOpen;
   collection: LiveCollection<unknown> | undefined;
   readonly #name: CollectionName;
@@ -74,7 +77,7 @@ export class SharedCollection {
   /** Why the opening or the watch has failed, or why the page may not edit. */
   #failure: unknown;
 
-  /** Components have handles of their store, which all have its signal `closed`. */
+  /** Compares stores by their `closed` signal: components may have different handles of one store (store-handle.ts), which share that signal. */
   static find({ store, prefix, options }: CollectionName): SharedCollection | undefined {
     const isAsked = (name: CollectionName): boolean =>
       name.store.closed === store.closed &&
@@ -109,7 +112,7 @@ export class SharedCollection {
     const release = shared.hold(this);
     this.#editError = undefined;
     const started = this.collection ? call(this.collection) : this.#whenOpen(call);
-    // A shared store stays open meanwhile ([BIND-1]).
+    // A shared store stays open until the edit has ended ([BIND-1]).
     const receipt = partsOf(this.#name.store)?.calls.promise(started) ?? started;
     receipt.then(release, (error: unknown) => {
       this.#editError = error;

@@ -1,7 +1,9 @@
 /**
- * One store for all components of a page that ask for the same room. The invariant: it is open while a component uses
- * it or a call is pending, and until the end of that task ([BIND-1]). So a component that is mounted again at once, as
- * by React's StrictMode and by hot reload, finds it as it was.
+ * Each open store is a node with its own database and links, so all components of a page that ask for the same room share one store. This file
+ * opens that store, tells the components its state, and passes its callbacks on to their latest options.
+ *
+ * The invariant: the store is open while a component uses it or a call is pending, and until the end of that task ([BIND-1]). So a component that
+ * is mounted again at once, as by React's StrictMode or a hot reload, finds the store still open.
  */
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
@@ -42,9 +44,9 @@ export const notYet = {
   retry: () => undefined,
 } as const;
 
-/** A component, as its store knows it. */
+/** A component that uses the store. */
 export interface StoreUser {
-  /** Its latest options, whose functions the store calls. */
+  /** The options of the component's latest render. The store calls their functions. */
   readonly options: Options;
   changed(): void;
 }
@@ -52,15 +54,15 @@ export interface StoreUser {
 /** A wrong codec gets a store of its own, whose opening fails and says why. */
 const hasWrongCodec = ({ codec }: Options): boolean => codec !== undefined && !isCodec(codec);
 
-/** The name by which a store is shared. */
+/** Components whose options have the same name, and the same ports, share a store. */
 export function nameOf(options: Options): string {
   const { room, app = '', signaling = serverOfPage(), secret } = options;
   return JSON.stringify([app, serverOf(signaling), room, secret, hasWrongCodec(options)]);
 }
 
-/** If the address is wrong, `openStore` says so. */
+/** The server's part of a store's name. It accepts an invalid URL, which `openStore` then reports. */
 function serverOf(signaling: NonNullable<Options['signaling']>): string | boolean {
-  // Each render may make another function.
+  // An inline function is new at each render, so all functions count as the same server.
   if (typeof signaling === 'function') return true;
   if (signaling === false) return false;
   try {
@@ -71,7 +73,7 @@ function serverOf(signaling: NonNullable<Options['signaling']>): string | boolea
   }
 }
 
-/** The object around the ports may be written within a component, and so may the function `random`. */
+/** Ignores the enclosing object and the function `random`, which may be written inline and so be new at each render. */
 const areSamePorts = (one: Options['ports'], other: Options['ports']): boolean =>
   one?.transport === other?.transport && one?.storage === other?.storage && one?.clock === other?.clock;
 
@@ -79,14 +81,14 @@ const areSamePorts = (one: Options['ports'], other: Options['ports']): boolean =
 const shared = new Registry<SharedStore>({ lingers: true });
 
 export class SharedStore {
-  /** The names by which it is asked for: a replaced secret adds one. */
+  /** The names under which components find this store. Replacing the room's secret adds a name. */
   readonly names: Set<string>;
   readonly #users = new Set<StoreUser>();
   readonly #calls = new PendingCalls(() => shared.hold(this));
   readonly #end = new AbortController();
   #options: Options;
   #opening: Opening<unknown>;
-  /** Components also wait for a store that has failed: `retry` may open it. */
+  /** While the store has failed, its room still counts as awaited (awaited-rooms.ts), since `retry` may open it. This function ends that wait. */
   #endWait: (() => void) | undefined;
   /** The state 'ready' for each codec, each with its own handle of the store. */
   #readyBySlot = new WeakMap<CodecSlot, Opening<unknown>>();
@@ -107,7 +109,7 @@ export class SharedStore {
     return roomKeyOf(this.#options);
   }
 
-  /** The same object until there is news. */
+  /** Returns the same object until the state changes. */
   openingFor(slot: CodecSlot): Opening<unknown> {
     const opening = this.#opening;
     if (opening.state !== 'ready') return opening;
@@ -121,7 +123,7 @@ export class SharedStore {
     const release = shared.hold(this);
     this.#users.add(user);
     const { secret } = this.#options;
-    // The secret was replaced before this component came.
+    // Tells the component if the room's secret was replaced before it mounted.
     if (secret !== undefined && secret !== user.options.secret) callListener(user.options.onSecret, secret);
     return () => {
       this.#users.delete(user);
@@ -169,7 +171,7 @@ export class SharedStore {
     return options;
   }
 
-  /** The function of an earlier render may hold credentials that have expired. */
+  /** Calls the function in a component's latest options, since that of an earlier render may hold credentials that have expired. */
   #latest<R>(name: 'iceServers' | 'keep' | 'signaling', first: () => R): () => R {
     return () => {
       const given: unknown[] = [...this.#users].map((user) => user.options[name]);

@@ -1,6 +1,9 @@
 /**
- * One watcher for all components that use a key of a store ([BIND-2]). The invariant: it runs while it has a listener,
- * and begins again after an error that another tab can mend. Listeners get its readings with the edits of all components.
+ * All components that use the same key of a store share one watcher, so that the key is read once and all of them show the same values
+ * ([BIND-2]). Listeners get each *reading* (the watcher's latest result), with the pending edits of all components applied (key-edits.ts).
+ *
+ * The invariant: the watcher runs while it has a listener or a pending edit. It restarts after an error that another tab can fix, such as a value
+ * that does not decode.
  */
 import type { Context, Receipt, Versions } from '../api/api.ts';
 import { ClosedError, DecodeError, KeyError, SiblingsTooLargeError } from '../api/errors.ts';
@@ -9,10 +12,10 @@ import { type Edit, KeyEdits } from './key-edits.ts';
 import type { KeyStore } from './key-store.ts';
 import { Registry } from './registry.ts';
 
-/** Milliseconds until a key is read whose watcher has not reported an edit. */
+/** If the watcher has not reported a written edit after this time, a get reads the key. */
 const editCheckMs = 3000;
 
-/** The last thing that the watcher has learnt. */
+/** The watcher's latest result. */
 export type Reading =
   | { readonly state: 'ready'; readonly values: unknown[]; readonly context: Context; readonly quorum: 'met' | 'under' }
   /** `values`: those that could be read, or else the last known ones. */
@@ -38,7 +41,7 @@ export function listenToKey(store: KeyStore<unknown>, key: string, listener: Lis
 /** Shows the edit to all listeners of the key at once, and writes it. */
 export function editKey(store: KeyStore<unknown>, key: string, edit: Edit): Promise<Receipt> {
   const watch = SharedWatch.of(store, key);
-  // An edit outlasts its component, and the next component must find it.
+  // The watcher stays until the edit is written, even if its component unmounts, so that the next component shows the edit.
   const release = shared.hold(watch);
   return watch.edits.add(edit).finally(release);
 }
@@ -94,7 +97,7 @@ class SharedWatch {
     this.#publish({ state: 'ready', values, context, quorum }, isOutOfReach ? () => this.#confirmEmpty() : undefined);
   }
 
-  /** A watcher hears of new versions alone. That the owners are back and have none is the answer of a get ([BIND-5]). */
+  /** A watcher reports only new versions. So only a get can tell that the owners are reachable again and have no value ([BIND-5]). */
   async #confirmEmpty(): Promise<void> {
     const before = this.reading;
     const versions = await this.#store.get(this.#key, { signal: this.#end.signal }).catch(() => undefined);
@@ -104,7 +107,7 @@ class SharedWatch {
     else this.#publish(before, () => this.#confirmEmpty());
   }
 
-  /** `retry` runs later, unless there is another reading until then. */
+  /** Passes the reading to the listeners. `retry` runs later, unless another reading arrives first. */
   #publish(reading: Reading, retry: (() => Promise<void>) | undefined): void {
     if (this.#end.signal.aborted) return;
     if (retry === undefined) {
@@ -125,11 +128,11 @@ class SharedWatch {
     clearTimeout(this.#editCheck);
     if (edits.awaitsReading) this.#editCheck = setTimeout(() => this.#readEdits(), editCheckMs);
     if (reading === undefined) return;
-    // A listener may make an edit.
+    // A listener may make an edit, so the edits are applied anew for each listener.
     for (const listener of this.listeners) listener(this.withEdits(reading), edits.error);
   }
 
-  /** The watcher may never tell of a write, as when another tab has deleted it at once. A get then says what has become of it. */
+  /** The watcher may never report a write, as when another tab has deleted the value at once. A get then reads the key's present state. */
   async #readEdits(): Promise<void> {
     const check = this.#editCheck;
     const versions = await this.#store.get(this.#key, { signal: this.#end.signal }).catch(() => undefined);

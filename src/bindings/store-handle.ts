@@ -1,6 +1,7 @@
 /**
- * The `store` that a component gets: the shared store, with the component's codec ([BIND-2]). The shared store itself
- * has no codec, and keeps bytes. The handle also tells it of each call, so that it does not close meanwhile ([BIND-1]).
+ * Components of one room share a store, but each may have its own codec ([BIND-2]). So the shared store reads and writes bytes, and a component's
+ * `store` is a *handle*: a wrapper that adds the component's latest codec to each call. The handle also keeps the shared store open until each
+ * call has ended ([BIND-1]).
  */
 import type { Store } from '../api/api.ts';
 import type { NodeStore } from '../store/store.ts';
@@ -22,7 +23,7 @@ export const partsOf = (store: object): HandleParts | undefined => parts.get(sto
 /** `shared` is a result of `openStore`. */
 export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: PendingCalls): Store<unknown> {
   const store = shared as NodeStore<unknown>;
-  // Reads count as well: the application may read a key in order to write it.
+  // Reads keep the store open too: the application may read a key in order to write it.
   const methods: Partial<Store<unknown>> = {
     get: (key, options) => calls.promise(store.get(key, options, slot.codec)),
     put: (key, value, options) => calls.promise(store.put(key, value, options, slot.codec)),
@@ -46,7 +47,7 @@ export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: Pending
       delete: (key, options) => calls.promise(store.bytes.delete(key, options)),
       watchPrefix: store.bytes.watchPrefix,
     },
-    // The store's other methods are its own members, and bound to it. These are not.
+    // The handle copies the store's other methods, which are own properties and already bound. These three are not.
     removeEventListener: store.removeEventListener.bind(store),
     dispatchEvent: store.dispatchEvent.bind(store),
     [Symbol.asyncDispose]: () => store.close(),

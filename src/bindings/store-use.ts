@@ -1,6 +1,9 @@
 /**
- * One component's use of a shared store. At each render, the component calls `next` with its options. If it then shows
- * that render, it calls `commit`. Without options or without their secret, it names no room and opens nothing ([BIND-12]).
+ * Connects one component to the shared store that its options ask for (shared-store.ts), and switches stores when the options change. It is the
+ * part that `useStore` and `StoreController` have in common.
+ *
+ * React may discard a render, so there are two steps: the component calls `next` with its options at each render, and `commit` once that render
+ * is shown. Without options, or while their secret is missing, it has no room and opens nothing ([BIND-12]).
  */
 import type { Codec } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
@@ -15,7 +18,7 @@ type Options = SharedStoreOptions<unknown>;
 
 const noOptions = { room: '' };
 
-/** No store has this name, and no room has this key. */
+/** The store name and the room key of a component without a room. It matches no real store or room. */
 const nameless = 'no room';
 
 const codecOf = ({ codec }: Options): Codec<unknown> => (isCodec(codec) ? codec : raw);
@@ -29,10 +32,10 @@ export class StoreUse<T> implements StoreUser {
   /** The state until there is a shared store, and the one that a server renders. */
   readonly unopened: Opening<T>;
   #name: string;
-  /** Ports that are written within a component are new at each render. Those with which it has found its store count. */
+  /** The ports with which the component has found its store. Later ones are ignored, since inline ports are new objects at each render. */
   #ports: SharedStoreOptions<T>['ports'];
   #slot: CodecSlot;
-  /** Whether the component had another room, until it shows this one. */
+  /** True from the render in which the component changes its room until the commit of that render. */
   #changesRoom = false;
   #hasWarned = false;
 
@@ -46,8 +49,8 @@ export class StoreUse<T> implements StoreUser {
   }
 
   /**
-   * This use, if these options ask for the same store; else another one. A component whose codec has other values gets
-   * another `store` object, so that it never renders the values of the earlier codec.
+   * Returns this object if the options ask for the same store, and otherwise a new one. A component whose new codec decodes to other values also
+   * gets a new one, with another `store` object, so that it never renders the values of the earlier codec.
    */
   next(options: SharedStoreOptions<T> | undefined): StoreUse<T> {
     const name = nameIn(options);
@@ -80,11 +83,12 @@ export class StoreUse<T> implements StoreUser {
     slot.set(codec);
   }
 
-  /** Calls `changed` when there is news. Returns a function that ends the use. */
+  /** Opens or joins the shared store, and calls `changed` when its state changes. Returns a function that releases the store. */
   readonly follow = (changed: () => void): (() => void) => {
     this.changed = changed;
     if (this.#name === nameless) {
-      // An edit through `store` is then for no room either. The wait ends at once, so that it misleads no component that comes later.
+      // Records that the page awaits no room, so that an edit of a component which passes `store` reaches no room that opens later. The wait ends
+      // at once, so that it does not affect components that mount later (awaited-rooms.ts).
       awaitRoom(nameless)();
       return () => undefined;
     }
@@ -93,7 +97,7 @@ export class StoreUse<T> implements StoreUser {
     return store.add(this);
   };
 
-  /** The same object until there is news. */
+  /** Returns the same object until the state changes. */
   readonly now = (): Opening<T> =>
     // The slot has this component's codec, whose values are of its type.
     (this.#find()?.openingFor(this.#slot) as Opening<T> | undefined) ?? this.unopened;

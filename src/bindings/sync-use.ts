@@ -1,4 +1,4 @@
-/** One component's use of the sync state ([SYNC-10]). */
+/** Gives `useSync` and `SyncController` the sync state of a store, or a placeholder while the store opens ([SYNC-10]). */
 import type { Store } from '../api/api.ts';
 import type { Sync, SyncState } from '../store/sync/api.ts';
 import { openSync } from '../store/sync/open-sync.ts';
@@ -24,7 +24,7 @@ export interface SyncUse {
 const withoutStore: SyncUse = { now: () => checking, follow: () => () => undefined };
 const uses = /* @__PURE__ */ new WeakMap<Sync, SyncUse>();
 
-/** The same object for all handles of a store. */
+/** Returns the same object for all handles of a store (store-handle.ts), so that a component does not subscribe again at each render. */
 export function syncUseOf(store: Pick<Store<unknown>, 'closed'> | undefined): SyncUse {
   if (store === undefined) return withoutStore;
   const sync = openSync(store);

@@ -1,4 +1,9 @@
-/** A key as a component shows it. The invariant: an unchanged value stays the same object, so that nothing is painted again. */
+/**
+ * The state of one key for one component: the part that `useKey` and `KeyController` have in common. It subscribes to the key's shared watcher
+ * (shared-watch.ts), decodes the values with the component's codec, and encodes the component's edits.
+ *
+ * The invariant: an unchanged value stays the same object, so that it causes no render.
+ */
 import type { Codec, Receipt } from '../api/api.ts';
 import { ClosedError, DecodeError } from '../api/errors.ts';
 import { decoded } from '../store/requests/answers.ts';
@@ -28,7 +33,7 @@ export interface KeyValues<T> {
   readonly editError?: unknown;
 }
 
-/** Also the state that a server renders. */
+/** The state before the key is read. Server-side rendering shows it too. */
 export const loading: KeyValues<never> = { state: 'loading', values: [], error: undefined };
 
 export class WatchedKey<T> {
@@ -45,7 +50,7 @@ export class WatchedKey<T> {
     this.#key = key;
   }
 
-  /** This one, if it follows the same key; else another one. */
+  /** Returns this object if the store and the key are the same, and otherwise a new one. */
   next(store: KeyStore<T> | undefined, key: string): WatchedKey<T> {
     if (store === this.#store && key === this.#key) return this;
     const next = new WatchedKey(store, key);
@@ -56,10 +61,10 @@ export class WatchedKey<T> {
     return next;
   }
 
-  /** The same object until there is news. */
+  /** Returns the same object until the state changes. */
   readonly now = (): KeyValues<T> => this.#now;
 
-  /** Calls `changed` when there is news. Returns a function that ends this. */
+  /** Calls `changed` when the state changes. Returns a function that unsubscribes. */
   readonly follow = (changed: () => void): (() => void) => {
     if (this.#store === undefined) return () => undefined;
     const show = (reading: Reading, editError: unknown): void => {
@@ -79,7 +84,7 @@ export class WatchedKey<T> {
     const reader: SlotReader = {
       wouldChangeWith: (codec) =>
         this.#decoded !== undefined && readsDifferently(this.#key, this.#decoded.bytes, this.#decoded.codec, codec),
-      // A reading may have come between the render and its commit.
+      // A reading may have arrived between the render and its commit, and was then decoded with the old codec.
       codecChanged: () => {
         if (this.#decoded && reader.wouldChangeWith(slot.codec)) showBytes(this.#decoded.bytes, this.#now.editError);
       },
@@ -105,7 +110,7 @@ export class WatchedKey<T> {
     const key = this.#key;
     const store = this.#opened();
     const codec = partsOf(store)?.slot.codec as Codec<T> | undefined;
-    // The store says what is wrong with it.
+    // `store.update` reports the wrong argument.
     if (typeof change !== 'function') return store.update(key, change, options);
     if (codec === undefined) return this.#edit({ change: (siblings) => change(siblings as T[]), options });
     const changeBytes = (siblings: unknown[]): Uint8Array => {
@@ -114,7 +119,7 @@ export class WatchedKey<T> {
     };
     return this.#edit({ change: changeBytes, options }).catch((error: unknown) => {
       if (!(error instanceof DecodeError)) throw error;
-      // The store's own error has the context with which the caller can replace the versions.
+      // Repeats the edit through the store, whose DecodeError has the context with which the caller can replace the versions.
       return store.update(key, change, options);
     });
   };
@@ -130,7 +135,7 @@ export class WatchedKey<T> {
     return parts.calls.promise(editKey(parts.store, this.#key, edit));
   }
 
-  /** The values as one. `merge` may sort its list. */
+  /** The values, merged into one. `merge` gets a copy of the list, so it may sort it. */
   merged<V>(merge: (siblings: T[]) => V): V {
     const { values } = this.#now;
     const last = this.#merged;
@@ -153,7 +158,7 @@ export class WatchedKey<T> {
   #stateOf(reading: Reading): KeyValues<T> {
     const values = this.#kept(reading.values as T[]);
     if (reading.state === 'ready') return { state: 'ready', values, error: undefined, quorum: reading.quorum };
-    // A key that fails again for the same reason is no news.
+    // If the key fails again for the same reason, the old error object stays, so that nothing renders again.
     const before = this.#now.error;
     return { state: 'failed', values, error: String(before) === String(reading.error) ? before : reading.error };
   }
