@@ -1,6 +1,7 @@
 /**
- * Which nodes of the ring stay away, counted over all visits of this node ([MEM-34]). A member calls the roll when it meets
- * other members: once in each visit, and now and then in a long one. The result is a part of its note on disk.
+ * Finds the nodes that have left the ring for good, so that members can remove them ([MEM-34]). A tab may be open for only seconds at a time, so
+ * no timer in memory could measure an absence of weeks. Instead, a member takes a *roll call* when it meets other members: once in each visit,
+ * and now and then in a long one. It adds up each node's absence on its disk. out-voting.ts then holds the vote.
  *
  * The invariant: absence grows only at roll calls, and by at most a day at each. So neither a room that is not used nor a
  * wrong wall clock makes a node look gone.
@@ -19,7 +20,7 @@ const DAY_MS = 86_400_000;
 const ROLL_CALL_MS = 600_000;
 /** A node that has missed fewer roll calls is never gone. */
 const MISSED_LEAST = 3;
-/** After so many ms of absence a node is gone: a member on probation that never came back, and any other node. */
+/** The ms of absence after which a node is gone. A *one-timer* is a member on probation that never came back. */
 const GONE_AFTER = { oneTimer: 7 * DAY_MS, other: 30 * DAY_MS };
 
 export class Attendance {
@@ -57,7 +58,7 @@ export class Attendance {
     return (this.#uptime.wall(this.#env.now) ?? 0) - metAt;
   }
 
-  /** Another member has heard of the node. */
+  /** Another member has heard of the node, so its absence counts from zero again. */
   excuse(node: NodeId): void {
     this.#absences.set(node, { ...this.#absences.get(node), node, missed: 0, ms: 0 });
     this.#gone.delete(node);
@@ -107,7 +108,7 @@ export class Attendance {
   #findGone(): Map<NodeId, number> {
     const { ring, times } = this.#env;
     const absent = [...this.#absences.values()].filter(({ missed }) => missed > 0).sort((a, b) => a.missed - b.missed);
-    // The ring waits for only so many one-timers: those that were there last.
+    // The ring waits for only N + `spareMembers` one-timers: those that were there last.
     const oneTimers = absent.filter(({ node }) => this.#isOneTimer(node) || ring.out.has(node));
     const surplus = new Set(oneTimers.slice(ring.n + spareMembers));
     // A server has one keeper for a room. Any other one is from before the server lost its folder.

@@ -1,7 +1,7 @@
 /**
- * Whether the room is a crowd, and what linked nodes report about it in their `status` ([CROWD-1]). In a crowd, members
- * link to each other, and each visitor links to a few members, its gateways. Members count the room, and visitors
- * believe them. The other parts are in src/core/crowd:
+ * Decides whether the room is a *crowd*: too large for each tab to link to every other ([CROWD-1]). In a crowd, members link to each other, and
+ * each visitor (a node that owns no partition) links to only a few members, its *gateways*. Members count the room from the reports in their
+ * peers' `status` messages, and visitors believe the members. The other parts are in src/core/crowd:
  *
  *   gateway-role.ts   a member tells its visitors which members it reaches, spreads them, and calls some to join
  *   gateways.ts       a visitor chooses its gateways
@@ -16,13 +16,13 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { GatewayLoad, GatewayStatus, MessageOf, VisitorStatus } from '../message.ts';
 
-/** So many members above N are enough: if one is absent, another takes its place. */
+/** The number of members that a ring wants beyond N: if one is absent, another takes its place. */
 export const spareMembers = 2;
 /** A crowd ends later than it begins, so that a room near the threshold does not flap. */
 const END = {
   /** The room must have shrunk to this part of `crowdAbove`. */
   share: 0.75,
-  /** It must have stayed so small for so many gossip intervals. */
+  /** The room must have stayed that small for this many gossip intervals. */
   after: 10,
 };
 
@@ -55,7 +55,7 @@ export class Crowd {
     );
   }
 
-  /** The hub is lost. All its tabs know how many they are, so they agree at once. */
+  /** The hub is lost. All its tabs know the group's size, so they agree at once on whether the room is a crowd. */
   groupEnded(size: number): void {
     const { now, limits } = this.#env;
     this.#isLarge = size > limits.crowdAbove;
@@ -166,7 +166,7 @@ export class Crowd {
   }
 }
 
-/** The size of a crowd. Each visitor counts once, at its home. */
+/** The size of a crowd. Each visitor counts once, at its home (its first gateway). */
 export const sizeOf = (loads: readonly GatewayLoad[]): { members: number; visitors: number } => ({
   members: loads.length,
   visitors: loads.reduce((sum, [, , served]) => sum + served, 0),

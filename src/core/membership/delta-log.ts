@@ -1,8 +1,9 @@
 /**
- * The recent changes of the history, each under the digest that the history had before it ([MEM-2]). So a peer that is a
- * little behind gets only the events that it has missed.
+ * Spares gossip (P§4.8.1) from sending the whole membership history to a peer that is only a little behind ([MEM-2]). The log keeps the recent
+ * changes of the history, each under the digest that the history had before it. A peer that names such a digest gets only the events that it has
+ * missed.
  *
- * The invariant: a peer that has the history of a digest in this log, and takes the events since, has all that this node has.
+ * The invariant: if a peer's digest is in this log, the events since that digest give the peer all that this node has.
  */
 import { checkpointOf, compareStamps, type MembershipHistory, unite } from '../ring/history.ts';
 
@@ -13,11 +14,11 @@ export class DeltaLog {
   /** In order: the digest before each change, and the events that came with it. */
   #changes: { readonly before: string; readonly events: MembershipHistory }[] = [];
 
-  /** `before`, the history of that digest, has become `after`. */
+  /** Logs that the history has changed from `before` to `after`. `digest` is that of `before`. */
   add(digest: string, before: MembershipHistory, after: MembershipHistory): void {
     const had = new Set(before);
     const events = after.filter((event) => !had.has(event));
-    // If events came folded, it is unknown which ones they are.
+    // A new checkpoint does not say which events it has brought, so the log starts again.
     if (checkpointOf(after) !== checkpointOf(before) || events.length === 0) this.#changes = [];
     else this.#changes = [...this.#changes, { before: digest, events }].slice(-CHANGES);
   }

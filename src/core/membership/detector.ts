@@ -1,14 +1,15 @@
 /**
- * Failure detection, by this node and for this node ([MEM-3], [MEM-4]): round trips of pings and of requests, closed links, silence. A
- * suspect is probed through other nodes before it counts as unreachable. The verdicts never leave the node, and change no placement.
+ * The failure detector (P§4.8.3): tells this node which peers are likely to answer, so that requests avoid the others ([MEM-3], [MEM-4]). It
+ * judges by round trips of pings and requests, by closed links and by silence. A suspect is probed through other nodes before it counts as
+ * unreachable. As in the paper, the verdicts never leave the node, and change no placement.
  *
  *   up ──silence or closed link──► suspect ──no other node reaches it either──► unreachable
  *    ▲                                │ another node reaches it: stays suspect
  *    └───────── a round trip ─────────┴───────────────────────────────────────┘
  *
- * One exchange proves both directions: a ping says how long the answer to the previous one took. So the
- * pinged node has a round trip, too, and need not ping. Each peer has its turn and then rests, the longer
- * the more links there are. A peer is judged only while it owes an answer, to a ping or to a request.
+ * One exchange proves both directions: a ping says how long the answer to the previous one took. So the pinged node has a round trip, too, and
+ * need not ping. Each peer is pinged in its *turn*, and the more links a node has, the rarer the turns are. A peer is judged only while it owes
+ * an answer, to a ping or to a request.
  */
 
 import { backoff } from '../basics/backoff.ts';
@@ -51,7 +52,7 @@ interface Ping {
   readonly sentAt: number;
 }
 
-/** The ticks from one turn of a peer to the next: 2 with 4 links, 5 with 15. So few messages a second are sent at rest. */
+/** The ticks from one turn of a peer to the next: 2 with 4 links, 5 with 15. So an idle node sends few messages a second. */
 const TURN = {
   perLink: 1 / 3,
   least: 2,
@@ -59,16 +60,16 @@ const TURN = {
   /** Between a hub and a tab. Their socket reports its own end, and each request tests it. */
   ofHub: 20,
 };
-/** In ticks. Of two peers, the one with the smaller id pings so long before its turn, so that the other need not. */
+/** In ticks. Of two peers, the one with the smaller id pings this long before its turn, so that the other need not. */
 const LEAD = 0.5;
-/** In ticks. The peer with the larger id pings so long after its turn, if no ping has come. */
+/** In ticks. The peer with the larger id pings this long after its turn, if no ping has come. */
 const GRACE = 0.25;
 
-/** A node with so many links needs a round trip before its next tick, to bound its gossip ([MEM-35]). */
+/** A node with this many links needs a round trip before its next tick, to bound its gossip ([MEM-35]). */
 const MANY_LINKS = 6;
 /** How many other nodes are asked whether they reach a suspect. */
 const PROBES = 3;
-/** The time between probes of an unreachable member doubles at most so often: from 1.8 s to a minute. */
+/** The time between probes of an unreachable member doubles at most this many times: from 1.8 s to a minute. */
 const MOST_DOUBLINGS = 5;
 /** Weight of the newest round trip in the smoothed one. */
 const SMOOTHING = 0.2;
@@ -102,7 +103,7 @@ const PROOFS: ReadonlySet<MessageType> = new Set([
 /** A gateway owes the answer to a request that it is to pass on, and the answer proves the link to it. */
 const typeOf = (message: Message): MessageType => (message.type === 'relay' ? message.message : message).type;
 
-/** What other parts know of a peer. */
+/** Reasons to give a peer more time to answer, as other parts of the node know them. */
 interface Conditions {
   isHidden(node: NodeId): boolean;
   /** Whether long messages fill the link. */
@@ -244,7 +245,7 @@ export class Detector {
     if (peer.verdict === 'up') this.#suspect(node, peer);
   }
 
-  /** The host of a sleeping node has answered for it. That settles no request. */
+  /** The server has answered in place of its sleeping keeper. The keeper counts as heard, but still owes its answers. */
   sleeps(node: NodeId): void {
     const peer = this.#peer(node);
     peer.heardAt = this.#env.now;
@@ -339,7 +340,7 @@ export class Detector {
     return Math.min(TURN.most, ticks(this.#env.reach.peers().length) * (isUnseen ? times.hiddenFactor : 1));
   }
 
-  /** The verdict on a peer at rest may be as old as the last beat. */
+  /** Pings the peer now. On an idle link pings are rare, so the verdict may be old. */
   check(node: NodeId): void {
     const peer = this.#peer(node);
     this.#ping(node, peer, this.#patience(node, peer));
@@ -441,7 +442,7 @@ export class Detector {
     // An absent member that had come back would have woken the keeper.
     const knowsNoMore = (other: NodeId): boolean => peer.verdict === 'unreachable' && this.#env.rest.isAsleep(other);
     const others = asked.filter((other) => other !== node && this.usable(other) && !knowsNoMore(other));
-    // In a mesh at rest, most nodes would not notice the silence by themselves ([NET-23]).
+    // On idle links without a keeper, each node pings only two neighbours. The others would not notice the silence ([NET-23]).
     const alertsAll = peer.linked && others.some((other) => this.#env.rest.mesh.isLazy(other));
     for (const other of alertsAll ? others : random.pick(others, PROBES))
       out.send(other, { type: 'probe', target: node });
@@ -469,7 +470,7 @@ export class Detector {
     this.#env.out.notice({ kind: 'membership' });
   }
 
-  /** This node was late by so many ms: the peers were not silent in them. */
+  /** This node ran `ms` late. That time does not count as silence of its peers. */
   postpone(ms: number): void {
     for (const peer of this.#peers.values()) {
       if (peer.owesSince !== undefined) peer.owesSince += ms;

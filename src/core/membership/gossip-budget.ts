@@ -1,8 +1,8 @@
 /**
- * Bounds the gossip of a tab with distant peers ([MEM-35]). When twenty phones meet, each one's history changes dozens of times. If each
- * told each change to all, their uplinks would carry nothing else for seconds.
+ * Limits the rate of membership gossip (P§4.8.1) to peers with a long round trip ([MEM-35]). When twenty phones meet, each one's history changes
+ * dozens of times. If each told each change to all, their uplinks would carry nothing else for seconds.
  *
- * The invariant: a peer whose message was held back gets a `status` later, with which the exchange begins anew.
+ * The invariant: a peer whose message was held back later gets a `status` with this node's digest, which starts the exchange again.
  * Tests: sim/histories/everyday/stories.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -13,7 +13,7 @@ import type { MessageOf } from '../message.ts';
 const NEAR_MS = 50;
 /** The messages without events, and the events, that each tick allows. Together they take about a fifth of 0.5 Mbit/s. */
 const PER_TICK = { digests: 8, events: 40 };
-/** The allowance of so many ticks adds up, so a single change reaches all peers at once. */
+/** Unused allowance adds up over this many ticks, so a single change reaches all peers at once. */
 const SAVED_TICKS = 3;
 
 type Env = Needs<'placement' | 'reach' | 'crowd'>;
@@ -23,7 +23,7 @@ export class GossipBudget {
   readonly #left = { digests: SAVED_TICKS * PER_TICK.digests, events: SAVED_TICKS * PER_TICK.events };
   /** The peers that have had their first `status`, which never waits. */
   readonly #greeted = new Set<NodeId>();
-  /** The peers that are owed a `status`, the longest first. */
+  /** The peers that are owed a `status`, in the order in which they began to wait. */
   readonly #owed = new Set<NodeId>();
 
   constructor(env: Env) {

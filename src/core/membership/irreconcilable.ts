@@ -1,7 +1,8 @@
 /**
- * Defence against histories whose stamps are too high ([MEM-13]). Stamps begin with a wall time and grow by one, so an
- * honest ring never comes near their limit. But a faulty member may use the last stamp that there is, after which no node
- * could add an event. Such a history is not merged. Instead, each node takes the history that most of its peers have.
+ * Keeps a faulty member from freezing the ring's membership ([MEM-13]). Each event of the membership history has a logical timestamp, its
+ * *stamp*, which is higher than those before it. If a member used the highest possible stamp, no node could add another event. Stamps begin with
+ * a wall time and grow by one, so an honest ring never comes near the limit. A history that does is not merged. Instead, each node takes the
+ * history that most of its peers have.
  */
 import { limits } from '../limits.ts';
 import { digestOf, type MembershipHistory } from '../ring/history.ts';

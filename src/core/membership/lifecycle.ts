@@ -1,16 +1,18 @@
 /**
- * The life of this node in its ring: whether it is a member, and when it says so ([MEM-1], [MEM-6], [MEM-7]).
+ * Decides when this node founds, joins or leaves the ring ([MEM-1], [MEM-6], [MEM-7]). In the paper an administrator does that (P§4.8.1). Tabs
+ * have none, and most of them close too soon to be worth moving data to.
  *
  *   outside ──join──▶ joining ──a member of old──────────────▶ member ──it is out, or was removed──▶ visiting
  *                        └──────a newcomer──▶ visiting ──it has stayed──────────────▶ member
  *                                                └──members are few──▶ member on probation ──it has stayed──▶ member
  *   any ──leave──▶ outside
  *
- * A visitor is linked, and reads, writes and watches as a member does. It is in no event and owns nothing, so
- * that a tab that stays for minutes moves no data. A member on probation comes last in each preference list, so
- * that the others keep their data. The invariant: a ring has members while any node is there that may be one.
- * A tab that comes back after a break is a regular, for which the ring waits longer ([MEM-32]).
- * In a crowd, a visitor joins when a member calls it, and members above the bound become visitors again ([CROWD-6], [CROWD-10]).
+ * A *visitor* is linked, and reads, writes and watches as a member does. It is in no membership event and owns nothing, so that a short visit
+ * moves no data. A member on *probation* comes last in each preference list, so that the others keep their data. A tab that comes back after a
+ * break is a *regular*, for which the ring waits longer ([MEM-32]). In a crowd (a large room), a visitor joins when a member calls it, and
+ * members above the limit become visitors again ([CROWD-6], [CROWD-10]).
+ *
+ * The invariant: a ring has members as long as any node that may be one is present.
  * Scenarios: sim/scenarios/visitors.test.ts and short-visits.test.ts.
  */
 
@@ -43,8 +45,8 @@ const turnIntervals = 3;
 /** In gossip intervals: the time that a node needs to link with the members and to hear their history. */
 const meetIntervals = 4;
 /**
- * In ms. In a crowd, a newcomer waits so much longer for a history. If it founded a ring, it would be a member, and all
- * other members would have to link to it ([CROWD-13]).
+ * In ms. In a crowd, a newcomer waits this much longer for a history. If it founded a ring, it would be a member, and all other members would
+ * have to link to it ([CROWD-13]).
  */
 const crowdWaitMs = 45_000;
 /** The most tabs that a signaling server admits to a room. */
@@ -245,7 +247,7 @@ export class Lifecycle {
     return [...this.#env.ring.members.keys()].filter((node) => this.#env.reach.isUsable(node)).length;
   }
 
-  /** How long this visitor leaves so many free places to those with smaller ids. */
+  /** For how many ms this visitor waits, so that visitors with smaller ids can take the free `places` first. */
   #turnMs(places: number): number {
     const { self, ring, reach, times } = this.#env;
     const before = reach.linked().filter((peer) => !ring.members.has(peer) && peer < self).length;
@@ -333,8 +335,8 @@ export class Lifecycle {
   }
 
   /**
-   * Whether the ring gains by a member that may close in a moment ([MEM-31]). Another tab that is there needs its disk. Without one,
-   * only a small ring takes it, and a somewhat larger one if it is likely to come back.
+   * Whether joining is useful although this tab may close in a moment ([MEM-31]). It is if another tab is linked, which needs this tab's disk.
+   * Otherwise this tab joins only a small ring, or a somewhat larger one if the tab has come back before.
    */
   get #isOfUse(): boolean {
     const { ring } = this.#env;

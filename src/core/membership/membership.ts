@@ -1,6 +1,9 @@
 /**
- * Membership of the ring ([MEM-1], [MEM-2]): the history of explicit events, its reconciliation with the peers, and the ring
- * folded from it. The invariant: the history only grows, and only an event in it changes the ring; an outage never does.
+ * Gossip-based membership (P§4.8.1): lets all nodes agree on the ring without a central registry ([MEM-1], [MEM-2]). Each node stores a *history*
+ * of explicit events, such as joins and leaves, and computes the ring from it. Nodes gossip a digest of their history in `status` messages, and
+ * exchange events if the digests differ. Histories merge by union.
+ *
+ * The invariant: the history only grows, and only an event in it changes the ring; an outage never does.
  * Scenarios: sim/scenarios/membership.test.ts.
  */
 
@@ -48,8 +51,8 @@ type Disk =
 const TOLD_AT_ONCE = 32;
 const FAN_OUT = 8;
 /**
- * If all linked peers have the same history, a node gossips in only one of so many rounds. It never stops, because its
- * last `status` may have been lost.
+ * If all linked peers have the same history, a node gossips in only one of this many rounds. It never stops, because its last `status` may have
+ * been lost.
  */
 const ROUNDS_WHEN_AGREED = 3;
 /** The same between a hub and its tabs, whose sockets lose nothing. */
@@ -107,7 +110,7 @@ export class Membership {
     return this.#digest;
   }
 
-  /** Whether this node has met nobody who has the room ([INV-3]). */
+  /** Whether this node was invited, and has yet to meet a node that already has the room ([INV-3]). */
   get isWaiting(): boolean {
     return isGuestRing(this.#history);
   }
@@ -174,7 +177,7 @@ export class Membership {
       this.#sent.clear();
       for (const peer of this.#env.reach.linked()) this.greet(peer);
     }
-    // A checkpoint does not tell a guest ring from another.
+    // A checkpoint would hide that this ring is only a guest's, so a waiting node folds as late as it can.
     const isLong = this.isWaiting ? this.#isHalfFull : this.#history.length > this.#env.limits.historyLength;
     if (!isLong || this.#disk.kind !== 'stored' || this.#isLeaverHere || !this.#isEverywhere()) return;
     this.#learn(checkpoint(this.#history));
@@ -280,7 +283,7 @@ export class Membership {
     this.#learn(history);
   }
 
-  /** Tells a peer the digest of this node's history, and what the node has. The peer answers if its own digest differs. */
+  /** Sends a peer a `status`: the digest of this node's history, and its hints and extras. The peer answers if its own digest differs. */
   greet(peer: NodeId): void {
     const env = this.#env;
     if (env.group.isQuiet(peer)) return;
@@ -410,7 +413,7 @@ export class Membership {
     return sent?.history === this.#history && this.#env.now < sent.at + this.#env.times.suspectAfter;
   }
 
-  /** Takes a peer's history, and tells the peer what it lacks. */
+  /** Takes a peer's history, and answers with the merged one if the peer lacks events. */
   #reconcile(from: NodeId, events: MembershipHistory): void {
     this.#take(events);
     const isToTell =

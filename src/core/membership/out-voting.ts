@@ -1,8 +1,9 @@
 /**
- * The vote by which members declare a silent member out ([MEM-6]), or after a longer time remove it ([MEM-11]). Down is
- * not out, as in Ceph: fallback nodes replace a silent member at once, but its copies are made again only when it is out.
+ * Replaces members that stay away, since tabs have no administrator to remove them (P§4.8.1). The members vote a silent member *out*: it then
+ * owns no partitions, and its data is replicated again ([MEM-6]). After a longer time, they remove it from the ring ([MEM-11]). Down is not out,
+ * as in Ceph: until the vote, fallback nodes take the silent member's writes (P§4.6), and no data moves.
  *
- *   unreachable here for so long ──▶ all members within reach are asked ──all have heard nothing either──▶ out, or removed
+ *   unreachable here for a while ──▶ all members within reach are asked ──all have heard nothing either──▶ out, or removed
  *                                                                    └──one has heard of it────────▶ the time begins again
  *
  * The invariants:
@@ -10,8 +11,8 @@
  * - A node of which a reachable member has heard is neither out nor removed.
  * - A single member declares no node out, since it may be the one that is cut off.
  *
- * In a quiet room with regulars, absence is normal ([MEM-33]). Roll calls find the nodes that are gone (attendance.ts), and the same
- * vote removes them.
+ * In a quiet room with regulars (tabs that come back after breaks), absence is normal ([MEM-33]). Roll calls find the nodes that are gone
+ * (attendance.ts), and the same vote removes them.
  *
  * In a long network partition, both sides declare each other out. The nodes join again when it ends.
  * Scenarios: sim/scenarios/out-voting.test.ts.
@@ -28,7 +29,7 @@ import type { Detector } from './detector.ts';
 
 type Env = Needs<'out' | 'clocks' | 'placement' | 'reach'>;
 
-/** A question under way about one node. */
+/** A vote under way about one node. */
 interface Question {
   readonly kind: 'out' | 'remove';
   readonly endsAt: number;
@@ -169,7 +170,10 @@ export class OutVoting {
     );
   }
 
-  /** Whether an absent member is in no node's way: tabs that stay come before it in each preference list, or a kept node has all. */
+  /**
+   * Whether an absent member need not go out of a quiet room. That holds if it is on probation, and so comes after the tabs that stay in each
+   * preference list, or if a reachable kept node has all data.
+   */
   #keepsPlace(node: NodeId): boolean {
     const { ring } = this.#env;
     if (!this.#isQuiet) return false;
@@ -209,7 +213,10 @@ export class OutVoting {
     return now - (this.#detector.heardOfAt(node) ?? Number.NEGATIVE_INFINITY) >= ms;
   }
 
-  /** Whether earlier visits speak for the node. Only the time in a question tells whether it is about a removal. */
+  /**
+   * Whether this node votes no although the node is silent: it has met the node in an earlier visit, or the node keeps its place. Only `ms` tells
+   * whether the vote is about a removal.
+   */
   #objects(node: NodeId, ms: number): boolean {
     const { outAfter, removeAfter } = this.#env.times;
     const isRemoval = ms > outAfter || ms === removeAfter;

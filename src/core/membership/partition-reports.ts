@@ -1,12 +1,13 @@
 /**
- * Which peers have data of partitions that they do not own ([GET-9]). Each peer reports that in its `status`. After a
- * change of the ring, a former owner is presumed to have its old partitions until it reports again.
+ * Tracks which peers may have data of partitions that they do not own, as former owners and holders of hints do. Without that, a get could call a
+ * key missing while its partition is still moving to a new owner (P§4.9, [GET-9]). Each peer reports such partitions in its gossip (`status`).
+ * After a change of the ring, a former owner is presumed to have its old partitions until it reports again.
  *
  * A report leaves out what the peer owns by its own ring, so it counts only once both nodes have the same ring. The report
  * of an absent member is kept, since the member may come back with data that others lack.
  *
- * In a crowd, a node that is out may be back as a visitor, which reports to its gateways only. If it has nothing, they pass that
- * on to the other members ([CROWD-14]).
+ * In a crowd (a large room), a node that was voted out may be back as a visitor, which reports only to the few members that it links to. If it
+ * has nothing, they pass that on to the other members ([CROWD-14]).
  *
  * The invariant: a node that has not reported may have anything.
  * Scenarios: sim/scenarios/former-owners.test.ts.
