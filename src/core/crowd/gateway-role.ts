@@ -1,8 +1,10 @@
 /**
- * A member's duties in a crowd. It tells its visitors which members it reaches, until each has confirmed that ([CROWD-3]). It sends
- * visitors on to members with fewer links ([CROWD-5]), and calls visitors to join if members are missing ([CROWD-6]).
- * It tells the other members which of its visitors are out and have nothing ([CROWD-14]).
- * The invariant: while nothing changes, it sends nothing.
+ * A member's side of a *crowd*: a room so large that each visitor (a node without partitions) links to only a few members, its *gateways*. Such a
+ * visitor cannot see the room by itself. So a gateway tells its visitors which members it reaches, until each has confirmed that ([CROWD-3]). It
+ * redirects visitors to members with fewer links ([CROWD-5]), and calls visitors to join if members are missing ([CROWD-6]). It tells the other
+ * members which of its visitors were voted out and have no data, so that gets need not wait for these ([CROWD-14]).
+ *
+ * The invariant: while nothing changes, a gateway sends nothing.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -15,9 +17,9 @@ import type { GatewayLoad, GatewayStatus } from '../message.ts';
 
 type Env = Needs<'out' | 'random' | 'reach' | 'group'>;
 
-/** If only loads have changed, a member tells so many visitors in each tick. */
+/** If only loads have changed, a member tells this many visitors in each tick. */
 const TOLD_AT_ONCE = 8;
-/** A member keeps so many times its share of links, since each new link is costly. */
+/** A member redirects no visitor until it has this many times its share of links, since each new link is costly. */
 const TOLERANCE = 1.05;
 /** In gossip intervals. */
 const WAIT = {
@@ -25,7 +27,7 @@ const WAIT = {
   move: 3,
   /** Between two calls to join, and between the turns of two members. */
   turn: 5,
-  /** Until the networks of two members most likely allow no link. */
+  /** Until two members without a link conclude that their networks allow none. */
   link: 15,
   /** Until a silent node counts as gone. */
   silent: 30,
@@ -174,7 +176,7 @@ export class GatewayRole {
     this.#greet([...new Set([...behind, ...members, ...random.pick(untold, TOLD_AT_ONCE)])]);
   }
 
-  /** For each visitor above this member's share, a member below its own. */
+  /** The targets for redirects: one less loaded member for each visitor above this member's share. */
   #lessLoaded(): NodeId[] {
     const { self, random } = this.#env;
     const own = this.#crowd.linksOf(self);
@@ -231,7 +233,7 @@ export class GatewayRole {
     const early = shown.filter((node) => visitorReports.get(node)?.joins === 'early');
     const present = this.#present();
     const linked = [...ring.members.keys()].filter((node) => node !== self && this.#detector.usableDirectly(node));
-    // Like a visitor, this member needs a second way to the others ([CROWD-16]).
+    // Like a visitor, this member needs a second route to the other members ([CROWD-16]).
     const needsRelay = unlinkable.length > 0 && linked.length < limits.gateways && present < membersMax;
     const needed = Math.max(wanted - present, needsRelay ? 1 : 0);
     const welcome = Math.min(stayed.length, membersMax - ring.members.size);

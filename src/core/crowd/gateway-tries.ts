@@ -1,5 +1,6 @@
 /**
- * When a visitor that has a gateway may dial a further member ([CROWD-15]). Behind a NAT, it may never find a better one.
+ * Backoff for a visitor in a large room that looks for a second or a better *gateway*, a member that carries its messages ([CROWD-15]). Behind a
+ * NAT it may never find one, and each failed attempt costs hundreds of packets.
  * The invariant: while nothing changes, the pauses grow, whether or not the links open.
  * Scenarios: sim/scenarios/relays.test.ts.
  */
@@ -23,7 +24,10 @@ export class GatewayTries {
     this.#situation = situation;
   }
 
-  /** Counts a try, if one is due. For a `need`, a second gateway or a way to a member, each member first has its turn. */
+  /**
+   * Returns whether a try is due, and counts it. A `need` (a second gateway, or a route to a member) gets one try for each member before the
+   * pauses begin.
+   */
   take(reason: 'need' | 'balance'): boolean {
     const { now, ring } = this.#env;
     const retries = this.#count - (reason === 'need' ? ring.members.size : 1);

@@ -1,6 +1,8 @@
 /**
- * The links that a node keeps ([MEM-5], [CROWD-2]): to all members, but as a visitor in a crowd only to a few, its gateways. The
- * first one is its home, which watches for it. A gateway that is of no use for a while is replaced by another member.
+ * Chooses the nodes to which this node keeps links ([MEM-5], [CROWD-2]). Usually these are all members. But a browser cannot link to hundreds of
+ * tabs, so in a *crowd* (a large room), a visitor links to only a few members, its *gateways*, which relay its requests to the others. The first
+ * one is its *home*, which also watches keys on its behalf. A gateway that stays unusable for a while is replaced by another member.
+ *
  * The invariant: a visitor dials at most one member more than it needs.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
@@ -34,7 +36,7 @@ const COST = {
 /** How many of the nodes that are out are dialled. The others dial when they are back, or the signaling server lists them. */
 const DIALLED_OUT = 32;
 
-/** The tabs that signals reach after the loss of a hub. */
+/** After the loss of a hub: the tabs that this one can still dial, by way of the group's standby links (group/standby.ts). */
 interface FormerGroup {
   readonly routes: ReadonlyMap<NodeId, NodeId>;
 }
@@ -49,14 +51,14 @@ export class Gateways {
   usable: readonly NodeId[] = [];
   /** For each member that a gateway reaches, the first such gateway. */
   routes: ReadonlyMap<NodeId, NodeId> = new Map();
-  /** The usable gateways and the members that may become some, and when each is given up. */
+  /** The usable gateways and the members that are being tried, each with the time at which it is given up. */
   #chosen = new Map<NodeId, number>();
   readonly #failedAt = new Map<NodeId, number>();
   /** How often links have failed to open since this visitor last had all its gateways. */
   #failures = 0;
   /** A gateway has sent this visitor on to another member. The old link stays until the new one works ([CROWD-5]). */
   #move: { readonly from: NodeId; readonly to: NodeId } | undefined;
-  /** No two members may reach all others. Then the visitor goes on trying, with pauses. */
+  /** The earliest time of the next move to a relay. There may be no two members that reach all others, so the visitor pauses between tries. */
   #movesToRelayAt = 0;
   /** A returning visitor chooses no member before this time: the signaling server names some that are there. */
   #choosesAt = 0;
@@ -168,7 +170,7 @@ export class Gateways {
     return this.#crowd.gatewayReports.get(gateway)?.relayed ?? [];
   }
 
-  /** Whether the other gateway needs a relay for a member to which this one is linked. Then the visitor needs this one. */
+  /** Whether `gateway` links directly to a member that another gateway reaches only through a relay. The visitor then has to keep it. */
   #isRelay(gateway: NodeId): boolean {
     const needed = this.usable.flatMap((other) => this.#relayedBy(other).map(([node]) => node));
     return needed.length > 0 && this.#linkedWith(gateway).some((node) => needed.includes(node));

@@ -1,6 +1,7 @@
 /**
- * Tells the driver which links to keep and which to close, and tells peers the role of this node in a crowd. Both are
- * told only when something has changed.
+ * Turns this node's choice of links (gateways.ts, group/group-links.ts) into orders to the driver: which peers to dial, and which links to close.
+ * It also exchanges the part of the gossip (`status`) that concerns a *crowd*, a large room in which visitors link to only a few members, their
+ * gateways. The driver and the gateways are told only when something has changed.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
 

@@ -1,6 +1,8 @@
 /**
- * A member watches a key once, and passes each state on to the visitors that watch it here ([CROWD-4]). So a write costs its owners
- * one message for each member, however many visitors watch. A visitor confirms each state, and gets the next one only then.
+ * Keeps a key's owners from being flooded when hundreds of tabs watch the key ([CROWD-4]). In a large room, visitors watch through a member. That
+ * member watches each key once, as a *topic*, and passes each state on to its visitors. So a write costs its owners one message for each member,
+ * however many visitors watch. A visitor confirms each state, and gets the next one only then.
+ *
  * The invariant: the last state is repeated until the visitor has confirmed it, or its link is gone.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
