@@ -1,8 +1,9 @@
 /**
- * The hub holds back the acks of a put that it has passed on, until the writer has enough of them ([GROUP-4]). They then share one
- * packet. Later acks would come after the receipt, and are dropped.
+ * Saves a writing phone packets when its put goes through the *hub*, the server's node that relays between the tabs of a room ([GROUP-4]). The
+ * hub holds back the owners' acks until they are enough for the writer's quorum, so that they share one packet. Later acks would come after the
+ * put has ended, and are dropped.
  *
- * The invariant: this part only delays and drops acks. It makes none, and the hub's own leaves only after its commit.
+ * The invariant: this part only delays and drops acks. It creates none, and the hub's own ack leaves only after the hub's commit.
  * Scenarios: sim/scenarios/groups.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -24,7 +25,7 @@ export class GatheredAcks {
   readonly #env: Needs<'timers'>;
   /** By writer and id, the oldest first. */
   readonly #gatherings = new Map<string, Gathering>();
-  /** Those that still hold acks back. */
+  /** The gatherings that still hold acks back. */
   readonly #waiting = new Set<Gathering>();
   /** The hub's own acks, by the write that they wait for. */
   readonly #uncommitted = new Map<number, Send[]>();
@@ -34,7 +35,7 @@ export class GatheredAcks {
     this.#env = env;
   }
 
-  /** The writer must hear of the hub's commit before it takes the hub for late. */
+  /** The longest time for which acks are held back. The writer must get the hub's ack before it takes the hub for late, and asks other nodes. */
   get #longestMs(): number {
     return this.#env.times.hedgeAfter / 2;
   }

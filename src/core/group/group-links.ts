@@ -1,5 +1,7 @@
 /**
- * The direct links of a tab in a kept room: to the keeper, to its parent (standby.ts), and while it uses plain keys, to the members ([GROUP-5]).
+ * Chooses the few direct links that a tab needs while the server's node, the *hub*, relays its other messages ([GROUP-5]). Each WebRTC link costs
+ * packets even when idle. So a tab links only to the hub, to one earlier tab in case the server fails (standby.ts), and to the members while it
+ * uses *plain* keys: those that are neither held nor part of a file, so that each request waits for their owners.
  *
  *   expects the hub ──a list comes──► in the group ──the hub is lost──► expects the hub ──it stays away──► links as without a keeper
  *
@@ -37,7 +39,7 @@ export class GroupLinks {
   #doubtedAt = Number.NEGATIVE_INFINITY;
   /** Since when each direct link has been needless. */
   #needless = new Map<NodeId, number>();
-  /** As in `LinkPlan`. They outlast the hub. */
+  /** For each tab, the first hop along the standby links, as in `LinkPlan`. The routes outlast the hub. */
   routes: ReadonlyMap<NodeId, NodeId> = new Map();
 
   constructor(env: Env, group: Group) {
@@ -51,7 +53,7 @@ export class GroupLinks {
     this.#doubtedAt = this.#env.now;
   }
 
-  /** This node stood still for so many ms, in which it could not call the hub. */
+  /** This node stood still for `ms`, in which it could not call the hub. */
   postpone(ms: number): void {
     if (this.#hubAt !== undefined) this.#hubAt = Math.min(this.#env.now, this.#hubAt + ms);
   }
@@ -113,7 +115,7 @@ export class GroupLinks {
     return new Set(linked.filter((tab) => this.#isUsed(tab)).map(({ node }) => node));
   }
 
-  /** Both ends come to the same answer. */
+  /** Whether the direct link to the tab carries requests. Both ends come to the same answer. */
   #isUsed({ node, zone, isDirect }: ListedTab): boolean {
     const env = this.#env;
     const { members } = env.ring;

@@ -1,8 +1,10 @@
 /**
- * The keeper's duty as the hub of a group: it tells each tab which other tabs it reaches, and their last `status` ([GROUP-2]).
+ * The server's side of a *group*, in which tabs link to the server's node, their *hub*, instead of to each other. The tabs cannot see each other,
+ * so the hub does their failure detection and gossip (P§4.8): it tells each tab which other tabs it reaches, and the last `status` message of
+ * each ([GROUP-2]).
  *
- * The invariant: all that the hub knows comes with the tabs' `status`, which also confirms the list. So a keeper that wakes without
- * its memory builds the same list again, and need not send it.
+ * The invariant: all that the hub knows comes with the tabs' `status`, which also confirms the list. So a hub that wakes without its memory
+ * builds the same list again, and need not send it.
  * Scenarios: sim/scenarios/groups.test.ts.
  */
 
@@ -54,7 +56,7 @@ export class HubRole {
     else this.#tell(peer, this.#newList(this.#tabs()));
   }
 
-  /** Called before a link counts as open. The other tabs must hear that the peer's last one has ended. */
+  /** Called before a link counts as open. The other tabs must hear that the peer's previous link has ended. */
   arriving(peer: NodeId): void {
     if (this.#list.has(peer)) this.tellAll();
   }
@@ -67,7 +69,10 @@ export class HubRole {
     if (this.#parts.env.now >= this.#pausedUntil) this.tellAll();
   }
 
-  /** A tab refills only the hub, as with its offline edits. The other owners may not follow the prefix, so the hub refills them ([GROUP-3]). */
+  /**
+   * A tab sends its repairs, such as offline edits, only to the hub. The key's other owners may not follow the prefix, so the hub passes the
+   * repairs on to them ([GROUP-3]).
+   */
   entered(key: string, origin: Origin): void {
     const { env, refills } = this.#parts;
     if (!env.group.isHub || origin.way !== 'repair' || !this.#isTab(origin.from)) return;

@@ -1,5 +1,7 @@
 /**
- * Makes peers of the tabs that the hub lists ([GROUP-2]), and passes on the news that the hub is lost ([GROUP-7]).
+ * Lets quorums, hinted handoff and votes treat a tab that is reachable only through the *hub*, the server's node, as an ordinary peer
+ * ([GROUP-2]). It turns changes of the hub's list of tabs into verdicts of the failure detector, and into the `status` reports that gossip would
+ * have brought. It also passes on the news that the hub is lost ([GROUP-7]).
  *
  * The invariant: a peer's `status` comes either from the hub or from the peer, so an older one never replaces a newer one for good.
  * Scenarios: sim/scenarios/groups.test.ts.
@@ -36,7 +38,7 @@ export interface GroupChanges {
 
 export class ListedPeers {
   readonly #parts: Parts;
-  /** The entries of the quiet peers, as the other parts know them. */
+  /** The list entries that were last reported to the other parts, of the peers for which the hub speaks. */
   #reported = new Map<NodeId, ListedTab>();
   /** This tab's last report to the hub, as a text to compare. */
   #told = '';
@@ -74,7 +76,7 @@ export class ListedPeers {
     return { met, gone, reports: this.#reports() };
   }
 
-  /** Returns the peers that were out of reach. */
+  /** Routes the listed tabs without a direct link through the hub. Returns those for which that route is new. */
   #carry(hub: NodeId): NodeId[] {
     const { env, group, detector } = this.#parts;
     const news = [...group.tabs.keys()].filter((node) => !env.reach.isDirect(node) && detector.via(node) !== hub);
@@ -112,7 +114,7 @@ export class ListedPeers {
     if (parent !== undefined && group.tabs.size > 1) detector.check(parent);
   }
 
-  /** Either the hub is gone, or that tab is cut off from it. A link at rest would show neither. */
+  /** `node` has lost the hub: either the hub is gone, or that tab is cut off from it. An idle link would show neither, so both are tested. */
   hubLost(from: NodeId, node: NodeId): void {
     const { env, group, detector } = this.#parts;
     if (group.hub === undefined || !group.has(from)) return;
@@ -122,7 +124,7 @@ export class ListedPeers {
     if (this.#warn(node, neighbours)) detector.check(group.hub);
   }
 
-  /** Returns false if this node has just done so. */
+  /** Tells the neighbours that `node` has lost the hub. Returns false, and sends nothing, if this node has just warned them. */
   #warn(node: NodeId, neighbours: readonly NodeId[]): boolean {
     const { now, times, out } = this.#parts.env;
     if (now < this.#warnedAt + times.suspectAfter) return false;

@@ -1,6 +1,8 @@
 /**
- * Each tab of a group keeps one *standby link*, to an earlier tab, its *parent* ([GROUP-6]). These links form a tree, and carry nothing
- * while the hub works. When the server is gone, they carry edits, and the signals by which the tabs make their other links.
+ * Keeps the tabs of a room connected when the server fails ([GROUP-6]). They normally talk through the server's node, the *hub*, and two tabs
+ * cannot open a WebRTC link without a third party that carries their signals. So each tab keeps one *standby link* to an earlier tab, its
+ * *parent*. These links form a tree, and carry nothing while the hub works. When the server is gone, they carry edits, and the signals by which
+ * the tabs make their other links.
  *
  * The invariant: a parent is earlier than its child, so the links form no circle.
  * Scenarios: sim/scenarios/groups.test.ts.
@@ -19,7 +21,7 @@ const FIRST_PAUSE_MS = 1000;
 const ATTEMPT_MS = 4000;
 /** In ms, after a failed attempt. */
 const PAUSE = { least: 250, most: 300_000 };
-/** If a tab that has other links cannot be reached, this network probably allows none. That counts as so many failures. */
+/** If a tab that has other links cannot be reached, this network probably allows none. That counts as this many failures. */
 const OWN_FAULT = 6;
 
 const byRank = (a: ListedTab, b: ListedTab): number => (a.rank ?? 0) - (b.rank ?? 0) || (a.node < b.node ? -1 : 1);
@@ -85,7 +87,10 @@ export class Standby {
     return [this.#parent, this.#attempt?.node].filter((node) => node !== undefined);
   }
 
-  /** A hidden page may stop without a further event, and its links would stay open. As the latest tab, it loses its children ([GROUP-10]). */
+  /**
+   * A hidden page may stop without a further event, and its links would stay open. So it takes the last rank, which makes its children choose
+   * another parent ([GROUP-10]).
+   */
   stepBack(tabs: Tabs): void {
     if ([...tabs.values()].some(({ parent }) => parent === this.#env.self)) this.#rank = rankAfter(tabs);
   }
@@ -128,7 +133,7 @@ export class Standby {
     if (node !== undefined) this.#attempt = { node, until: now + ATTEMPT_MS };
   }
 
-  /** A tab without a parent rather takes one that is full than none. */
+  /** The tab that is most likely to link. A tab without a parent also considers those that have enough children already. */
   #likeliest(
     free: readonly NodeId[],
     earlier: readonly ListedTab[],
