@@ -1,4 +1,7 @@
-/** The peers to which the driver has a link. The detector cannot tell, since it also counts relayed links. */
+/**
+ * Records which peers have a direct link to this node, since when, and with which protocol version. Relaying needs to tell direct links from
+ * relayed ones, and the failure detector counts both as links.
+ */
 import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';
 import { type Feature, hasFeature } from '../messages/protocol.ts';

@@ -1,6 +1,7 @@
 /**
- * A member's duties as a relay ([RELAY-1]). Peers tell it to which nodes they lack a link. If it has a direct link to such a
- * node, it offers both ends to carry their messages, until one of its two links closes or neither end asks for it any more.
+ * Makes this member a *relay* for two nodes that cannot link directly, as behind NATs ([RELAY-1]). Peers tell the member to which nodes they lack
+ * a link. If it has a direct link to such a node, it offers both ends to carry their messages, until one of its two links closes or neither end
+ * asks for it any more.
  * The invariant: each offer is the whole list, so a later one makes up for a lost one.
  * Scenarios: sim/scenarios/relays.test.ts.
  */

@@ -1,6 +1,7 @@
 /**
- * Carries the messages between two nodes that have no direct link, through a member that has links to both. So each node
- * coordinates its requests in the same way. The invariants: a message is relayed once, and the relay names its sender.
+ * Lets a coordinator reach owners to which it has no direct link, because of a NAT or the size of the room. It routes such messages through a
+ * *relay*, a member that has links to both ends, so gets and puts need no special case. The invariants: a message is relayed once, and the relay
+ * names its sender.
  *
  *     node ──{to: owner, message}──► relay ──{from: node, message}──► owner      and the answer the same way back
  *
@@ -22,7 +23,7 @@ import type { RelayedLinks } from './relayed-links.ts';
 
 type Env = Needs<'out' | 'calls' | 'reach' | 'group'>;
 
-/** In ms. For so long a node remembers the way back to a visitor. No request takes longer. */
+/** In ms. For this long, a node remembers the route back to a visitor. No request takes longer. */
 const BACK_MS = 60_000;
 
 export class Relay {
@@ -35,7 +36,10 @@ export class Relay {
   /** The relayed calls of this node that have no answer yet, by id and member. */
   readonly #open = new Map<string, { readonly id: number; readonly via: NodeId; readonly send: Send }>();
 
-  /** When each `store` without an answer has come through the hub beside a direct link, by id and sender. The hub gathers the acks. */
+  /**
+   * By id and sender, when an unanswered `store` came through the hub although its sender has a direct link. The ack goes back through the hub,
+   * which gathers the acks.
+   */
   readonly #fromHub = new Map<string, number>();
 
   constructor(env: Env, gateways: Gateways, detector: Detector, links: RelayedLinks) {

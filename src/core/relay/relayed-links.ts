@@ -1,6 +1,6 @@
 /**
- * This node's relayed links ([RELAY-1]). If it lacks a link to a node that it needs, it asks its members for one. A member with
- * links to both offers itself as the relay (relay-role.ts).
+ * Replaces a direct link that does not open, as behind a NAT, by a link through a third node ([RELAY-1]). If this node lacks a link to a node
+ * that it needs, it asks the members that it reaches. A member with links to both offers itself as the *relay* (relay-role.ts).
  *
  *   no link ──an offer──► relayed, suspect ──a round trip──► relayed, up ──a direct link opens──► direct
  *      ▲                                                        │ its relay is lost or suspected: the next offer, if there is one
