@@ -1,6 +1,7 @@
 /**
- * Carries presence: one small state for each node, which lives in memory only ([PRES-1]). A node with an open presence
- * subscribes to each peer that it reaches (subscription.ts), and that peer keeps it up to date (subscriber.ts).
+ * Lets each tab see who else is here, and where their cursors are ([PRES-1]). A key would not do: each change would be a commit on N disks, and
+ * the value would outlast a crashed tab. So *presence* is one small state for each node, in memory only. A node with an open presence subscribes
+ * to each peer that it reaches (subscription.ts), and that peer keeps it up to date (subscriber.ts).
  *
  *   small room   node ──► node                                   each node tells only its own state
  *   crowd        visitor ──► gateway ──► member ──► visitor      gateways pass states on ([PRES-4])
@@ -29,7 +30,7 @@ const PACE = {
   bytesPerMs: 500,
 };
 
-/** A server sends so many times as fast as a tab. */
+/** A hub runs on a server, and may send this many times as fast as a tab. */
 const HUB_SPEED = 5;
 
 type Entries = ReadonlyMap<NodeId, PresenceEntry>;
@@ -159,7 +160,7 @@ export class PresenceExchange {
     }
   }
 
-  /** A member passes on to members only what its visitors say of themselves. So no state travels in a circle. */
+  /** A member passes on to members only the states that it has from its visitors themselves. So no state travels in a circle. */
   #makeOffers(): void {
     const { self, ring, crowd } = this.#env;
     const roles = `${crowd.isOn} ${ring.hash}`;
@@ -174,7 +175,7 @@ export class PresenceExchange {
     if (this.#isOpen) this.#show(known);
   }
 
-  /** The state of each other node: what it says itself, or else the newest one that a member passes on ([PRES-7]). */
+  /** The state of each other node: the one that it sends itself, or else the newest one that a member passes on ([PRES-7]). */
   #known(): Entries {
     const { self, ring } = this.#env;
     const known = new Map<NodeId, PresenceEntry>();

@@ -1,6 +1,9 @@
 /**
- * The sending end of presence on one link. The invariant: one update is under way at a time, and is repeated until the peer
- * confirms it. The next update has the newest states, so a slow peer skips states and never misses the last one ([PRES-3]).
+ * Keeps one peer up to date with presence (the tabs' unstored states, such as cursors), even if their link is slow or loses messages. This is the
+ * sending end; subscription.ts receives.
+ *
+ * The invariant: one update is under way at a time, and is repeated until the peer confirms it. The next update has the newest states, so a slow
+ * peer skips states and never misses the last one ([PRES-3]).
  */
 
 import { backoff } from '../basics/backoff.ts';
@@ -9,16 +12,16 @@ import type { NodeId } from '../ids.ts';
 import type { PresenceEntry, PresenceUpdate } from '../message.ts';
 import { RENEW_AFTER } from './subscription.ts';
 
-/** In gossip intervals: a subscriber that was silent for so long has ended its subscription. */
+/** In gossip intervals: a subscriber that was silent for this long has ended its subscription. */
 const LEASE = 3.5 * RENEW_AFTER;
 /** In gossip intervals: the wait before an update is repeated. */
 const PATIENCE = { least: 1, most: 4 };
-/** After so many repeats without an answer, the keeper's sleep no longer explains the peer's silence. */
+/** After this many repeats without an answer, the keeper's sleep no longer explains the peer's silence. */
 const UNANSWERED = 4;
-/** An update takes no further entry once it has so many bytes. The others follow in the next one. */
+/** An update takes no further entry once it has this many bytes. The others follow in the next one. */
 const UPDATE_BYTES = 16_384;
 
-/** With the node's id and the version. */
+/** The size of an entry in a message, including the node's id and the version. */
 export const bytesOfEntry = ([, , state]: PresenceEntry): number => state.length + 25;
 
 type Offer = ReadonlyMap<NodeId, PresenceEntry>;
@@ -94,7 +97,7 @@ export class Subscriber {
     return update;
   }
 
-  /** The difference between the offer and what the peer was told. Nodes take turns, so that busy ones crowd out no other. */
+  /** The states of the offer that the peer has not been sent, and those that are gone. Nodes take turns, so that busy ones crowd out no other. */
   #changes(offer: Offer, after: number): PresenceUpdate {
     const told = this.#told;
     const gone = [...told.keys()].filter((node) => !offer.has(node)).slice(0, this.#env.limits.presenceNodes);

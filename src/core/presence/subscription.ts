@@ -1,6 +1,8 @@
 /**
- * The receiving end of presence on one link: a copy of the states that the peer offers. The invariant: the copy is the
- * peer's offer as of the update `#has`, since an update is taken only on top of the one before it.
+ * Keeps a copy of the presence states (the tabs' unstored states, such as cursors) that one peer offers, although updates may be lost, repeated
+ * or out of order. This is the receiving end, which confirms updates and renews the subscription; subscriber.ts sends.
+ *
+ * The invariant: the copy is the peer's offer as of the update `#has`, since an update is taken only on top of the one before it.
  */
 
 import { backoff } from '../basics/backoff.ts';
@@ -8,7 +10,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { PresenceEntry, PresenceUpdate } from '../message.ts';
 
-/** In gossip intervals: a quiet subscription is renewed so often. That also mends one which the peer has forgotten. */
+/** In gossip intervals: a quiet subscription is renewed this often. That also restores one which the peer has forgotten. */
 export const RENEW_AFTER = 10;
 /** In gossip intervals: the wait for the first update. It doubles, since a peer behind a relay may have no presence. */
 const PATIENCE = { least: 0.5, most: RENEW_AFTER / 2 };
@@ -19,7 +21,7 @@ export class Subscription {
   readonly #peer: NodeId;
   /** The number of the last update that was taken; 0 before the first. */
   #has = 0;
-  /** 0 if the peer waits for an answer. */
+  /** When the next request is due; 0 if the peer waits for a confirmation. */
   #dueAt = 0;
   /** How often a request was due. */
   #asks = 0;
