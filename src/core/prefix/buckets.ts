@@ -1,6 +1,7 @@
 /**
- * The keys of one prefix by bucket, with checksums for each bucket: the sums of the hashes of its keys. So a change of a key
- * costs two hashes, and the checksum of a range costs the same however many keys it has.
+ * Lets two nodes find the keys of a prefix in which they differ, without listing all keys. It does for one prefix what a Merkle tree does for a
+ * partition (P§4.7). The keys are spread over buckets, and a bucket's checksum is the sum of the hashes of its keys. So a change of a key costs
+ * two hashes, and the checksum of a range costs the same however many keys it has.
  *
  * The plain checksum covers only the names of live versions. So a watcher that has dropped a deleted key equals an owner that still
  * remembers it. The *exact* checksum also covers the writes that were seen, so that replicas pass their deletions on.
@@ -51,7 +52,7 @@ export function changeOfHashes(key: string, before?: KeyContext, after?: KeyCont
   return { plain: differenceOf(added.plain, removed.plain), exact: differenceOf(added.exact, removed.exact) };
 }
 
-/** Buckets are also summed in groups of so many, since a source sums up its ranges for each page that it sends. */
+/** Buckets are also summed in groups of this many, since a source sums up its ranges for each page that it sends. */
 const GROUP = 16;
 
 class Sums {
@@ -99,7 +100,7 @@ export class Buckets {
     return ranges.reduce((sum, range) => add(sum, sums.of(range)), 0);
   }
 
-  /** Deleted keys are among them. */
+  /** The keys of the bucket, including deleted ones. */
   keysIn(bucket: number): Iterable<string> {
     return this.#hashes.get(bucket)?.keys() ?? [];
   }

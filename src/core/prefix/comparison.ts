@@ -1,5 +1,6 @@
 /**
- * Finds the keys in which a watcher differs from one source ([PREFIX-6]).
+ * Lets the watcher of a prefix catch up with one *source*, a node that serves it the keys, without fetching the keys that it already has
+ * ([PREFIX-6]). Like anti-entropy with a Merkle tree (P§4.7), it narrows down the ranges of buckets whose checksums differ:
  *
  *   checksums of ranges ─► equal: done
  *                          the watcher has nothing there, or holds a short list: list the keys with their values
@@ -17,13 +18,13 @@ import { allBuckets, BUCKETS, joined, rangeOf, rangesFrom, sharesOf, split, widt
 /** `exact`: by the checksums that also cover deletions. `listing`: finds the deletions at a source without such checksums. */
 export type Method = 'plain' | 'exact' | 'listing';
 
-/** All values of such a list cost a slow connection less than the round trips of a search. */
+/** A list with keys in at most this many buckets is short: on a slow connection, all its values cost less than the round trips of a search. */
 const SHORT_LIST = 48;
 
 /** A search in more ranges than this finds many keys, which no second source should list too. */
 const FEW_RANGES = 256;
 
-/** A long list is loaded in so many streams, each with one page under way ([PREFIX-16]). */
+/** A long list is loaded in up to this many streams, each with one page under way ([PREFIX-16]). */
 const LOAD_STREAMS = 8;
 
 export class Comparison {
@@ -57,7 +58,7 @@ export class Comparison {
     return comparison;
   }
 
-  /** Lists what the source has of the partitions of others. That is little, or the owners have it too. */
+  /** Lists the source's keys in partitions that it does not own: hints and extras. These are few, or the owners have them too. */
   static ofForeign(buckets: Feed['buckets'], ranges: readonly BucketRange[]): Comparison {
     const comparison = new Comparison(buckets, [], 'listing');
     comparison.#toList = ranges;
@@ -129,7 +130,10 @@ export class Comparison {
     this.#toList = joined(toList);
   }
 
-  /** Beside few keys of a watcher without deletions, the source may have any number of deleted ones. */
+  /**
+   * Whether the list is short, which counts only in an exact comparison. A watcher that keeps no deletions may have few keys, while the source
+   * has any number of deleted ones.
+   */
   get #hasShortList(): boolean {
     return this.#isExact && [...this.#buckets.usedIn(allBuckets)].length <= SHORT_LIST;
   }

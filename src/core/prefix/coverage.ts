@@ -1,4 +1,8 @@
-/** How much of the ring the sources of a watch cover ([PREFIX-4]). */
+/**
+ * The read quorum (P§4.5) of a prefix watch: decides whether the watcher can be sure to have all keys of its prefix ([PREFIX-4]). These keys are
+ * spread over all partitions, so each partition needs enough owners among the *sources*, the nodes that send the watcher keys. The watch derives
+ * its status from these checks: `loading`, `live` or `offline`.
+ */
 import type { Facts } from '../capabilities/facts.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,4 +1,8 @@
-/** The keys of one prefix, as a source serves them: from its disk (replica-feeds.ts), or from a watch (shared-feeds.ts). */
+/**
+ * The interface from which a node serves the keys of one prefix to its watchers, so that the serving code (subscriptions.ts) need not know where
+ * the keys are. A *feed* reads them from the node's disk (replica-feeds.ts), or from a watch that a member keeps for its visitors in a large room
+ * (shared-feeds.ts).
+ */
 import type { Told } from '../message.ts';
 import type { BucketRange, SourceSummary } from '../messages/prefix-messages.ts';
 import type { KeyState, Version } from '../version/state.ts';

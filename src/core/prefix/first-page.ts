@@ -1,12 +1,13 @@
 /**
- * Lets a returning holder catch up in one round trip ([PREFIX-14]). It subscribes with the checksums of narrow ranges, and the source's
- * first page has the keys of the ranges that differ. The invariant: this only saves time. The comparison still follows.
+ * Lets a returning tab that holds (stores) a prefix catch up in one round trip, instead of the several that a comparison takes ([PREFIX-14]). The
+ * holder subscribes with the checksums of narrow ranges of its keys, and the source's first page has the keys of the ranges that differ.
+ * The invariant: this only saves time. The comparison (comparison.ts) still follows.
  */
 import type { Feed, UnreadKeys } from './feed.ts';
 import type { Page } from './page.ts';
 import { allBuckets, BUCKETS, bucketOf, equalRanges, NARROW_RANGES } from './ranges.ts';
 
-/** The holder most likely has the other keys of a range that differs. */
+/** Ranges have few keys, since a range that differs is sent whole, though the holder most likely has all but one of its keys. */
 const KEYS_PER_RANGE = 3;
 
 /** A short list gets several ranges for each key, up to this many: a checksum takes 3 bytes, and a much edited item 2 kB. */
@@ -22,15 +23,15 @@ export function openingChecksums(buckets: Feed['buckets']): number[] {
   return equalRanges(count).map((range) => buckets.checksum([range], true));
 }
 
-/** A third of the bytes. One difference in 65,536 is then left to the comparison. */
+/** Cuts a checksum to 16 bits, a third of its bytes. One difference in 65,536 is then left to the comparison. */
 export const shortened = (checksum: number): number => checksum % 2 ** 16;
 
-/** Which of so many equal ranges has the key. */
+/** Which of `count` equal ranges has the key. */
 const placeOf = (key: string, count: number): number => Math.floor((bucketOf(key) * count) / BUCKETS);
 
 /**
- * For a source that has not read its keys: the logged ones in the ranges that differ ([WAKE-5]). A range without such a key may differ by
- * the holder's own edits. Undefined if the holder is new, and needs more than the log has.
+ * For a keeper that has woken and not loaded its keys: the keys in its log of recent changes that lie in ranges that differ ([WAKE-5]). A range
+ * without such a key may differ by the holder's own edits. Undefined if the holder is new, and needs more than the log has.
  */
 export function missedKeys(unread: UnreadKeys, checksums: readonly number[]): string[] | undefined {
   const own = unread.checksums(equalRanges(checksums.length));

@@ -1,5 +1,6 @@
 /**
- * The keys that a watch has to ask one source for: for values that the source has only named, or since it may lack something.
+ * Queues the keys that a prefix watch must request by name from one *source*, a node that serves it the prefix. Pushes and lists leave out long
+ * values, and may show that the two sides differ on a key without settling it. So the watch asks for those values, or for the key's whole state.
  * The invariant: a state waits here until it has all its values, and holds up no state of another source.
  */
 
@@ -17,11 +18,14 @@ export class KeyQuestions {
   readonly #source: NodeId;
   /** The keys to ask for once, whatever comes meanwhile, each with the source's versions that the watcher knows as replaced. */
   readonly #toLookUp = new Map<string, readonly Dot[]>();
-  /** Those of them whose push was of no use, until they are asked for. The answer to an earlier question may be older than that push. */
+  /**
+   * The keys of `#toLookUp` whose push omitted a version that the watcher lacks, until they are asked for. The answer to an earlier question may
+   * be older than that push.
+   */
   readonly #missed = new Set<string>();
   /** The source's states that wait for values. */
   readonly #incomplete = new Map<string, KeyState<Told>>();
-  /** Those of them whose values this source was asked for. */
+  /** The keys of `#incomplete` whose values this source was asked for. */
   readonly #fetching = new Set<string>();
 
   constructor(sink: Sink, source: NodeId) {
@@ -75,13 +79,13 @@ export class KeyQuestions {
     this.#fetching.delete(key);
   }
 
-  /** Another source may have brought the values since. */
+  /** The versions of the key whose values are still missing. Another source may have brought some meanwhile. */
   #missing(key: string): readonly Told[] {
     const state = this.#incomplete.get(key);
     return state ? this.hear(key, state) : [];
   }
 
-  /** The next page of questions, and the bytes of the values that they ask for. It leaves out what another source is fetching. */
+  /** The next page of questions, and the bytes of the values that they ask for. It leaves out the keys that are being fetched from another source. */
   next(limits: Limits, isFetchedElsewhere: (key: string) => boolean): { keys: KeyQuestion[]; bytes: number } {
     const keys: KeyQuestion[] = [];
     let bytes = 0;

@@ -1,5 +1,6 @@
 /**
- * The states that one subscriber has of its latest keys, because it was sent them or has sent them itself ([PREFIX-15]).
+ * Keeps a node from pushing versions to a prefix watcher that already has them ([PREFIX-15]). For one subscriber, it remembers the states of the
+ * keys that changed last, as the subscriber was sent them or has sent them itself.
  *
  * The invariant: this is only a guess. A push names the versions that it omits, and a subscriber that lacks one asks for the whole
  * state. If a push was skipped wrongly, the next checksum shows that.
@@ -32,7 +33,7 @@ export class KnownStates {
     this.add(key, state);
   }
 
-  /** Forgets the keys with such states, and returns them. */
+  /** Forgets the keys that `addRefusable` has noted, and returns them. */
   takeRefusable(): string[] {
     const keys = [...this.#refusable];
     for (const key of keys) this.#forget(key);

@@ -1,4 +1,8 @@
-/** Gathers the states of one message from a feed. The invariant: a page is bounded in keys and bytes, but for its first value. */
+/**
+ * Builds one *page*: a message with the states of several keys for the watcher of a prefix. A prefix may be far too large for one message, so a
+ * page reads only the values that fit, and names the other versions without their values.
+ * The invariant: a page is bounded in keys and bytes, except for its first value.
+ */
 import type { Limits } from '../limits.ts';
 import type { Told } from '../message.ts';
 import type { KeyedState, PushedState } from '../messages/prefix-messages.ts';
@@ -19,7 +23,7 @@ const ENTRY_BYTES = 32;
 
 /** Which values a page only names, so that its receiver gets each of them once ([NET-18]). */
 export interface Naming {
-  /** The values of a key that are longer together go only if the receiver has asked for them. */
+  /** If a key's new values have more bytes than this together, they are sent only when the receiver asks for them. */
   readonly shortBytes: number;
   /** Whether the receiver most likely has the value. */
   spares(key: string, version: Told): boolean;
@@ -89,7 +93,7 @@ export class Page {
     }
   }
 
-  /** This comes last, since other messages leave while storage is read. */
+  /** Removes the values that the receiver most likely has. This runs after the read, since other messages may carry them meanwhile. */
   readonly #withoutSpared = ({ key, seen, live }: KeyedState): KeyedState => ({
     key,
     seen,

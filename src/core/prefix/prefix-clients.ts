@@ -1,6 +1,7 @@
 /**
- * The prefix watchers of this node's store, and their replies. A watcher of a held prefix reads the node's replica. Any other one
- * has a watch of its own, since each has its own `known`. All share one budget ([PREFIX-9]).
+ * Serves the application's requests to watch a prefix: it opens a view of the keys for each request, and replies with the changed keys and the
+ * status. If the node holds (stores) the prefix, the view reads the node's replica. Any other request gets a watch of its own in memory, since
+ * each brings its own `known`: the keys that its client already has. All share one limit on keys and bytes ([PREFIX-9]).
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
  */
 
@@ -18,7 +19,7 @@ type Env = Needs<'out' | 'clocks'>;
 /** `reading`: the watcher does not yet have all that its node has on disk. */
 export type ViewStatus = PrefixStatus | 'reading';
 
-/** What one client sees of a prefix. */
+/** One client's view of a prefix. */
 export interface PrefixView {
   readonly shown: ShownKeys;
   status(): ViewStatus;

@@ -1,6 +1,8 @@
 /**
- * One watch of a prefix ([PREFIX-1]). Its *sources* are its own node and all peers within reach; in a crowd, only the members. A
- * visitor in a crowd has only its own node and its home. Its *sink* is memory, or the replica of a node that holds the prefix.
+ * Gives a watcher all keys with one prefix, and then each change, as a live list needs ([PREFIX-1]). Consistent hashing spreads these keys over
+ * all partitions, so one owner usually has only some of them. The watch therefore subscribes at several *sources*: its own node and all peers
+ * within reach. In a crowd (a large room), these peers are only the members, and for a visitor only its *home*, the member that watches on its
+ * behalf. The watch merges their states into its *sink*: memory, or the replica of a node that holds (stores) the prefix.
  *
  *   subscribe ─► compare with the source, and fetch what differs ─► the source pushes each change
  *       └ each renewal brings the source's checksum; if that differs from the watcher's, they compare again
@@ -26,16 +28,16 @@ import { Source } from './source.ts';
 
 type Env = Needs<'out' | 'calls' | 'placement' | 'reach' | 'crowd' | 'pacing' | 'rest' | 'storing' | 'group'>;
 
-/** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits so long. */
+/** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits this long. */
 const EXAMINE_AGAIN_MS = 60_000;
 
-/** In ms. For so long, a source waits for its turn behind any comparison. */
+/** In ms. For this long, a source waits for its turn behind any comparison. */
 const TURN_MS = 1000;
 
 /** The pages of one source that may be on their way to the disk. Otherwise a slow disk would let them pile up in memory. */
 const UNSAVED_PAGES = 4;
 
-/** It costs little if anti-entropy brings so many keys as well. */
+/** A fetch of at most this many keys does not hold up anti-entropy: getting them twice costs little. */
 const FEW_KEYS = 32;
 
 export interface WatchOptions {
@@ -59,9 +61,9 @@ export class PrefixWatch {
   readonly #options: WatchOptions;
   readonly #pause: () => void;
   readonly #sources = new Map<NodeId, Source>();
-  /** Its own node answers within the step. So the watch pauses after each answer, to keep steps short ([OVR-5]). */
+  /** The watch's own node answers within the step. So the watch pauses after each of those answers, to keep steps short ([OVR-5]). */
   #isPaused = false;
-  /** The number of partitions by which the sources count. */
+  /** The ring's number of partitions at the last update. If it changes, all comparisons begin again. */
   #partitions: number;
   /** Since when the watch has been unable to become complete. */
   #shortSince: number | undefined;
@@ -155,7 +157,7 @@ export class PrefixWatch {
     return source;
   }
 
-  // What the watch hears
+  // Messages from the sources
 
   changed(source: Source, message: MessageOf<'prefix-changed'>): void {
     source.changed(message);
@@ -253,7 +255,7 @@ export class PrefixWatch {
     if (this.#sink.kind === 'replica') this.#sources.get(peer)?.compareAll();
   }
 
-  // What the watch asks
+  // Queries to the sources
 
   #goOn(): void {
     this.#askSources();

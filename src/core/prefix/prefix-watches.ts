@@ -1,6 +1,7 @@
 /**
- * All prefix watches of this node: those of its clients, of its holds, and for its visitors. It passes them their messages and the
- * time. The invariant: after each piece of work of a watch, its owner is told.
+ * The registry of this node's prefix watches (prefix-watch.ts): those of its clients, of the prefixes that it holds, and those that it keeps for
+ * visitors. It routes each message to its watch, passes the time on, and tells other parts whether any watch is still catching up.
+ * The invariant: after each piece of work of a watch, the part that has added the watch is told.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
@@ -71,7 +72,7 @@ export class PrefixWatches {
     for (const source of this.#atHolder(peer)) source.renewNow();
   }
 
-  /** Makes the holds find again what the peer lacks. */
+  /** Makes the holds compare with the peer again, to find the keys that it lacks. */
   compareWith(peer: NodeId): void {
     for (const watch of this.#owners.keys()) watch.compareWith(peer);
   }
@@ -90,7 +91,7 @@ export class PrefixWatches {
     if (this.#paused.push(work) === 1) timers.at(now + times.slice, { kind: 'prefix' });
   }
 
-  /** The timer. */
+  /** Runs the work that `later` has put off. */
   resume(): void {
     for (const work of this.#paused.splice(0)) work();
   }
@@ -113,7 +114,7 @@ export class PrefixWatches {
       this.#env.out.send(from, { type: 'prefix-watch', id: message.id, prefix: '', lease: 0, shared: false });
   }
 
-  /** Does nothing if the watch has ended. */
+  /** Runs the work, and tells the watch's owner. Does nothing if the watch has ended. */
   run(watch: PrefixWatch, work: () => void): void {
     const owner = this.#owners.get(watch);
     if (owner === undefined) return;

@@ -1,4 +1,7 @@
-/** A source's answers to the queries of a watcher. The source keeps nothing between two of them. */
+/**
+ * Answers the queries by which the watcher of a prefix catches up with this node (comparison.ts): the checksums of ranges, the keys in ranges, or
+ * single keys with their values. The answering node keeps no state between two queries.
+ */
 import { type Dot, dotName } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { MessageOf, Told } from '../message.ts';

@@ -1,6 +1,6 @@
 /**
- * The keys of a prefix are spread over buckets by their position on the ring. There are as many buckets as a ring can have
- * partitions, so each partition is a range of buckets.
+ * Arithmetic on ranges of *buckets*, the units in which nodes compare the keys of a prefix. A key's bucket follows from its position on the ring.
+ * There are as many buckets as a ring can have partitions, so each partition is a range of buckets.
  */
 import type { NodeId, Partition } from '../ids.ts';
 import { limits } from '../limits.ts';
@@ -13,15 +13,15 @@ export const BUCKETS = limits.partitionsMax;
 
 export const allBuckets: readonly BucketRange[] = [[0, BUCKETS]];
 
-/** A holder subscribes with at most so many checksums, which fit into the first packets of a connection. A keeper's summary stores as many. */
+/** A holder subscribes with at most this many checksums, which fit into the first packets of a connection. A keeper's summary stores as many. */
 export const NARROW_RANGES = 512;
 
-/** A range that differs is split into so many. Three splits lead from all buckets to a single one. */
+/** A range that differs is split into this many parts. Three splits lead from all buckets to a single one. */
 const FAN_OUT = 16;
 
 export const bucketOf = (key: string): number => bucketAt(positionOf(key));
 
-/** All buckets, as so many ranges of equal width. */
+/** All buckets, as `count` ranges of equal width. */
 export const equalRanges = (count: number): BucketRange[] =>
   Array.from({ length: count }, (_, at) => rangeOf(at, count));
 
@@ -57,7 +57,7 @@ export function split([from, to]: BucketRange): BucketRange[] {
 export const widthOf = (ranges: readonly BucketRange[]): number =>
   ranges.reduce((sum, [from, to]) => sum + to - from, 0);
 
-/** Divides the buckets of the ranges into at most so many shares of equal width. */
+/** Divides the buckets of the ranges into at most `count` shares of equal width. */
 export function sharesOf(ranges: readonly BucketRange[], count: number): BucketRange[][] {
   const buckets = ranges.flatMap(([from, to]) =>
     Array.from({ length: to - from }, (_, at) => rangeOf(from + at, BUCKETS)),

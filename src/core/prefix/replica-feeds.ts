@@ -1,6 +1,8 @@
 /**
- * For each watched prefix, an index of the keys that this node has on disk, in any role: owned and held keys, hints and extras.
- * The invariant: a feed shows only what is on disk ([PREFIX-2]).
+ * Lets a node serve the watchers of a prefix from its replica, which is organised by partition and not by prefix. For each watched prefix, it
+ * keeps a *feed*: an index with checksums of the keys that this node has on disk in any role, as an owner, a holder, for a hint, or as a former
+ * owner. It tells the feed's listeners of each committed change.
+ * The invariant: a feed shows only states that are on disk ([PREFIX-2]).
  */
 
 import type { Needs } from '../capabilities/needs.ts';
@@ -30,7 +32,10 @@ type Env = Needs<'slices' | 'holds' | 'storing'>;
 const INDEXED_COST = 1 / 4;
 const SKIPPED_COST = 1 / 64;
 
-/** Other watchers have the same source. If this node pushed what it has got there, each change would pass between each pair of tabs ([HOLD-8]). */
+/**
+ * Whether a state came from a source, which other watchers have too. If this node pushed such states, each change would pass between each pair of
+ * tabs ([HOLD-8]).
+ */
 const isFromSource = (way: Origin['way'] | undefined): boolean =>
   way === 'fetched' || way === 'pushed' || way === 'pull';
 
@@ -116,7 +121,7 @@ export class ReplicaFeeds implements Feeds {
     });
   }
 
-  /** Loaded entries have the last word, so no error in a summary outlasts them. */
+  /** The checksums to save. Once the entries are loaded, they replace the old summary, so that no error in it lasts. */
   toStore(): PrefixSums[] {
     const indexed = [...this.#indexes.values()]
       .filter(({ prefix, isReady }) => isReady && !this.#sums.has(prefix))
@@ -200,13 +205,13 @@ export class ReplicaFeeds implements Feeds {
     tell(index);
   }
 
-  /** A state has changed the key's entry. Unless it is the only news of the key, even a fetched state is pushed. */
+  /** Notes where a change of the key's entry came from. A fetched state is not pushed, unless the entry has other news as well. */
   entered(key: string, { way }: Origin, isOnlyNews: boolean): void {
     const entry = this.#replica.entryOf(key);
     if (entry && (way === 'heir' || (isOnlyNews && isFromSource(way)))) this.#origins.set(entry, way);
   }
 
-  /** No owner may have an inherited key, so this node pushes it even if it only holds it. */
+  /** A key inherited from a closed tab may be at none of its owners. So this node pushes it even if it only holds it. */
   #isPushed(key: string, entry: Entry | undefined): boolean {
     if (entry && this.#env.storing.announces(key, entry)) return true;
     const way = entry && this.#origins.get(entry);
@@ -234,7 +239,7 @@ export class ReplicaFeeds implements Feeds {
     for (const { after } of changes) if (after) this.#origins.delete(after);
   }
 
-  /** Tells the listeners if the ring, what this node lacks of it, or what it holds, has changed. */
+  /** Tells the listeners if the ring, this node's incomplete partitions, or its held prefixes have changed. */
   update(): void {
     if (this.#indexes.size === 0 || !this.#replica.hasRoots) return;
     const ring = this.#env.ring.hash;

@@ -1,5 +1,7 @@
 /**
- * The watches that a gateway keeps for its visitors, one for each prefix, as feeds ([PREFIX-7]). They share one budget ([PREFIX-9]).
+ * Keeps the owners from being flooded when hundreds of tabs watch one prefix ([PREFIX-7]). In a large room, visitors subscribe only at their
+ * *gateway*, a member to which they are linked. The gateway watches each prefix once, in memory, and serves that watch to all its visitors as a
+ * feed (feed.ts). These watches share one limit on keys and bytes ([PREFIX-9]).
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';

@@ -1,5 +1,6 @@
 /**
- * The keys that one client of a prefix watch has been shown: the merge of all states that were given to it ([VER-2]).
+ * Keeps the watcher of a prefix from seeing a key go back in time, although its sources are replicas that may be behind. For each key, it keeps
+ * the merge of all states that the watcher was given, by the same vector clock rule as a replica (P§4.4, [VER-2]).
  *
  * The invariants: a state is shown only with all its values. A version goes only when a state has seen and replaced it, never
  * because a source lacks it ([PREFIX-3]).
@@ -24,7 +25,10 @@ import {
 import { isOutnumbered, remembered } from '../version/writer-limit.ts';
 import { hasValue } from './sink.ts';
 
-/** `versions`: the key has other live versions. `seen`: only further writes are obsolete. `none`: no more than dates, or less. */
+/**
+ * How a key has changed. `versions`: it has other live versions. `seen`: it has only seen further replaced writes. `none`: only dates have
+ * changed, or something was forgotten.
+ */
 export type News = 'versions' | 'seen' | 'none';
 
 export class ShownKeys {
@@ -59,7 +63,7 @@ export class ShownKeys {
     return this.#states;
   }
 
-  /** As `take` of a sink. */
+  /** Merges a state if it has the values of all new versions. Otherwise it changes nothing, and returns the versions without one. */
   take(key: string, told: KeyState<Told>): readonly Told[] {
     const before = this.state(key);
     const merged = this.merged<Told>(key, before, told);

@@ -1,4 +1,7 @@
-/** Where a watch puts the states that it hears: into memory (watched-keys.ts), or into the node's replica (hold/hold.ts). */
+/**
+ * Lets one implementation of the prefix watch serve both a list in memory and a prefix that the node stores. A *sink* is the place into which a
+ * watch merges the states that it receives: memory (watched-keys.ts), or the node's replica (hold/hold.ts).
+ */
 
 import type { NodeId } from '../ids.ts';
 import type { Told } from '../message.ts';
@@ -8,7 +11,7 @@ import type { Feed } from './feed.ts';
 
 interface AnySink {
   readonly buckets: Feed['buckets'];
-  /** False while the sink loads what it has. The watch has no sources meanwhile. */
+  /** False while the sink loads the keys that it already has. The watch has no sources meanwhile. */
   readonly isReady: boolean;
   context(key: string): KeyContext;
   /** Merges a state if it has the values of all new versions. Otherwise it changes nothing, and returns the versions without one. */

@@ -1,6 +1,10 @@
 /**
- * A watcher's subscription at one source: its lease, and its queries under way. The invariant: `isSynced` holds only if the
- * watcher has compared its keys with the source's, and has got each change that the source has sent since.
+ * The watcher's end of one subscription to a prefix, at a *source*: a node that sends it keys and changes. Messages get lost, and sources
+ * restart. So this end renews the lease, repeats unanswered queries, and notices when it may have missed changes and has to compare again.
+ * subscriptions.ts is the other end.
+ *
+ * The invariant: `isSynced` holds only if the watcher has compared its keys with the source's, and has got each change that the source has sent
+ * since.
  */
 
 import { backoff } from '../basics/backoff.ts';
@@ -56,7 +60,7 @@ export class Source {
   readonly unsaved = new Set<number>();
   readonly #env: Env;
   readonly #subscription: Pick<MessageOf<'prefix-watch'>, 'prefix' | 'shared' | 'holds'>;
-  /** As in `prefix-changed`. */
+  /** The `seq` from which on the source has sent every change. A new value means a new subscription. */
   #since: number | undefined;
   #seq = -1;
   /** The oldest first. Only the load of a long list has several. */
@@ -117,7 +121,7 @@ export class Source {
     return this.#calls.map(({ message }) => message.query);
   }
 
-  /** The oldest of them. */
+  /** The oldest query under way. */
   get query(): PrefixQuery | undefined {
     return this.#call?.message.query;
   }
@@ -157,13 +161,13 @@ export class Source {
     return this.isHome || this.isHolder ? allBuckets : ownedRanges(this.#env.ring, this.node);
   }
 
-  /** Makes the partitions of these buckets due. */
+  /** Schedules a comparison of all partitions that the source covers. */
   compareAll(): void {
     const { ring } = this.#env;
     this.due = new Set(this.isHome || this.isHolder ? ring.owners.keys() : partitionsOf(ring, this.node));
   }
 
-  /** Makes all that the source has due, in whatever role. */
+  /** Schedules a comparison of all keys that the source has, including its hints and extras. */
   compareAgain(): void {
     this.examined = undefined;
     this.compareAll();
@@ -223,7 +227,7 @@ export class Source {
     out.send(this.node, call.message);
   }
 
-  /** A lease from before the keeper joined the ring is too short for that ([NET-19]). */
+  /** Whether the renewal can wait, because the link is idle ([NET-19]). A lease from before the keeper joined the ring is too short to wait. */
   get #waitsForBeat(): boolean {
     const { now, rest } = this.#env;
     if (!this.isSynced || !this.isCurrent || this.#leaseMs <= rest.extraLease(this.node)) return false;

@@ -1,6 +1,8 @@
 /**
- * The source's side of prefix watches. For each subscriber, the source notes which keys have changed, and sends their latest
- * states in pages. It sends the next page only when the last one is confirmed, so a slow subscriber skips states ([PREFIX-7]).
+ * Pushes the changes of a prefix to the nodes that watch it here, without flooding a slow one ([PREFIX-7]). This is the *source's* end of a
+ * prefix watch; source.ts is the watcher's. For each subscriber, the source notes which keys have changed, and sends their latest states in
+ * pages. It sends the next page only when the last one is confirmed, so a slow subscriber skips states. It also answers the subscriber's queries
+ * (queries.ts).
  *
  * The invariant: while a subscription keeps its `since`, each changed key is sent until the subscriber has confirmed it.
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
@@ -25,10 +27,10 @@ type Env = Needs<
   'out' | 'calls' | 'clocks' | 'placement' | 'reach' | 'pacing' | 'holds' | 'group' | 'rest' | 'storing'
 >;
 
-/** In ms. A feed without subscribers is kept for so long, since a tab that reloads soon asks for it again. */
+/** In ms. A feed without subscribers is kept for this long, since a tab that reloads soon asks for it again. */
 const LINGER_MS = 60_000;
 
-/** In ms, between two pages that only back up another owner's, on a lazy link of a mesh ([NET-23]). */
+/** In ms, between two pages that only repeat another owner's changes, on an idle link in a room without a keeper ([NET-23]). */
 const LAZY_PAUSE_MS = 2500;
 
 interface Topic {
@@ -45,9 +47,9 @@ interface Subscriber {
   readonly node: NodeId;
   readonly id: number;
   readonly topic: Topic;
-  /** As in `prefix-watch`. */
+  /** Whether it holds the prefix; undefined if it is of an earlier build. */
   readonly holds: boolean | undefined;
-  /** The same, until the first page has left. */
+  /** The checksums with which it has subscribed, until the first page has left ([PREFIX-14]). */
   checksums: readonly number[] | undefined;
   /** Undefined if it gets whole states: it is this node, or of an earlier build. */
   readonly known: KnownStates | undefined;
@@ -55,7 +57,7 @@ interface Subscriber {
   until: number;
   /** The `seq` from which on every change is noted. Undefined while the feed is not ready. */
   since: number | undefined;
-  /** Whether it has yet to confirm that page. */
+  /** Whether it has yet to confirm its first page, whose `seq` is `since`. */
   isBeginning: boolean;
   /** Of the last page. */
   seq: number;

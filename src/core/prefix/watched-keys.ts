@@ -1,6 +1,8 @@
 /**
- * The sink of a watch that holds nothing: the keys in memory, with their checksums. A key of the client's `known` counts in the
- * checksums, and is fetched only when a source has other versions ([PREFIX-5]). The invariant: no node stores anything of `known`.
+ * Keeps the keys of a prefix watch in memory, with their checksums, if the node does not store the prefix. A client may pass `known`, the vector
+ * clocks of the keys that it already has, so that it need not get these again. Such a key counts in the checksums, and is fetched only when a
+ * source has other versions ([PREFIX-5]).
+ * The invariant: no node stores anything of `known`.
  */
 
 import type { Needs } from '../capabilities/needs.ts';
@@ -14,8 +16,8 @@ import { haveSameDots, type News, ShownKeys } from './shown-keys.ts';
 import type { MemorySink } from './sink.ts';
 
 /**
- * A watch remembers so many times as many writers of a key as a replica ([VER-5]). It merges all sources, which may know different
- * writers. With their limit, it would forget a delete that each owner still remembers.
+ * A watch remembers this many times as many writers of a key as a replica ([VER-5]). It merges all sources, which may know different writers.
+ * With a replica's limit, it would forget a delete that each owner still remembers.
  */
 const WRITERS_FACTOR = 2;
 
@@ -30,7 +32,7 @@ export class WatchedKeys implements MemorySink {
   readonly #toKnow: KnownKey[];
   /** The keys of `known` that the watch has not yielded. */
   readonly #known = new Map<string, KeyContext>();
-  /** Those of them that have changed, and have a version that no source has named. The client would drop its value. */
+  /** The keys of `#known` that have changed, and have a version that no source has named. The client would drop its value. */
   readonly #withheld = new Set<string>();
   readonly #questions: string[] = [];
   /** By key, the `seen` that the client has, if the watch has since heard only of further writes that are obsolete. */
@@ -49,7 +51,7 @@ export class WatchedKeys implements MemorySink {
     return this.#toKnow.length === 0;
   }
 
-  /** Reads so many further keys of `known`. */
+  /** Reads `count` further keys of `known`. */
   know(count: number): void {
     for (const [key, given] of this.#toKnow.splice(-count)) {
       const context = merge(this.context(key), given);
