@@ -1,6 +1,7 @@
 /**
- * Brings a new page the keys of a small room in the keeper's first answer ([HOLD-20]). The node asks before it knows the ring, or
- * which lists its page will open. So each key waits in memory until the node holds or owns it.
+ * Saves a new tab the round trips before it can show its first list ([HOLD-20]). If the room is small, the keeper (the server's node) sends the
+ * keys in its first answer. The tab asks before it knows the ring, or which lists the application will open. So each key waits in memory until
+ * the node owns it, or holds (stores) its prefix.
  *
  *   status, pull ─► history, pages ─► the node joins, and a list opens ─► commit ─► the hold compares
  *

@@ -1,5 +1,6 @@
 /**
- * What one client sees of a held prefix: the keys on this node's disk, and the client's own writes ([HOLD-2]).
+ * Shows one client a *held* prefix, whose keys this node stores whichever nodes own them ([HOLD-2]). The view reads the node's own disk, so a
+ * list also opens offline. It reads the keys page by page, then each committed change, and adds the client's own writes.
  * The invariant: the view ends its loading only when it has shown all that the hold has stored by then.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -13,7 +14,7 @@ import type { Replica } from '../replica/replica.ts';
 import { covers } from '../version/seen.ts';
 import { type KeyState, partOf, type Version } from '../version/state.ts';
 
-/** What a view needs of its hold. */
+/** A hold, as its views use it. */
 export interface ViewedHold {
   readonly feed: Feed;
   /** The keys that the node has loaded so far. `update` brings the others. */
@@ -37,7 +38,7 @@ export class HeldView implements PrefixView {
   readonly #changed = new Set<string>();
   /** The keys that may have changed on disk. */
   readonly #toRead = new Set<string>();
-  /** The keys of the present page that the storage has yet to answer for. */
+  /** The number of keys in the present page that storage has yet to answer for. */
   #reading = 0;
   #isPaused = false;
   /** The last write that the disk had taken at the last report. */

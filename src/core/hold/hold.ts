@@ -1,5 +1,7 @@
 /**
- * One held prefix ([HOLD-1]): a prefix watch whose sink is this node's replica, and the views that show the replica to clients.
+ * Keeps a full local replica of one prefix, so that a list works offline and while its owners are closed. The node *holds* the prefix: it stores
+ * all of its keys, whichever nodes own them ([HOLD-1]). A prefix watch brings the keys from other nodes into the replica, and *views* show the
+ * replica to clients. An owner that lacks a key is sent it, as a *refill*.
  *
  *   sources ─► watch ─► replica ─► disk ─► views          owners that lack a key ◄─ refills ◄─ replica
  *
@@ -47,10 +49,13 @@ export interface HoldParts {
   readonly importing: { readonly isUnderWay: boolean };
 }
 
-/** If an outer watch loads for so many ms, this many of its inner holds fetch their own keys. A document then does not wait for all others. */
+/**
+ * If an outer watch has loaded for `afterMs`, up to `holds` of its inner holds fetch their own keys. A document then does not wait for all
+ * others.
+ */
 const OVERTAKING = { afterMs: 1000, holds: 8 };
 
-/** In ms, from the beginning of a hold. For so long, its inner views wait for links that are being made. */
+/** In ms, from the beginning of a hold. For this long, its inner views wait for links that are being made. */
 const LINKING_MS = 10_000;
 
 export class Hold implements ReplicaSink {
@@ -266,7 +271,7 @@ export class Hold implements ReplicaSink {
     this.#watch.end();
   }
 
-  /** The disk may have refused or lost something. The views and the sources bring it again. */
+  /** After the disk has refused or lost writes: stores the states that the views have shown again, and compares with the sources. */
   *restore(): SlicedWork {
     for (const { shown } of this.#views) {
       for (const [key, state] of shown.states()) {

@@ -1,5 +1,7 @@
 /**
- * The prefixes that this node holds ([HOLD-1]). A hold lasts through restarts, until the client releases it.
+ * Manages the prefixes that this node *holds*: it stores all their keys, whichever nodes own them, because a key's N owners are tabs that may all
+ * be closed ([HOLD-1]). This file begins and ends the holds (hold.ts), commits the client's own writes of held keys, and stores again whatever
+ * the disk has refused. A hold lasts through restarts, until the client releases it.
  *
  * The invariant: a released key leaves the disk only as any other key does, when its owners have committed it ([HOLD-5]). An entry is
  * `heldOnly` while the node has no other reason to keep it. Such an entry is in no Merkle tree, and counts for no quorum ([HOLD-4]).
@@ -25,7 +27,7 @@ interface Parts extends HoldParts {
   released(prefix: string): void;
 }
 
-/** In ms. If the disk refuses nothing for so long after the holds have made up for a refusal, it has recovered. */
+/** In ms. The disk has recovered if it refuses nothing for this long after the holds have stored the refused keys again. */
 const RECOVERED_MS = 60_000;
 
 /** A reply that waits for a write. */
@@ -42,7 +44,7 @@ export class Holds {
   readonly #holds = new Map<string, Hold>();
   /** A released prefix is held while a client watches it. */
   readonly #lasting: LastingPrefixes;
-  /** As `Storing.collectedPrefix` was last. */
+  /** The prefix of files that this node holds unasked: the last value of `Storing.collectedPrefix`. */
   #collected: string | undefined;
   readonly #waits = new Set<Wait>();
   /** Whether the disk has refused a write, or was opened again, since the holds last made up for that. */
@@ -246,7 +248,7 @@ export class Holds {
     for (const wait of this.#waits) if (wait.write === write) this.#endWait(wait, complete);
   }
 
-  /** Ends waits that are late, and makes up for what the disk has refused or lost, once it takes writes. */
+  /** Ends waits that are late, and stores the keys that the disk has refused or lost again, once it takes writes. */
   tick(): void {
     const { env, replica, note } = this.#parts;
     this.#collectIfDue();
@@ -263,7 +265,7 @@ export class Holds {
     this.reassign();
   }
 
-  /** A disk that is nearly full takes the node's small notes, and refuses the same keys again. */
+  /** Whether the next retry is due. Retries back off, since a nearly full disk takes the node's small notes, and refuses the same keys again. */
   get #mayRestore(): boolean {
     const { now, reach, rest } = this.#parts.env;
     const delay = reach.linked().some((peer) => rest.isAsleep(peer)) ? wakingRetryDelay : retryDelay;

@@ -1,5 +1,7 @@
 /**
- * The prefixes that a node holds through restarts. The invariant: only its client ends a hold that it has asked for ([HOLD-7]).
+ * Remembers across restarts which prefixes a node *holds* (stores in full), and bounds their number. A prefix that was only watched is released
+ * when it is the least recently used one above the limit.
+ * The invariant: a hold that the client has asked for ends only when the client releases it ([HOLD-7]).
  */
 
 import type { Limits } from '../limits.ts';

@@ -1,6 +1,7 @@
 /**
- * Sends held and unsynced keys to owners that lack them ([HOLD-3]). The invariant: a refill proves nothing, so it may be lost. The holder keeps
- * its key, and its next comparison finds what is still missing.
+ * Repairs an owner that lacks a key which this node holds, or has written and not yet synced ([HOLD-3]). Anti-entropy (P§4.7) is not enough,
+ * since it runs between owners, and this node need not be one. A *refill* queues the key's state for the owner. The invariant: a refill proves
+ * nothing, so it may be lost. The holder keeps its key, and its next comparison finds the keys that are still missing.
  * Scenarios: sim/scenarios/holds.test.ts.
  */
 
