@@ -1,5 +1,7 @@
 /**
- * Asks about the unsynced keys that no ack has confirmed ([SYNC-4]). So it does not matter by which way a write has travelled.
+ * Finds out whether this device's writes have reached a *witness*: another device, or the keeper in a room that has one ([SYNC-4]). A put's acks
+ * confirm most writes. But a write made offline travels later, by hinted handoff, anti-entropy or a prefix watch, and its writer may get no ack.
+ * So the node asks its peers about each key that is still unsynced, and sends the keys that they lack.
  *
  *   `unsynced` ─► a witness          names the writes that are on its disk, and asks for the keys that it owns and lacks
  *              ─► another tab here   names the writes that it knows to be synced, and counts the others as well ([SYNC-5])
@@ -31,11 +33,11 @@ const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
 const REFILL_PAUSE_MS = 10_000;
 /** More unsynced keys are not sent unasked, since the witness may have them. */
 const FEW_KEYS = 256;
-/** So many keys overtake the pages. */
+/** If a question names at most this many keys, the witness requests them even while a bulk transfer would bring them. */
 const FEW_EDITS = 32;
-/** A round asks about so many of the long values that are being sent. Another device with a faster connection may have brought them. */
+/** A round asks about this many of the long values that are being sent. Another device with a faster connection may have brought them. */
 const KEYS_UNDER_WAY = 16;
-/** The owners of a key have so many rounds to come within reach. */
+/** The owners of a key have this many rounds to come within reach. After that, a fallback node gets the key. */
 const ROUNDS_FOR_OWNERS = 4;
 
 interface Parts {
@@ -90,7 +92,7 @@ export class Confirmations {
     this.#sendFewEdits(peer);
   }
 
-  /** A question would cost a round trip, and a visit may end before that ([AE-14]). */
+  /** Sends a few small unsynced keys unasked. A question would cost a round trip, and the visit may end before that ([AE-14]). */
   #sendFewEdits(peer: NodeId): void {
     const { env, devices, replica, unsynced } = this.#parts;
     if (unsynced.keys.size > FEW_KEYS || !env.reach.isUsable(peer) || !devices.isWitness(peer)) return;
@@ -103,7 +105,7 @@ export class Confirmations {
     }
   }
 
-  /** A put that is under way brings the key by itself. */
+  /** Sends the key to the witness, unless a put that is under way brings it there. */
   #send(witness: NodeId, key: string, known: readonly Dot[] = []): void {
     const { env, unsynced, uploads, refill, refusing, isWriting } = this.#parts;
     if (unsynced.stateOf(key).seen.length === 0 || refusing.isPaused(witness) || isWriting(key)) return;
@@ -111,7 +113,7 @@ export class Confirmations {
     else if (env.storing.isOwner(witness, key)) refill(witness, key, known);
   }
 
-  /** A witness asks only for the keys that it owns. */
+  /** Sends the keys of files unasked, since a witness requests only the keys that it owns. */
   #sendFiles(witness: NodeId, { page }: Asking): void {
     const { unsynced, uploads, isRefilling } = this.#parts;
     for (const { key } of page)
@@ -156,7 +158,10 @@ export class Confirmations {
     env.timers.at(dueAt, { kind: 'unsynced' });
   }
 
-  /** Without a witness, tabs that know of some unsynced keys stay unsynced. Further keys only raise their count, so requests come first. */
+  /**
+   * Whether the questions can wait until the node is no longer busy. They can if only tabs of this device would be asked, and these already know
+   * of some unsynced keys: further keys would only raise their count.
+   */
   #mayPutOff(): boolean {
     const { env, devices, unsynced } = this.#parts;
     const { grown, confirmed } = unsynced.news;
@@ -235,7 +240,10 @@ export class Confirmations {
     }
   }
 
-  /** If this node lacks the writes, its question cannot bring them to the witness. A tab that has named them also reports their arrival. */
+  /**
+   * Whether the question can wait while the link is idle. It can if this node lacks the writes, and so could not send them to the witness. A tab
+   * that has named the writes also reports their arrival.
+   */
   #isRoutine(peer: NodeId, key: string): boolean {
     const { env, devices, unsynced } = this.#parts;
     const { seen = [], isHeard } = unsynced.keys.get(key) ?? {};
@@ -314,7 +322,7 @@ export class Confirmations {
     );
   };
 
-  /** Pages bring many keys more cheaply. But a few edits must not wait behind them. */
+  /** The keys that this node owns and lacks. Many are left to a bulk transfer under way, which is cheaper. A few edits must not wait for it. */
   #wanted(states: readonly SeenKey[]): WantedKey[] {
     const { env, replica, comesInPages } = this.#parts;
     return states.flatMap(({ key, seen }): WantedKey[] => {

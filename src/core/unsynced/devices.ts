@@ -1,5 +1,7 @@
 /**
- * Which nodes are on this device, and which ones are *witnesses*: nodes whose commit makes a write synced ([SYNC-3]). A device is a zone.
+ * Decides whose commit makes a write safe from the loss of this device ([SYNC-3]). A quorum does not show that, since all W nodes may be tabs of
+ * one browser. A *witness* is any node of another device or, if the room has or wants a keeper (a server's node), that keeper alone. Nodes name
+ * their device as their *zone*.
  * The invariant: a node of unknown zone is no witness.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -67,7 +69,7 @@ export class Devices {
     return this.#said.get(peer) !== undefined;
   }
 
-  /** Whether the witness never will: it is of an earlier build, or the keeper behind a gateway. */
+  /** Whether the witness will never answer `unsynced`: it is of an earlier build, or it is the keeper behind a gateway. */
   neverAnswers(witness: NodeId): boolean {
     if (this.#said.has(witness)) return !this.answers(witness);
     return witness === this.by && !this.#env.reach.linked().includes(witness);
@@ -97,7 +99,7 @@ export class Devices {
     return this.keeper === undefined || this.runs.adopt(this.keeper, runs);
   }
 
-  /** The rule that holds now. A keeper that has lost its folder returns as another node, so the one within reach comes first. */
+  /** Chooses which nodes are witnesses now. A keeper that has lost its folder returns as another node, so the one within reach comes first. */
   choose(): SyncedBy {
     const env = this.#env;
     const { members, out } = env.ring;

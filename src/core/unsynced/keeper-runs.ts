@@ -1,10 +1,12 @@
 /**
- * Tells a keeper that was restored from one that was only restarted ([SYNC-12]). A *run* lasts from the opening of the keeper's disk to
- * its closing, and has a random name. The keeper notes that name as its last write. A device notes the run that has confirmed its keys.
+ * Lets a device notice that the keeper (the server's node) was restored from a backup, and so may lack writes that it had confirmed ([SYNC-12]).
+ * A mere restart must not look like that. A *run* lasts from the opening of the keeper's disk to its closing, and has a random name. The keeper
+ * stores that name as the run's last write. A device stores the name of the run that has confirmed its keys, and checks at the next contact that
+ * the keeper still has it.
  *
  * The invariant: if a disk names a run, it has all that the keeper has confirmed in that run. A backup from before or during the run does not.
- * Each wake needs its own name, since a backup may be of any sleep. So that wakes push no absent device's run out, the keeper also
- * keeps the last runs of each peer.
+ * Each wake needs its own name, since a backup may be of any sleep. The keeper remembers only its latest runs. So it also keeps the last runs of
+ * each peer, or many wakes would push out the run of an absent device.
  * Tests: src/store/sync/restored-keeper.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -17,7 +19,7 @@ import { keeperZone } from '../ring/kept.ts';
 /** Stands for any run of a keeper of an earlier build, and for the runs that an earlier build has not noted. */
 const UNNAMED = [''];
 
-/** The keeper remembers this many runs of this many peers. A tab may end before it has noted its last run. */
+/** For how many peers the keeper remembers runs, and how many for each. A tab may end before it has noted its last run. */
 const REMEMBERED = { peers: 256, runs: 2 };
 
 /** The keeper's side. In any other node, it does nothing. */
@@ -74,7 +76,10 @@ export class OwnRuns {
     return this.#peerRuns.find(([node]) => node === peer)?.[1] ?? [];
   }
 
-  /** The likeliest first. A tab that takes over a closed one also relies on that tab's run. */
+  /**
+   * The ended runs to name to the peer, first those on which it most likely relies. A tab that takes over a closed one also relies on that tab's
+   * run.
+   */
   #endedFor(peer: NodeId): string[] {
     const ofOthers = this.#peerRuns.flatMap(([, runs]) => runs).slice(0, RUNS_MAX / 2);
     return [...new Set([...this.#runsOf(peer), ...ofOthers, ...this.#ended])].slice(0, RUNS_MAX - 1);

@@ -1,10 +1,12 @@
 /**
- * Brings the keeper the keys that this node has from other devices ([SYNC-17]). Their authors may never return, and no comparison covers
- * chunks, or the resting holds of a crowd's visitor.
+ * Passes on to the keeper, the server's node, the keys that this node got from other devices ([SYNC-17]). Their authors may never return, so this
+ * node may have the last copy. Comparisons miss some of these keys: none covers the chunks of files, and a visitor in a large room compares only
+ * the prefixes that it shows. So the node's *note*, a record on its disk, names each such file or prefix until the keeper has it.
  *
  *   a state from another node ─► the note names its file or prefix ─► `fetch` ─► the keeper has it, or gets it ─► the note drops the name
  *
- * The invariant: the keeper is asked about a key once, and not at each visit. If it loses the key later, [SYNC-6] or [SYNC-12] applies.
+ * The invariant: the keeper is asked about a key once, and not at each visit. If the keeper is later replaced ([SYNC-6]) or restored from a
+ * backup ([SYNC-12]), all stored keys become unsynced, and are asked about again.
  * Tests: src/files/second-hand.test.ts.
  */
 
@@ -21,11 +23,11 @@ import { dotsInBoth, lacks } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 import type { Unsynced } from './unsynced.ts';
 
-/** The keys that are being asked about or sent. */
+/** The most keys that are being asked about or sent at a time. */
 const KEYS_AT_ONCE = 64;
 /** With more files, the note names all chunks. */
 const NOTED_FILES = 100;
-/** In ms. The node from which a key has come may be uploading it. While that node is within reach, it has so long. */
+/** In ms. The node from which a key has come may be uploading it. While that node is within reach, this one waits this long before it asks. */
 const HEAD_START_MS = 5000;
 
 /** In ms. A visitor in a crowd hears of the keeper's absence from its gateways within this time. An erase waits longer. */
@@ -130,7 +132,7 @@ export class SecondHand implements CallOwner {
     return true;
   }
 
-  /** A comparison costs less than a question for each key. */
+  /** Whether a hold compares the prefix with the keeper, which costs less than a question for each key. */
   #isCompared(prefix: string): boolean {
     return !isChunk(prefix) && !this.#parts.env.crowd.isVisitor;
   }
@@ -164,7 +166,7 @@ export class SecondHand implements CallOwner {
     }
   }
 
-  /** The sync state is bringing the unsynced keys. */
+  /** The keys to ask about now. Unsynced keys are left out, since confirmations.ts sends them. */
   *#due(): Generator<string> {
     const { env, unsynced } = this.#parts;
     for (const [prefix, { keys, from, at, isSlight }] of this.#doubts) {

@@ -1,6 +1,7 @@
 /**
- * The unsynced keys of each file, and the witnesses that have them. The invariant: these keys become synced together, when one witness
- * has all of them ([BLOB-11]). Otherwise two devices could each confirm half of a file that neither can open.
+ * Keeps a file from counting as synced while other devices have only parts of it: two devices could each confirm half of a file that neither can
+ * open. It tracks the unsynced keys of each file, and which *witnesses* (nodes of other devices) have each key.
+ * The invariant: the keys of a file become synced together, when one witness has all of them ([BLOB-11]).
  */
 
 import type { NodeId } from '../ids.ts';

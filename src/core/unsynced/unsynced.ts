@@ -1,6 +1,8 @@
 /**
- * The keys with writes of this device that no witness is known to have ([SYNC-1]). The set is derived from the entries and the note
- * on disk (sync-note.ts). It sends no write anywhere: hints, anti-entropy and holds do that.
+ * Lets an application say whether the user's edits would survive the loss of this device ([SYNC-1]). A key is *unsynced* while it has a write of
+ * this device that no *witness* is known to have: a node of another device, or the keeper in a room that has one. This file keeps the set of
+ * those keys. After a restart, it derives the set from the entries and the *note*, a small record on disk (notes/sync-note.ts). It sends no write
+ * anywhere: hinted handoff, anti-entropy and holds do that.
  *
  *   a write of this node, or a state from another tab ─► unsynced ─► a witness has committed it ─► synced ─► the note says so
  *
@@ -27,15 +29,15 @@ import { UnsyncedFiles } from './unsynced-files.ts';
 const NOTE_PAUSE_MS = 100;
 
 export interface UnsyncedKey {
-  /** Further changes keep it, so that the spans of the note stay few. */
+  /** The number by which the note names the key's entry. Further changes keep it, so that the spans of the note stay few. */
   serial: number;
   /** The writes that a witness must have. */
   seen: Seen;
-  /** Set if all of them came from this other tab. They may have been synced there long ago. */
+  /** Set if all of these writes came from this other tab. They may have been synced there long ago. */
   copyOf: NodeId | undefined;
   /** The tab that was last asked about the key as a copy. Its answer counts only while the key is one. */
   askedAsCopy?: NodeId | undefined;
-  /** Whether some are known to be on a disk. If not, a refusal of this node's disk ends them. */
+  /** Whether some of these writes are known to be on a disk. If not, the key leaves the set when this node's disk refuses them. */
   isStored: boolean;
   /** Whether another tab of this device may count the key too. */
   isShared: boolean;
@@ -68,7 +70,7 @@ export class Unsynced implements Serials {
   #noteWrite: number | undefined;
   #mayNoteAt = 0;
   readonly files = new UnsyncedFiles();
-  /** A keeper waits for no other node. */
+  /** Whether this node tracks unsynced keys. A keeper does not, since it needs no witness. */
   readonly isOn: boolean;
   /** For confirmations.ts: the keys that have further writes, and the shared keys that were confirmed. */
   readonly news = { grown: new Set<string>(), confirmed: [] as SeenKey[] };
@@ -85,7 +87,7 @@ export class Unsynced implements Serials {
     return this.#keys;
   }
 
-  /** Whether the disk says of no synced key that it is unsynced. */
+  /** Whether the note on disk has all confirmations so far. */
   get isNoted(): boolean {
     return !this.#isNoteDue && this.#noteWrite === undefined;
   }
@@ -372,7 +374,7 @@ export class Unsynced implements Serials {
     for (const [key, { entry }] of this.#parts.replica.keys()) this.#addEntry(key, entry, isDoubted);
   }
 
-  /** Notes the time if a witness is within reach, and has all. */
+  /** Sets `syncedAt` to now if a witness is within reach, and no key is unsynced. */
   mayBeInStep(): void {
     const { env, devices, replica, wall } = this.#parts;
     if (!this.isOn || this.#keys.size > 0 || !replica.isOpen) return;
