@@ -1,4 +1,8 @@
-/** The requests of a node's clients, and the replies. All plain data. */
+/**
+ * The interface between a node and its clients (P§4.1): get and put, and the requests that Tabring adds, such as watching keys, listing them,
+ * and joining or leaving the ring. A client is the code that runs the node, such as the store of a tab. Requests are inputs of a step, and
+ * replies come in a Ready (ready.ts). All are plain data.
+ */
 
 import type { RingSettings } from './config.ts';
 import type { Dot, NodeId } from './ids.ts';
@@ -9,7 +13,7 @@ import type { MembershipHistory } from './ring/history.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
-/** A key of a client's own copy, and what the copy has seen of it. */
+/** A key that the client already has, with the writes of it that the client has seen. */
 export type KnownKey = readonly [key: string, context: KeyContext];
 
 /** The limit at which a prefix watch has ended: the number of this node's watches, their size, or a limit of a source. */
@@ -54,7 +58,7 @@ export type ClientRequest =
       /** Whether the replicas also read the values. */
       readonly values: boolean;
     }
-  /** The next keys that begin with this, as all nodes within reach list them ([KEY-3]). */
+  /** Lists the next keys with `prefix` that follow `after`, by asking all reachable nodes ([KEY-3]). */
   | { readonly kind: 'keys'; readonly prefix: string; readonly after: string }
   /** Replies come until `unwatch` with the same id. */
   | { readonly kind: 'watch'; readonly key: string }
@@ -84,23 +88,29 @@ export type ClientRequest =
     }
   | { readonly kind: 'leave' }
   | { readonly kind: 'remove'; readonly node: NodeId }
-  /** A part of the database of a closed tab, for its heir ([ID-2]). */
+  /** A part of the database of a closed tab. This node is its heir: it takes over the data ([ID-2]). */
   | { readonly kind: 'inherit'; readonly states: readonly InheritedState[]; readonly reaped: Seen }
-  /** After the parts, this node merges the other node's history. An heir also takes `node` out of the ring; a copy names none, by ''. */
+  /**
+   * Follows the last `inherit`: this node merges the other node's history, and takes `node` out of the ring. If this node is a copy of the
+   * other one, `node` is '', and no node is taken out.
+   */
   | { readonly kind: 'inherited'; readonly node: NodeId; readonly history: MembershipHistory }
   /** The unsynced keys in the database of another tab, which is closed or frozen ([SYNC-5]). */
   | { readonly kind: 'unsynced'; readonly states: readonly SeenKey[] }
   /** The signaling server says that its keeper does not have the room ([SYNC-6]). `isWanted`: the client asks it to. */
   | { readonly kind: 'keeper-lost'; readonly isWanted: boolean }
-  /** Any device that has confirmed this one's keys may be shut out ([SEC-29]). */
+  /** The room's secret was revoked, so any device that has confirmed this one's keys may have lost access ([SEC-29]). */
   | { readonly kind: 'witnesses-lost' }
-  /** The node is a copy, and its device has another zone from now on. In the ring, the original keeps the old one ([ID-21]). */
+  /** The browser profile was copied, and this copy uses `zone` from now on. In the ring, the original keeps the old zone ([ID-21]). */
   | { readonly kind: 'copied'; readonly zone: string }
   | { readonly kind: 'configure'; readonly config: RingSettings };
 
 export type GetRequest = Extract<ClientRequest, { kind: 'get' }>;
 export type WatchPrefixRequest = Extract<ClientRequest, { kind: 'watch-prefix' }>;
-/** `heldOnly`: the closed node owed the key to no owner. `syncedBy`: set if the key was synced there. */
+/**
+ * `heldOnly`: the closed node stored the key only for a hold, and did not have to hand it to an owner. `syncedBy`: set if the key was synced
+ * there.
+ */
 export type InheritedState = PagedState & {
   readonly heldOnly: boolean;
   readonly syncedBy?: SyncGrounds | undefined;
@@ -118,7 +128,10 @@ export interface GetOutcome {
   readonly quorum: 'met' | 'under';
   /** Set if only some siblings are here: all are too long together, or some did not come in time ([VER-18]). The context covers all. */
   readonly lacksSiblings?: true;
-  /** Set if the answers have named versions, and no value has come: the context with these versions. A delete needs no values. */
+  /**
+   * Set if the answers have named versions, but no value has arrived. It is the context that covers these versions, which is enough for a
+   * delete.
+   */
   readonly unread?: KeyContext;
 }
 

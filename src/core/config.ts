@@ -1,4 +1,8 @@
-/** The options of a node, and the times it works by. */
+/**
+ * The configuration of a node: N, R and W (P§4.5), its weight and zone, durability (P§6.1), and all timeouts and intervals, with their
+ * defaults. Some settings belong to one node. Others (`RingSettings`) are shared by all members through the membership history. limits.ts has
+ * the bounds on sizes and counts.
+ */
 import type { NodeId } from './ids.ts';
 import { type Limits, limits } from './limits.ts';
 
@@ -9,13 +13,19 @@ export interface NodeOptions {
   readonly join: 'now' | 'auto' | 'visit';
   /** Whether the node came by an invitation, so that a ring that it founds is a guest ring ([INV-3]). */
   readonly invited?: boolean;
-  /** Whether the node is that of a page, whose user waits for a list ([HOLD-20]). */
+  /**
+   * Whether the node runs in a web page whose user waits for a list. A new node then asks its first peer for all keys of a small room
+   * ([HOLD-20]).
+   */
   readonly asksForFirstKeys?: boolean;
   /** Seeds the node's own generator: gossip partners, probes, jitter. */
   readonly seed: number;
   readonly weight: number;
   readonly zone: string;
-  /** What makes a write synced while the ring has no keeper ([SYNC-3]). Without it, the node keeps no sync state. */
+  /**
+   * Which node must commit a write for it to count as synced, while the ring has no keeper ([SYNC-3]). Without this option, the node keeps no
+   * sync state.
+   */
   readonly syncedBy?: 'devices' | 'keeper';
   /** Used only if this node founds the ring; else the ring's own values hold. */
   readonly replication: { readonly n: number; readonly r: number; readonly w: number };
@@ -38,7 +48,7 @@ export interface RingSettings {
 interface Bounds {
   readonly least: number;
   readonly most: number;
-  /** 0 is allowed as well, for never: these are the times after which an absent node loses something. */
+  /** Set if 0 is allowed too, and means never. This applies to the times after which an absent node loses its partitions or its data. */
   readonly orNever?: true;
 }
 
@@ -66,7 +76,7 @@ export const ringTimeNames = Object.keys(ringTimes) as (keyof RingTimes)[];
 
 export const boundsOf = (name: keyof RingTimes): Bounds => ringTimes[name];
 
-/** A member takes from others only times that a user could configure. */
+/** Whether the time is within its bounds. A member accepts from peers only times that a user could configure. */
 export function isRingTime(name: keyof RingTimes, ms: number): boolean {
   const { least, most, orNever } = boundsOf(name);
   return (ms >= least && ms <= most) || (ms === 0 && orNever === true);
@@ -86,7 +96,7 @@ export interface Times {
   readonly probeTimeout: number;
   /** A hidden peer gets this many times as long ([MEM-4]). */
   readonly hiddenFactor: number;
-  /** A gap between two steps longer than this voids the verdicts ([MEM-16]). */
+  /** If two steps are further apart than this, the node was paused, and its failure detector discards its verdicts ([MEM-16]). */
   readonly stalledAfter: number;
   /** If a replica has not answered for this long, the next node of the preference list is asked as well. */
   readonly hedgeAfter: number;
@@ -108,7 +118,7 @@ export interface Times {
   readonly reapMemory: number;
   /** The length of the room's day: nodes forget once a day. */
   readonly day: number;
-  /** How often the node notes how long the room has run. Clocks that differ by less are in step. */
+  /** How often the node writes the room's time to its disk. A node ignores a peer's room time that is ahead by less, within the same day. */
   readonly alive: number;
   /** If no node has heard of a member for this long, it is out: others make its copies again. 0: never ([MEM-6]). */
   readonly outAfter: number;
@@ -124,7 +134,7 @@ export interface Times {
   readonly slice: number;
 }
 
-/** The speed of most links, in bytes per ms: 2 megabits a second. */
+/** The bandwidth of a typical link, in bytes per ms: 2 megabits a second. */
 const usual = 250;
 
 /** The ms after which a peer that is to store these bytes is late. There is then still time to ask another node. */

@@ -1,4 +1,4 @@
-/** The names things go by. All are plain data, so that they travel and are stored as they are. */
+/** The identifiers of nodes, writers, writes (dots) and partitions. All are plain data, so that messages and disks take them unchanged. */
 
 /** The name of a node: 12 characters of `a-z2-7`. A tab keeps it when it is opened again. */
 export type NodeId = string;

@@ -1,4 +1,4 @@
-/** Every bound of the store in one place. Sizes are bytes, times are milliseconds. */
+/** The limits on sizes and counts that bound a node's memory, messages and work, in one place. Sizes are bytes, times are milliseconds. */
 export const limits = {
   /** [KEY-1] */
   keyBytes: 1024,
@@ -8,11 +8,11 @@ export const limits = {
   sealBytes: 40,
   /** [VER-16] A key with this many siblings raises an alarm. */
   siblingsAlarm: 25,
-  /** [VER-6] Beside this many siblings, or this many bytes of them on the wire, a writer that has one of them cannot add another. */
+  /** [VER-6] If a key has this many siblings, or bytes of them on the wire, a writer that already has one of them cannot add another. */
   siblingsMax: 100,
   siblingsBytes: 4_194_304,
   /**
-   * [VER-6] Beside this many siblings, or bytes, no writer can add one. The number is twice the tabs of the largest room. The
+   * [VER-6] At this many siblings, or bytes, no writer can add one. The number is twice the tabs of the largest room. The
    * bytes are less than a third of `readBytes`, so that a key stays readable if three owners have taken different puts.
    */
   concurrentMax: 2000,
@@ -23,7 +23,7 @@ export const limits = {
   writersAlarm: 500,
   /** [REAP-4] Records of the reaped set, one for each forgotten writer of a key. Above it, the oldest ones go. */
   reapedMax: 64_000,
-  /** [VER-9] A peer that most likely knows the other writers is told only this many of them, the last ones. */
+  /** [VER-9] A message names only this many of a key's writers, the latest ones, if its receiver most likely knows the others. */
   writersTold: 8,
   /**
    * [VER-11] The number of keys of which a writer counts its writes. Above it, the writer takes another name, which
@@ -50,7 +50,7 @@ export const limits = {
   prefixPageBytes: 262_144,
   /** [OVR-5] Keys that background work looks at in one step. */
   sliceKeys: 128,
-  /** [VER-14] An answer to a reader has values of up to this length together. Longer ones are asked for, one after the other. */
+  /** [VER-14] The most bytes of values in an answer to a get. The reader fetches longer values separately, one at a time. */
   answerBytes: 65_536,
   /** [VER-4] Bytes of values in one message. A longer state goes in parts, each with at least one value. */
   partBytes: 2_097_152,
@@ -80,7 +80,7 @@ export const limits = {
   /** [RING-7] A history with more events is folded into a checkpoint once all members have them. */
   historyLength: 32,
   historyEvents: 10_000,
-  /** The last places in a history are kept for events that make it shorter: leave and remove. */
+  /** This many of `historyEvents` are reserved for events that take a member out of the ring: leave, remove and out. */
   historyReserve: 100,
   /** The highest lamport of an event: no two rings take 2^48 events. */
   lamportMax: 281_474_976_710_656,

@@ -1,6 +1,7 @@
 /**
- * Every message between nodes, as one discriminated union. A message is plain data; the wire folder
- * turns it into bytes and back, and lets nothing else through ([NET-3]).
+ * The protocol between nodes: every message, as one discriminated union. It covers a coordinator's requests to replicas (P§4.5), gossip and
+ * failure detection (P§4.8), anti-entropy (P§4.7), and Tabring's additions, such as watches and relays. A message is plain data. src/wire
+ * turns it into bytes and back, and rejects anything that does not have one of these shapes ([NET-3]).
  */
 
 import type { Dot, NodeId, Partition } from './ids.ts';
@@ -46,7 +47,7 @@ export interface Hinted {
   readonly by: NodeId;
 }
 
-/** A version as a reader is told of it: without its value if that is long ([VER-14]). */
+/** A version in an answer to a reader. A long value is left out ([VER-14]). */
 export type Told = VersionMetadata & Partial<Pick<Version, 'value'>>;
 
 /** One key in a `listed` message. */
@@ -64,7 +65,7 @@ export interface PagedState extends KeyState<Version> {
   readonly key: string;
 }
 
-/** `dots`: the versions that need not come. */
+/** A key that the sender asks for. `dots`: the versions whose values the answer can leave out. */
 export type WantedKey = readonly [key: string, dots: readonly Dot[]];
 
 /** Some writes of a key. */
@@ -103,7 +104,7 @@ export interface VisitorStatus {
 /** The presence of one node. Its version grows with each state that the node sets. */
 export type PresenceEntry = readonly [node: NodeId, version: number, state: Uint8Array];
 
-/** The changes of a node's offer since its update of the number `after`. If that is 0, they replace all earlier ones. */
+/** The changes to the presence states that a node passes on, since its update number `after`. If `after` is 0, they replace all earlier ones. */
 export interface PresenceUpdate {
   readonly seq: number;
   readonly after: number;
@@ -281,7 +282,7 @@ export type Relayed =
       readonly shared?: number;
     }
   // Presence [PRES-1]
-  /** `has`: the sender subscribes to the receiver's offer, and has taken the update of this number; 0: none. `lease`: for so many ms longer than usual. */
+  /** `has`: the sender subscribes to the receiver's offer, and has taken the update of this number; 0: none. `lease`: extra ms of the lease. */
   | { readonly type: 'presence'; readonly has?: number; readonly lease?: number; readonly update?: PresenceUpdate }
   | PrefixMessage
   // Membership and failure detection
@@ -316,8 +317,8 @@ export type Relayed =
     }
   | { readonly type: 'history'; readonly events: readonly RingEvent[] }
   /**
-   * The events that the sender has beside the history of digest `after`, which it takes its receiver to have. Without events, it asks for
-   * the receiver's. `digest`: of all that the sender has.
+   * The events that the sender has added to the history with the digest `after`, which it assumes the receiver has. Without events, the
+   * message asks for the receiver's events. `digest`: of the sender's whole history.
    */
   | { readonly type: 'news'; readonly events: readonly RingEvent[]; readonly after: string; readonly digest: string }
   | {
@@ -334,7 +335,7 @@ export type Relayed =
   /** Asks a third node whether it has a working link to `target` ([MEM-3]). */
   | { readonly type: 'probe'; readonly target: NodeId }
   | { readonly type: 'probed'; readonly target: NodeId; readonly alive: boolean }
-  /** Asks a member whether it has not heard of `node` for so many ms either ([MEM-19]). */
+  /** Asks a member whether `node` has been silent towards it, too, for the last `ms` ([MEM-19]). */
   | { readonly type: 'absence'; readonly node: NodeId; readonly ms: number }
   | { readonly type: 'absence-vote'; readonly node: NodeId; readonly agrees: boolean }
   // Anti-entropy [AE-1]: the initiator asks, the responder keeps no state
@@ -346,7 +347,7 @@ export type Relayed =
       readonly roots: readonly (readonly [Partition, string])[];
       /** In place of the roots, which are mostly equal: their partitions, and one digest of them all ([AE-15]). */
       readonly brief?: { readonly partitions: readonly Partition[]; readonly digest: string };
-      /** Whether the sender may drop its copies. Then the answer waits until all that is equal is durable. */
+      /** Whether the sender may drop its copies. If so, the receiver answers only when the data that compares as equal is durable. */
       readonly strict: boolean;
       /** The partitions of which the sender may lack something. */
       readonly partial?: readonly Partition[];
@@ -388,7 +389,7 @@ export type Relayed =
       readonly strict: boolean;
       /** Asks for keys that begin with this, in all partitions and roles. `partition` and `leaves` do not count then. */
       readonly prefix?: string;
-      /** With a `prefix`: what the sender has of these keys. */
+      /** With a `prefix`: the ranges of these keys that the sender already has, so that the answer can omit them. */
       readonly runs?: readonly ListedRun[];
     }
   | {

@@ -1,6 +1,9 @@
 /**
- * The node: one pure state machine. This file is the switch: each input, request, message, answer and timer goes to the one
- * part that takes it. Events that concern several parts go to reactions.ts. The invariant: no input is offered to two parts.
+ * The entry point of the core: one Dynamo node as a state machine without I/O, so that a tab, a server and the simulator run the same code. A
+ * driver calls `step` with one input, and carries out the effects that it returns (ready.ts).
+ *
+ * This file only dispatches: each input, request, message, answer and timer goes to the one part of the node that handles it. Events that
+ * concern several parts go to wiring/reactions.ts. The invariant: no input is offered to two parts.
  */
 
 import { mayWait } from './batching/batcher.ts';
@@ -32,8 +35,8 @@ import { compose, type Subsystems } from './wiring/compose.ts';
 import { Reactions } from './wiring/reactions.ts';
 
 /**
- * In ms. A node that is only busy is late by less. After a longer stall, deadlines are
- * extended, but each moves at least so much closer per step, so that every request ends.
+ * In ms. A step that is later than this counts as a stall; a node that is only busy is late by less. After a stall, deadlines are extended,
+ * but each moves at least this much closer per step, so that every request ends.
  */
 const LATE_MS = 50;
 
@@ -43,7 +46,7 @@ export class RingNode {
   readonly #parts: Subsystems;
   readonly #reactions: Reactions;
 
-  /** `parts`: a test may pass them, to look into them. */
+  /** `parts`: a test may pass them in order to inspect them. */
   constructor(options: NodeOptions, parts = compose(options)) {
     this.#parts = parts;
     this.#reactions = new Reactions(parts);
@@ -145,7 +148,7 @@ export class RingNode {
 
   #request(id: number, request: ClientRequest, pace: Pace): void {
     const { gets, heldPuts, inspections, listings, watches, membership } = this.#parts;
-    // Each watch begins with a get, which is not worth a link.
+    // Each watch begins with a get. That get alone is no reason to open direct links to the key's owners.
     if (request.kind === 'put' || (request.kind === 'get' && !watches.has(request.key)))
       this.#parts.groupLinks.used(request.key);
     switch (request.kind) {
@@ -460,7 +463,7 @@ export class RingNode {
     return this.#parts.unsynced.isUnsyncedOnDisk(entry);
   }
 
-  /** Whether the node has something to note before it closes. */
+  /** Whether the node has to write its note to disk once more before it closes. */
   get needsLastStep(): boolean {
     return !this.hasNotedSynced || !this.#parts.freshness.isNoted || this.#parts.runs.isRunning;
   }
@@ -484,12 +487,12 @@ export class RingNode {
     return viewOf(this.#parts);
   }
 
-  /** As in `view`, without the work for all else: a store looks each second. */
+  /** The alarms of `view`, without the cost of building the whole view: a store reads them every second. */
   get alarms(): CoreView['alarms'] {
     return this.#parts.alarms.raised;
   }
 
-  /** As in `view`. */
+  /** The number of keys, as in `view`. */
   get keys(): number {
     return this.#parts.replica.size;
   }

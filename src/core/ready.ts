@@ -1,15 +1,16 @@
 /**
- * The inputs of `step` and its result, as plain data. A driver (the browser's or the
- * simulator's) performs a Ready and feeds back what happened. The core itself touches nothing.
+ * The contract between the core and its driver, the loop in a tab, a server or the simulator that does all I/O. The core touches no disk,
+ * network or clock, so that any run can be replayed. Each `step` takes an Input, and returns a Ready: the effects, as plain data. The driver
+ * carries them out, and feeds the results back as further inputs.
  *
  * A driver must do this with a Ready:
  * 1. put `writes` on disk as one unit, in the order in which Readies came;
- * 2. send at once every message that has no `after`; hold one with `after` until that write, of this
- *    or an earlier Ready, is complete, and drop it if the write fails. When a write has ended feed
- *    `written` or `write-failed` BEFORE anything else, then let go what waited for it. Messages to
- *    the node itself come back as an input of their own (only ones with `after` are left to you);
- * 3. answer each of `reads`, in any order: from the next storage if this one is lost before;
- * 4. hand `replies` to their askers, keep links to the nodes in `dial`, and call with `wake` at `wakeAt` at the latest.
+ * 2. send at once every message that has no `after`. Hold one with `after` until that write, of this
+ *    or an earlier Ready, is complete, and drop it if the write fails. When a write has ended, feed
+ *    `written` or `write-failed` BEFORE anything else, then send the messages that waited for it.
+ *    Feed a message to the node itself back as an input (a Ready has only those with `after`);
+ * 3. answer each of `reads`, in any order. If the storage is lost first, answer from the next one;
+ * 4. hand `replies` to their clients, keep links to the nodes in `dial`, and call with `wake` at `wakeAt` at the latest.
  *
  * Under load, a driver delays some of these writes and messages for a bounded time: see batching/batcher.ts.
  */
@@ -40,7 +41,7 @@ export type Input =
       readonly mayWait?: boolean;
       /** The request is one of many, and begins with the next input of another kind. Feed `wake` after the last one ([PAGE-1]). */
       readonly isBulk?: boolean;
-      /** Another input follows at once. The effects of this one come with its Ready, so that both share a write. */
+      /** Another input follows at once. The effects of this input come with the Ready of that one, so that both share a write. */
       readonly isFollowed?: boolean;
     }
   | { readonly type: 'written'; readonly id: number }
@@ -90,7 +91,7 @@ export type Notice =
   | { readonly kind: 'needs-entries'; readonly prefix: string }
   /** The states of all other nodes, while the client's presence is open. */
   | { readonly kind: 'presence'; readonly states: ReadonlyMap<NodeId, Uint8Array> }
-  /** The write of this client request has got this name. `time`: wall time in ms. `date`: in seconds of the room ([VER-22]). */
+  /** The write of this client request is named `dot`. `time`: wall time in ms. `date`: in seconds of the room's time ([VER-22]). */
   | {
       readonly kind: 'named';
       readonly request: number;

@@ -1,6 +1,8 @@
 /**
- * The data that a node keeps on disk, and its requests for them: entries, values, epochs, the history. All plain
- * data. A change of these shapes is a new version of the database (docs/decisions/versions-of-formats.md).
+ * The data that the core exchanges with a pluggable storage engine (P§5): the records on a node's disk, and the requests to write and read
+ * them. A disk has an entry and the values of each key, the membership history, the reaped set (fingerprints of forgotten writes), and the
+ * node's *note*, one record for all its other state. All are plain data. A change of these shapes is a new version of the database
+ * (docs/decisions/versions-of-formats.md).
  */
 import type { Dot, NodeId, Partition } from './ids.ts';
 import type { SyncNote } from './notes/sync-note.ts';
@@ -35,7 +37,7 @@ export type Write =
     }
   /** The unchanged epoch. Written strictly, it makes all earlier writes durable. */
   | { readonly kind: 'epoch'; readonly epoch: number }
-  /** Written every few seconds at first, and later every minute. */
+  /** The node's note. It is written every few seconds at first, and later every minute. */
   | { readonly kind: 'alive'; readonly alive: Alive }
   | { readonly kind: 'history'; readonly history: MembershipHistory };
 
@@ -81,7 +83,7 @@ export interface Alive {
   readonly uptime: number;
   /** Wall time in ms at which the room was last seen to run. It tells how long the node was away, and orders nothing. */
   readonly at: number;
-  /** How many ms more the room can have run at most; left out if none. */
+  /** The most ms that the room may have run beyond `uptime`, while this node was away; left out if 0. */
   readonly missed?: number;
   /** Wall time in ms at which the room's time was 0, once another device has confirmed this one's clock ([DEL-12]). */
   readonly born?: number;

@@ -1,4 +1,8 @@
-/** The view of a node for observers: plain data, made at each call, without side effects. */
+/**
+ * Read-only snapshots of a node's internal state, for monitoring, user interfaces and debugging: its members and ring, the keys that it
+ * stores, a key's preference list, and the inputs of the sync state. Each snapshot is plain data, and is built at each call without side
+ * effects.
+ */
 
 import type { RingTimes } from './config.ts';
 import type { Actor, NodeId, Partition } from './ids.ts';
@@ -24,7 +28,7 @@ export interface CoreView {
     /** Whether the node is a visitor ([MEM-7]). */
     readonly visits: boolean;
   };
-  /** Whether the node has met nobody who has the room ([INV-3]). */
+  /** Whether the node came by an invitation, and has not yet met a node that has the room's data ([INV-3]). */
   readonly isWaiting: boolean;
   /** The linked nodes that are no members: they own nothing. */
   readonly visitors: readonly NodeId[];
@@ -157,7 +161,7 @@ function statusOf({ env, membership, detector }: Subsystems, id: NodeId): Member
   return verdict === 'up' && membership.isHidden(id) ? 'hidden' : verdict;
 }
 
-/** The other nodes as the sync state needs them ([SYNC-7]). */
+/** The facts from which the store derives its sync state: whether this device's writes are safe on other devices ([SYNC-7]). */
 export interface SyncView {
   readonly by: SyncedBy;
   readonly isWaiting: boolean;
