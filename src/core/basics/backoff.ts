@@ -7,7 +7,7 @@ interface Bounds {
   readonly most?: number;
 }
 
-/** The delay after so many retries: `least` after none, twice as long after each one, and never longer than `most`. */
+/** The delay after this number of retries: `least` after none, twice as long after each one, and never longer than `most`. */
 export const backoff = ({ least, most = Number.POSITIVE_INFINITY }: Bounds, retries: number): number =>
   // After 1,024 retries the factor would be infinite, and a `least` of 0 would give NaN.
   Math.min(most, least * Math.min(2 ** retries, Number.MAX_VALUE));

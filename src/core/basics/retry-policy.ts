@@ -1,26 +1,27 @@
 /**
- * When to try again after a definite refusal, or after "no node has it" ([RETRY-1]). The caller waits for an event that could change
- * the answer. These delays, all in ms, are the fallback for changes that no event reports. docs/decisions/retries.md lists the callers.
+ * The delays before a node repeats a request that was refused, or that found no data ([RETRY-1]). Frequent retries would keep the keeper (the
+ * server's node) from sleeping, which costs its operator money. So a caller waits for an event that could change the answer. These delays, all
+ * in ms, are the fallback for changes that no event reports. docs/decisions/retries.md lists the callers.
  */
 import { backoff } from './backoff.ts';
 
 const firstMs = 1000;
 const lastMs = 30_000;
-/** These retries are over before the room falls asleep. */
+/** This many retries keep the short delays: they are over before the keeper falls asleep. */
 const quickRetries = 3;
 const firstWakeMs = 300_000;
 const lastWakeMs = 1_800_000;
 
-/** The delay after so many retries, if the next one wakes no keeper. */
+/** The delay after this number of retries, if the next one wakes no keeper. */
 export const retryDelay = (retries: number): number => backoff({ least: firstMs, most: lastMs }, retries);
 
-/** The delay after so many retries, if the next one would wake the keeper or keep it awake. */
+/** The delay after this number of retries, if the next one would wake the keeper or keep it awake. */
 export const wakingRetryDelay = (retries: number): number =>
   retries < quickRetries
     ? retryDelay(retries)
     : backoff({ least: firstWakeMs, most: lastWakeMs }, retries - quickRetries);
 
-/** The same for a link that a node can do without. Each attempt costs a phone hundreds of packets. */
+/** The delay before another attempt at a link that a node can do without. Each attempt costs a phone hundreds of packets. */
 export const linkRetryDelay = (retries: number): number => wakingRetryDelay(retries);
 
 /** The least delay if the server has refused a tab. No event reports a login, but one gets less likely the longer the user is idle. */

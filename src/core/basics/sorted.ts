@@ -1,3 +1,5 @@
+/** Helpers for sorted lists: binary search, and the smallest items of a list without sorting all of it. */
+
 /** The place in a sorted list of the first item for which `isBefore` is false; the list's length if there is none. */
 export function placeIn<T>(sorted: readonly T[], isBefore: (item: T) => boolean): number {
   let low = 0;
@@ -11,7 +13,7 @@ export function placeIn<T>(sorted: readonly T[], isBefore: (item: T) => boolean)
   return low;
 }
 
-/** The first `most` of these texts, in order. One pass is enough, however many there are. */
+/** The `most` smallest of these texts, sorted. One pass is enough, however many there are. */
 export function firstOf(texts: readonly string[], most: number): string[] {
   let first: string[] = [];
   let last: string | undefined;

@@ -1,14 +1,17 @@
-/** Text as bytes, and its MD5, for places and comparisons ([KEY-2], [AE-1]). No secret depends on it. */
+/**
+ * Fast UTF-8 encoding and hashing of strings. MD5 places keys on the ring (P§4.1), and makes the digests that nodes compare ([KEY-2], [AE-1]).
+ * No secret depends on these hashes.
+ */
 import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 
-/** Every engine has it, though the language does not. */
+/** Every JavaScript engine has this class, but the language's own type library does not declare it. */
 declare class TextEncoder {
   encode(text: string): Uint8Array<ArrayBuffer>;
   encodeInto(text: string, into: Uint8Array): { read: number; written: number };
 }
 
-/** One for all texts: making one for each would take a tenth of an opening. */
+/** Shared by all calls: a new encoder for each text would take a tenth of the time that a node needs to open. */
 const encoder = new TextEncoder();
 
 export const utf8Of = (text: string): Uint8Array<ArrayBuffer> => encoder.encode(text);
@@ -27,7 +30,7 @@ export function borrowedUtf8Of(text: string): Uint8Array {
   return read === text.length ? scratch.subarray(0, written) : utf8Of(text);
 }
 
-/** For the same reason, all texts share one hash, which is reset to an unused one. */
+/** To avoid allocations here too, all calls share `hash`, and reset it by copying `unused` into it. */
 const unused = md5.create();
 const hash = md5.create();
 
