@@ -1,7 +1,9 @@
 /**
- * Outstanding calls, as data: the part that asked, and the peers that were asked. The invariant: an answer goes
- * only to the part that asked, and the suspicion of a peer goes to all parts that wait for it. A call stays
- * until its owner ends it, so that a late answer of a suspected peer still counts. Its deadlines end with it.
+ * Matches the answers of peers to the requests that this node has sent. The core has no promises, so each outstanding request (a *call*) is a
+ * record: its id, the part of the node that made it, and the peers that were asked.
+ *
+ * The invariant: an answer goes only to the part that asked, and if the failure detector suspects a peer, all parts that wait for that peer
+ * are told. A call stays until its part ends it, so that a late answer of a suspected peer still counts. Ending a call cancels its timers.
  */
 import type { NodeId } from '../ids.ts';
 import type { Message, MessageOf } from '../message.ts';
@@ -42,7 +44,7 @@ export interface CallOwner {
 interface Call {
   readonly purpose: PeerPurpose;
   readonly peers: NodeId[];
-  /** Those of them that have not answered. */
+  /** The peers that have not answered yet. */
   awaited: readonly NodeId[];
 }
 
@@ -96,7 +98,7 @@ export class Calls {
     return this.#calls.get(id)?.purpose;
   }
 
-  /** The calls that this peer has been asked under. */
+  /** The open calls in which this peer was asked. */
   to(peer: NodeId): { readonly id: number; readonly purpose: PeerPurpose }[] {
     const calls = [...this.#calls].filter(([, { peers }]) => peers.includes(peer));
     return peerPurposes.flatMap((purpose) =>

@@ -1,6 +1,7 @@
 /**
- * Gathers the effects of one step; `take` hands them over as a Ready. All writes of a step form one
- * batch, so `writeId` is known before the batch is closed and a message can wait for it.
+ * The core does no I/O itself, so its parts put their effects here: disk writes and reads, messages, and replies to clients. At the end of a
+ * step, `take` returns them as the Ready for the driver. All writes of a step form one batch. Its id is known in advance, so that a message,
+ * such as an ack, can be marked to wait for it.
  */
 
 import type { ClientReply } from '../client-requests.ts';
@@ -74,7 +75,7 @@ export class Outbox {
     this.#effects.notices.push(notice);
   }
 
-  /** Notes an event for traces and "sometimes" coverage. */
+  /** Records an event for traces, and for the simulator's check that each rare case happens in some run ("sometimes" coverage). */
   mark(name: string): void {
     this.notice({ kind: 'mark', name });
   }

@@ -1,10 +1,10 @@
 /**
- * Work over many keys, a bounded number of them in each step, so that no step holds up the page or the
- * requests ([OVR-5]). A job is a generator that yields once for each key. It begins at once, so that a
- * short job ends in the step that asks for it. A longer one goes on a moment later, and jobs take turns.
+ * Keeps background work over many keys from blocking the page and its requests ([OVR-5]; compare P§6.5). The work is cut into slices, with a
+ * bounded number of keys in each step. A job is a generator that yields once for each key. It begins at once, so that a short job ends in the
+ * step that asks for it. A longer job continues after a short timer, and jobs take turns.
  *
- * The invariant: within a step, all jobs together look at no more than `sliceKeys` keys. Keys come, go and
- * change while a job rests, so a job looks at each as it is then. Changes behind it are left to the next job.
+ * The invariant: within a step, all jobs together look at no more than `sliceKeys` keys. Keys may change while a job is paused, so a job sees
+ * each key as it is when its turn comes. Changes to keys that a job has passed are left to the next job.
  * Scenarios: sim/scenarios/slices.test.ts.
  */
 import type { Limits } from '../limits.ts';
@@ -33,7 +33,7 @@ export class Slices {
     this.#clock = clock;
   }
 
-  /** A step begins. */
+  /** Resets the budget of keys at the start of a step. */
   refill(): void {
     this.#left = this.#clock.limits.sliceKeys;
   }
@@ -66,7 +66,7 @@ export class Slices {
     timers.at(now + times.slice, { kind: 'slice' });
   }
 
-  /** The timer. */
+  /** Called when the `slice` timer fires. */
   due(): void {
     this.#isTimed = false;
     this.run();

@@ -1,6 +1,9 @@
 /**
- * Deadlines as plain data, in order of time, then of setting. The deadlines of a request are dropped with it,
- * so that they do not wake the node. For all others, the part that gets one checks whether it still matters.
+ * The node's queue of deadlines. The core cannot call `setTimeout`, so timers are plain data: each step runs those that are due, and tells the
+ * driver when the next one is. They are ordered by time, then by the order of setting.
+ *
+ * The timers of a request are cancelled when it ends, so that they do not wake the node. Other timers always fire, and the part that gets one
+ * checks whether it still matters.
  */
 
 import { placeIn } from '../basics/sorted.ts';
@@ -71,7 +74,7 @@ export class Timers {
     this.at(this.#origin + (Math.floor((now - this.#origin) / ms) + 1) * ms, timer);
   }
 
-  /** The request has ended: its deadlines neither fire, nor slow down later ones. */
+  /** Cancels the timers of a request that has ended, so that they neither fire nor lengthen the queue. */
   drop(id: number): void {
     for (const entry of this.#ofRequests.get(id) ?? [])
       this.#queue.splice(this.#queue.indexOf(entry, this.#firstUpTo(entry.time)), 1);

@@ -1,6 +1,7 @@
 /**
- * The messages of a node that wait for a write, as each driver must keep them (see ready.ts). The invariant: a message with `after` leaves
- * when that write is complete, and never if it failed. The browser's driver and the simulator's use this; the node itself does not.
+ * Keeps a node from acknowledging a write that is not on its disk yet. A driver parks here each message that is marked `after` a write (see
+ * ready.ts). The invariant: that message leaves when the write is complete, and never if the write failed. The browser's driver and the
+ * simulator's use this class; the node itself does not.
  */
 import type { Ready, Send } from '../ready.ts';
 
@@ -8,7 +9,7 @@ export class WaitingSends {
   /** Every write under way has an entry. */
   readonly #byWrite = new Map<number, Send[]>();
 
-  /** Takes note of the write of a Ready, and keeps what waits. Returns what leaves at once. */
+  /** Registers the write of a Ready, and keeps the messages that wait for a write. Returns the messages to send at once. */
   take({ writes, sends }: Pick<Ready, 'writes' | 'sends'>): Send[] {
     if (writes !== undefined) this.#byWrite.set(writes.id, []);
     const atOnce: Send[] = [];
