@@ -1,4 +1,8 @@
-/** The messages between the hub of a group and its tabs ([GROUP-2]). See group/group.ts. */
+/**
+ * The messages by which tabs know of each other without a link to each one ([GROUP-2]). In a *group*, every tab is linked to the server's
+ * node, the *hub*. The hub sends each tab the list of the other tabs with their gossiped status, and tabs tell each other if they lose the
+ * hub. See group/group.ts.
+ */
 import type { NodeId, Partition } from '../ids.ts';
 
 /** The links that a tab has or needs beside the one to the hub. */
@@ -32,9 +36,9 @@ export interface ListedTab extends TabLinks {
   readonly unstored?: true;
 }
 
-/** Both go by direct links only. */
+/** Both messages go by direct links only. */
 export type GroupMessage =
-  /** The other tabs that the hub reaches: the changes since the list with the checksum `after`, or without that, all. */
+  /** The other tabs that the hub reaches. With `after`, only the changes since the list with that checksum; otherwise the whole list. */
   | {
       readonly type: 'group';
       readonly after?: number;

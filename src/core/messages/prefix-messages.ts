@@ -1,4 +1,8 @@
-/** The messages between the watcher of a prefix and one of its sources ([PREFIX-1]). See prefix/prefix-watch.ts. */
+/**
+ * The messages of a prefix watch, by which a node follows all keys that begin with a prefix ([PREFIX-1]). Consistent hashing scatters these
+ * keys over the ring, so the watcher subscribes at several nodes, its *sources*. A source pushes changes, and answers queries for checksums
+ * and keys, by which the watcher finds the keys that it lacks. See prefix/prefix-watch.ts.
+ */
 import type { Dot, Partition } from '../ids.ts';
 import type { Seen } from '../version/seen.ts';
 import type { KeyState, Version, VersionMetadata } from '../version/state.ts';
@@ -46,7 +50,7 @@ export type PrefixQuery =
   /** `mayWait`: the values are long, and no client waits for them. The answer may then be `busy` ([NET-22]). */
   | { readonly kind: 'keys'; readonly keys: readonly KeyQuestion[]; readonly mayWait?: true };
 
-/** In all of them, `id` is the watcher's name for the subscription. */
+/** In each of these messages, `id` is the watcher's id for the subscription. */
 export type PrefixMessage =
   /** Begins or renews a subscription for `lease` ms; 0 ends it. `shared`: asks a gateway to watch for the sender. */
   | {
@@ -62,7 +66,9 @@ export type PrefixMessage =
       /** Set if pushes may omit versions. An earlier watcher leaves it out, and an earlier relay drops it. */
       readonly deltas?: true;
     }
-  /** The keys that have changed, or the answer to a `prefix-watch`. The next one comes only when this one is confirmed. */
+  /**
+   * The keys that have changed, or the answer to a `prefix-watch`. The source sends the next one only when the watcher has confirmed this one.
+   */
   | {
       readonly type: 'prefix-changed';
       readonly id: number;

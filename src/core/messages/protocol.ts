@@ -1,4 +1,7 @@
-/** All comparisons of protocol numbers ([NET-5]). src/wire/version.ts has the number of this build. */
+/**
+ * Tabs of different releases meet in one room. This file decides from their protocol numbers whether two nodes can talk, and which features an
+ * older peer understands ([NET-5]). src/wire/version.ts has the number of this build.
+ */
 
 /** For each feature, the first protocol that has its messages. */
 const firstWith = {
