@@ -1,4 +1,8 @@
-/** The fields that only a keeper adds to its node's note. Earlier builds ignore them, and drop them with their first note. */
+/**
+ * The format of the state that the keeper (the server's node) saves before it sleeps. Its main part is a *summary* of the room's hashes, so
+ * that the keeper can wake and compare with its peers without loading every key (keeper/waking.ts). These are extra fields of the node's
+ * *note*, its one record of metadata. Earlier builds ignore them, and drop them when they first write the note.
+ */
 import type { NodeId } from '../ids.ts';
 import type { Alive, Opened } from '../storage.ts';
 
@@ -11,15 +15,18 @@ export interface KeeperNote extends Alive {
 
 /** All that the next node needs to compare with its peers before it has read any entry ([WAKE-1]). */
 export interface RoomSummary {
-  /** The opening whose last write this is. */
+  /** The epoch (the count of the database's openings) in which the summary was written, as the last write. */
   readonly epoch: number;
   /** The number of keys with a value. */
   readonly size: number;
   /** The Merkle root of each partition. */
   readonly roots: readonly string[];
-  /** The second before which all deleted keys are forgotten ([DEL-2]). */
+  /** In seconds of the room's time. The entries of all keys that were deleted before this time have been removed ([DEL-2]). */
   readonly oldest: number;
-  /** No entry has anything to forget from before this second. Left out if none ever will ([WAKE-2]). */
+  /**
+   * The earliest date of a write that an entry will have to forget, in seconds of the room's time. Until `oldest` passes it, the node need not
+   * load its entries to expire any. Left out if no entry has a write that expires ([WAKE-2]).
+   */
   readonly nextToExpire?: number;
   /** The keys that have changed last, the oldest first. Earlier builds leave it out, and `nextToExpire` and `ranges` too. */
   readonly log?: readonly string[];
@@ -34,7 +41,7 @@ export interface PrefixSums {
   readonly prefix: string;
   readonly plain: number;
   readonly exact: number;
-  /** The exact checksums of its narrow ranges, but for those that are 0. */
+  /** The exact checksums of the prefix's narrow ranges of buckets. Those that are 0 are left out. */
   readonly ranges?: readonly (readonly [range: number, exact: number])[];
 }
 
@@ -50,7 +57,7 @@ export interface SavedSubscription {
 
 /**
  * The summary, if no entry can have changed since it was written ([WAKE-2]). A node that has opened the disk since then has raised the
- * epoch. A restore, a merge and a healing remove `runs`.
+ * epoch. A restore, a merge and the repair of a damaged file remove `runs`.
  */
 export function validSummary({ epoch, alive }: Pick<Opened, 'epoch' | 'alive'>): RoomSummary | undefined {
   const note: KeeperNote | undefined = alive;

@@ -1,15 +1,18 @@
 /**
- * What a disk says about unsynced writes ([SYNC-2]). An entry gets a serial when a write of this device changes it, and the node's note
- * says which serials are synced. So one small record confirms any number of entries, and none of them is written again.
+ * The format in which a node's disk records which keys are *unsynced*: written on this device, and not known to be on another one. Without it,
+ * a reload would forget which writes exist only here ([SYNC-2]).
+ *
+ * An entry gets a serial number when a write of this device changes it. The node's *note*, its one record of metadata, says which serials are
+ * synced. So one small record confirms any number of entries, and none of them is written again.
  */
 
 import { placeIn } from '../basics/sorted.ts';
 import type { NodeId } from '../ids.ts';
 
-/** What makes a write synced: any other device, a keeper that the node has yet to meet, or the keeper with this id. */
+/** The node whose commit makes a write synced: any other device, a keeper that this node has yet to meet, or the keeper with this id. */
 export type SyncedBy = 'devices' | 'keeper' | NodeId;
 
-/** The most runs that a keeper names, and that a device relies on. */
+/** The most runs that a keeper names, and that a device relies on. A run lasts from an opening of the keeper's database to its closing. */
 export const RUNS_MAX = 128;
 
 export interface SyncNote {
@@ -24,7 +27,7 @@ export interface SyncNote {
   readonly at?: number;
 }
 
-/** The grounds on which a node calls its keys synced. */
+/** The nodes and runs whose confirmations made a node's keys synced. */
 export type SyncGrounds = Pick<SyncNote, 'by' | 'runs'>;
 
 /** Without a note, as in a database of an earlier build, any entry may have a write that no other device has. */
@@ -34,13 +37,19 @@ export function isUnsynced({ serial = 0 }: { readonly serial?: number }, note: S
   return place % 2 === 1 || note.except[place] === serial;
 }
 
-/** Whether the room may lack a write of this device in the entry, if any device that has confirmed it may be shut out ([SEC-22]). */
+/**
+ * Whether the entry may have a write of this device that the room lacks, after a revocation that may have excluded the devices that confirmed
+ * it ([SEC-22]).
+ */
 export const mayLackOwnWrite = (entry: { readonly serial?: number }, note: SyncNote | undefined): boolean =>
   isUnsynced(entry, note) || (note?.by === 'devices' && entry.serial !== undefined);
 
 const SPANS_MAX = 1000;
 
-/** If there are too many spans, the last one also covers the gaps. A node that opens then asks for these keys once more. */
+/**
+ * The serials as spans, for `except`. Above `SPANS_MAX`, the last span also covers gaps. After a restart, the node then asks once more whether
+ * the keys in those gaps are synced.
+ */
 export function spansOver(serials: Iterable<number>): number[] {
   const spans: number[] = [];
   for (const serial of Float64Array.from(serials).sort()) {
