@@ -1,4 +1,7 @@
-/** The parts of one node, made and wired together. The invariant: a part is given only what it needs. */
+/**
+ * The composition root: creates all parts of one node, such as coordinator, replica, repair and membership, and passes each its dependencies.
+ * The invariant: a part is given only the dependencies that it needs.
+ */
 
 import { BusyTime } from '../batching/busy-time.ts';
 import type { NodeOptions } from '../config.ts';
@@ -89,7 +92,7 @@ export type Subsystems = ReturnType<typeof compose>;
 
 export function compose(options: NodeOptions) {
   const uptime = new Uptime();
-  // The parts that the environment asks are made with it.
+  // The environment and these parts need each other, so `sources` starts empty and is filled below.
   const sources = {} as Sources;
   const env = new Environment(options, uptime, sources);
   const peers = composePeers(env, uptime);

@@ -1,6 +1,9 @@
 /**
- * All facts and capabilities of one node, in one object. The invariant: only the composition knows this type, as
- * tests/repository/walls.mjs demands. Each part gets the same object, under a type that names its needs (capabilities/needs.ts).
+ * The one object through which the parts of a node reach their shared services (*capabilities*), such as the outbox, the timers and key
+ * placement, and shared values such as the ring and the time. Each part gets this same object, under a narrower type that names only the
+ * services that it uses (capabilities/needs.ts).
+ *
+ * The invariant: only the code that wires the node knows the full type, as tests/repository/walls.mjs demands.
  */
 
 import { Clocks } from '../capabilities/clocks.ts';
@@ -23,7 +26,7 @@ import { Slices } from '../step/slices.ts';
 import { Timers } from '../step/timers.ts';
 import type { Uptime } from '../version/uptime.ts';
 
-/** The parts that the capabilities ask. These are made after the environment, so no constructor may read them. */
+/** The parts that the capabilities query. They are created after the environment, so no constructor may read them. */
 export type Sources = SharedParts &
   PlacementSources &
   StoringSources &

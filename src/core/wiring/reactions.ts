@@ -1,6 +1,10 @@
 /**
- * Events that concern several parts of a node. The invariant: each method is named for what has
- * happened, and tells each part that it concerns. The order matters only where a comment says so.
+ * Passes on the events that concern several parts of a node, so that the parts need not call each other: the storage has opened, a write has
+ * ended, a peer has come or gone, the ring has changed, the periodic tick is due. It also holds requests to join or leave until all parts are
+ * ready.
+ *
+ * The invariant: each method is named for an event, and tells each part that the event concerns. The order matters only where a comment says
+ * so.
  * Scenarios: sim/scenarios/membership.test.ts.
  */
 
@@ -22,7 +26,10 @@ export class Reactions {
   #leaving: number[] = [];
   /** The requests to join that wait for the entries of the opening. */
   #joining: { readonly request: number; readonly time: number }[] = [];
-  /** How far the room's time is ahead of the node's, as peers have said before this node joins ([DEL-3]). Undefined after that. */
+  /**
+   * The highest room time that peers have reported before this node joins, minus the node's own clock, in ms ([DEL-3]). Undefined after the
+   * join.
+   */
   #ahead: number | undefined = Number.NEGATIVE_INFINITY;
   /** Since when no other node can be reached, though there are members. */
   #aloneSince: number | undefined;
@@ -41,8 +48,8 @@ export class Reactions {
   }
 
   /**
-   * The step is late by so many ms. Messages that came meanwhile are heard
-   * only after this, so no peer was silent in that time ([REQ-3], [MEM-16]).
+   * The step is `ms` late. Messages that arrived meanwhile are handled only after it, so this time must not count as the silence of a peer
+   * ([REQ-3], [MEM-16]).
    */
   late(ms: number): void {
     this.#parts.env.timers.postponeAnswers(ms);
@@ -51,8 +58,8 @@ export class Reactions {
   }
 
   /**
-   * The node stood still for so many ms. The silence of peers proves nothing
-   * then ([MEM-16]), and the node took no part in the room's time ([DEL-3]).
+   * The node ran no code for `ms`. The silence of peers in that time proves nothing ([MEM-16]), and the node does not add it to the room's
+   * time ([DEL-3]).
    */
   stalled(ms: number): void {
     const { detector, outVoting, lifecycle, uptime } = this.#parts;
@@ -65,7 +72,10 @@ export class Reactions {
     this.#parts.freshness.interrupted();
   }
 
-  /** Storage was opened. If it is opened again, only the room's time is known better here. `more`: further entries follow. */
+  /**
+   * Storage was opened. If it is reopened, the node keeps the room's time from its memory, which is newer than the disk's. `more`: further
+   * entries follow.
+   */
   opened(opened: Opened, more: boolean): void {
     const { env, uptime, membership, lifecycle, replica, writer, loader } = this.#parts;
     const { antiEntropy, pulls, scrub, handOff, forgetting, puts } = this.#parts;
@@ -138,7 +148,7 @@ export class Reactions {
     const changes = complete ? replica.changesOf(write) : [];
     const undone = complete ? [] : replica.changesOf(write);
     this.#parts.rest.keysChanged(changes);
-    // A tab must fetch the refused keys again. Tabs bring them to a keeper unasked.
+    // A tab must fetch the keys that its disk has refused again. A keeper need not: the tabs resend them.
     if (undone.length > 0 && env.zone !== keeperZone) this.#parts.rest.stir();
     replica.ended(write, complete, env.now);
     this.#parts.unsynced.writeEnded(write, undone);
@@ -152,7 +162,7 @@ export class Reactions {
     if (undone.length > 0) this.#parts.antiEntropy.diskRefused();
   }
 
-  /** The peer's disk may take the copies that it has refused. Hints and unsynced keys follow by their own timers. */
+  /** The peer's disk may now accept the copies that it has refused. Hints and unsynced keys are resent by their own timers. */
   peerHasSpace(peer: NodeId): void {
     const { refusing, antiEntropy, prefixWatches } = this.#parts;
     if (refusing.refusalsOf(peer) === 0) return;
@@ -205,7 +215,7 @@ export class Reactions {
     env.out.notice({ kind: 'members-reached' });
   }
 
-  /** The keeper has had no news up to now, since those would have woken it. */
+  /** The keeper's node has fallen asleep. It has missed no change so far, since any message would have woken it. */
   keeperSleeps(keeper: NodeId): void {
     const { rest, detector } = this.#parts;
     rest.sleeps(keeper);
@@ -318,7 +328,10 @@ export class Reactions {
     for (const part of [antiEntropy, this.#parts.antiEntropyAnswers, outgoing, handOff, gets, pulls]) part.forget(peer);
   }
 
-  /** The signaling server lists these peers without a link. A node that is alone learns by the first list that its watches are complete. */
+  /**
+   * The signaling server lists these peers, to which this node has no link. The first list tells a node that is alone that its prefix watches
+   * are complete.
+   */
   listed(peers: readonly NodeId[], isIntroduced: boolean): void {
     const { reach } = this.#parts.env;
     const isFirstList = isIntroduced && !reach.isIntroduced;
@@ -392,7 +405,7 @@ export class Reactions {
     const { env, uptime, replica, forgetting, membership } = this.#parts;
     if (this.#ahead !== undefined) this.#ahead = Math.max(this.#ahead, ms - env.now);
     if (!replica.hasRoots) return;
-    // Clocks that differ by less are in step. But all nodes must have the same day ([DEL-2]).
+    // A difference below `times.alive` is ignored, unless the peer is in a later day: all nodes must forget by the same day ([DEL-2]).
     const before = env.clocks.uptime;
     const jump = uptime.learnt(ms, env.now, env.clocks.dayOf(ms) > env.clocks.day ? 0 : env.times.alive);
     if (jump === undefined) return;
@@ -448,7 +461,7 @@ export class Reactions {
     this.#linksMayHaveChanged();
     hints.reassign();
     this.#parts.holds.reassign();
-    // Peers are told what this node has by the new ring, and nothing by the old one.
+    // Only now does the node report its partitions to peers, so that the report is based on the new ring.
     const toTell = new Set(membership.announce() ? [] : membership.toTell());
     const partners = handOff.partners();
     for (const peer of env.reach.reached()) {
@@ -462,7 +475,10 @@ export class Reactions {
     this.noteAlive();
   }
 
-  /** A node that has founded a ring apart had all data of that ring. It has little of the larger ring that it has now met ([GET-9]). */
+  /**
+   * If this node's ring has merged with an older one of at least its size, the node counts as a new owner: it had all data of its own ring,
+   * but has little of the other ring's ([GET-9]).
+   */
   #ringsMayHaveUnited(): void {
     const { env, membership, handOff } = this.#parts;
     const before = this.#ring;
@@ -508,7 +524,7 @@ export class Reactions {
     for (const part of [refusing, holds, chunks, pacing, uplink, outgoing]) part.tick();
   }
 
-  /** The witnesses come first: a new keeper makes keys unsynced again, and the node is then not in step. */
+  /** The witnesses are updated first: a new keeper makes keys unsynced again, and the node must then not record that it is in sync. */
   #updateSyncState(): void {
     const { unsynced, confirmations, freshness, holds } = this.#parts;
     unsynced.witnessesMayHaveChanged();
@@ -549,7 +565,7 @@ export class Reactions {
     this.ringMayHaveChanged();
     this.tryJoin();
     handOff.dropHandedOver();
-    // A node that is closed in its first minute must know at its next opening that it has its data.
+    // A node that is closed in its first minute must know at its next opening that it has all data of its partitions.
     if (handOff.hasFilledAll || (hasCalledRoll && env.clocks.mayCloseSoon)) this.noteAlive();
   }
 
@@ -609,7 +625,7 @@ export class Reactions {
     const { env, replica, handOff, antiEntropy, answers } = this.#parts;
     answers.sweep();
     if (replica.isRefusing) {
-      // If the disk takes this write, what it has refused is asked for in the same round.
+      // If the disk accepts this write, the same round asks peers for the keys that the disk has refused.
       this.noteAlive();
       handOff.mayLack(env.reach.linked());
     }
@@ -703,7 +719,7 @@ export class Reactions {
     return env.reach.linked().some((peer) => env.reach.isLeaving(peer) === false);
   }
 
-  /** Replies once nothing is left here, and two other nodes or a kept one have on disk that this node has left. */
+  /** Ends the requests to leave once all data is handed over, and two other nodes or a kept node have stored that this node has left. */
   #tryLeave(): void {
     const { env, membership, replica, handOff } = this.#parts;
     if (this.#leaving.length === 0 || membership.isMember || !replica.isOpen) return;
