@@ -1,4 +1,7 @@
-/** Alarms that a node can raise from what it knows, each with a cause and a next step ([MON-1]). */
+/**
+ * Tells users of problems that a node cannot solve by itself, such as too many siblings, undeliverable hints, or no reachable peer. This file
+ * lists the codes of all alarms, and turns the conditions that the core observes into messages, each with a cause and a next step ([MON-1]).
+ */
 import type { NodeId } from '../ids.ts';
 
 /** The subject of an alarm. Only earlier builds raise `contradiction` and `reaping-waits`. */
@@ -46,11 +49,11 @@ export interface Alarm {
   readonly since: number;
 }
 
-/** A fact from which the core derives an alarm. */
+/** The facts from which the core derives its alarms. */
 export interface Condition {
   /** Keys with many siblings, or many writers at once, and how many. */
   readonly oversized: Readonly<Record<'siblings' | 'writers', ReadonlyMap<string, number>>>;
-  /** Whether no other node could be reached for the time of a suspicion, though there are members. */
+  /** Whether no other node has been reachable for `suspectAfter`, though the ring has other members. */
   readonly isAlone: boolean;
   /** Whether this node is leaving the ring, and still has data to hand over. */
   readonly isLeaving: boolean;
