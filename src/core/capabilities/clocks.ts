@@ -1,4 +1,8 @@
-/** The room's time, and the time of this node's visit, as of the running step. */
+/**
+ * Gives the parts of a node the times that they need beside `now`, as of the running step. The main one is the *room's time*: how long the
+ * ring has been running. It dates writes and decides when deletions may be forgotten, since a device's wall clock may be wrong. The others say
+ * how long this node has run. version/uptime.ts keeps these times; this class only reads them.
+ */
 import type { MessageOf } from '../message.ts';
 import type { Uptime } from '../version/uptime.ts';
 import type { Facts } from './facts.ts';
@@ -20,12 +24,15 @@ export class Clocks {
     return this.#uptime.at(this.#facts.now);
   }
 
-  /** The room's time in seconds, by which writes, replacements and deletions are dated ([DEL-2]): rather too late than too early. */
+  /**
+   * The room's time in seconds, by which writes, replacements and deletions are dated ([DEL-2]). It errs on the late side, so that no write is
+   * forgotten early.
+   */
   get second(): number {
     return Math.floor(this.#uptime.atMost(this.#facts.now, this.#facts.times.reapMemory) / 1000);
   }
 
-  /** The room's day: each new day, nodes forget what has had its time. */
+  /** The room's time in whole days. On each new day, nodes forget the deletions that are older than `reapMemory`. */
   get day(): number {
     return this.dayOf(this.uptime);
   }
@@ -34,7 +41,7 @@ export class Clocks {
     return Math.floor(uptime / this.#facts.options.times.day);
   }
 
-  /** The fields of a `status` that tell the time. */
+  /** The fields of a `status` message that report this node's times. */
   toTell(): Pick<MessageOf<'status'>, 'uptime' | 'minute' | 'mayLag'> {
     const wall = this.#uptime.wall(this.#facts.now);
     return {

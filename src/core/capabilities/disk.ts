@@ -1,10 +1,13 @@
-/** Reads from the node's storage, and the state of that storage. Writes go through the outbox. */
+/**
+ * Lets the parts of a node read from storage, though the core does no I/O. A read leaves as an effect of the step, and its callback runs in
+ * the later step that brings the result. Writes go through the outbox (step/outbox.ts).
+ */
 import type { Calls } from '../step/calls.ts';
 import type { Outbox } from '../step/outbox.ts';
 import type { Found, Read } from '../storage.ts';
 
 export class Disk {
-  /** Whether the disk has refused a write since it was closed, and is not open again yet ([STO-2]). */
+  /** Whether a write has failed because the database was closed, and it has not been reopened yet ([STO-2]). */
   isClosed = false;
   /** By the id of a read, the callback that waits for storage to answer. */
   readonly #reads = new Map<number, (found: Found) => void>();

@@ -1,14 +1,14 @@
+/** The read-only context that every part of a node gets without declaring it: the node's identity and configuration, the time, and the ring. */
 import type { NodeOptions, Times } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Ring } from '../ring/fold.ts';
 
-/** The values that every part of a node may read. */
 export interface Facts {
   readonly options: NodeOptions;
   readonly limits: Limits;
   readonly self: NodeId;
-  /** A node without a zone is its own. */
+  /** The node's failure domain. If none is configured, it is the node's id. */
   readonly zone: string;
   /** Time of the step that is running. */
   readonly now: number;

@@ -1,4 +1,8 @@
-/** Where the data of a partition really is: on this node, and on peers as they have reported. placement.ts says where it belongs. */
+/**
+ * After a change of the ring (P§4.9) or a failure, data is not always at its owners, and a read that asked only them could miss it. This file
+ * says which nodes really have data of a partition: this node by its replica, and peers by their gossiped reports. placement.ts says where
+ * data belongs.
+ */
 import type { NodeId, Partition } from '../ids.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { Facts } from './facts.ts';

@@ -1,6 +1,7 @@
 /**
- * The capabilities that the parts of a node share. Each part names those that it uses, as in `Needs<'out' | 'reach'>`, and the
- * compiler denies it the others. So a part without `out` sends nothing by itself, and one without `timers` sets no timer.
+ * Makes the dependencies of each part of a node visible in its type. The parts share services, called *capabilities*. Each part names those
+ * that it uses, as in `Needs<'out' | 'reach'>`, and the compiler denies it the others. So a part without `out` sends nothing by itself, and
+ * one without `timers` sets no timer.
  */
 
 import type { NodeId } from '../ids.ts';
@@ -86,7 +87,7 @@ export interface SharedParts {
   };
   readonly unsynced: {
     readonly keys: { has(key: string): boolean };
-    /** Whether the sync state brings this device's writes to the node, and hears when that has them. */
+    /** Whether the sync state sends this device's writes to the node, and gets that node's confirmations of them. */
     isConfirmedBy(node: NodeId): boolean;
     /** A node has acked these writes of the key, which may make them synced ([SYNC-4]). */
     committed(node: NodeId, key: string, seen: Seen): void;

@@ -1,4 +1,7 @@
-/** Where the ring puts a key: its partition, its owners and its fallback nodes. inventory.ts says where data really is. */
+/**
+ * Tells the parts of a node where a key belongs in the current ring: its partition and its preference list (P§4.3), which has its owners and
+ * then its fallback nodes. inventory.ts says where data really is.
+ */
 import type { NodeId, Partition } from '../ids.ts';
 import { isKeptZone, keptNodesOf } from '../ring/kept.ts';
 import { type Preference, preferenceOf } from '../ring/preference.ts';
@@ -44,7 +47,10 @@ export class Placement {
     return keptNodesOf(this.#facts.ring).includes(node);
   }
 
-  /** The kept nodes that own the key beside its N owners. R of the N meet W of the N, so these count only if owners fail to answer. */
+  /**
+   * The kept nodes that own the key in addition to its N owners. Read and write quorums overlap only within the N, so these nodes count only
+   * if owners fail to answer.
+   */
   keptBeyondN(key: string): readonly NodeId[] {
     const { ring } = this.#facts;
     return keptNodesOf(ring).length === 0 ? [] : this.preferenceOf(key).primaries.slice(ring.n);

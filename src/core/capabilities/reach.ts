@@ -1,4 +1,9 @@
-/** The nodes that this one can talk to, by a link, a relay or a gateway, and those of the room that it cannot. */
+/**
+ * Tells the parts of a node which peers they can send to now, and how, so that a coordinator can choose the first healthy nodes of a
+ * preference list (P§4.6). It combines the failure detector's verdicts (P§4.8.3) with the routes: a direct link, a *relay* (a third node that
+ * forwards), or a *gateway* (a member that forwards for a non-member in a large room). It also knows which nodes are in the room but
+ * unreachable, and so how many copies a write should have.
+ */
 import type { NodeId } from '../ids.ts';
 import type { Feature } from '../messages/protocol.ts';
 import type { Facts } from './facts.ts';
@@ -23,7 +28,7 @@ export interface ReachSources {
 export class Reach {
   /** The nodes that the signaling server lists in the room, and to which the driver has no link. */
   introducedWithoutLink: readonly NodeId[] = [];
-  /** Whether the signaling server has said who is in the room, at any time since this node's start ([PUT-15]). */
+  /** Whether the signaling server has listed the room's nodes at any time since this node's start ([PUT-15]). */
   isIntroduced = true;
   readonly #facts: Facts;
   readonly #sources: ReachSources;
@@ -71,7 +76,7 @@ export class Reach {
     return this.#sources.detector.silentMs(peer);
   }
 
-  /** In ms. Until a ping has its answer, it is the shortest one to any peer, or else the longest wait so far. */
+  /** The round-trip time in ms. Until the peer has answered a ping, it is the shortest one to any peer, or else the longest wait so far. */
   roundTripTo(peer: NodeId): number {
     const { detector } = this.#sources;
     const known = detector.roundTrip(peer);
@@ -141,8 +146,8 @@ export class Reach {
   }
 
   /**
-   * Whether this ring may be only a part of the room. Without the signaling server, a node of a small ring cannot tell that it is alone
-   * ([PUT-15]). A guest knows that it is not ([INV-3]).
+   * Whether this ring may be only a part of the room. Without the signaling server, a node of a small ring cannot tell if it is alone
+   * ([PUT-15]). A node that came by an invitation knows that the room has other nodes ([INV-3]).
    */
   get mayBeApart(): boolean {
     const { members, n } = this.#facts.ring;

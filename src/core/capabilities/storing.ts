@@ -1,6 +1,8 @@
 /**
- * Which nodes store a key, and for what reason. The ring and the holds decide that for an ordinary key. A chunk of a file has no
- * owners: it is stored by the nodes that store all files, and by its readers ([BLOB-10]). Parts ask here, and so treat both alike.
+ * Decides which nodes store a key, and in which role, where the preference list alone does not say it. An ordinary key is stored by its
+ * owners, as a hint by fallback nodes, and by nodes that *hold* its prefix (keep all its keys for offline use). A chunk of a file has no
+ * owners: it is stored by the nodes that store all files, and by its readers ([BLOB-10]). Other parts ask here, and so need no special cases
+ * for chunks.
  * Tests: src/files/visits.test.ts, sim/scenarios/holds.test.ts.
  */
 
@@ -22,7 +24,10 @@ export interface StoringSources {
   readonly crowd: { readonly isVisitor: boolean };
 }
 
-/** Whether the sender of a chunk relies on this node to pass it on. A repair by an earlier build would come again once it is dropped. */
+/**
+ * Whether the sender of a chunk relies on this node to pass it on. A repair from an earlier build does not count: that build would send the
+ * chunk again as soon as this node had dropped it.
+ */
 const isEntrusted = (origin: Origin): boolean =>
   origin.way === 'put' || origin.way === 'hint' || (origin.way === 'heir' && !origin.heldOnly);
 
@@ -56,7 +61,7 @@ export class Storing {
     return !this.#sources.holds.covers(key) && fileOf(key) === undefined;
   }
 
-  /** The kept nodes do. In a room without one, all members do, since any two of them may be the only ones that meet. */
+  /** Kept nodes store all files. In a room without one, all members do, since any two of them may be the only ones that meet. */
   storesAllFiles(node: NodeId): boolean {
     const { ring } = this.#facts;
     const awaitsKeeper = this.#sources.devices.by !== 'devices';
@@ -68,7 +73,10 @@ export class Storing {
     return this.storesAllFiles(witness) || this.#sources.crowd.isVisitor;
   }
 
-  /** The prefix that this node holds unasked. The keeper needs none: the sync state of each device brings it the files. */
+  /**
+   * The prefix of all files, if this node holds it without a client's request. The keeper does not need to: each device uploads its files
+   * there.
+   */
   get collectedPrefix(): string | undefined {
     const { replica, subscriptions, unsynced } = this.#sources;
     // A member may own no record of a file. It then learns of files from the members that collect them.
@@ -76,7 +84,10 @@ export class Storing {
     return hasFiles && unsynced.isOn && this.storesAllFiles(this.#facts.self) ? allFiles : undefined;
   }
 
-  /** The nodes for which an arriving state is a hint. With none, it is an own copy, or one to hand over. */
+  /**
+   * Why this node keeps an arriving state. A list of absent owners makes it a hint. An empty list makes it the node's own copy, or one to hand
+   * over. 'hold': the node keeps it only for itself.
+   */
   keptFor(key: string, origin: Origin): readonly NodeId[] | 'hold' {
     const { holds, replica } = this.#sources;
     // The sender of a hint drops its chunk, so even a node that has read the file must pass it on.
