@@ -1,13 +1,14 @@
 /**
- * Holds back the writes and messages of requests that may wait, so that they share commits and frames ([BATCH-2]). Each commit and
- * each frame costs a browser far more than its content. Both drivers pass all writes and messages through this.
+ * Group commit and message batching for a busy node ([BATCH-2]). Each disk commit and each network frame costs a browser far more than its
+ * content. So the batcher holds back the writes and messages of requests that may wait, and releases them together in rounds. The browser's
+ * driver and the simulator's pass all writes and messages through it.
  *
- *   pause ──► the writes go to the disk ──they have ended, or had their time──► the messages leave ──► pause
+ *   pause ──► the writes go to the disk ──they have ended, or timed out──► the messages leave ──► pause
  *
  * The messages follow the commit, so that they share their frames with its acks. The busier the machine, the longer its commits take,
- * and the pause follows them. So a machine with time to spare hardly waits, and an overloaded one makes fewer frames and commits.
+ * and the longer the pause. So a machine with time to spare hardly waits, and an overloaded one makes fewer frames and commits.
  * Background work begins no round, but joins one that is due anyway.
- * The invariants: writes keep their order, and so do the messages to each peer. If the driver's timer is punctual, nothing waits
+ * The invariants: writes keep their order, and so do the messages to each peer. If the driver's timer is on time, nothing waits
  * longer than `NODE_WAIT_MS`.
  */
 import type { NodeId } from '../ids.ts';
@@ -75,7 +76,10 @@ export class Batcher {
     return this.#writes.length + this.#sends.size;
   }
 
-  /** Takes the effects of a step. `sends`: its messages that wait for no write. Whatever must not wait takes earlier effects along. */
+  /**
+   * Takes the effects of a step. `sends`: its messages that wait for no write. An urgent write or message also releases the earlier writes, or
+   * the earlier messages to its peer, to keep their order.
+   */
   take(input: Input, { writes, reads, sends }: Pick<Ready, 'writes' | 'reads' | 'sends'>): Released {
     const isPatient = mayWait(input);
     const hasRound = this.#hasRound;
@@ -133,7 +137,9 @@ export class Batcher {
     return this.#takeSends();
   }
 
-  /** It grows with the square of the commit time. A straight line would be too long for an idle machine, or too short for a saturated one. */
+  /**
+   * The pause grows with the square of the commit time. A linear one would be too long for an idle machine, or too short for a saturated one.
+   */
   #pauseMs(now: number): number {
     const load = (this.#averageMs(now) ?? AVERAGE.saturatedMs) / AVERAGE.saturatedMs;
     return Math.round(PAUSE_MS * Math.min(1, load) ** 2);

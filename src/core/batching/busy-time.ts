@@ -1,6 +1,9 @@
-/** The time in which a node's clients keep it busy ([BATCH-1]). Work that no client waits for is put off meanwhile. */
+/**
+ * Lets background work yield to client requests (compare P§6.5). It records until when the node counts as busy ([BATCH-1]). Until then, the
+ * node runs fewer rounds of anti-entropy, and puts off other work that no client waits for.
+ */
 
-/** In ms, after a request that may wait. An overloaded page stalls for over a second, and its load has not ended then. */
+/** In ms: how long the node counts as busy after a request that may wait. An overloaded page stalls for over a second while its load goes on. */
 const BUSY_MS = 3000;
 
 /** Under load, writes under way make most trees differ, so a comparison costs much and finds little ([AE-4]). */

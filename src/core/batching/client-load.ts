@@ -1,9 +1,10 @@
 /**
- * Decides whether a node's clients keep it so busy that their requests may wait for each other ([BATCH-1]). Both drivers use this.
+ * Batching (batcher.ts) saves CPU time under load, but would only add latency on an idle node. This file decides whether a node's clients keep
+ * it so busy that their requests may be delayed for a batch ([BATCH-1]). The browser's driver and the simulator's use it.
  *
- * Waiting pays only if further requests come meanwhile. A high rate does not show that: a client that awaits each reply makes a
- * thousand requests a second, and would make ten if each waited. So a request counts only if it overlaps another one, and is no
- * *follow-up* of a reply. The invariant: a request that finds no other one under way never waits.
+ * Waiting pays only if further requests come meanwhile. A high rate does not show that: a client that awaits each reply makes a thousand
+ * requests a second, and would make ten if each waited. So a request counts only if it overlaps another one, and is not a *follow-up*, a
+ * client's reaction to a reply. The invariant: a request that finds no other one under way never waits.
  */
 import type { ClientRequest } from '../client-requests.ts';
 
@@ -14,19 +15,19 @@ const BUSY_LEVEL = 6;
 /** The level rises no further, so that a node is idle again within a second after its load. */
 const MOST_LEVEL = 18;
 
-/** In ms. A longer pause with requests under way drains no more: the page has most likely stalled under its load. */
+/** In ms. While requests are under way, a pause drains the level for at most this long: the page has most likely stalled under its load. */
 const STALL_MS = 100;
 
-/** In ms. A reply causes no burst that begins later than this. */
+/** In ms. A burst that begins later than this after a reply is not a follow-up of that reply. */
 const FOLLOW_UP_MS = 20;
 
 /**
- * A burst is a row of requests, such as those of one `Promise.all`. They share frames and commits without waiting. It ends with a pause in
- * which the node has taken steps: without these, the page has only lost its processor.
+ * A burst is a series of requests, such as those of one `Promise.all`. They share frames and commits without waiting. A burst ends with a
+ * pause in which the node has taken steps. A pause without steps only means that the page got no CPU time.
  */
 const BURST = {
   pauseMs: 2,
-  /** So many of its requests count. A busy page is late, and then makes a few requests at once. */
+  /** Only this many requests of a burst count. A busy page is late, and then makes a few requests at once. */
   counted: 3,
   /** A burst of this length is bulk work, which a wait would only slow down. It does not count, and its rest does not wait. */
   longest: 40,
@@ -35,7 +36,7 @@ const BURST = {
 /** Other requests are few, or are batches themselves. */
 export const isBatchable = ({ kind }: Pick<ClientRequest, 'kind'>): boolean => kind === 'get' || kind === 'put';
 
-/** Such a put fills frames and a commit by itself. A wait would only slow down the chunks of a file, and the edits beside them. */
+/** A long put fills frames and a commit by itself. A wait would only slow down the chunks of a file, and the edits beside them. */
 export const isLongPut = (request: ClientRequest): boolean => request.kind === 'put' && request.value.length > 65_536;
 
 export class ClientLoad {
