@@ -1,8 +1,10 @@
 /**
- * Assigns partitions to nodes ([RING-2], [RING-4]). Partitions move one at a time, from the node with the
- * largest surplus over its weighted share to the one with the largest deficit. The move is chosen that keeps a
- * node's partitions at least N apart, so that N consecutive owners are distinct nodes; ties go by hash. The
- * invariant: the same claims in the same order give the same table anywhere, and no partition moves needlessly.
+ * Assigns the ring's equal partitions to nodes, as in the paper's partitioning strategy 3 (P§6.2). Each node gets a share in proportion to its
+ * weight, and a join or leave moves as little data as possible ([RING-2], [RING-4]).
+ *
+ * Partitions move one at a time, from the node with the largest surplus over its share to the one with the largest deficit. The chosen move
+ * keeps a node's partitions at least N apart if it can, so that N consecutive owners are distinct nodes; ties go by hash. The invariant: the
+ * same changes in the same order give the same table on every node, and no partition moves needlessly.
  * Scenarios: src/core/ring/fold.test.ts.
  */
 import { assert } from '../basics/assert.ts';
@@ -26,7 +28,7 @@ interface Claimant {
 
 export class Claim {
   readonly #n: number;
-  /** How far ahead of a partition its near ones are. */
+  /** The clockwise offsets from a partition to those that are nearer than N, on either side. */
   readonly #offsets: number[] = [];
   readonly #owners: (Claimant | undefined)[];
   /** For each partition, how many other partitions of its owner are nearer than N; 0 if it has no owner. */
@@ -154,8 +156,8 @@ export class Claim {
   }
 
   /**
-   * Orphans are handed out by need, so the last of them may be too near their new owner's others.
-   * Such an orphan goes to a node that has one partition less, or changes places with another orphan.
+   * Orphans, the partitions of a dropped node, go to the nodes with the largest deficit. So the last ones may end up nearer than N to another
+   * partition of their new owner. Each of those goes to a node that has one partition less, or is swapped with another orphan.
    */
   #untangle(orphans: readonly Partition[]): void {
     // Each step puts one orphan right and none wrong, so there are at most as many steps as orphans.

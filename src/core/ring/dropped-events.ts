@@ -1,11 +1,11 @@
 /**
- * Events that a checkpoint has dropped ([RING-16]). A checkpoint replaces everything up to its stamp, also events of the
- * other side of a network partition, which it has never seen. A running node repeats its own join, weight and zone. But a
- * node that has left cannot repeat its leave, and a change of the settings belongs to no node. So the node that merges two
- * histories repeats these.
+ * Keeps membership changes from getting lost when a network partition heals ([RING-16]). A *checkpoint* compacts the membership history: it
+ * replaces all events up to its stamp, including events of the other side that it has never seen. A running node repeats its own join, weight
+ * and zone. But a node that has left cannot repeat its leave, and a change of the settings belongs to no node. This file finds those events,
+ * so that the node that merges the two histories can repeat them.
  *
- * The invariant: an event is repeated only if the merged history has certainly never seen it, and has no later word on
- * its subject. To tell that, a checkpoint keeps the last departures as tombstones.
+ * The invariant: an event is repeated only if the merged history has certainly never seen it, and has no later event about
+ * the same node or the settings. To tell that, a checkpoint keeps the last departures as tombstones.
  */
 import type { NodeId } from '../ids.ts';
 import {

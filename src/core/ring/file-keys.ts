@@ -1,6 +1,7 @@
 /**
- * The keys of files. The ring does not place their *chunks*: these are in no Merkle tree, and travel only to the nodes that store all
- * files, and to readers ([BLOB-10]). docs/decisions/files.md has the reasons.
+ * Names and recognizes the keys under which files are stored. A file may be larger than a value, so it is split into *chunks*. The ring does
+ * not place chunks: they are in no Merkle tree, and travel only to the nodes that store all files, and to readers ([BLOB-10]).
+ * docs/decisions/files.md has the reasons.
  *
  *   tabring.files/about/ID         the file's record, an ordinary key
  *   tabring.files/chunk/ID/0007    its bytes
@@ -14,7 +15,7 @@ export const chunkKey = (id: string, index: number): string => `${allChunks}${id
 
 export const isChunk = (key: string): boolean => key.startsWith(allChunks);
 
-/** A shorter chunk costs no more than the messages by which a node would fetch it ([BLOB-17]). */
+/** Whether a chunk is worth announcing. Sending a shorter one costs no more than the messages by which a node would fetch it ([BLOB-17]). */
 export const isLongChunk = (key: string, bytes: number): boolean => isChunk(key) && bytes > 2048;
 
 /** The id of the file whose record or chunk the key is. */

@@ -1,6 +1,9 @@
 /**
- * The ring as a pure fold of the history, in stamp order ([RING-2]). The invariant: equal histories give
- * byte-identical rings, whatever the order in which the events came.
+ * Computes the ring (its members, N, R, W, and the owner of each partition) from the gossiped membership history (P§4.8.1). Nodes must agree
+ * on placement without a leader, so the ring is a pure fold of the events in stamp order ([RING-2]). This file also compacts a history into
+ * one event, a *checkpoint*.
+ *
+ * The invariant: equal histories give byte-identical rings, whatever the order in which the events arrived.
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { md5Of } from '../basics/utf8.ts';
@@ -144,7 +147,7 @@ function startsWith(history: MembershipHistory, prefix: MembershipHistory): bool
 }
 
 function continueFold(prefix: Fold | undefined, history: MembershipHistory): Fold {
-  // A prefix without the founding has another table.
+  // A prefix without the founding event was folded with default settings, so it cannot be continued.
   const base = prefix?.history.some(({ kind }) => kind === 'found' || kind === 'checkpoint') ? prefix : begin(history);
   const { founding } = base;
   const claim = base.claim.copy();
@@ -232,7 +235,7 @@ interface State {
   readonly claim: Claim;
 }
 
-/** How many nodes that are out are remembered; the oldest are forgotten ([MEM-29]). Counted, since a fold knows of no time. */
+/** How many nodes that are out are remembered; the oldest are forgotten ([MEM-29]). The bound is a count, since a fold has no clock. */
 const OUT_REMEMBERED = 1000;
 
 function forgetOldest(out: Set<NodeId>): void {

@@ -1,7 +1,10 @@
 /**
- * Guest rings ([INV-3]). A node that came by an invitation, and meets nobody, founds a ring so that it can write. That ring is not
- * the room's, and its first stamp says so: it is above all wall times. So the mark needs no stored field, and reaches each node that
- * gets the history, such as a second tab or the keeper. When the ring meets the room's own, it no longer has the first event.
+ * Keeps an invited device from taking an empty ring of its own for the room that it was invited to ([INV-3]). A node that came by an
+ * invitation, and meets no other device, founds a *guest ring* so that it can write. This file recognizes one by its membership history.
+ *
+ * The first stamp of a guest ring is above all wall times. So the mark needs no stored field, and reaches each node that gets the history,
+ * such as a second tab or the server's node. When the history merges with the room's real one, the real one's events sort first, and the mark
+ * is gone.
  */
 import { lastTime, type MembershipHistory } from './history.ts';
 import { isKeptZone } from './kept.ts';

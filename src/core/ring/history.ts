@@ -1,9 +1,10 @@
 /**
- * The membership history ([RING-2]): events stamped (lamport, node), sorted
- * by stamp. It only grows, so that merging two histories is a union.
+ * The membership history (P§4.8.1, [RING-2]): the log of joins, leaves and changes of settings that nodes gossip, and from which each computes
+ * the same ring (fold.ts). Events are stamped (Lamport time, node), and sorted by stamp. The log only grows, so merging two histories is a
+ * union, and needs no leader.
  *
- * Events that all members have may be folded into a checkpoint, which then is the first event. Of two checkpoints, the
- * later one counts. An event that turns up later with an earlier stamp is dropped, and has to be repeated with a new
+ * To bound its size, events that all members have may be folded into a *checkpoint*, which then is the first event. Of two
+ * checkpoints, the later one counts. An event that turns up later with an earlier stamp is dropped, and has to be repeated with a new
  * stamp (dropped-events.ts).
  */
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
@@ -12,7 +13,7 @@ import { type RingTimes, ringTimeNames } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 
-/** The lamport first, then the node that made the event: a total order, and no two events share a stamp. */
+/** The Lamport time first, then the node that made the event: a total order, and no two events share a stamp. */
 export type Stamp = readonly [lamport: number, by: NodeId];
 
 /** A change of the ring, with its place in the history. */
@@ -36,9 +37,9 @@ export type RingEvent =
       readonly onProbation?: true;
     }
   | { readonly stamp: Stamp; readonly kind: 'leave'; readonly node: NodeId }
-  /** Said by another member, of a node that is gone for good. */
+  /** Added by another member, for a node that is gone for good. */
   | { readonly stamp: Stamp; readonly kind: 'remove'; readonly node: NodeId }
-  /** Said by another member, of a node that no member has heard of for a while: it owns nothing until it joins again. */
+  /** Added by another member, for a node that no member has heard of for a while. That node owns nothing until it joins again. */
   | { readonly stamp: Stamp; readonly kind: 'out'; readonly node: NodeId }
   | { readonly stamp: Stamp; readonly kind: 'weight'; readonly node: NodeId; readonly weight: number }
   /** If the member has this zone already, the event says that it is a regular ([MEM-32]). */
@@ -65,7 +66,7 @@ export interface Checkpoint {
   readonly folded: number;
   /** The lamport of the first event: when the room was founded, by wall time. Earlier builds leave it out. */
   readonly since?: number;
-  /** As the founder set them. The claim always goes by this n. */
+  /** The settings as the founder chose them. Partitions are always assigned by this `n` (claim.ts), even after a change of the settings. */
   readonly partitions: number;
   readonly n: number;
   readonly r: number;
@@ -112,7 +113,7 @@ export function compareStamps(a: Stamp, b: Stamp): number {
   return a[1] < b[1] ? -1 : a[1] > b[1] ? 1 : 0;
 }
 
-/** Wall times take the lamports up to this one. Above it, only guest rings begin (guest-ring.ts). */
+/** A ring's first lamport is a wall time, and at most this. Only guest rings begin above it (guest-ring.ts). */
 export const lastTime = limits.lamportMax / 2;
 
 /** The lamport before the first event of a new ring. A clock that is wrong by millennia must still leave room for later events. */

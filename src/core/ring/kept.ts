@@ -1,6 +1,9 @@
 /**
- * Kept nodes: members that own every partition, beside its N owners ([KEEP-1]). A member is one by the name of its zone.
- * So a history has no new kind of event, and nodes of earlier protocols store it, pass it on, and compute the same table.
+ * Identifies the *kept nodes*: members outside of a browser that own every partition in addition to its N owners, so that data stays available
+ * while all tabs are closed ([KEEP-1]). A *keeper* is a kept node that a server runs.
+ *
+ * A member is marked as kept by a prefix of its zone's name. So the membership history needs no new kind of event, and nodes of earlier
+ * protocols store it, pass it on, and compute the same table.
  */
 import type { NodeId } from '../ids.ts';
 import type { Ring } from './fold.ts';

@@ -1,8 +1,10 @@
 /**
- * The preference list of a partition ([RING-3]): its owner, then the other owners clockwise, each node
- * once. Members on probation come last ([MEM-24]). The first N, the primaries, are in distinct zones as
- * far as there are zones. Kept nodes are primaries too, wherever they stand ([KEEP-1]).
- * The invariant: every member is exactly once a primary or a fallback.
+ * The preference list (P§4.3, [RING-3]): which nodes replicate a partition, and which stand in for them in a sloppy quorum (P§4.6). It starts
+ * with the partition's owner, and continues with the owners of the next partitions clockwise, each node once. The first N, the *primaries*,
+ * are in distinct zones (failure domains) as far as there are zones. The others are *fallbacks*.
+ *
+ * Members on *probation*, which have just joined and may soon close, come last ([MEM-24]). *Kept nodes*, which store every partition, are
+ * primaries wherever they stand ([KEEP-1]). The invariant: every member is exactly once a primary or a fallback.
  */
 import type { NodeId, Partition } from '../ids.ts';
 import type { Ring } from './fold.ts';
@@ -83,7 +85,7 @@ const nodes = (steps: readonly WalkStep[], role: WalkStep['role']): readonly Nod
 export const primariesOf = (ring: Ring): readonly (readonly NodeId[])[] =>
   ring.owners.map((_, partition) => preferenceOf(ring, partition).primaries);
 
-/** The same without repeats. A small ring has only a few. */
+/** The distinct lists of primaries in the ring. A small ring has only a few. */
 export function distinctPrimariesOf(ring: Ring): readonly (readonly NodeId[])[] {
   const lists = listsOf(ring);
   lists.distinct ??= [...new Map(primariesOf(ring).map((primaries) => [primaries.join(), primaries])).values()];
