@@ -1,6 +1,9 @@
 /**
- * A copy of a key's state as writes, one for each version ([COPY-1]). The invariant: each write is a part of the state that is true
- * by itself ([VER-4]). So the writes may arrive in any order, and a write that is missing costs no other version.
+ * Turns an exported copy of a key back into puts, one for each sibling, as an import needs them ([COPY-1]). Each put keeps the name (dot) of
+ * its original write. So the copy merges as a replica would: newer data stays, and deletions hold.
+ *
+ * The invariant: each write is a part of the state that is true by itself ([VER-4]). So the writes may arrive in any order, and a missing
+ * write costs no other version.
  */
 import type { Dot } from '../ids.ts';
 import type { Seen } from './seen.ts';
@@ -19,7 +22,7 @@ export interface CopiedWrite {
 const lastOfEachWriter = (seen: Seen): Dot[] => seen.map(([actor, , spans]) => [actor, spans.at(-1) ?? 0]);
 
 function copiedWrite(dot: Dot, seen: Seen, deleted: boolean): CopiedWrite {
-  // Another room counts other times. A put dates the writers of `live` by its own time, so all writers are named there ([DEL-3]).
+  // The copy's dates may be in another room's time ([DEL-3]). A put gives the writers in `live` its own date, so `live` names them all.
   const context: KeyContext = {
     seen: seen.map(([actor, , spans]) => [actor, 0, spans]),
     live: lastOfEachWriter(seen).map((last) => ({ dot: last })),

@@ -1,4 +1,8 @@
-/** Where a state comes from. The origin travels with its state, also while that waits for a value or for the disk. */
+/**
+ * The ways by which a key's state can reach this node's replica, such as a put, a hint, anti-entropy or a watch. The replica needs the origin
+ * to decide in which role it keeps the key, how it commits it, and which watchers it tells (replica/entrance.ts). The origin travels with its
+ * state, also while the state waits for a value or for the disk.
+ */
 import type { NodeId } from '../ids.ts';
 import type { StoreReason } from '../message.ts';
 import type { SyncGrounds } from '../notes/sync-note.ts';
@@ -25,7 +29,10 @@ export interface Watched {
   readonly isOutdated?: boolean;
 }
 
-/** From the database of a closed tab ([ID-2]). `heldOnly`: its node owed the key to no owner. `syncedBy`: set if the key was synced there. */
+/**
+ * From the database of a closed tab ([ID-2]). `heldOnly`: that node stored the key only for a hold, and did not have to hand it to an owner.
+ * `syncedBy`: set if the key was synced there.
+ */
 interface Inherited {
   readonly way: 'heir';
   readonly heldOnly: boolean;

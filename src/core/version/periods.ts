@@ -1,4 +1,8 @@
-/** The order of the records of the reaped set, and the periods in which nodes compare them ([REAP-4], [REAP-3]). */
+/**
+ * Types and orderings for the anti-entropy of the *reaped set*, the fingerprints of writes that vector clocks have forgotten. Two nodes sort
+ * its records by date, and compare a count and a digest for each range (a *period*), so that they send only the ranges that differ ([REAP-3]).
+ * The same order decides which records a full set drops ([REAP-4]).
+ */
 
 /** A record, or an end of a period. */
 type Dated = readonly [fingerprint: string, at: number, ...unknown[]];

@@ -1,10 +1,10 @@
 /**
- * A key's vector clock (P§4.4): the writes of the key that a node has seen.
- * The set is exact: it names no other write. So any part of it is true as well, and two
- * sets join by union. It is short, because a writer numbers its writes of a key from 1: mostly it has one span for each writer.
+ * A key's vector clock (P§4.4): the writes of the key that a node has seen. Unlike the paper's counters, it is an exact set, and implies no
+ * other write. So any subset is true as well, and two sets join by union. It is short, because a writer numbers its writes of a key from 1, so
+ * most writers need one span of numbers.
  *
- * Each writer's entry has the time at which one of its writes was last made or replaced. That decides when it is forgotten
- * ([DEL-2], [VER-5]). No function here changes its arguments. A join returns its first argument itself if the second one brings no news.
+ * Each writer's entry has the time at which one of its writes was last made or replaced. That time decides when the writer is forgotten
+ * ([DEL-2], [VER-5]). No function here changes its arguments. A join returns its first argument itself if the second one adds nothing.
  */
 
 import { placeIn } from '../basics/sorted.ts';
@@ -94,7 +94,7 @@ export function joinSeen(a: Seen, b: Seen): Seen {
   return isNews ? joined.concat(a.slice(at)) : a;
 }
 
-/** These writes alone, with this time. Joined by halves, since thousands of them would be slow one after the other. */
+/** The set of exactly these writes, dated `at`. It is joined by halves, since joining thousands one by one would be slow. */
 export function seenOf(dots: readonly Dot[], at: number): Seen {
   if (dots.length < 2) return dots.map(([actor, seq]) => [actor, at, [seq, seq]]);
   const half = dots.length >>> 1;
@@ -138,7 +138,7 @@ function withoutNumbers(spans: readonly number[], gone: readonly number[]): read
   return left;
 }
 
-/** The times are part of it: two nodes with the same digest forget the same at the same time. */
+/** The digest covers the times too, so two nodes with the same digest forget the same writes at the same time. */
 export const digestOf = (seen: Seen): string => digest(JSON.stringify(seen));
 
 /**

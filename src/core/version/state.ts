@@ -1,7 +1,7 @@
 /**
- * The state of a key ([VER-2]): the writes that were seen, and the versions that are live. A write that was seen and is not live
- * is obsolete: it was replaced or deleted. That is the whole rule of merging. A deleted key has seen writes, and no live version.
- * The seen writes are the key's vector clock (P§4.4), and several live versions are its concurrent siblings.
+ * Data versioning (P§4.4): the state of a key, and the rule by which two replicas of it merge ([VER-2]). A state has the writes that were
+ * seen, which are the key's vector clock, and the versions that are live, which are its concurrent siblings. A write that was seen and is not
+ * live is obsolete: it was replaced or deleted. That is the whole rule of merging. A deleted key has seen writes, and no live version.
  *
  * The contexts of readers and sessions, and the states in messages, have the same
  * shape, and merge by the same rule. No function here changes its arguments.
@@ -46,7 +46,7 @@ export const metadataOf = ({ dot, size, time }: VersionMetadata): VersionMetadat
 
 export const contextOf = ({ seen, live }: KeyContext): KeyContext => ({ seen, live: live.map(({ dot }) => ({ dot })) });
 
-/** An equal state for keeping: an array that has grown by `push`, as in a decoder, reserves room for 17 items. */
+/** An equal state that takes less memory: an array that has grown by `push`, as in a decoder, reserves room for 17 items. */
 export const compacted = ({ seen, live }: KeyState): KeyState => ({
   seen: seen.map(([actor, at, spans]) => [actor, at, spans.slice()]),
   live: live.map(({ dot, size, time }) => ({ dot: [dot[0], dot[1]], size, time })),
@@ -100,8 +100,8 @@ export const lacks = <T extends Dotted>(a: KeyState<T>, b: KeyState<T>): boolean
   !includes(a.seen, b.seen) || merge(a, b).live !== a.live;
 
 /**
- * A state with some of its versions. `seen` leaves out the others, so a receiver that merges it learns what
- * is obsolete, and nothing false of the others. So a state can travel in parts, of any size and in any order.
+ * A state with only some of its versions. `seen` leaves out the other live versions, so a receiver that merges the part learns which writes
+ * are obsolete, and does not take the others for obsolete. So a state can travel in parts, of any size and in any order.
  */
 export function partOf<T extends Dotted>({ seen, live }: KeyContext, versions: readonly T[]): KeyState<T> {
   const others = live.filter(({ dot }) => versionAt(versions, dot) === undefined);
@@ -136,8 +136,8 @@ export function foundPartOf<T extends Dotted>(
 }
 
 /**
- * The whole state of a message that has only the news of `seen` ([VER-9]). `own`: the writes
- * that the receiver has seen. Undefined if it lacks some of the other writes, or has more.
+ * Rebuilds the whole state from a message that has only the newest writers of `seen` ([VER-9]). `own`: the writes that the receiver has seen.
+ * Undefined if the receiver lacks some of the omitted writes, or has further ones.
  */
 export function wholeOf<T extends Dotted>(
   { seen, live, all }: KeyState<T> & { readonly all?: string },

@@ -1,7 +1,10 @@
 /**
- * How long the room has run, as far as this node knows, and when it last heard of other members. The room's time advances
- * while any node runs, and catches up with the calendar if two clocks agree ([DEL-12]). If a node finds that others are ahead, it goes
- * on from their time, as a Lamport clock does ([DEL-3]).
+ * The *room's time*: a clock that all nodes share, by which they decide when a deletion is old enough to forget. Wall clocks cannot decide
+ * that, since one device with a wrong date would make nodes forget too early.
+ *
+ * The room's time is how long the room has run, and advances while any node runs. If a node finds that others are ahead, it continues from
+ * their time, as a Lamport clock does ([DEL-3]). Time in which all nodes were closed is added only if the wall clocks of two devices agree
+ * ([DEL-12]). This class also tracks how long this node has run, and how long it had no contact with other members.
  *
  * The invariant: wall time orders nothing, and one wrong clock makes no entry forget.
  * Scenarios: sim/scenarios/room-time.test.ts, sim/scenarios/old-rooms.test.ts.
@@ -13,7 +16,7 @@ import type { Alive } from '../storage.ts';
 /** In ms. A tab that had no contact for this long is on a new visit, and was not just reloaded ([MEM-32]). */
 export const BREAK_MS = 1_800_000;
 
-/** The least ms between two notes on disk, and the share of its visit that a node may leave unnoted. */
+/** The least ms between two writes of the note to disk, and the share of its visit that a node may leave unrecorded. */
 const NOTE = { leastMs: 2000, share: 1 / 4 };
 
 /** In ms. The clocks of two devices agree if they differ by less. */
@@ -24,7 +27,7 @@ export class Uptime {
   #visitAt = 0;
   /** Node time at which the room's time was 0, or would have been. */
   #bornAt = 0;
-  /** The same for each linked peer, by its last `status`. */
+  /** `#bornAt` for the room's time of each linked peer, by its last `status`. */
   readonly #peersBornAt = new Map<NodeId, number>();
   /** Wall time at which the room's time was 0, by a clock that another device has confirmed. Infinity if none ever has. */
   #bornOnWall = Number.POSITIVE_INFINITY;
@@ -34,7 +37,7 @@ export class Uptime {
   #otherOffset: number | undefined;
   /** How many ms the node has stood still in this run. */
   #stalled = 0;
-  /** How many ms the room may have run without this node, beside those that it has learnt of since. */
+  /** How many ms the room may have run while this node was away, less the ms that the node has caught up since. */
   #missed = 0;
   /** Whether the wall clock was set back before the opening. Then the node cannot tell for how long it was away. */
   #isSetBack = false;
@@ -70,7 +73,10 @@ export class Uptime {
     return this.#otherOffset === undefined ? undefined : this.#otherOffset + now;
   }
 
-  /** The room's time by the calendar, for `learnt`. Undefined without a confirmed clock, or if less than a break is missing. */
+  /**
+   * The room's time with the time added in which this node was closed, for `learnt`. Undefined if no other device has confirmed the wall
+   * clock, or if less than `BREAK_MS` would be added.
+   */
   byCalendar(now: number): number | undefined {
     const behind = this.#confirmedBirth - this.#bornOnWall;
     if (!Number.isFinite(behind) || behind < BREAK_MS) return undefined;
@@ -85,8 +91,8 @@ export class Uptime {
   }
 
   /**
-   * The wall clock has gone on while the node's clock stood still, as when the machine slept; or a user has set it.
-   * Returns whether this node has noted no time before.
+   * Takes the present wall time. If it has jumped ahead of the node's clock, the machine has slept or a user has set the clock, and the gap
+   * counts as missed. Returns whether this node has recorded no time before.
    */
   wallIs(now: number, wall: number): boolean {
     const offset = this.#wallOffset;
@@ -114,9 +120,9 @@ export class Uptime {
   }
 
   /**
-   * Another node says how long the room has run. If this node is behind by more than `least` ms, it goes on from there,
-   * as all others do: no clock could tell whether that is a lie. Returns how many of these ms its absence does not
-   * explain: then two rooms were founded apart, or a node is wrong. Undefined if it was not behind.
+   * A peer reports how long the room has run. If this node is behind by more than `least` ms, it adopts that time, as all nodes do: no clock
+   * could tell whether the report is false. Returns how many ms of the jump this node's absence does not explain; those mean that two rooms
+   * were founded separately, or that a node is wrong. Returns undefined if the node was not behind.
    */
   learnt(uptime: number, now: number, least: number): number | undefined {
     const ms = Math.min(uptime - this.at(now), limits.timeMax);
@@ -138,7 +144,7 @@ export class Uptime {
     return this.#missed >= BREAK_MS;
   }
 
-  /** The peer has said so. A new node that has its time from this peer then dates its writes late, as the peer does. */
+  /** The peer reports that its room time may lag. A new node that has its time from this peer then dates its writes late, as the peer does. */
   peerMayLag(peer: NodeId): void {
     if (this.#isNew && this.lagOf(peer) < BREAK_MS) this.#hasHeardOfLag = true;
   }
@@ -152,7 +158,7 @@ export class Uptime {
     return (this.#peersBornAt.get(peer) ?? this.#bornAt) - this.#bornAt;
   }
 
-  /** The node is not cut off, and does not sleep. */
+  /** Records that the node is running, and is not cut off from the other members. */
   heard(now: number): void {
     if (this.#wallOffset === undefined) return;
     const wall = this.#wallOffset + now;
@@ -194,9 +200,7 @@ export class Uptime {
     return now - this.#bornAt;
   }
 
-  /**
-   * The longest that the room can have run: what is dated by it is not forgotten too soon. More missed time than `most` makes no difference.
-   */
+  /** An upper bound of the room's time, so that a write with this date is not forgotten too soon. It adds at most `most` ms of missed time. */
   atMost(now: number, most: number): number {
     return this.at(now) + (this.#isSetBack || this.#hasHeardOfLag ? most : Math.min(this.#missed, most));
   }

@@ -1,17 +1,22 @@
 /**
- * Which writers an entry leaves to the reaped set if it has too many ([VER-5]), and the dates that put them in order ([VER-22]).
+ * Vector clock truncation (P§4.4). Each page load is a new writer, so a key's clock would grow without bound. This file chooses the oldest
+ * writers to drop from a clock that has too many ([VER-5]), and sets the dates that order the writers ([VER-22]). Unlike in the paper, a
+ * dropped writer leaves a fingerprint in the *reaped set* (replica/reaped-set.ts), so that its replaced versions do not return.
  *
- * The invariant: the rules depend on the key's state alone, never on a clock. So owners with the same state forget the same writers.
+ * The invariant: the rules depend on the key's state alone, never on a node's time. So owners with the same state forget the same writers.
  * Scenarios: sim/scenarios/writer-limit.test.ts.
  */
 import type { Actor } from '../ids.ts';
 import { dateOf, includes, joinSeen, type Seen, seenOf, withDate } from './seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from './state.ts';
 
-/** In seconds. A writer stays if it is at most this much older than the last of `writersMax`: its versions may still be on their way. */
+/**
+ * In seconds. A writer stays if its date is at most this much before that of the `writersMax`-th newest writer: its versions may still be in
+ * transit.
+ */
 const GRACE = 60;
 
-/** The most writers that a key keeps, grace or not. No room has so many at once, so a faulty member has made them up ([VER-8]). */
+/** The most writers that a key keeps, even within `GRACE`. No room has this many at once, so a faulty member has made them up ([VER-8]). */
 export const WRITERS_CEILING = 2500;
 
 /**
@@ -22,7 +27,7 @@ const NEWEST_FEW = 8;
 
 /**
  * In seconds: how far a new writer moves the dates of its key ([VER-5]). In a room of short visits the room's time hardly
- * passes, so without this step hundreds of page loads would lie within the grace.
+ * passes, so without this step hundreds of page loads would lie within `GRACE`.
  */
 const NEW_WRITER_STEP = 20;
 

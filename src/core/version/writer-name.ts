@@ -1,3 +1,4 @@
+/** Derives the names of writers, which take the place of node ids in a vector clock (P§4.4). A name is 10 base-32 characters of a hash. */
 import { md5Of } from '../basics/utf8.ts';
 import type { Actor, Dot } from '../ids.ts';
 
@@ -11,5 +12,8 @@ export const lettersOf = (bytes: Uint8Array): string =>
 /** The name of a writer, derived from a text. */
 export const actorOf = (text: string): Actor => lettersOf(md5Of(text).subarray(0, nameLength));
 
-/** The dot under which the copy of a reaped write is stored ([REAP-5]). */
+/**
+ * The new dot for an imported copy of a write that was deleted long ago; under its old dot, the copy would be dropped as obsolete. All owners
+ * derive the same one ([REAP-5]).
+ */
 export const renamedDot = ([writer, seq]: Dot): Dot => [actorOf(`copy of ${writer}`), seq];
