@@ -1,6 +1,8 @@
 /**
- * Lets a keeper's node work without loading its entries ([WAKE-1]). The node's last note has a *summary* of the room. The next node
- * reads only the keys that requests name, updates the summary with each commit, and answers the usual comparisons from it.
+ * The keeper (the server's node) sleeps when its room is idle, and loading every entry at each wake would be slow and costly. This file lets
+ * it wake without that ([WAKE-1]). Before it closes, the node saves a *summary* of the room: its Merkle roots, and the checksums of watched
+ * prefixes. After the wake, the node reads only the keys that requests name, updates the summary with each commit, and answers anti-entropy
+ * from it. A log names the keys that changed last.
  *
  *   opened with a summary ─► reads single keys ─ its log does not explain a difference, or work needs all keys ─► loads all entries
  *
@@ -82,7 +84,7 @@ export class Waking {
     };
   }
 
-  /** A summary does not say which keys a node would have to hand over. */
+  /** Only a node that owns every partition can use a summary, since a summary does not say which keys the node would have to hand over. */
   #ownsAll(partitions: number): boolean {
     const { ring, self } = this.#parts.env;
     return ring.partitions === partitions && partitionsOf(ring, self).length === partitions;
