@@ -1,7 +1,9 @@
 /**
- * Merges the answers to a get, and tells what a reply to the client still lacks ([GET-1], [GET-4]). It
- * asks no node: see get.ts. The session counts as one more replica, without values. So no version is shown
- * that the session has seen replaced, and each version that it has seen must be there or be replaced.
+ * Reconciles the replicas' answers to one get into the versions that the client may see (P§4.5), and tells which values are
+ * still missing ([GET-1]). It sends no message: get.ts does.
+ * A client must not read anything older than it has read or written before. So its *session*, the record of those writes,
+ * counts as one more replica, without values ([GET-4]). No version is shown that the session has seen replaced, and the answers
+ * suffice only if they have each version of the session, or its replacement.
  */
 import { dotName, type NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
@@ -34,20 +36,20 @@ export function countsTowardsR({ primary, isFormer }: Target, { seen, settled, l
 
 export class Answers {
   readonly found = new Map<NodeId, Finding>();
-  /** The nodes that were asked for each value that was only named, by the name of its dot. */
+  /** For each value that the answers name without its bytes: the nodes that were asked for it, by the name of its dot. */
   readonly tried = new Map<string, NodeId[]>();
   readonly #session: KeyContext;
   readonly #values: Map<string, Uint8Array>;
   /** The merged answers. */
   state: KeyState<Told> = nothing;
 
-  /** `values`: those already at hand, by the names of their dots. */
+  /** `values`: the values that the caller already has, by the names of their dots. */
   constructor(session: KeyContext, values = new Map<string, Uint8Array>()) {
     this.#session = session;
     this.#values = values;
   }
 
-  /** `sift`: removes from the merged answers what only the reaped set knows to be obsolete. A peer may have been away for weeks ([REAP-2]). */
+  /** `sift`: removes the versions that were deleted or replaced long ago. A peer that was away for weeks may still have them ([REAP-2]). */
   add(node: NodeId, finding: Finding, sift = (state: KeyState<Told>) => state): void {
     this.found.set(node, finding);
     this.state = sift(merge(this.state, finding));
@@ -99,7 +101,7 @@ export class Answers {
     return this.shown.live.filter((version) => this.valueOf(version) === undefined);
   }
 
-  /** The versions whose values are here. */
+  /** Returns those of `versions` whose values are here, with the values. */
   withValues(versions: readonly Told[]): readonly Version[] {
     return versions.flatMap((version) => {
       const value = this.valueOf(version);

@@ -1,6 +1,7 @@
 /**
- * Gathers the gets and puts that a client makes in bulk, so that they share pages ([PAGE-1]).
- * The invariant: a request waits here only until the node's next input that is no such request.
+ * An import or `getMany` makes thousands of requests, and a message for each would be slow. This file gathers such gets and puts into
+ * *pages*, messages with many keys, which get-pages.ts and put-pages.ts send ([PAGE-1]). If there are too few, they go one by one.
+ * The invariant: a request waits here only until the node gets an input that is not a bulk request.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
 
@@ -25,7 +26,7 @@ export class Bulk {
   readonly #ofGets: Coordinators<GetRequest>;
   readonly #puts: Asked<PutRequest>[] = [];
   readonly #gets: Asked<GetRequest>[] = [];
-  /** Of the keys and values in `#puts`. */
+  /** The size of the keys and values in `#puts`. */
   #bytes = 0;
 
   constructor(limits: Limits, ofPuts: Coordinators<PutRequest>, ofGets: Coordinators<GetRequest>) {
@@ -34,7 +35,7 @@ export class Bulk {
     this.#ofGets = ofGets;
   }
 
-  /** Returns false for a request that never goes in a page. A copied write has rules of its own ([VER-6]). */
+  /** Returns false if the request cannot go in a page. A put with a given dot is a copy of a write, and has other rules ([VER-6]). */
   gather(client: number, request: ClientRequest): boolean {
     const { pageKeys, pageBytes, answerBytes } = this.#limits;
     if (request.kind === 'get') this.#gets.push({ client, request });

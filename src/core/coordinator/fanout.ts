@@ -1,7 +1,8 @@
 /**
- * The sloppy quorum of one request: it asks the first N reachable nodes of the preference list (P§4.6), or at first
- * only some of them. If a node does not answer, the next one is asked. A Fanout only chooses and records nodes: its caller sends
- * the messages. The invariant: no node is chosen twice.
+ * Chooses the nodes that one get or put asks, so that the request succeeds while owners are away: the sloppy quorum (P§4.6). These
+ * are the first N reachable nodes of the preference list, or at first only some of them. If a node does not answer, the next one
+ * is asked, as a *fallback node* in an owner's place. A Fanout only chooses and records nodes: its caller sends the messages.
+ * The invariant: no node is chosen twice.
  */
 import type { Facts } from '../capabilities/facts.ts';
 import type { Needs } from '../capabilities/needs.ts';
@@ -178,13 +179,13 @@ export class Fanout {
   }
 }
 
-/** The nodes that a request for the key asks. `refusers` have no storage for it. */
+/** The nodes that a request for the key asks. `refusers`: nodes to skip, since they cannot store the key. */
 export const fanoutOf = (env: Needs<'placement' | 'reach'>, key: string, refusers: readonly NodeId[] = []): Fanout =>
   new Fanout(env.placement.preferenceOf(key), (node) => env.reach.isUsable(node) && !refusers.includes(node));
 
 /**
- * The nodes that a reader asks, with the old owners beside them ([GET-9]). If no other node is
- * within reach, this node asks itself: a visitor has the writes that it took alone ([PUT-13]). So does a holder of the key.
+ * The nodes that a get or watch asks, and the old owners of a moving partition ([GET-9]). If no other node is within reach, this node asks
+ * itself, since even a visitor has the writes that it made while alone ([PUT-13]). A node that holds the key's prefix asks itself too.
  */
 export function readersOf(env: Needs<'placement' | 'reach' | 'inventory' | 'holds'>, key: string): Fanout {
   const partition = env.placement.partitionOf(key);
@@ -192,7 +193,8 @@ export function readersOf(env: Needs<'placement' | 'reach' | 'inventory' | 'hold
   if (fanout.targets.length === 0 && !env.leaves) fanout.add({ node: env.self, primary: false, hintFor: [] });
   // A visitor is in no preference list, and may keep writes for absent owners.
   const isKeeper = !env.ring.members.has(env.self) && env.inventory.partitionsOutsideTrees().includes(partition);
-  // A hold rests in a visitor of a crowd, and may have values that were deleted long ago. The home has the present ones.
+  // A visitor in a crowd does not keep its held keys up to date, so it may have values that were deleted long ago. Its home has
+  // the present ones.
   const isHolder = env.holds.covers(key) && env.reach.home === undefined;
   const former = [...env.inventory.nonOwnersWith(partition), ...(isKeeper || isHolder ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });

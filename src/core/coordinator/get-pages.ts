@@ -1,10 +1,11 @@
 /**
- * Many gets at once ([PAGE-3]). Each owner is asked for its share of the keys in one message, and answers with one.
+ * Coordinates many gets at once, as for `getMany` or an export, without a message for each key ([PAGE-3]). Each owner is asked
+ * for its share of the keys in one message, a *page*, and answers with one. Only the case without faults is handled here.
  *
  *   gets ─► a `fetch-page` to R owners of each key ─► each get is answered when its R owners have answered
  *             └ an owner leaves the key out, is suspected or is late, or the answers do not suffice: the get begins again alone (get.ts)
  *
- * The invariant: a page answers a get only if that get, with the same answers, would have ended with `met` alone.
+ * The invariant: a page answers a get only if that get alone, with the same answers, would have met its quorum.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
 
@@ -101,7 +102,7 @@ export class GetPages implements CallOwner {
     timers.at(now + Math.min(lateAfter(bytes, times), this.#longestMs), { kind: 'end', of: 'get-page', id });
   }
 
-  /** A page leaves at least half of the time to the gets that begin again ([REQ-1]). */
+  /** A page may use half of the request timeout. The other half is left for the gets that begin again alone ([REQ-1]). */
   get #longestMs(): number {
     return this.#env.times.requestTimeout / 2;
   }
@@ -123,7 +124,7 @@ export class GetPages implements CallOwner {
     }
   }
 
-  /** `states`: all that will come from this owner. */
+  /** `states`: the owner's whole answer. The get of a key that it lacks begins again alone. */
   #heard(id: number, owner: NodeId, states: ReadonlyMap<string, KeyedState>): void {
     const page = this.#pages.get(id);
     const share = page?.get(owner);

@@ -1,13 +1,16 @@
 /**
- * Gets ([GET-1] to [GET-4]). The node whose client reads is the coordinator.
+ * The coordinator of a get (P§4.5): reads a key from R replicas, and returns all its concurrent versions, even while some nodes
+ * are slow or away ([GET-1] to [GET-4]). The node whose client reads is always the coordinator (P§6.4).
  *
  *   request ─► to R of the first N reachable nodes ─► R answers count ─► long values are loaded ─► reply ─► end: read repair
  *                ├ a node is suspected or late: the next node is asked
  *                ├ an owner may lack data: the other owners and the old owners are asked
  *                └ the answers lack what the session has seen: the whole preference list is asked
  *
- * The invariant: a client gets one reply. It says `met` only if R answers count, and they have all that the session has seen. A get
- * also waits for the keeper ([KEEP-14]). A kept node makes up only for owners that are absent or silent ([KEEP-3], [KEEP-15]).
+ * The invariant: a client gets one reply. It says that the quorum is `met` only if R answers count, and they have all that the
+ * client has read or written before (its *session*).
+ * A *kept node* runs outside of a browser and stores every key. If the room has one on its server, the *keeper*, a get also
+ * waits for that node ([KEEP-14]). A kept node makes up only for owners that are absent or silent ([KEEP-3], [KEEP-15]).
  * answers.ts merges the answers. Scenarios: sim/scenarios/gets.test.ts, sim/scenarios/locked-phones.test.ts.
  */
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
@@ -39,7 +42,7 @@ interface Get {
   /** The dots that the session and this node have seen of the key. Answers need not repeat them ([VER-9]). */
   readonly known: Seen;
   readonly fanout: Fanout;
-  /** When each node was asked. If the request may wait, this is the end of the longest wait: a node is not late for it ([BATCH-3]). */
+  /** When each node was asked, plus the time for which batching may hold the messages back. That time makes no node late ([BATCH-3]). */
   readonly askedAt: Map<NodeId, number>;
   readonly answers: Answers;
   /** R. */
@@ -124,7 +127,7 @@ export class Gets implements CallOwner {
 
   /** The order in which nodes are asked: this node if it is an owner, the other owners, fallback nodes, and last the late nodes ([GET-3]). */
   #rank({ node, primary }: Target, beyondN: readonly NodeId[], kept: readonly NodeId[]): number {
-    // A kept node is asked in any case. As one of the R, it saves a message, and otherwise it must take no owner's place.
+    // A kept node is asked in any case. If it is one of the N owners, choosing it saves a message. If not, it must not take an owner's place.
     if (kept.includes(node)) return beyondN.includes(node) ? 4 : 0;
     if (this.latencies.isLate(node)) return 3;
     if (!primary || beyondN.includes(node)) return 2;
@@ -161,7 +164,7 @@ export class Gets implements CallOwner {
       get.isUnsettled = true;
       this.#askSpares(get);
     }
-    // If the partition has moved twice, only the owner in between may know the first one.
+    // If the partition has moved twice, only the second owner may know the first one. So the get follows the nodes that each answer names.
     if (!isFallback) this.#askOldOwners(get, answer.holders ?? []);
     if (countsTowardsR(target, finding)) {
       if (this.#env.placement.keptBeyondN(get.key).includes(from)) get.countedBeyondN += 1;
@@ -203,7 +206,7 @@ export class Gets implements CallOwner {
     const get = this.#gets.get(id);
     if (get?.stage !== 'asking') return;
     const { now, out } = this.#env;
-    // The spares come first, whatever the budget says: one of them may have a put that the keeper has missed.
+    // Before the get gives up, it asks the spares, even if the hedge budget is spent: one of them may have a put that the keeper has missed.
     const giveUpAt = this.#giveUpAt(get);
     if (giveUpAt !== undefined && !this.#askSpares(get) && now >= giveUpAt) {
       out.mark('keeper-stood-in');

@@ -1,19 +1,20 @@
 /**
- * When a request asks another node as well: which peers are late ([GET-3]), and how many such extra requests there may be ([OVR-4]).
+ * One slow peer must not delay a request, so the coordinator asks another node as well (a *hedged request*). This file
+ * estimates when a peer is late ([GET-3]). It also limits the extra requests, which would add to an overload ([OVR-4]).
  */
 import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';
 
 const PERCENTILE = 0.95;
-/** An estimate moves by at most this part of itself. */
+/** The largest change of an estimate by one answer, as a fraction of the estimate. */
 const GAIN = 0.5;
-/** In ms. A shorter time says nothing about a peer: a clock ticked, or a page was drawn. */
+/** In ms: the shortest wait for a peer. A shorter delay may be only a tick of the clock, or the drawing of a page. */
 const LEAST = 20;
 
 /**
- * How long each peer takes to answer a read: its 95th percentile. Each answer moves the estimate,
- * by far more if it took longer (Robbins and Monro, 1951). The invariant: a peer that misses its
- * time is late until it answers, or until it would be suspected, since its answer may be lost.
+ * Estimates the 95th percentile of each peer's response time to reads. A slower answer raises the estimate by far more than a
+ * faster one lowers it (Robbins and Monro, 1951). The invariant: a peer that has missed its time is late until it answers. Its
+ * answer may be lost, so this also ends after `suspectAfter`.
  */
 export class PeerLatencies {
   readonly #env: Pick<Facts, 'now' | 'times'>;
@@ -58,7 +59,7 @@ export class PeerLatencies {
 /** Each request adds `SHARE` to the budget, each ms `PER_MS`. */
 const SHARE = 0.05;
 const PER_MS = 0.002;
-/** The most that a quiet time saves up: enough to replace a dead node at once. */
+/** The largest budget, in extra requests: enough to replace a dead node at once. */
 const MOST = 32;
 const SILENT = {
   /** If this many extra nodes are silent, all nodes are late, and more requests would delay them further. */

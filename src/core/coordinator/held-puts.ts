@@ -1,10 +1,13 @@
 /**
- * The path of a write that this node stores whoever owns its key: one of a held prefix, or of a file ([PUT-18]).
+ * A user's edit must survive a reload, even if the owners of its key are slow or away. So if this node *holds* the key (it stores
+ * all keys of that prefix, whichever nodes own them), it commits the write to its own disk at once, and sends it to the owners in
+ * parallel. The same goes for the keys of a file ([PUT-18]). Quick successive puts of one key are merged, and travel as one.
  *
  *   request ─► the write gets its name ─┬► this node's disk ─► views ─┬► receipt
  *                                       └► the owners (put.ts) ───────┘
  *
- * The invariant: the own commit waits for no other node, and for no other put. The key is then unsynced, so the write also travels after a reload.
+ * The invariant: the local commit waits for no other node, and for no other put. It marks the key as *unsynced* (not yet known
+ * to be on another device), so the write is also sent after a reload.
  * Tests: src/files/own-disk.test.ts.
  */
 
@@ -21,14 +24,14 @@ import type { Importing } from './importing.ts';
 import type { NamedPut, Pace, Puts } from './put.ts';
 import type { Receipts } from './receipts.ts';
 
-/** If the puts of a key that are under way reach one of these, further ones gather. A slow connection could not carry each of them ([PUT-19]). */
+/** When a key's pending puts reach either limit, further ones wait and are merged. A slow connection could not carry them all ([PUT-19]). */
 const WINDOW = { puts: 4, bytes: SHORT_BYTES };
 
 interface Parts {
   readonly env: Needs<'out' | 'holds' | 'storing'>;
   readonly replica: Pick<Replica, 'state'>;
   readonly holds: { store(key: string, write: KeyState<Version>, ended: (isStored: boolean) => void): void };
-  /** The outcomes of both come to `ended`. */
+  /** `puts` and `bulk` report each outcome to `ended`. */
   readonly puts: Pick<Puts, 'begin' | 'request'>;
   readonly bulk: Pick<Bulk, 'gather'>;
   readonly receipts: Receipts;
@@ -74,13 +77,13 @@ export class HeldPuts {
     return this.#keys.has(key);
   }
 
-  /** Whether a write of the key has yet to leave. */
+  /** Whether a write of the key has yet to be sent to the owners. */
   isWaiting(key: string): boolean {
     const open = this.#keys.get(key);
     return open !== undefined && (open.waiting.size > 0 || open.gathered !== undefined);
   }
 
-  /** Takes any put. One of a key that this node does not hold only goes to the owners. */
+  /** Each put of a client begins here. If this node does not hold the key, the put is only sent to the owners. */
   request(client: number, request: PutRequest, pace: Pace): void {
     if (request.isLocal) return this.#putLocally(client, request);
     const saved = this.#keys.get(request.key)?.waiting.get(client);
@@ -93,7 +96,7 @@ export class HeldPuts {
     if (hasRoom(open) || put.isRefused || this.#parts.isHidden()) this.#send(open, pace);
   }
 
-  /** Commits a put whose request comes later. */
+  /** Commits a held put that still waits for admission control. `request` is called for the same put later, and sends it. */
   save(id: number, client: number, request: PutRequest): void {
     const reply = (): void => this.#parts.env.out.reply(id, { kind: 'done' });
     if (!this.#isHeld(request)) return reply();
@@ -101,12 +104,12 @@ export class HeldPuts {
     this.#open(request.key).waiting.set(client, this.#commit(client, request, reply));
   }
 
-  /** The page may end without another step. */
+  /** Sends all gathered puts now, since the page may end before the next step. */
   flush(): void {
     for (const open of this.#keys.values()) this.#send(open);
   }
 
-  /** Owners may store a copied write under another name ([REAP-5]). */
+  /** A copy of a write (a put with a given dot) is not committed here first, since the owners may store it under another dot ([REAP-5]). */
   #isHeld({ key, dot }: PutRequest): boolean {
     const { env } = this.#parts;
     return dot === undefined && !env.leaves && env.holds.covers(key);
@@ -130,7 +133,7 @@ export class HeldPuts {
     return put;
   }
 
-  /** The own commit is the receipt ([PUT-17]). So the write leaves only after it: no node may have a write that has failed. */
+  /** A local put succeeds with this node's commit ([PUT-17]). It is sent only after that commit, so that no peer has a write that has failed. */
   #putLocally(client: number, request: PutRequest): void {
     const { env } = this.#parts;
     const reply = (outcome: PutOutcome): void => env.out.reply(client, { kind: 'put', outcome });
@@ -188,7 +191,7 @@ export class HeldPuts {
     if (this.#keys.size === 0) this.#parts.importing.drained();
   }
 
-  /** The other errors say that no node has the write. */
+  /** If this node has stored the write, a failure becomes `unknown`: the other errors would tell the client that no node has the write. */
   #outcomeOf({ write, isRefused }: HeldPut, outcome: PutOutcome): PutOutcome {
     if (!outcome.ok) return isRefused ? outcome : { ...outcome, error: 'unknown' };
     return { ...outcome, context: contextOf(withLastWriters(write, this.#parts.env.limits.writersMax)) };

@@ -1,6 +1,7 @@
 /**
- * Tells whether this node is *importing*: its disk has many held writes whose puts have yet to reach the owners. Repair would find those
- * keys missing there, and send them a second time. So it waits for the import ([AE-11]).
+ * Keeps repair from sending the keys of an import twice. An import reaches this node's own disk faster than its puts reach the
+ * owners (see held-puts.ts), so anti-entropy would find those keys missing there. This file tells whether an import is under
+ * way, and repair waits for it ([AE-11]).
  *
  * The invariant: repair waits only while the import makes progress, and never longer than `LONGEST_MS`.
  * Tests: importing.test.ts, sim/histories/import-stories.ts.
@@ -10,7 +11,7 @@ import type { Facts } from '../capabilities/facts.ts';
 /** In ms. A client that never stops writing must not switch repair off. */
 const LONGEST_MS = 600_000;
 
-/** An import has stalled if no put has come or left for so many request timeouts. */
+/** An import has stalled if it makes no progress for this number of request timeouts. */
 const STALLED_TIMEOUTS = 2;
 
 export class Importing {
@@ -26,7 +27,7 @@ export class Importing {
     return this.#env.now < Math.min(this.#endsAt, this.#beganAt + LONGEST_MS);
   }
 
-  /** A held put has begun to wait for its turn, or has got it, or is one of many. */
+  /** Called when a held put begins or ends its wait for admission control, and for each held put of a bulk request. */
   progressed(): void {
     const { now, times } = this.#env;
     if (now >= this.#endsAt) this.#beganAt = now;

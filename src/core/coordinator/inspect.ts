@@ -1,4 +1,7 @@
-/** For people who look on: what each node of a key's preference list has of it right now ([MON-4]). It repairs nothing. */
+/**
+ * Serves `inspect()`, a debugging aid that shows how the replicas of a key differ ([MON-4]). It asks each reachable node of the
+ * preference list for its versions, and returns the answers side by side. Unlike a get, it merges and repairs nothing.
+ */
 
 import type { Needs } from '../capabilities/needs.ts';
 import type { ClientRequest, ReplicaVersions } from '../client-requests.ts';

@@ -1,5 +1,7 @@
 /**
- * One page of `keys()` ([KEY-3]): asks each node within reach for its next keys, and says what the answers may lack.
+ * Coordinates one page of `keys()`, which lists the keys with a prefix ([KEY-3]). Consistent hashing scatters such keys over
+ * the ring, so each reachable node is asked for its next keys. The reply has their answers, the nodes that have not answered
+ * (`unreached`), and the share of the partitions that the answers cover.
  * The invariant: `unreached` is empty only if every node that this node knows of has answered ([KEY-6]).
  * Scenarios: sim/scenarios/keys.test.ts.
  */
@@ -22,7 +24,7 @@ interface Listing {
   readonly known: readonly NodeId[];
   readonly waiting: Set<NodeId>;
   readonly question: MessageOf<'list'>;
-  /** What the peers were told of this node's own page. Undefined until they are asked. */
+  /** The digests of this node's own keys, which the peers got with the question (see listed-runs.ts). Undefined until the peers are asked. */
   runs: OwnRuns | undefined;
   readonly listed: Map<NodeId, MessageOf<'listed'>>;
   /** How many entries this node had read from its disk when the deadline was set. */

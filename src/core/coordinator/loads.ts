@@ -1,8 +1,10 @@
 /**
- * Loads long values, which the answers to gets and watches only name ([VER-14]). A version never changes, so any node that
- * has it can send it. If the version was replaced meanwhile, the node sends its replacement. At most `windowBytes` are under way
- * from each peer, so that no link overflows. The invariant: each caller is called back once, with the values that have come.
- * A node that owns or holds the key stores what it loads, so that no repair brings the value a second time ([NET-18]).
+ * Fetches large values for gets and watches. If each of the R answers carried a large value, it would cross the network R
+ * times. So the answers only name its version ([VER-14]), and this file loads the bytes from one node.
+ * A version never changes, so any node that has it can send it. If the version was replaced meanwhile, the node sends its
+ * replacement. At most `windowBytes` are under way from each peer, so that no link overflows. If this node owns the key, or
+ * stores all keys of its prefix, it stores what it loads, so that no repair brings the value a second time ([NET-18]).
+ * The invariant: each caller is called back once, with the values that have come.
  * Scenarios: sim/scenarios/large-values.test.ts.
  */
 
@@ -42,7 +44,7 @@ interface Question {
   readonly done: (found: KeyState<Version>) => void;
   /** Called if the values have not come in the usual time. */
   readonly late?: () => void;
-  /** As in the message `load`. */
+  /** Tells the peer that this node stores what it loads. The peer may then leave out a value that has just crossed the link. */
   readonly stores?: true;
 }
 
@@ -118,7 +120,10 @@ export class Loads implements CallOwner {
     goOn();
   }
 
-  /** If the peer leaves out a value, another message has most likely brought it to this node's replica. If not, it is asked again. */
+  /**
+   * If the peer leaves out a value, another message has most likely brought it, so this node reads its own replica. If that
+   * fails, it asks the peer again.
+   */
   #load(peer: NodeId, question: Question): number {
     const env = this.#env;
     const { key, versions, done } = question;

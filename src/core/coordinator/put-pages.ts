@@ -1,5 +1,6 @@
 /**
- * Many puts at once ([PAGE-2]). Each owner gets its share of them in one message, commits it in one write, and sends one ack.
+ * Coordinates many puts at once, as for `putMany` or an import, without a message and a commit for each key ([PAGE-2]). Each
+ * owner gets its share of the puts in one message, a *page*, commits it in one write, and sends one ack.
  *
  *   puts ─► a `store-page` to each owner ─► each put is answered when W of its owners have acked ─► all have acked: end
  *             └ an owner refuses, is suspected or is late: the page is split, and its puts go on one by one (put.ts)
@@ -66,7 +67,7 @@ export class PutPages implements CallOwner {
     if (paged.size > 0) this.#send([...paged.values()]);
   }
 
-  /** Names the write. Undefined if the put needs more than its owners' acks, or a message of its own. */
+  /** Gives the write its dot. Returns undefined if the put cannot go in a page: it needs more than its owners' acks, or a message of its own. */
   #paged(client: number, request: PutRequest): PagedPut | undefined {
     const env = this.#env;
     const { key, w, context } = request;
@@ -173,7 +174,7 @@ export class PutPages implements CallOwner {
     for (const put of this.#split(page, page.shares.get(peer) ?? [])) this.#puts.suspected(peer, put);
   }
 
-  /** Owners are late. If each put has its receipt, they may take their time. */
+  /** Owners are late: splits the page, so that its puts can ask fallback nodes. That is needless if each put has its receipt. */
   hedge(id: number): void {
     const page = this.#pages.get(id);
     if (page === undefined || page.puts.every(({ isReplied }) => isReplied)) return;

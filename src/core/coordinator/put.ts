@@ -1,5 +1,7 @@
 /**
- * Puts and deletes ([PUT-1] to [PUT-4]). The node whose client writes is the coordinator.
+ * The coordinator of a put or delete (P§4.5): replicates the write to N nodes, and replies when W have committed it ([PUT-1] to
+ * [PUT-4]). If an owner is away, a later node of the preference list takes its copy as a hint (sloppy quorum, P§4.6). The node
+ * whose client writes is always the coordinator (P§6.4).
  *
  *   request ─► the write gets its name ─► to the first N reachable nodes at once ─► W acks: reply ─► all have answered: end
  *                                            └ refused, suspected or late: a fallback node gets it as a hint
@@ -39,8 +41,8 @@ interface Put {
   readonly reason: 'put' | 'repair';
   readonly isCopy: boolean;
   /**
-   * `news`: the part of the write that owners are told, since they most
-   * likely know the rest. Those in `toldNews` may ask for all ([VER-9]).
+   * The write with only the latest writers of its `seen`, since the owners most likely know the others. The nodes in `toldNews`
+   * have got a shortened write, and may ask for the whole one ([VER-9]).
    */
   readonly news: Pick<MessageOf<'store'>, 'seen' | 'live' | 'all'>;
   readonly toldNews: Set<NodeId>;
@@ -53,7 +55,7 @@ interface Put {
   /** Whether the nodes may gather this put with others, until it is late ([BATCH-2]). */
   readonly mayWait: boolean;
   isReplied: boolean;
-  /** Whether the owners have had their time. From then on, an ack of a fallback node counts as much as an owner's. */
+  /** Whether the wait for the owners is over. From then on, an ack of a fallback node counts as much as an owner's. */
   isLate: boolean;
   /** Whether a node has not answered, and may have stored the write. */
   isDoubtful: boolean;
@@ -83,7 +85,6 @@ export interface Pace {
 /** Takes the outcome of each put, for its client. `write`: set if it is a new one that a node has committed. */
 type Ended = (client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>) => void;
 
-/** A new put has met no fault yet. */
 const untroubled = { isLate: false, isDoubtful: false, hasTooManySiblings: false, awaitsDisk: false } as const;
 
 export class Puts implements CallOwner {
@@ -114,7 +115,7 @@ export class Puts implements CallOwner {
     if (fanout.targets.length < needed && this.#isLastFallback) this.#keepHere(key, fanout);
     const id = env.calls.begin('put');
     const write = this.begin(client, request);
-    // If an owner asked for the rest, a long value would be sent twice.
+    // A write with a long value has its whole `seen`. Otherwise an owner might ask for the rest, and get the value twice.
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
     const writer = request.dot?.[0] ?? this.#writer.actor;
     const news = isLong ? write : { ...write, ...newsOf(write.seen, env.limits.writersTold, writer) };
@@ -344,7 +345,7 @@ export class Puts implements CallOwner {
     const put = this.#puts.get(id);
     if (put === undefined) return;
     const { timers, now, times, self, holds } = this.#env;
-    // A failure would take an edit back that this disk is still going to store.
+    // The put waits on: if it failed now, the client would take back an edit that this disk is still going to store.
     if (this.#needsOwnCommit(put)) return timers.at(now + times.requestTimeout, { kind: 'end', of: 'put', id });
     const mayKeep = put.tally.acks.length === 0 && holds.covers(put.key) && !put.fanout.asks(self);
     if (!mayKeep) return this.#end(put);
@@ -379,7 +380,8 @@ export class Puts implements CallOwner {
     if (!put.isReplied && tally.met && !this.#awaitsOwners(put)) this.#conclude(put);
     if (fanout.waiting.length > 0 || put.awaitsDisk) return;
     if (tally.acks.length > 0 && !tally.met && this.#expectsKeptNode(put)) return;
-    // A holder has judged the siblings by its own replica, and may have stored the write.
+    // If this node holds the key, it has checked the sibling limit on its own replica, and may have stored the write despite the
+    // owner's refusal.
     const isRefused = put.hasTooManySiblings && !this.#env.holds.covers(put.key);
     if (tally.acks.length > 0 || isRefused) return this.#end(put);
     const { self } = this.#env;
@@ -426,7 +428,7 @@ export class Puts implements CallOwner {
     }
   }
 
-  /** Whether a kept node may soon have the write ([KEEP-2]), or W owners, though fallback nodes were faster. */
+  /** Whether the reply waits though W nodes have acked: for a kept node ([KEEP-2]), or for W owners if fallback nodes were faster. */
   #awaitsOwners(put: Put): boolean {
     const { isLate, tally, fanout } = put;
     if (isLate) return false;

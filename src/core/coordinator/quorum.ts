@@ -1,6 +1,6 @@
 /**
- * The tally of a quorum, apart from the life of the request (P§4.5). The invariant: a node counts once,
- * however often it answers ([PUT-3]).
+ * Counts the acks of one put, and tells whether they meet the write quorum W (P§4.5). put.ts sends the messages and keeps the deadlines.
+ * The invariant: a node counts once, however often it answers ([PUT-3]).
  */
 import type { NodeId } from '../ids.ts';
 import type { PutOutcome } from '../message.ts';
@@ -33,7 +33,7 @@ export class Tally {
     return [...this.#acks.keys()];
   }
 
-  /** How many of them are primaries. */
+  /** How many of the acks come from owners. */
   get owners(): number {
     return [...this.#acks.values()].filter(({ primary }) => primary).length;
   }

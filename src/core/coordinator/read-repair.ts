@@ -1,4 +1,7 @@
-/** Read repair ([GET-2]): after a get, the coordinator sends each owner that has answered what that owner lacked. */
+/**
+ * Read repair (P§5): a get may find that some replicas are stale. After the get, the coordinator sends each owner that has
+ * answered the versions that it lacked, so that it need not wait for anti-entropy ([GET-2]).
+ */
 
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
@@ -31,7 +34,7 @@ export function readRepair(
     const isCarried = lacking.some((version) => env.pacing.carried.has(node, key, version));
     if (bytesOf(lacking) > limits.frameBytes && (isCarried || env.now > askedAt(node) + OUTDATED_MS)) continue;
     const versions = answers.withValues(lacking);
-    // The owner would drop a replaced version without getting the new one, which may never reach a disk ([GET-2]).
+    // Without all new values, the owner would drop a replaced version and not get its replacement, which may never reach a disk ([GET-2]).
     if (versions.length < lacking.length) continue;
     out.mark('read-repair');
     out.send(node, {

@@ -1,6 +1,8 @@
 /**
- * The last step of a put. The invariant: before the client gets its receipt, the sync state knows of the write, and this node's
- * holds and watches have it.
+ * Gives a client the *receipt* (the result) of its put, but first shows the write to the rest of this node. Otherwise the
+ * client could have its receipt while its own lists still lack the write, or while the device says that all writes are synced.
+ * The invariant: before the client gets its receipt, the sync state (which tracks the writes that no other device has) knows of
+ * the write, and this node's prefix watches and local copies of prefixes (*holds*) have it.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';

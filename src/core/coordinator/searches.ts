@@ -1,5 +1,6 @@
 /**
- * Gets that ask the nodes within reach, whoever owns the key ([GET-17]). Each get of a chunk is one, since chunks have no owners.
+ * Finds a key that the preference list cannot locate. The chunks of files have no owners, so any node may have one. A *search*
+ * is a get that asks the reachable nodes, whether or not they own the key ([GET-17]).
  *
  *   request ─► the nodes name their versions ─► the values are loaded, each from one node ─► reply
  *
@@ -76,7 +77,7 @@ export class Searches implements CallOwner {
   #settle(id: number, search: OpenSearch): void {
     const { env, loads } = this.#parts;
     const { request, answers, waiting } = search;
-    // A kept node most likely has more bandwidth than the tab that has answered first.
+    // The search waits for a kept node, which most likely has more bandwidth than the tab that has answered first.
     const isFound =
       request.search === 'nearest' &&
       answers.shown.live.length > 0 &&
@@ -90,7 +91,7 @@ export class Searches implements CallOwner {
     });
   }
 
-  /** Returns false if none is left. */
+  /** Asks the tabs behind the hub. Returns false if none is left to ask. */
   #askSpares(id: number, { request, waiting, spares }: OpenSearch): boolean {
     const { calls, out, reach, timers, now, times } = this.#parts.env;
     const nodes = spares.splice(0).filter((node) => reach.isUsable(node));

@@ -1,5 +1,6 @@
 /**
- * Lets a put leave its tab once: the hub gets it, with the names of the tabs to pass it on to ([GROUP-4]).
+ * Saves a tab's uplink: the tab sends a put once, instead of once for each replica. The put goes to the *hub*, the server's node to which
+ * the room's tabs are linked, with the names of the tabs to pass it on to ([GROUP-4]). This file computes those fields of the message.
  * Scenarios: sim/scenarios/groups.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -18,7 +19,7 @@ interface Put {
 
 type Spread = { readonly also: readonly NodeId[] } & Pick<MessageOf<'store'>, 'standIns' | 'needs'>;
 
-/** A plain key takes a direct link if there is one. */
+/** Whether the hub passes the put on to this node. The put of a key that is not held takes a direct link if there is one. */
 export const goesThroughHub = ({ group, holds, reach }: Env, key: string, node: NodeId): boolean =>
   group.isBehindHub(node) && (holds.covers(key) || !reach.isDirect(node));
 
@@ -37,7 +38,10 @@ export function spreadOf(env: Env, put: Put, targets: readonly Target[]): Spread
   };
 }
 
-/** W, less the owners that answer by themselves. The hub only counts acks, so it must send all if some count for more than others. */
+/**
+ * How many acks of the tabs the hub waits for: W, less the owners that ack directly. The hub only counts acks, so it must wait
+ * for all if they are not of equal weight.
+ */
 function acksNeeded({ placement }: Env, { key, tally }: Put, all: readonly Target[], tabs: readonly Target[]): number {
   if (tabs.some(({ node, primary }) => !primary || placement.isKept(node))) return tabs.length;
   const beyondN = placement.keptBeyondN(key);

@@ -1,4 +1,8 @@
-/** If a put is not needed, the node derives its outcome from the key's known copies ([COLL-32]). In doubt, the outcome is `under`. */
+/**
+ * A collection skips the put of an edit that changes nothing, but its caller still expects a put's result: which nodes have the
+ * value, and whether they are W. This file derives that result from the copies that the node knows of, without a message
+ * ([COLL-32]). In doubt, it says `under`: the quorum is not met.
+ */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { PutOutcome } from '../message.ts';
@@ -22,7 +26,7 @@ export function outcomeOfStored(
   const { keeper } = devices;
   const isKept = isSynced && keeper !== undefined && env.reach.isUsable(keeper) && !devices.awaitsStatus(keeper);
   const acks = [...(isDiskRefusing ? [] : [env.self]), ...(isKept ? [keeper] : [])];
-  // Other owners count towards the quorum, but are no acks: nobody has asked them.
+  // Other owners count towards the quorum, but are not listed in `acks`, since this node has not asked them.
   const counts = (owner: NodeId): boolean =>
     owner !== env.self && env.reach.isUsable(owner) && (isSynced || devices.isHere(owner));
   const copies = new Set([...acks, ...env.placement.preferenceOf(key).primaries.filter(counts)]);

@@ -1,6 +1,7 @@
 /**
- * How far the state of a watch can be trusted ([WATCH-5]). A watch has no moment at which answers are counted, as a get has. It
- * counts the nodes that have sent a state and still have a lease: each of them would send any change.
+ * Tells whether the state that a *watch* (a subscription to one key) shows is as reliable as a get that has met its read quorum
+ * R ([WATCH-5]). A get counts its answers once, but a watch goes on. So it counts the replicas that have sent a state and still
+ * have a *lease*, a promise to send each change for some time.
  */
 
 import type { Needs } from '../capabilities/needs.ts';
@@ -21,7 +22,7 @@ export interface WatchSources {
   readonly home: { readonly node: NodeId } | undefined;
 }
 
-/** `met` if a get with these answers would be. */
+/** Returns `met` if a get with these answers would meet its quorum. */
 export function quorumOf(env: Env, key: string, sources: WatchSources): GetOutcome['quorum'] {
   if (keptReadersOf(env).some((node) => sources.leases.includes(node) && !sources.told.has(node))) return 'under';
   const isMiss = [...sources.told.values()].every(({ seen }) => seen.length === 0);

@@ -1,13 +1,16 @@
 /**
- * This node's watches, one for each key ([WATCH-1]).
+ * The paper's clients must poll to see a change. A *watch* instead subscribes to one key: the replicas send each change for as long
+ * as they have a *lease*, which this node renews. This file is the subscriber's side, with one watch for each key ([WATCH-1]).
  *
  *   watch ─► a lease at each of the first N reachable nodes ─► a replica sends its state ─► long values are loaded ─► reply
  *              └ renewed at half its time, and when nodes come or go
  *
  * Clients see the merge of the states that the replicas have sent. Each renewal names the last state from that replica, and a
  * replica with another state sends it. The invariant: lost messages never make a watcher miss the final state.
- * In a group, one lease at the hub replaces those at other devices ([WATCH-8]).
- * A visitor in a crowd has its lease at its first gateway instead. This *home* watches the key for it (crowd/topics.ts).
+ *
+ * If the tabs are linked to the server's node (the *hub*), one lease there replaces those at other devices ([WATCH-8]). In a
+ * large room without a hub (a *crowd*), a *visitor*, which owns no partition, has its lease at one member. This *home* watches
+ * the key for it (crowd/topics.ts).
  * Scenarios: sim/scenarios/watch.test.ts.
  */
 
@@ -159,7 +162,7 @@ export class Watches {
     for (const [key, watch] of this.#watches) this.#lease(key, watch);
   }
 
-  /** The hub has sent a list. Renews only the watches that need other leases now. */
+  /** The hub has sent the list of its tabs. Renews only the watches that need other leases now. */
   groupChanged(): void {
     for (const [key, watch] of this.#watches) this.#follow(key, watch);
   }
@@ -281,7 +284,7 @@ export class Watches {
     }
     for (const node of gone) watch.told.delete(node);
     if (gone.length > 0) watch.isQuiet = false;
-    // An absent owner may take writes. Its miss counts again when it has confirmed it.
+    // An absent owner may take writes. So its earlier answer that it has no version counts only once the owner has confirmed it.
     for (const [node, said] of watch.told)
       if (said.settled && !watch.leases.includes(node)) watch.told.set(node, { ...said, settled: false });
     for (const node of direct) {

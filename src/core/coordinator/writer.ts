@@ -1,7 +1,8 @@
 /**
- * Names the writes of this node's clients ([VER-1]): the writer, and how many writes of that key it has made. The
- * invariant: no two writes have one name. The counts are only in memory. So the node takes a new name after each opening
- * of the storage, and when there are too many keys to count. Names need no disk, and a copied database cannot repeat them.
+ * Gives each write of this node a unique name, its *dot*: the pair (node, counter) of the paper's vector clocks (P§4.4). If two writes had
+ * one dot, a merge would silently drop one. A dot is this node's random *writer* name, and the count of its writes of that key ([VER-1]).
+ * The invariant: no two writes have one dot. The counts are only in memory. So the node takes a new writer name after each opening
+ * of the storage, and when there are too many keys to count. Dots thus need no disk, and a copied database cannot repeat them.
  */
 
 import { digest } from '../basics/utf8.ts';
@@ -12,8 +13,8 @@ import { type Seen, spansOf } from '../version/seen.ts';
 import { actorOf } from '../version/writer-name.ts';
 
 /**
- * A long key is counted under its digest, which bounds the memory. Two keys with one count would still never repeat a dot. A prefix
- * with a UUID is not long: its digest would be made for each answer.
+ * A long key is counted under its digest, which bounds the memory. Two keys that share a count still never repeat a dot. A
+ * prefix with a UUID stays below the threshold, since each answer to a get would otherwise cost a digest.
  */
 const counterOf = (key: string): string => (key.length > 64 ? digest(key) : key);
 
@@ -34,7 +35,7 @@ export class Writer {
     this.#rename();
   }
 
-  /** The store's name is unique, and the rest cannot be guessed. */
+  /** The id and epoch of the storage make the name unique, and the random parts keep peers from guessing it. */
   #rename(): void {
     this.actor = actorOf(`${this.#store} ${this.#random.name()} ${this.#random.name()}`);
     this.#counts.clear();
