@@ -1,6 +1,7 @@
 /**
- * The keys that have changed last on a keeper's disk. A returning device has most likely missed only some of these ([WAKE-5]).
- * The invariant: the log only saves work. A comparison follows, and finds whatever the log lacks.
+ * Lets the *keeper* (the server's node for a room) bring a returning device up to date without loading all keys from its disk.
+ * The log has the keys that have changed last, and the device has most likely missed only some of these ([WAKE-5]).
+ * The invariant: the log only saves work. Anti-entropy follows, and finds whatever the log lacks.
  */
 import { isChunk } from '../ring/file-keys.ts';
 import { lacks, nothing } from '../version/state.ts';

@@ -1,8 +1,9 @@
 /**
- * The one way of a state into the replica. The state's origin decides why the node keeps the key, how the disk commits it, whether
- * its dates can be trusted, whether it is unsynced, and which watchers hear of it.
+ * The single entry point through which a key's state reaches this node's replica, whether from a put, a hint, a repair or the disk. Each
+ * origin needs other treatment, and this file decides it in one place: why the node keeps the key, how the disk commits it, whether its
+ * dates can be trusted, whether it is a write of this device that has yet to reach another (*unsynced*), and which watchers hear of it.
  *
- * The invariant: none of that depends on the input that the node is working on. So a state may enter in any later step.
+ * The invariant: all of that follows from the origin, not from the input that the node is working on. So a state may enter in any later step.
  * Scenarios: sim/scenarios/unsynced.test.ts, sim/scenarios/holds.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -27,7 +28,7 @@ interface Parts {
   readonly uptime: Pick<Uptime, 'lagOf'>;
   readonly replica: Replica;
   readonly serials: Serials;
-  /** The node may hand the key over, and its writer would then not know what was seen of it ([VER-20]). */
+  /** Learns of each arriving `seen`, to avoid a dot that is in use. Later, the node may have handed the key over ([VER-20]). */
   readonly writer: { hears(key: string, seen: Seen): void };
   /** The key has a new entry. `isOnlyNews`: no earlier write of the key is under way. */
   changed(key: string, origin: Origin, isOnlyNews: boolean): void;
@@ -44,8 +45,8 @@ export class Entrance {
   }
 
   /**
-   * Merges a state, or a part of one. The node must know what its disk has of the key: see `EntryLoader.whenKnown`.
-   * Returns the write after which the disk has the state; undefined if it has.
+   * Merges a state, or a part of one. The node must know what its disk has of the key: see `EntryLoader.whenKnown`. Returns the
+   * write after which the disk has the state, or undefined if the disk has it already.
    */
   enter(key: string, ...[state, origin]: Arrival): number | undefined {
     return origin === 'disk' ? this.#load(key, state) : this.#merge(key, state, origin);

@@ -1,7 +1,8 @@
 /**
- * Loads the entries of the storage while the node already works ([STO-7]): some come with the opening, the
- * rest in parts after it. The prefixes of lists come first, and a key that a request needs is read out of turn.
- * A keeper that wakes with a summary *defers* the rest until some work needs all keys ([WAKE-1]).
+ * Lets a node serve requests before it has read its whole database, which would delay the start ([STO-7]). It loads the *entries* (each
+ * key's metadata, without the values) in parts, those of the application's lists first. A key that a request needs is read out of turn.
+ * The server's node for a room (the *keeper*) may start from a *summary*, its saved Merkle roots. It then *defers* loading
+ * until some work needs all keys ([WAKE-1]).
  * The invariant: the node neither answers for a key nor writes to it before it knows what storage has of it.
  * Scenarios: sim/scenarios/opening.test.ts.
  */
@@ -44,7 +45,7 @@ export class EntryLoader {
     this.#replica = replica;
   }
 
-  /** Storage was opened, for the first time or again. It also answers reads that an earlier storage owes. */
+  /** Storage was opened, for the first time or again. The new storage also answers the reads that the earlier one has left open. */
   begin({ entries }: Opened, more: boolean): void {
     this.#parts = [{ entries }];
     this.#prefixes = [];
@@ -141,7 +142,7 @@ export class EntryLoader {
       });
   }
 
-  /** The same for all keys of a prefix. */
+  /** Runs this when all keys of the prefix are known. */
   whenPrefixKnown(prefix: string, run: () => void): void {
     if (this.#replica.summary === undefined || prefix === '') return this.whenAllKnown(run);
     if (this.hasAllOf(prefix)) return run();
@@ -162,7 +163,7 @@ export class EntryLoader {
     this.ifEverLoaded(run);
   }
 
-  /** The same, but deferred entries stay on disk. */
+  /** Like `whenAllKnown`, but does not cause deferred entries to be loaded. */
   ifEverLoaded(run: () => void): void {
     if (this.#replica.isOpen) run();
     else this.#waitingForAll.push(run);

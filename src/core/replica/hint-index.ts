@@ -1,6 +1,7 @@
 /**
- * The keys kept only for absent owners ([HINT-1]), by owner and by partition, so that
- * no search goes through all of them. The invariant: the index agrees with the entries.
+ * Lets hinted handoff (P§4.6) find the hints for an owner without a scan of all keys. Hints, the keys that this node keeps only
+ * for absent owners, are stored among its other keys ([HINT-1]). This file indexes them by owner and by partition.
+ * The invariant: the index agrees with the replica's entries.
  * Scenarios: sim/scenarios/hints.test.ts.
  */
 import type { NodeId, Partition } from '../ids.ts';

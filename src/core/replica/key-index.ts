@@ -1,6 +1,8 @@
 /**
- * The entries of all keys in memory ([STO-3]), with the changes that are still on their way to the disk.
- * The invariant: the lists of hints, held keys and oversized keys agree with the entries.
+ * The in-memory table of all keys of this node, so that requests and repair need the disk only for values ([STO-3]). It has each key's
+ * *entry* (its metadata, without the values), including changes that are still on their way to the disk. It also lists the keys that other
+ * parts look for: hints, chunks of files, keys with too many siblings or writers, and keys that the node only *holds* as a local copy.
+ * The invariant: these lists agree with the entries.
  */
 
 import type { Partition } from '../ids.ts';
@@ -26,7 +28,7 @@ export class KeyIndex {
   readonly hints = new HintIndex();
   /** The keys whose entries are `heldOnly` ([HOLD-4]). */
   readonly heldOnly = new Set<string>();
-  /** The keys of all chunks, and of those that are not `heldOnly` ([BLOB-10]). */
+  /** The keys of all chunks. `owedChunks`: those that are not `heldOnly`, which the node has to hand over ([BLOB-10]). */
   readonly chunks = new Set<string>();
   readonly owedChunks = new Set<string>();
   /** Whether this node has met a key of any file. */
@@ -34,7 +36,7 @@ export class KeyIndex {
   /** Keys with too many siblings or remembered writers, and how many they have. They raise an alarm ([VER-5], [VER-16]). */
   readonly oversized = { siblings: new Map<string, number>(), writers: new Map<string, number>() };
   readonly #limits: Limits;
-  /** A place costs a hash, so a key gets it when it is first asked for. */
+  /** Computing a key's place costs a hash, so that is done only when the place is first needed. */
   readonly #slots = new Map<string, { entry: Entry; place: Place | undefined }>();
   /** How many keys `size` leaves out. */
   #uncounted = 0;

@@ -1,10 +1,11 @@
 /**
- * The changes of keys on their way to the disk, with their values. The invariant: each write of a key carries all that is not on
- * disk yet, so that no write depends on an earlier one. If the disk refuses the last write, the key goes back to what is on disk ([STO-2]).
+ * Keeps memory and disk consistent, although a commit takes time and may fail. A change of a key shows in memory at once, and this file tracks
+ * it, with its values, until the disk has committed it. If the disk refuses the last write, the key goes back to what is on disk ([STO-2]).
  *
  *   apply ──► index ──► one write per change ──► failed: the index gets what the disk has
  *                                           └──► written: the key enters its Merkle tree
  *
+ * The invariant: each write of a key carries all that is not on disk yet, so that no write depends on an earlier one.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
 import { assert } from '../basics/assert.ts';
@@ -22,11 +23,11 @@ interface State {
   readonly entry: Entry | undefined;
   /** The versions that the write adds, removes or exchanges. */
   readonly changed: readonly Dot[];
-  /** The values that the write takes from the cache. Until it is complete, they are still those on disk. */
+  /** The values that the write removes from the cache. The disk still has them until the write is complete. */
   readonly replaced?: readonly (readonly [Dot, Uint8Array | undefined])[];
 }
 
-/** What a complete write has changed on disk. */
+/** The change of one key on disk by a complete write. */
 export interface StoredChange {
   readonly key: string;
   readonly before: Entry | undefined;
@@ -65,7 +66,7 @@ export class KeyWrites {
     return states ? states[0]?.entry : this.#index.entryOf(key);
   }
 
-  /** A value of that entry, if it is in memory. On a busy key, a write under way has often replaced it already. */
+  /** A value of the entry on disk, if it is in memory. On a busy key, a write under way has often replaced that value already. */
   storedValue(key: string, version: VersionMetadata): Uint8Array | undefined {
     const cached = this.value(key, version);
     if (cached) return cached;
@@ -74,7 +75,7 @@ export class KeyWrites {
     return value?.length === version.size ? value : undefined;
   }
 
-  /** What a write under way changes on disk if it is the next one to complete. */
+  /** Returns the changes that a write under way makes on disk, if it is the next one to complete. */
   changesOf(write: number): StoredChange[] {
     return [...(this.#writes.get(write) ?? [])].map((key) => {
       const after = this.#pending.get(key)?.findLast((state) => state.write === write)?.entry;
@@ -192,7 +193,7 @@ export class KeyWrites {
   }
 }
 
-/** For the ring, a key that the node only holds is not there. */
+/** A key that the node only holds counts as removed: it is no replica, and is in no Merkle tree. */
 const isGivenUp = (entry: Entry | undefined): boolean => entry === undefined || entry.heldOnly === true;
 
 /** Whether both are the same write. A faulty member can give one dot to two writes ([VER-8]). */

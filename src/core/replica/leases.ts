@@ -1,6 +1,7 @@
 /**
- * The leases of watchers at this replica ([WATCH-1]): which nodes to tell of a key's new state,
- * and until when. The invariant: a watcher has at most as many leases as one store asks for.
+ * Records which nodes *watch* (have subscribed to) a key at this replica, so that the replica can send them each new state
+ * ([WATCH-1]). A subscription is a *lease*: it expires unless it is renewed, so a crashed watcher leaves nothing behind.
+ * The invariant: a watcher has at most `limits.watches` leases, which is as many as one store asks for.
  */
 import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,7 +1,7 @@
 /**
- * Shortens the lists of keys that peers send ([KEY-9]). The asker names *runs* of its own keys by a digest. A peer that has exactly
- * these states leaves them out, and the asker puts them back. The invariant: the asker ends with the list that the peer would have sent,
- * but for the dates.
+ * Keeps `keys()` from downloading the metadata of keys that the asking node already has ([KEY-9]). The asker sends a digest of each *run*,
+ * a range of consecutive keys of its own. A peer that has exactly these states leaves them out of its list, and the asker puts them back.
+ * The invariant: the asker ends with the list that the peer would have sent, except for the dates of the writes.
  */
 
 import { firstOf } from '../basics/sorted.ts';
@@ -10,10 +10,10 @@ import type { Listed, ListedRun, MessageOf } from '../message.ts';
 import { type KeyState, textOf } from '../version/state.ts';
 import type { Replica } from './replica.ts';
 
-/** One key that differs costs the states of its whole run. */
+/** The most keys in a run. If one of them differs, the peer sends the states of all. */
 const RUN_KEYS = 250;
 
-/** Fewer keys are as short as the name of their run. */
+/** A run with fewer keys saves nothing: its bounds and digest take as many bytes as the keys. */
 const LEAST_RUN_KEYS = 4;
 
 const digestOf = (states: readonly (KeyState & { readonly key: string })[]): string =>
@@ -37,7 +37,7 @@ export class OwnRuns {
     this.names = long.map(({ first, entries }) => [first.key, (entries.at(-1) ?? first).key, digestOf(entries)]);
   }
 
-  /** The whole list of a peer. */
+  /** Returns the peer's whole list, with the omitted runs put back. */
   restore({ omitted, ...message }: MessageOf<'listed'>): MessageOf<'listed'> {
     if (omitted === undefined) return message;
     const same = this.#runs.flatMap((run, at) => run.slice(0, omitted[at] ?? 0));
@@ -46,7 +46,7 @@ export class OwnRuns {
   }
 }
 
-/** A page without the runs that this disk has too. `keys`: those of this page and of all later ones, into which a run may reach. */
+/** Removes from a page the runs that this disk has too. `keys`: those of this page and of all later ones, into which a run may reach. */
 export function withoutRuns(
   replica: Replica,
   page: readonly Listed[],

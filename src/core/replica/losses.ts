@@ -1,7 +1,8 @@
 /**
- * Keys of which storage has lost values since it was opened, and a count of the losses of each partition. The
- * invariant: a count never goes back, so that a part that remembers one can tell whether anything was lost since
- * ([XFER-1]). When a partition lacks nothing, its keys are forgotten: a value that is still missing then is nowhere.
+ * A replica whose disk has lost a value, or refused a new key, must not claim that the key does not exist. This file records
+ * such keys since the storage was opened, and a loss count for each partition. When a partition has been repaired from the
+ * other nodes, its keys are forgotten: a value that is still missing then is nowhere.
+ * The invariant: a count never goes back, so a caller that remembers one can tell whether anything was lost since ([XFER-1]).
  */
 import type { Partition } from '../ids.ts';
 

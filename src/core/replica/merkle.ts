@@ -1,11 +1,11 @@
 /**
- * Merkle trees, one per partition, over the keys that this node has and their canonical versions
- * ([AE-1]). Equal contents give equal roots, whatever the order of insertion.
+ * Merkle trees for anti-entropy (P§4.7): they let two replicas find the keys that differ without sending all keys ([AE-1]). Each
+ * partition has one tree over this node's keys and their versions. Equal contents give equal roots, whatever the order of insertion.
  *
  *   partition ── root ── 16 branches ── 256 leaves (last byte of the key's position) ── keys
  *
- * The hash of a key and its versions is an MD5. The hash of a leaf, a branch or a root is the exclusive or of all hashes
- * below it. So a change of one key costs one MD5. Hashes are 16 hex digits, '' if empty. docs/decisions/repair.md
+ * The hash of a key and its versions is an MD5. The hash of a leaf, a branch or a root is the exclusive or of all hashes below
+ * it. So a change of one key costs one MD5. Hashes are 16 hex digits, '' if empty. docs/decisions/repair.md
  */
 
 import { digest, md5Of } from '../basics/utf8.ts';
@@ -126,7 +126,7 @@ function hashOf(key: string, canonical: string, leaf: number): KeyHash {
   return { high: int32At(bytes, 0), low: int32At(bytes, 4), count: 1, leaf };
 }
 
-/** Without a DataView, for which a browser would first move the bytes out of its heap. */
+/** Uses no DataView, since a browser would first move the bytes out of its heap for one. */
 function int32At(bytes: Uint8Array, from: number): number {
   let number = 0;
   for (let at = from; at < from + 4; at++) number = (number << 8) | (bytes[at] ?? 0);

@@ -1,4 +1,7 @@
-/** The bytes that versions and keys take in a message, such as a page of a pull ([AE-8]), of puts or of gets ([PAGE-1]). */
+/**
+ * Keeps messages within their size limits: estimates the bytes that versions and keys take, and splits a key's versions into parts that fit.
+ * Messages with many keys are filled by these estimates: those that copy a partition ([AE-8]), and those of bulk puts and gets ([PAGE-1]).
+ */
 import type { KeyState, VersionMetadata } from '../version/state.ts';
 
 /** Bytes that a version takes in a message beside its value, at most. */

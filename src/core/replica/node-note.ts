@@ -1,4 +1,7 @@
-/** The node's note on disk: the room's time, and all that its parts remember through a restart beside keys and ring. */
+/**
+ * Writes the node's *note*: the one record on disk with all that must survive a restart beside the keys and the ring. It has the room's
+ * time (how long the room has run), and the fields that other parts of the node contribute, such as which partitions are incomplete.
+ */
 import type { Needs } from '../capabilities/needs.ts';
 import type { KeeperNote } from '../notes/keeper-note.ts';
 import type { Uptime } from '../version/uptime.ts';
@@ -8,7 +11,7 @@ interface Parts {
   readonly env: Needs<'out'>;
   readonly uptime: Pick<Uptime, 'note'>;
   readonly loader: Pick<EntryLoader, 'isLoading'>;
-  /** Each has some fields of the note. */
+  /** The parts of the node that contribute fields to the note. */
   readonly authors: readonly { toStore(): Partial<KeeperNote> }[];
 }
 

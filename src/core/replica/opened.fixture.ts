@@ -1,4 +1,4 @@
-/** A replica by itself, without a node around it. */
+/** Test helpers that open a replica without a node around it, and give the terms for merging a hint or a plain copy into it. */
 import type { NodeId } from '../ids.ts';
 import type { Opened } from '../storage.ts';
 import type { Replica, Terms } from './replica.ts';

@@ -1,6 +1,8 @@
 /**
- * The owner's side of pages of puts and gets ([PAGE-2], [PAGE-3]). The invariant: a page of puts is acked only when all of it
- * is on disk. Whatever needs an answer of its own is left to single requests, which replica-answers.ts handles.
+ * The replica's side of bulk puts and gets, whose coordinator sends many keys in one message, a *page* ([PAGE-2], [PAGE-3]).
+ * The replica answers each page with one message. If a key needs an answer of its own, the replica refuses the page of puts, or
+ * leaves the key out of the page of gets. The coordinator then sends single requests, which replica-answers.ts handles.
+ * The invariant: a page of puts is acked only when all of it is on disk.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -14,10 +16,10 @@ import type { Replica } from './replica.ts';
 import type { ReplicaAnswers } from './replica-answers.ts';
 import { hasTooManySiblings } from './sibling-limit.ts';
 
-/** A message is repeated within seconds, if at all. */
+/** How many refusals are remembered, so that a duplicate of the message is refused too. A duplicate comes within seconds, if at all. */
 const refusalsKept = 256;
 
-/** The ack of a page that waits for several writes, since some of its keys were being written already. A holder does that to its own puts. */
+/** The ack of a page that waits for several writes, since some of its keys were being written already, as a holder's own puts are. */
 interface WaitingAck {
   readonly to: NodeId;
   readonly id: number;
@@ -41,7 +43,7 @@ export class PageAnswers {
     this.#entrance = entrance;
   }
 
-  /** A node with a summary must know the page's keys. */
+  /** If the node works from a summary, the caller must have loaded the entries of the page's keys. */
   receive(from: NodeId, message: MessageOf<'store-page' | 'fetch-page'>): void {
     if (message.type === 'store-page') this.#store(from, message);
     else this.#fetch(from, message);

@@ -1,13 +1,14 @@
 /**
- * The reaped set ([REAP-1]): fingerprints of the writes that the entries have forgotten. A node that returns after weeks may still
- * have such a write, or may be the only one that knows of its deletion. A record states one of three facts:
+ * Keeps deleted and replaced values from coming back. To stay small, a key's metadata (its *entry*) forgets old deletions and
+ * old writers. But a node that returns after weeks may still have such a write, or may be the only one that knows of its
+ * deletion. So the *reaped set* keeps a fingerprint of each forgotten write ([REAP-1]). A record states one of three facts:
  *
  *   deleted       these writes of a writer were deleted                   ─► their versions go
  *   overwritten   they were replaced, in a key with too many writers      ─► they go only beside those later writers ([REAP-9])
  *   deletion      such a key was deleted at this date                     ─► the writes overwritten before count as deleted ([REAP-10])
  *
- * The invariant: only a delete removes a key's last value, and no version goes because other nodes lack it. The set covers the whole
- * room, whoever owns the keys, and two sets join by union (repair/reaped-anti-entropy.ts).
+ * The invariant: only a delete removes a key's last value, and no version goes because other nodes lack it. The set covers the
+ * whole room, whoever owns the keys, and two sets join by union (repair/reaped-anti-entropy.ts).
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/overwrites.test.ts.
  */
 
@@ -59,7 +60,7 @@ export class ReapedSet {
     for (const [index, shard] of this.#shards.entries()) shard.open(found.find((stored) => stored.shard === index));
   }
 
-  /** Before work on all keys, which would search the unparsed shards for each of them. */
+  /** Parses all shards. Call it before work on all keys, which would otherwise search the stored text once for each key. */
   parse(): void {
     for (const shard of this.#shards) shard.parse();
   }
@@ -77,7 +78,7 @@ export class ReapedSet {
     return this.#shards.map((shard) => shard.digest);
   }
 
-  /** Of the whole set; '' if it is empty. */
+  /** The digest of the whole set; '' if it is empty. */
   get digest(): string {
     return this.isEmpty ? '' : digest(this.digests().join());
   }
@@ -106,8 +107,8 @@ export class ReapedSet {
   }
 
   /**
-   * The records that the set lacks of these sightings of a key. They keep their dates, so that all nodes make the same records.
-   * If a full shard would refuse one for its age, it is dated `oldest`.
+   * Returns the records that the set lacks for these forgotten writes of a key. They keep their dates, so that all nodes make the
+   * same records. If a full shard would refuse a record as too old, the record gets the date `oldest`.
    */
   lacking(key: string, forgotten: Seen, oldest: number, fate: Fate = 'deleted'): Sighting[] {
     return forgotten.flatMap(([writer, at, spans]) =>
@@ -155,7 +156,7 @@ export class ReapedSet {
     return result;
   }
 
-  /** The writes of these writers that a disk with this state of the key can do without. */
+  /** The writes of these writers that the set on disk makes obsolete, given this state of the key. */
   storedBeside(key: string, state: KeyState, writers: Seen): Seen {
     return writers.flatMap(([writer, at]) => withDate(this.#obsolete(key, writer, state, 'disk'), at));
   }
@@ -187,7 +188,7 @@ export class ReapedSet {
     return joinSeen(this.#record(key, writer, 'deleted', where), this.#record(key, writer, 'overwritten', where));
   }
 
-  /** The forgotten writes of the writer that have no place in this state of the key. */
+  /** The writer's forgotten writes whose versions must be dropped from this state of the key. */
   #obsolete(key: string, writer: Actor, { seen, live }: KeyState<Dotted>, where: Where): Seen {
     const deleted = this.#record(key, writer, 'deleted', where);
     const overwritten = this.#record(key, writer, 'overwritten', where);

@@ -1,5 +1,8 @@
 /**
- * One shard of the reaped set in memory. A keeper that wakes leaves its shards *unparsed*, and looks single records up ([REAP-12]).
+ * One shard of the *reaped set*, the fingerprints of old deleted and replaced writes that keep those from coming back (reaped-set.ts).
+ * The set is split so that a change rewrites only its shards. A shard tracks which of its records are on disk, and bounds their number.
+ * The server's node often starts for a single edit. So it leaves its shards *unparsed*, and looks single records up in the
+ * stored text ([REAP-12]).
  * The invariant: a full shard keeps its newest records, the same ones at all nodes ([REAP-4]).
  */
 import type { ReapedShard } from '../storage.ts';
@@ -19,9 +22,9 @@ export class Shard {
   #records: Seen = [];
   /** The records that the disk has. */
   #stored: Seen = this.#records;
-  /** Stands in for both. */
+  /** Until the shard is parsed, this takes the place of `#records` and `#stored`. */
   #unparsed: UnparsedShard | undefined;
-  /** The record that leaves a full shard next, once it was needed. */
+  /** The record that leaves a full shard next. It is computed when it is first needed. */
   #oldest: Sighting | undefined;
   #digest: string | undefined;
   readonly #most: number;
@@ -89,7 +92,7 @@ export class Shard {
     return byAge(record, this.#oldest) < 0;
   }
 
-  /** Returns whether there was news. */
+  /** Adds the records, and drops the oldest if the shard overflows. Returns whether anything was added. */
   join(records: Seen): boolean {
     if (records.length === 0) return false;
     const fitting = this.records.length < this.#most ? records : records.filter((record) => !this.isTooOld(record));

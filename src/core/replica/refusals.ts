@@ -1,4 +1,7 @@
-/** The states that this disk has refused lately, and that other nodes may have ([STO-12]). */
+/**
+ * If this node's disk has refused a write, other replicas may have stored it, and this node's answers for that key are stale.
+ * This file remembers such writes for `refusalMs`, so that those answers do not count towards the read quorum R ([STO-12]).
+ */
 import { includes, type Seen } from '../version/seen.ts';
 
 /** In ms. Longer than a node pauses before it sends a refused state again. */

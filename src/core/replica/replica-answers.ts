@@ -1,6 +1,8 @@
 /**
- * The replica's side of requests: stores, fetches, watches. The invariant: `stored` leaves only when the write, and every
- * earlier one of that key, is complete ([PUT-3]). If the disk refuses the write, `refused` leaves instead ([STO-2]).
+ * The replica's side of a coordinator's requests (P§4.5): it stores puts, hints and repairs, answers gets, sends large values,
+ * and tells the nodes that watch a key of each change.
+ * The invariant: the ack `stored` leaves only when the write, and every earlier one of that key, is committed ([PUT-3]). If the
+ * disk refuses the write, `refused` leaves instead ([STO-2]).
  * Scenarios: sim/scenarios/puts.test.ts.
  */
 
@@ -24,10 +26,10 @@ type ReplicaRequest = MessageOf<'store' | 'fetch' | 'load' | 'watch'>;
 /** Bytes that a hint takes on disk beside its values, roughly. */
 const hintOverhead = 256;
 
-/** A message is repeated within seconds, if at all. */
+/** How many refusals are remembered, so that a duplicate of the message is refused too. A duplicate comes within seconds, if at all. */
 const refusalsKept = 256;
 
-/** Equal states have equal names. */
+/** Caches the digest of each state. Equal states have equal digests. */
 const names = new WeakMap<KeyState, string>();
 
 export function nameOf(state: KeyState): string {
@@ -36,7 +38,7 @@ export function nameOf(state: KeyState): string {
   return name;
 }
 
-/** The data of a partition that this node may lack ([GET-6]), according to repair/hand-off.ts. */
+/** Tells whether this node has all data of a partition ([GET-6]). repair/hand-off.ts implements it. */
 interface Completeness {
   isWhole(partition: Partition): boolean;
   hasAllThatIsLeft(partition: Partition): boolean;

@@ -1,6 +1,8 @@
 /**
- * The rules by which this node's entries change: merging, dropping, forgetting. The invariant:
- * a node has one state of a key, and never claims to have seen a write that it has not.
+ * This node's local store of keys, and the rules by which they change. Each key has an *entry*: the writes that the node has seen (the
+ * paper's vector clock, P§4.4), and the versions that are still live. The replica merges arriving states into the entries, drops keys that
+ * were handed over, forgets old deletions, and records lost values. It ties together the index, the pending disk writes and the Merkle trees.
+ * The invariant: a node has one state of a key, and never claims to have seen a write that it has not.
  */
 
 import { type Dot, dotName, type NodeId, type Partition, sameDot } from '../ids.ts';
@@ -58,7 +60,7 @@ export class Replica {
   readonly writes: KeyWrites;
   readonly partitions: StoredPartitions;
   readonly retention: Retention;
-  /** Only a keeper fills it. */
+  /** The keys that have changed last. Only a keeper fills this log. */
   readonly log = new ChangeLog();
   readonly losses = new Losses();
   readonly reaped: ReapedSet;
@@ -114,7 +116,7 @@ export class Replica {
     this.#settled.add(key);
   }
 
-  /** Whether memory has the last word on the key. An entry that comes from the disk after that is outdated. */
+  /** Whether memory has the key's present state. An entry that comes from the disk after that is outdated. */
   isLoaded(key: string): boolean {
     return this.#open || this.entryOf(key) !== undefined || this.#settled.has(key);
   }
@@ -150,7 +152,7 @@ export class Replica {
     return new Set([...this.index.hints.partitions(), ...underWay.map((key) => this.place(key).partition)]);
   }
 
-  /** The number changes at most once in the life of a ring: when two rings, founded apart with different numbers, become one. */
+  /** The number of partitions changes at most once: when two rings that were founded with different numbers become one. */
   repartition(partitions: number): void {
     if (partitions === this.index.partitions) return;
     this.index.repartition(partitions);
@@ -186,7 +188,7 @@ export class Replica {
       live,
     };
     const united = mergeDated<VersionMetadata>(this.state(key), arriving, this.retention.writersMax);
-    // Many later writers may also show that a stored version has its newer one now ([REAP-9]).
+    // If the key has `writersMax` writers, its stored versions are checked too: an overwritten one may be dropped now ([REAP-9]).
     const whole = this.withoutReaped(key, united, united.seen.length < this.retention.writersMax ? live : united.live);
     const merged = this.retention.bounded(key, before, whole);
     // A state that comes late may be forgotten at once. The sender then waits until the reaped set has it on disk.
@@ -211,8 +213,8 @@ export class Replica {
   }
 
   /**
-   * Moves the expired sightings of a state into the reaped set, in the same transaction that takes them from the entry ([REAP-1]).
-   * Returns the write after which the disk has them; undefined if it has.
+   * Moves the expired sightings of a state into the reaped set, in the same transaction that takes them from the entry
+   * ([REAP-1]). Returns the write after which the disk has them, or undefined if it has them already.
    */
   #reap(key: string, state: KeyState, strict: boolean): number | undefined {
     const kept = this.retention.kept(key, state);
@@ -222,7 +224,7 @@ export class Replica {
     return this.reaped.save(strict) ?? (strict ? this.flush() : undefined);
   }
 
-  /** The disk may refuse the write that reaps some of a key, and take the key's next one. So both carry the reaped set ([REAP-1]). */
+  /** The disk may refuse a write that moves some of a key to the reaped set, and take the key's next write. So both carry the set ([REAP-1]). */
   #apply(key: string, after: Entry | undefined, incoming: readonly Version[], strict: boolean): number {
     const earlier = this.writes.uncommitted(key);
     if (earlier !== undefined && this.reaped.isCarriedBy(earlier)) this.reaped.save(strict);
@@ -230,7 +232,7 @@ export class Replica {
     return this.writes.apply(key, after, incoming, strict);
   }
 
-  /** The write after which the disk has the key's entry, durably if `strict` ([STO-10]). Undefined if it has. */
+  /** The write after which the disk has the key's entry, durably if `strict` ([STO-10]). Undefined if the disk has it already. */
   #committing(key: string, strict: boolean): number | undefined {
     if (!strict || this.partitions.isDurable(this.place(key).partition)) return this.writes.uncommitted(key);
     return this.#apply(key, this.entryOf(key), [], true);
@@ -286,7 +288,7 @@ export class Replica {
     return this.#apply(key, this.#withinWriterLimit(key, { ...before, seen }), [], false);
   }
 
-  /** Later dates of some writers may leave others outnumbered ([VER-5]). */
+  /** New dates change which writers are the latest. Those beyond the limit move to the reaped set ([VER-5]). */
   #withinWriterLimit(key: string, entry: Entry): Entry {
     const seen = remembered(entry.seen, entry.live, this.retention.writersMax);
     if (seen !== entry.seen) this.#reap(key, entry, false);

@@ -1,6 +1,8 @@
 /**
- * Which replaced and deleted writes an entry remembers, and under which dates ([DEL-2], [VER-5]). repair/forgetting.ts moves the bounds.
- * The invariant: a write leaves an entry only for the reaped set, in the same transaction ([REAP-1]).
+ * Keeps the metadata of keys from growing for ever, as the truncation of vector clocks does in the paper (P§4.4). It decides which replaced
+ * and deleted writes a key's entry still remembers: a deleted key expires after some days ([DEL-2]), and any key keeps only its latest
+ * writers ([VER-5]). Both depend on the dates of writes, which this file also corrects. repair/forgetting.ts advances the time limit.
+ * The invariant: an entry forgets a write only in the transaction that adds its fingerprint to the *reaped set* (reaped-set.ts, [REAP-1]).
  */
 import { covers, includes, latestDate, type Seen, type Sighting, UNDATED, withDate } from '../version/seen.ts';
 import { type KeyState, versionAt } from '../version/state.ts';
@@ -21,7 +23,7 @@ export class Retention {
   /** How many writers an entry has at present ([VER-5], [VER-27]). */
   writersMax: number;
   readonly #reaped: ReapedSet;
-  /** The sightings merged since the node started, or stood still for long. The absence before that has not aged them ([DEL-2]). */
+  /** The sightings merged since the node's start or its last long stall. They are newer than that absence, and must not age by it ([DEL-2]). */
   #heard = new WeakSet<Sighting>();
 
   constructor(reaped: ReapedSet, writersMax: number) {
@@ -38,7 +40,8 @@ export class Retention {
   kept(key: string, state: KeyState): Seen {
     if (state.seen.length > 0 && this.#hasExpired(state)) return [];
     const seen = remembered(state.seen, state.live, this.writersMax);
-    // Earlier builds forget each old write, and take none back. Their records say which, so the entries become equal ([REAP-11]).
+    // Earlier builds forget each old write, and take none back. This entry forgets the writes that they have recorded as deleted,
+    // so that both entries become equal ([REAP-11]).
     const stays = (sighting: Sighting): boolean =>
       sighting[1] >= this.oldest ||
       state.live.some(({ dot }) => dot[0] === sighting[0]) ||
@@ -67,8 +70,8 @@ export class Retention {
   }
 
   /**
-   * Drops dots that have had their time, so that a peer that has not forgotten
-   * them yet does not bring them back. Returns `before` itself if nothing changes.
+   * Drops the expired dots from a merged state, so that a peer that has not forgotten them yet does not bring them back. Returns
+   * `before` itself if nothing changes.
    */
   bounded(key: string, before: KeyState | undefined, merged: KeyState): KeyState {
     const seen = this.kept(key, merged);
@@ -86,8 +89,9 @@ export class Retention {
   }
 
   /**
-   * The sightings of an arriving state. News with an early date may be a moment old, and are dated now ([DEL-11]). A date is early
-   * if its sender is behind, or if the deletion has had its time: a node that is in step would have forgotten it.
+   * Returns the sightings of an arriving state. An unknown write with a suspiciously early date may be a moment old, so it is
+   * dated now ([DEL-11]). A date is suspicious if the sender's time is behind, or if the deletion has expired: a sender with the
+   * right time would have forgotten it.
    */
   redated(key: string, own: KeyState, { seen, live }: KeyState, hasEarlyDates: boolean, now: number): Seen {
     if (!hasEarlyDates && !this.#hasExpired({ seen, live })) return seen;

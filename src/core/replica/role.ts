@@ -1,4 +1,8 @@
-/** Why a node has a key: as a plain copy, as a hint for absent owners, or only because it holds the key's prefix. */
+/**
+ * A node stores a key for one of three reasons, its *role*: as a plain replica, as a hint for absent owners (P§4.6), or only as
+ * a local copy of a prefix that it *holds*. The role decides whether the node must hand the key over. This file computes the
+ * role after a merge, so that the node never forgets that it owes a write to an owner.
+ */
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { Entry } from '../storage.ts';

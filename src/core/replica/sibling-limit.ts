@@ -1,6 +1,7 @@
 /**
- * When an owner refuses a put because of the key's siblings. The invariant: a writer that piles up siblings
- * is stopped early ([VER-6]), but all tabs of a room can write one key at the same time.
+ * A client that writes without reading adds a *sibling* (a concurrent version) with each put, and the key would grow without
+ * bound. This file decides when a replica refuses a put for that reason ([VER-6]).
+ * The invariant: a writer that piles up siblings of its own is stopped early, but all tabs of a room can write one key at the same time.
  * Scenarios: sim/scenarios/siblings.test.ts.
  */
 import type { Limits } from '../limits.ts';

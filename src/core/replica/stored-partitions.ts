@@ -1,5 +1,6 @@
 /**
- * What the disk has of each partition: its Merkle tree, how often it has changed, and whether it survives a power cut.
+ * Before a node drops a partition, it must know what is really on the disks. This file tracks the committed side of each
+ * partition: its Merkle tree (P§4.7), how often it has changed, and whether its writes would survive a power cut.
  *
  * The invariant: a tree has only what is on disk and stays there, because other nodes drop their copies if it matches. So a key
  * enters its tree when its write is complete, and leaves it when its removal begins ([XFER-1]).

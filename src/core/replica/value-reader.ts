@@ -1,6 +1,7 @@
 /**
- * Reads the values of versions stored here, from memory or from storage ([STO-3]). All reads go through here, so losses are found here,
- * too. The invariant: a value counts as lost only if storage lacks it while its version is live, and no write under way may bring it.
+ * A node keeps the metadata of all keys in memory, but only some values ([STO-3]). This file reads the values of stored
+ * versions from the cache or the disk. If the disk has lost one, it tells the replica, so that repair brings the value back.
+ * The invariant: a value counts as lost only if storage lacks it while its version is live, and no write under way may bring it.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -15,7 +16,7 @@ export class ValueReader {
   readonly #env: Env;
   readonly #replica: Replica;
   readonly #loader: Pick<EntryLoader, 'whenKnown'>;
-  /** Answers that storage owes. */
+  /** The number of reads that storage has not answered yet. */
   #owed = 0;
 
   constructor(env: Env, replica: Replica, loader: Pick<EntryLoader, 'whenKnown'>) {

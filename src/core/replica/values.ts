@@ -1,6 +1,6 @@
 /**
- * Values in memory, bounded in bytes ([STO-3]). The invariant: a value that is not yet on disk is
- * never evicted, so that a value that is not here can be read from storage.
+ * A cache of values that saves reads from the disk. It is bounded in bytes, and evicts the least recently used value ([STO-3]).
+ * The invariant: a value that is not yet on disk is never evicted, so that a value that is not here can be read from storage.
  */
 import { type Dot, dotName } from '../ids.ts';
 
