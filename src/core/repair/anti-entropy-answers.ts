@@ -1,6 +1,8 @@
 /**
- * The side of anti-entropy that is asked ([AE-1]). It answers with what it has, and does not follow the steps of the
- * comparison. The invariant: hashes cover what is on disk. Keys are listed even while a write is on its way there.
+ * The answering side of anti-entropy (P§4.7), by which two replicas find and repair their differences ([AE-1]). The peer leads
+ * the comparison (anti-entropy.ts). This side returns Merkle hashes, lists of keys and the keys that the peer wants, and does
+ * not track the steps. It also answers the listings of `keys()`.
+ * The invariant: hashes cover only what is on disk. Keys are listed even while a write is on its way there.
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
 
@@ -22,7 +24,7 @@ import type { Pulls } from './pulls.ts';
 
 type Env = Needs<'out' | 'clocks' | 'placement'>;
 
-/** In ms. For at most so long, the keeper's comparison waits for this node's lists. */
+/** In ms: the longest that this node delays its answer to a keeper's comparison while its lists catch up. */
 const LISTS_FIRST_MS = 2000;
 
 export class AntiEntropyAnswers {
@@ -85,7 +87,10 @@ export class AntiEntropyAnswers {
     }
   }
 
-  /** A difference makes a keeper load its entries, and the lists that are catching up most likely remove it ([WAKE-4]). */
+  /**
+   * Delays the answer to a keeper while this node's lists catch up. That most likely removes the difference, which would make the
+   * keeper load all its entries ([WAKE-4]).
+   */
   #compareAfterLists(from: NodeId, message: MessageOf<'compare'>): void {
     const { now, ring, times } = this.#env;
     this.#waiting.delete(from);
@@ -153,7 +158,7 @@ export class AntiEntropyAnswers {
     );
   }
 
-  /** The peer begins another comparison a little later. */
+  /** Declines the comparison for now. The peer begins another one a little later. */
   #putOff(peer: NodeId, id: number): void {
     const { out } = this.#env;
     const { uptime } = this.#env.clocks;

@@ -1,17 +1,17 @@
 /**
- * Anti-entropy between two nodes ([AE-1]), which also moves partitions ([XFER-1]).
- * The node that begins asks. The other one remembers nothing (see anti-entropy-answers.ts):
+ * Anti-entropy (P§4.7): replicas that have missed writes become equal again by comparing their Merkle trees ([AE-1]). The same comparison
+ * hands a partition over to its new owners ([XFER-1], P§4.9). This file is the side that begins and leads; anti-entropy-answers.ts answers.
  *
  *   comparing roots ─► of some partitions that differ at a time:
  *     descending into differing branches ─► listing keys of differing leaves
  *     ─► exchanging: push what the peer lacks (acked when committed), ask for what this node lacks ─► synced
  *
- * Two primaries of a partition bring each other to equal roots. An old owner only pushes, and asks for nothing.
- * A new owner first copies its empty partitions in pages (see pulls.ts).
- * The invariant: `cover` means that a peer has committed all that this node had of a partition at that revision.
+ * Two owners of a partition bring each other to equal roots. An old owner only pushes, and asks for nothing. A new owner first
+ * copies its empty partitions in bulk (see pulls.ts).
+ * The invariant: `HandOff.cover` is called only when the peer has committed all that this node had of a partition when the comparison began.
  *
- * A difference may be only a write that one disk completes before the other. So after a round that
- * moved something, the next one waits, twice as long each time, until a round finds all equal.
+ * A difference may be only a write that one disk completes before the other. So after a round that moved something, the next
+ * one waits, twice as long each time, until a round finds all equal.
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
 
@@ -56,7 +56,7 @@ const SIDE_BY_SIDE = 48;
 /** Up to this many roots cost less than the round trip after a digest that differs ([AE-15]). */
 const FEW_ROOTS = 16;
 
-/** For this many rounds in a row, a node with a summary takes a difference for a write that is on its way ([WAKE-3]). */
+/** For this many rounds in a row, a node with a summary assumes that a difference is only a write that is on its way ([WAKE-3]). */
 const PATIENT_ROUNDS = 2;
 
 export class AntiEntropy {
@@ -109,14 +109,14 @@ export class AntiEntropy {
     this.#begin(peer);
   }
 
-  /** The hub goes first. The other tabs are then found equal, by one digest each. */
+  /** The earliest time to compare with the peer. Tabs behind the hub wait, so that the hub is compared first and one digest finds them equal. */
   #soonest(peer: NodeId): number {
     const { now, times, group, leaves } = this.#env;
     if (leaves || !group.bringsKeysOf(peer)) return now;
     return Math.min(now + times.syncAgain, this.#due.get(peer) ?? Number.POSITIVE_INFINITY);
   }
 
-  /** Begins a comparison, also if it is the peer's turn. */
+  /** Begins a comparison, even with a peer that would usually be the one to begin. */
   compareNow(peer: NodeId): void {
     this.#handOff.mayLack([peer]);
     this.due(peer);
@@ -162,10 +162,10 @@ export class AntiEntropy {
     }
   }
 
-  /** The peers drop their other copies after a refusal, so no comparison waits for them. A later round asks again. */
+  /** This node's disk has refused a write. The peers then cancel their queued copies, so no comparison waits for those. A later round asks again. */
   diskRefused(): void {
     const hasAsked = this.#busyRounds.size > 0 || [...this.#sessions.values()].some(({ moved }) => moved);
-    // A full keeper pauses its own questions as its peers pause their copies ([RETRY-1]).
+    // A full keeper stops asking for keys, with the same backoff by which its peers stop sending them ([RETRY-1]).
     if (hasAsked && this.#env.zone === keeperZone) this.#refusing.refused(this.#env.self);
     for (const peer of this.#busyRounds.keys()) this.#due.delete(peer);
     for (const session of [...this.#sessions.values()]) {
@@ -233,7 +233,7 @@ export class AntiEntropy {
     this.#env.out.mark('sync-interrupted');
   }
 
-  /** Drops the session. The next one is due after so many ms. */
+  /** Drops the session. The next one is due after `ms`. */
   #putOff({ peer }: Comparison, ms: number): void {
     this.#sessions.delete(peer);
     this.#due.set(peer, this.#env.now + ms);
@@ -283,7 +283,7 @@ export class AntiEntropy {
     const missed = replica.log.keys.filter((key) => behind.has(replica.place(key).partition));
     const explained = new Set(missed.map((key) => replica.place(key).partition));
     if (rounds === 0 && missed.length > 0 && unused.every((each) => explained.has(each)) && !this.#loader.isLoading) {
-      // If no write is under way, patience will not help after that.
+      // If no request has used these partitions, no write is on its way. A difference in the next round then loads the entries at once.
       this.#busyRounds.set(session.peer, unused.length === differing.length ? PATIENT_ROUNDS : 1);
       return this.#loader.whenEachKnown(missed, () => this.#sendMissed(session, missed));
     }
@@ -518,7 +518,10 @@ export class AntiEntropy {
     this.#begin(peer);
   }
 
-  /** Keys that have come by another way make no partition whole. `keep()` waits for that, and a keeper's link is about to rest ([NET-19]). */
+  /**
+   * Whether a kept node needs another round: a partition that became equal by other messages does not count as whole yet.
+   * `keep()` waits for that, and the link to a keeper is about to go idle ([NET-19]).
+   */
   #leavesKeptNodePartial({ peer, equal, partial }: Comparison): boolean {
     const env = this.#env;
     if (env.placement.isKept(peer) && equal.some((partition) => partial.has(partition))) return true;

@@ -1,6 +1,8 @@
 /**
- * Hands the nodes that store all files ([BLOB-10]) the chunks that this node *owes*: those without the mark `heldOnly`.
- * Such a chunk was released, was left here for an absent node, or was placed here by the ring of an earlier build.
+ * The chunks of files have no owners and are in no Merkle tree, so anti-entropy does not move them. This file sends the chunks
+ * that this node should not keep to a node that stores all files, and then drops them ([BLOB-10]).
+ * These *owed* chunks are those without the mark `heldOnly`: the application has released them, they were left here for an
+ * absent node, or the ring of an earlier build has placed them here.
  *
  * The invariant: a node drops a chunk only when a node that keeps it has just committed its state.
  * Tests: src/files/visits.test.ts.
@@ -27,12 +29,12 @@ export class ChunkHandOff {
     this.#parts = parts;
   }
 
-  /** The chunks of the prefix go, unless the node holds them in another way. */
+  /** Marks the chunks of a released prefix as owed, unless another hold covers them. */
   release(prefix: string): void {
     this.#owe((key) => key.startsWith(prefix) && !this.#parts.env.holds.covers(key));
   }
 
-  /** Even a visitor must hand over its own uploads. */
+  /** The node leaves: marks its unsynced chunks as owed, since even a visitor must hand over its own uploads. */
   leaves(): void {
     this.#owe(this.#parts.isUnsynced);
   }

@@ -1,4 +1,7 @@
-/** The state of a comparison that this node has begun ([AE-1]): plain data, which anti-entropy.ts takes from stage to stage. */
+/**
+ * The state of one anti-entropy session (P§4.7) that this node has begun with a peer: which partitions differ, how far each has
+ * got, and which keys are on their way ([AE-1]). It is plain data, which anti-entropy.ts takes from stage to stage.
+ */
 import type { NodeId, Partition } from '../ids.ts';
 import type { Listed } from '../message.ts';
 

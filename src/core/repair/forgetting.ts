@@ -1,8 +1,10 @@
 /**
- * The one rule of forgetting ([DEL-2]): the entry of a deleted key stays for `reapMemory` of the room's time,
- * in whole days. Then only the reaped set has its writes ([REAP-1]).
+ * Garbage collection of deleted keys, whose metadata would otherwise pile up for ever. The entry of a deleted key stays for
+ * `reapMemory`, in whole days of the *room's time* (how long the room has run) ([DEL-2]). A daily pass then removes it, and
+ * leaves only fingerprints in the *reaped set*, which keep the old values from coming back ([REAP-1]). If the room's time
+ * jumps, this file first corrects the dates of the entries.
  *
- * The invariant: a node compares only after it has forgotten what has had its time, and takes none of that back from others.
+ * The invariant: a node takes part in anti-entropy only after it has forgotten all that has expired, and takes none of that back from peers.
  * Scenarios: sim/scenarios/forgetting.test.ts, sim/scenarios/old-rooms.test.ts.
  */
 
@@ -24,9 +26,12 @@ export class Forgetting {
   readonly #replica: Replica;
   readonly #loader: Pick<EntryLoader, 'loadAll'>;
   readonly #changed: (key: string) => void;
-  /** The second before which this node has forgotten, or is about to. It moves each day, and with `reapMemory` ([CFG-1]). */
+  /**
+   * The cutoff, in seconds of the room's time: keys deleted before it are forgotten, or about to be. It moves each day, and with
+   * `reapMemory` ([CFG-1]). Undefined if all entries need another pass.
+   */
   #oldest: number | undefined;
-  /** As in the summary, for the entries that are still on disk. */
+  /** The summary's `nextToExpire`: the earliest date that can expire among the entries that are not loaded. */
   #nextOnDisk = Number.NEGATIVE_INFINITY;
   /** Whether the room's time was up to date when the entries on disk were stored. Otherwise their dates may be too early. */
   #trustsDatesOnDisk = false;
@@ -43,14 +48,14 @@ export class Forgetting {
     this.#changed = changed;
   }
 
-  /** The second before which all entries have forgotten. Undefined if any of them may need another look. */
+  /** The cutoff that has been applied to all entries. Undefined if any of them may need another pass. */
   get finishedUpTo(): number | undefined {
     const { slices, limits } = this.#env;
     const isBusy = slices.isUnderWay('forget') || slices.isUnderWay('purge');
     return isBusy || this.#replica.retention.writersMax !== limits.writersMax ? undefined : this.#oldest;
   }
 
-  /** The last node on this disk had come so far. `hadLagged`: it had yet to catch up with an absence ([DEL-12]). */
+  /** Continues from the summary that the previous run has saved. `hadLagged`: that run had yet to add an absence to the room's time ([DEL-12]). */
   resume({ oldest, nextToExpire = Number.POSITIVE_INFINITY }: RoomSummary, hadLagged: boolean): void {
     this.#trustsDatesOnDisk = !hadLagged;
     this.#nextOnDisk = nextToExpire;
@@ -70,7 +75,7 @@ export class Forgetting {
     return next;
   }
 
-  /** No entry has anything to forget from before this second. */
+  /** Moves the cutoff without a pass over the entries. The caller knows that none of them expires by it. */
   #skipTo(oldest: number): void {
     this.#oldest = oldest;
     this.#replica.retention.oldest = oldest;
@@ -88,15 +93,16 @@ export class Forgetting {
     this.#dated = undefined;
   }
 
-  /** The second before which a node has forgotten on that day. */
+  /** The cutoff on that day: keys that were deleted before this second are forgotten. */
   #oldestOn(day: number): number {
     const { times } = this.#env;
     return ((day - Math.ceil(times.reapMemory / times.day)) * times.day) / 1000;
   }
 
   /**
-   * The room's time has jumped ahead from this second. Later times, which this node has noted while it was alone, become now. If
-   * the node was away for `by` seconds less than the jump, as when two rooms become one, nothing has grown old by these seconds.
+   * The room's time has jumped ahead from the second `from`. Later dates, which this node gave while it was alone, become now.
+   * `by`: the seconds of the jump that the node's absence does not explain, as when two rooms become one. Earlier dates move by
+   * that much, so that they do not age.
    */
   jumped(from: number, by: number): void {
     this.#jump = { from: Math.min(from, this.#jump.from), by: this.#jump.by + by };
@@ -117,7 +123,7 @@ export class Forgetting {
     return this.#jump.from < Number.POSITIVE_INFINITY || this.#movesAllDates;
   }
 
-  /** Short jumps add up first: a slow clock makes one each day, and new dates mean writing all entries again. */
+  /** Whether the jumps add up to over half a day. A slow clock makes a short one each day, and new dates mean writing all entries again. */
   get #movesAllDates(): boolean {
     return this.#jump.by * 1000 > this.#env.times.day / 2;
   }

@@ -1,4 +1,7 @@
-/** Tells the peers when a disk that has refused a write may have space again ([RETRY-2]). They pause until then: see refusing-peers.ts. */
+/**
+ * Peers stop sending to a node whose disk has refused a write (refusing-peers.ts), and their backoff can be long. This file
+ * notices when the disk may have space again, and tells the peers to retry at once, by an empty `want` message ([RETRY-2]).
+ */
 import type { Needs } from '../capabilities/needs.ts';
 import type { StoredChange } from '../replica/key-writes.ts';
 import { sizeOf } from '../version/state.ts';

@@ -1,15 +1,17 @@
 /**
- * Tracks which peer has what of a partition. So a node knows what it may drop, and whether a partition is settled ([XFER-1]).
+ * When the ring changes, partitions move to new owners (P§4.9). An old owner must not drop its data too early, and a new owner
+ * must not answer "not found" for a key that it has yet to get. This file records the results of anti-entropy to decide both,
+ * and drops the partitions that are handed over ([XFER-1]). Hinted handoff is in hints.ts.
  *
  *   covered(peer, p) = revision   the peer has committed all that this node had at that revision
  *   isWhole(p)                    this node lacks nothing that nodes within reach had, nor that absent nodes had, as far as
  *                                 any node here can know
  *
- * The invariant: a node drops its copies of a partition that it does not own only when every primary has
- * committed all of it. If the node is leaving, every primary within reach is enough, and at least W of them or a kept node.
+ * The invariant: a node drops its copies of a partition that it does not own only when every owner has committed all of it. If the node is
+ * leaving, every owner within reach is enough, and at least W of them or a *kept node* (one outside of a browser that stores every key).
  *
- * A kept node is whole once it has learnt all from the nodes within reach, and stays so while it is away ([KEEP-3]). It is in a
- * room for the time when its tabs are gone for good, so it does not wait for them.
+ * A kept node is whole once it has learnt all from the nodes within reach, and stays so while it is away ([KEEP-3]). Its
+ * purpose is to serve a room whose tabs are gone for good, so it does not wait for them.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
@@ -42,7 +44,7 @@ export class HandOff {
   readonly #onLearnt: OnLearnt | undefined;
   readonly #covered = new Map<NodeId, Map<Partition, number>>();
   readonly #learnt = new Map<Partition, Learnt>();
-  /** Partitions of which this node had all when no node with their data was missing, or has learnt all from a node that had. */
+  /** The partitions that are whole: this node has caught up while no node with their data was absent, or has learnt all from a whole node. */
   readonly #whole = new Set<Partition>();
   /**
    * Partitions that were not complete when this node's last run ended, or at another owner. A node with the rest may have been away since.
@@ -83,7 +85,7 @@ export class HandOff {
     this.#dropping = undefined;
   }
 
-  /** Storage was opened while these peers were linked, or refuses what they have. */
+  /** This node will begin the next comparison with these peers. They cannot know that it may lack data, as after a reopening or a refused write. */
   mayLack(peers: readonly NodeId[]): void {
     for (const peer of peers) this.#unaware.add(peer);
   }
@@ -168,12 +170,12 @@ export class HandOff {
     for (const partition of partitions) this.#onLearnt?.(peer, partition);
   }
 
-  /** Another owner may lack something of these. So may this node, which may know of fewer former owners. */
+  /** Another owner has called these partitions incomplete. This node doubts them too, since it may know of fewer former owners. */
   doubts(partitions: readonly Partition[]): void {
     for (const partition of partitions) if (!this.#whole.has(partition)) this.#partial.add(partition);
   }
 
-  /** Whether a miss at this node proves that there is nothing: all owners may have changed while none was there ([GET-6]). */
+  /** Whether a key that this node lacks surely does not exist ([GET-6]). Owning is not enough: all owners may have changed while none was there. */
   isWhole(partition: Partition): boolean {
     const isWholeForGood = this.#isKept && (this.#whole.has(partition) || this.#had.has(partition));
     if (isWholeForGood && this.#replica.losses.of(partition) === 0) return true;
@@ -184,7 +186,7 @@ export class HandOff {
     return true;
   }
 
-  /** Whether this node has yet to learn from a node within reach. One that is back is missed no longer, but may have more. */
+  /** Whether this node has yet to compare with a node within reach. A node that has returned is no longer absent, but may have further writes. */
   #awaitsSource(partition: Partition): boolean {
     const from = this.#learnt.get(partition)?.from;
     return this.#sources(partition).some((node) => !from?.includes(node));
@@ -326,7 +328,7 @@ export class HandOff {
     return partitionsOf(ring, peer).filter((partition) => {
       if (this.#env.placement.owns(partition)) return isBehindHub ? this.#mustLearn(partition, peer) : begins;
       if (this.#isLeftToHolds(peer, partition)) return false;
-      // Also what the peer had already: its storage may have lost some of it since.
+      // A partition that the peer had already is compared again: its storage may have lost some of it since.
       return this.#replica.forest.has(partition) && this.#dropping !== partition;
     });
   }

@@ -1,9 +1,9 @@
 /**
- * Hinted handoff (P§4.6): delivers hints ([HINT-1]) when an owner is back, and on a scan. An old hint goes to the other
- * primaries, which mostly have the write already. The absent owner gets it from them later,
- * since primaries compare all that they share when a link between them comes up ([AE-4]).
- *
- * Each hint also goes to the kept nodes, since its owners may never come back ([KEEP-1]).
+ * Hinted handoff (P§4.6): a node that has taken a write for an absent owner keeps it as a *hint*. This file delivers the hints
+ * when the owner is back, and on a periodic scan ([HINT-1]).
+ * A closed tab may never return, so an old hint goes to the other owners, which mostly have the write already. The absent owner
+ * gets it from them later, since owners run anti-entropy when a link between them comes up ([AE-4]). For the same reason, each
+ * hint also goes to the *kept nodes*, which run outside of a browser and store every key ([KEEP-1]).
  *
  * The invariant: a hint is deleted only after all nodes that it is for have committed exactly its state, and an old one is for at
  * least W nodes. So a write that W nodes had on disk reaches W owners, and a put that asked for more than W reaches most owners.
@@ -34,7 +34,7 @@ export class Hints {
   readonly #replica: Replica;
   readonly #outgoing: Outgoing;
   readonly #refusing: RefusingPeers;
-  /** Since when each owner has hints here and has taken none, by `awake`: a sleep makes no hint old. */
+  /** Since when each owner has had hints here and has taken none. The clock `awake` stands still in a sleep, so that makes no hint old. */
   #since = new Map<NodeId, number>();
   /** The kept nodes that have committed a hint, by its `seen`, which each further write replaces. */
   readonly #keptBy = new WeakMap<Seen, readonly NodeId[]>();
@@ -130,7 +130,7 @@ export class Hints {
     if (indexed === undefined || indexed.entry.hintFor.length === 0) return false;
     const { hintFor, seen } = indexed.entry;
     const owners = this.#addressees(hintFor, indexed.partition);
-    // A hold finds what a kept node lacks. A hint would be sent again at each visit.
+    // A held key gets no hint for kept nodes: its hold finds what they lack, and the hint would be sent again at each visit.
     const now = this.#env.holds.covers(key) ? owners : this.#withKeptNodes(owners, seen);
     if (now === hintFor) return false;
     this.#replica.setHintFor(key, now);
@@ -144,7 +144,7 @@ export class Hints {
     return hintFor.length === 0 || lacking.length === 0 ? hintFor : [...hintFor, ...lacking];
   }
 
-  /** None, if the hint is a plain copy. If one of its owners is late: all primaries that are there, if they are enough. */
+  /** The nodes that the hint is for now; none if it becomes a plain copy. If one of its owners is late: all reachable owners, if they are enough. */
   #addressees(hintFor: readonly NodeId[], partition: Partition): readonly NodeId[] {
     const { ring, self } = this.#env;
     const { primaries } = this.#env.placement.preference(partition);

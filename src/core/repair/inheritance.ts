@@ -1,7 +1,8 @@
 /**
- * Merges keys and reaped records from the database of a closed tab into this node's replica ([ID-2]). Anti-entropy then brings the
- * keys to their owners. The invariant: a request is `done` only when the disk has all of it durably, since the
- * other database is then deleted.
+ * A closed tab may never open again, and its database may have the only copy of a write. So another tab of the same browser
+ * takes that data over ([ID-2]). This file merges the keys and the records of old deletions (the *reaped set*) into this node's
+ * replica. Anti-entropy then brings the keys to their owners.
+ * The invariant: a request is `done` only when the disk has all of it durably, since the other database is then deleted.
  * Tests: src/browser/heirs.test.ts.
  */
 

@@ -1,6 +1,8 @@
 /**
- * The work that a node does only for peers of older protocols. The invariant: only the composition imports this file, so each
- * section can go when `oldest` in src/wire/version.ts passes its protocol. protocol.ts says which messages a peer knows.
+ * Lets anti-entropy converge with peers that run an older version of Tabring. Those remember more writers for each key, or have
+ * the chunks of files in their Merkle trees. Without this file, they would find a difference and send the same keys in each round.
+ * The invariant: only wiring/compose.ts imports this file, so each section can go when `oldest` in src/wire/version.ts passes
+ * its protocol. messages/protocol.ts says which messages a peer knows.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';

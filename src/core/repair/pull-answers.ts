@@ -1,5 +1,7 @@
 /**
- * The side of a pull that is asked ([AE-8]). It remembers nothing: each `pull` says where its page begins.
+ * The sending side of a *pull*, by which a new owner copies whole partitions instead of comparing them key by key (pulls.ts, [AE-8]).
+ * Each request gets one *page*, a message with many keys and their values. This side keeps no state: each `pull` says where its page
+ * begins. A *kept node* (one outside of a browser that stores every key) also sends a new tab the keys of a small room in such pages.
  * The invariant: a page has at most `pageKeys` keys and `pageBytes`. A key that would not fit into an empty page is left out.
  * Scenarios: sim/scenarios/pulls.test.ts.
  */
@@ -46,7 +48,7 @@ export class PullAnswers {
     });
   }
 
-  /** Answers a new page ([HOLD-20]). The node must have loaded its entries. */
+  /** Sends the first keys to the node of a newly opened tab ([HOLD-20]). This node must have loaded its entries. */
   sendFirstKeys(to: NodeId, id: number): void {
     this.#read(this.#firstKeys(), (all) => {
       if (!this.#env.reach.isDirect(to)) return;
@@ -71,7 +73,7 @@ export class PullAnswers {
     return bytes <= limits.firstKeysBytes ? keys.sort() : [];
   }
 
-  /** Goes through the partitions in the asker's order, and through the keys of each in theirs, until the page is full. */
+  /** Goes through the partitions in the asker's order, and through the sorted keys of each, until the page is full. */
   #select(to: NodeId, { partitions, after: start, except = [] }: MessageOf<'pull'>): Selection {
     const { pageKeys, pageBytes } = this.#env.limits;
     const isCarried = (key: string) =>

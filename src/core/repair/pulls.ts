@@ -1,12 +1,13 @@
 /**
- * A new owner copies the partitions of which it has nothing, in pages of keys with their values ([AE-7]). A comparison would take
- * three round trips for each partition and two messages for each key, and several owners would send the same keys.
+ * Fills a new owner quickly (P§4.9). Anti-entropy would take three round trips for each partition and two messages for each
+ * key, and several owners would send the same keys. So the new owner *pulls* the partitions of which it has nothing from one
+ * peer, in *pages* of many keys with their values ([AE-7]).
  *
  *   a peer has partitions that are empty here, as its status or a comparison shows
  *     ─► in each of a few streams:  pull ─► page ─► commit ─► pull ─► … ─► the node compares again
  *
- * The invariant: a pull only saves time. It proves nothing to either node: only the comparison after it lets an old owner drop a
- * partition, or this node call it settled. So a pull may skip keys or break off. A partition is pulled once, and is not compared meanwhile.
+ * The invariant: a pull only saves time. Only the Merkle comparison after it lets an old owner drop a partition, or this node
+ * call it complete. So a pull may skip keys or break off. A partition is pulled once, and is not compared meanwhile.
  * Scenarios: sim/scenarios/pulls.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -21,7 +22,7 @@ type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory
 
 /** Pages that are under way from one peer, on the link or to the disk. So the peer, the link and the disk all work at once. */
 export const STREAMS = 8;
-/** Those of them that are on the link. The answers to this node's gets and puts wait behind these. */
+/** The most pages that are on the link at once. The answers to this node's gets and puts wait behind them. */
 export const PAGES_ASKED = 2;
 /** In ms. For at most this long, a pull lets a prefix watch load first: a user waits for the watch, and none for the pull ([AE-11]). */
 const YIELD_MS = 5000;
@@ -58,7 +59,7 @@ interface Neighbours {
   isJoining(): boolean;
   /** Whether a prefix watch of this node is loading its keys for the first time. */
   isWatchLoading(): boolean;
-  /** The holds of these prefixes bring their keys. */
+  /** The prefixes that a pull leaves out, since their holds fetch the keys. */
   heldPrefixes(): readonly string[];
 }
 

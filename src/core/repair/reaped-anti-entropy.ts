@@ -1,9 +1,12 @@
 /**
- * Anti-entropy for the reaped set ([REAP-3]). Each node offers its set to the members and holders that it is linked with:
+ * Anti-entropy for the *reaped set*, the fingerprints of old deleted and replaced writes (replica/reaped-set.ts). A node that
+ * lacks a record could keep a deleted value, and the Merkle trees do not cover the set. So each node offers its set to the
+ * linked members, and to other linked nodes that store keys of a prefix ([REAP-3]):
  *
  *   digests of all shards ─► the peer names those that differ ─► a *round* finds and sends what it lacks (reaped-round.ts)
  *
- * Beside a kept node, a short visit is *spared* the records from before its own oldest one ([REAP-8]).
+ * If a *kept node* (one outside of a browser that stores every key) is reachable, that node has all records. A peer on a short
+ * visit is then *spared* the records from before its own oldest one ([REAP-8]).
  *
  * The invariant: a shard counts as told only after the peer has it on disk. A node with an empty set sends nothing.
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/old-rooms.test.ts.
@@ -25,17 +28,17 @@ import { ReapedRound } from './reaped-round.ts';
 
 type Env = Needs<'out' | 'calls' | 'random' | 'reach' | 'pacing'>;
 
-/** No peer is spared a set of at most so many records. */
+/** A set of up to this many records is always sent whole. */
 const SMALL_SET = 256;
 
-/** In ms. A peer that stays for so long is no longer spared. */
+/** In ms. After this time, a peer also gets the old records that it was spared. */
 const LONG_VISIT = 60_000;
 
-/** In ms. */
+/** In ms: the shortest pause between two rounds with a peer. */
 const FIRST_PAUSE = 250;
 
 interface Progress {
-  /** Of each shard, at the first offer. At the end the peer has at least these records, unless it is spared some. */
+  /** The digest of each shard at the first offer. At the end the peer has at least these records, unless it is spared some. */
   readonly digests: readonly string[];
   /** Undefined until the peer has answered the first offer. */
   readonly round?: ReapedRound;
@@ -49,7 +52,7 @@ interface Offer extends Progress, Wait {
 interface Neighbours {
   /** Whether the peer holds a prefix. */
   isHolder(peer: NodeId): boolean;
-  /** Whether a hold of this node has yet to get what the nodes within reach have, or to refill them. */
+  /** Whether a hold of this node has yet to fetch keys from the nodes within reach, or to send them the keys that they lack. */
   isCatchingUp(): boolean;
   readonly watches: { checkHolder(peer: NodeId): void; isCheckingHolder(peer: NodeId): boolean };
 }
@@ -133,7 +136,10 @@ export class ReapedAntiEntropy {
     }
   }
 
-  /** Whether records could overtake the replacing writes. A peer without holds would not wait for those ([REAP-7]). */
+  /**
+   * Whether records could reach a peer before the writes that have replaced their versions. A peer without holds would not wait
+   * for those ([REAP-7]).
+   */
   get #owesWrites(): boolean {
     return !this.#env.leaves && this.#neighbours.isCatchingUp();
   }
@@ -159,7 +165,7 @@ export class ReapedAntiEntropy {
     return this.#replica.reaped.matches(this.#told.get(peer) ?? []);
   }
 
-  /** A kept node gets the whole set, and meets each device that returns with a deleted value. */
+  /** Whether the peer can do without old records for now. A kept node has them all, and meets each device that returns with a deleted value. */
   #maySpare(peer: NodeId): boolean {
     const { leaves, now, reach, ring } = this.#env;
     const kept = keptNodesOf(ring);

@@ -1,6 +1,8 @@
 /**
- * Finds the records of the reaped set that one peer lacks ([REAP-3]). A node lacks those of the days that it has missed, so the
- * records are compared in the order of their dates, in ever shorter *periods*. The invariant: each answer settles or splits a period.
+ * Finds the records that one peer lacks of the *reaped set* (the fingerprints of old deleted and replaced writes), so that the
+ * whole set need not be sent ([REAP-3]). A node lacks the records of the days that it has missed. So the records are sorted by
+ * date, and compared by the digests of ever shorter *periods*. reaped-anti-entropy.ts sends the messages.
+ * The invariant: each answer settles or splits a period.
  */
 
 import type { Random } from '../step/random.ts';

@@ -1,16 +1,17 @@
 /**
- * A circuit breaker for each peer whose disk has refused a copy ([STO-11]).
+ * A peer with a full or failing disk refuses hints and repairs, and sending them again at once would waste the link. This file
+ * is a circuit breaker for each such peer: it pauses the copies with a growing delay, and then resumes them slowly ([STO-11]).
  *
  *   a refusal ─► paused ─ an event, or the delay ─► one copy at a time ─ each ack allows one more ─► no limit
  *
- * The invariant: each pause ends, with or without an event.
+ * The invariant: each pause ends, either by its delay or by an event, such as the peer's announcement of free space.
  */
 
 import { retryDelay, wakingRetryDelay } from '../basics/retry-policy.ts';
 import type { NodeId } from '../ids.ts';
 import { keeperZone } from '../ring/kept.ts';
 
-/** After so many acks in a row, the peer is like any other. */
+/** After this many acks in a row, the peer's breaker is removed. */
 const TRUSTED_AFTER = 64;
 
 interface Env {
@@ -70,7 +71,7 @@ export class RefusingPeers {
     this.#breakers.delete(peer);
   }
 
-  /** A beat lasts for one step, but an attempt takes several. */
+  /** Ends the pauses that are over. On an idle link, `isPaused` may be false only in the step of a beat, but an attempt takes several steps. */
   tick(): void {
     for (const peer of this.#breakers.keys()) if (!this.isPaused(peer)) this.resume(peer);
   }
@@ -92,7 +93,7 @@ export class RefusingPeers {
     return ring.members.get(peer)?.zone === keeperZone && reach.isDirect(peer);
   }
 
-  /** 0 if the peer has stored a copy since. */
+  /** The number of the peer's refusals; 0 if it has stored a copy since the last one. */
   refusalsOf(peer: NodeId): number {
     const breaker = this.#breakers.get(peer);
     return breaker?.acks === 0 ? breaker.refusals : 0;

@@ -1,6 +1,7 @@
 /**
- * The slow pass over storage ([AE-6]): it reads back a few keys at a time, and compares them with what
- * this node believes to have stored. So a loss is found while other replicas still have the data.
+ * A disk can lose or damage data unnoticed, and anti-entropy would not see that, since the Merkle trees are in memory. The
+ * *scrub* slowly reads all keys back, a few at a time, and compares them with what this node believes to have stored ([AE-6]).
+ * So a loss is found while other replicas still have the data.
  *
  *   entry and values as believed ─► next key        all values at hand ─► written again from memory
  *                      └ something lacks or differs ┤
