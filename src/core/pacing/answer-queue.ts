@@ -1,6 +1,7 @@
 /**
- * The long answers that a kept node owes to its readers ([NET-30]). An answer is in memory until its link has carried it, and each reader
- * asks for a whole window at once. So the readers share one window, and a further request waits here, before its values are read.
+ * Bounds the memory that a *kept node* (one outside of a browser that stores every key) needs to send large values to many
+ * readers ([NET-30]). An answer is in memory until its link has carried it, and each reader asks for megabytes at once. So the
+ * readers share one window of bytes, and a further request waits here, before its values are read.
  *
  * The invariant: an answer waits only for earlier answers to the same reader, so a slow reader holds up no other.
  * Tests: src/files/slow-connections.test.ts.
@@ -12,7 +13,7 @@ import { limits } from '../limits.ts';
 
 /** A reader's least share, two chunks of a file: one is on the link while the pong for the other returns. */
 const LEAST_BYTES = 524_288;
-/** Several windows of the shortest long answers. Further requests are dropped, and time out at their reader. */
+/** The most requests of one reader that wait: enough to fill several windows. Further ones are dropped, and time out at their reader. */
 const WAITING_MAX = 256;
 
 interface Reader {

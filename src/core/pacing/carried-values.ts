@@ -1,6 +1,7 @@
 /**
- * The values that are crossing a link, or have just crossed it in either direction ([NET-18]). A put, a repair, a hold and a get may all
- * ask for one value at once. The first message carries it, and the others only name it.
+ * Keeps a large value from crossing one link several times. A put, a repair, a subscription and a get may all need the same
+ * value at once. This file remembers the values that are crossing each link, or have just crossed it in either direction. So
+ * the first message carries a value, and the others only name it ([NET-18]).
  *
  * The invariant: this is only a guess at what the peer has. A peer that lacks a named value asks again, and then gets it.
  */
@@ -25,7 +26,7 @@ export class CarriedValues {
   readonly #passages = new Map<NodeId, Map<string, Passage>>();
   readonly #asksAgain: (peer: NodeId) => boolean;
 
-  /** `asksAgain`: false for an older build, which takes a value that is left out for lost. */
+  /** `asksAgain`: false for a peer of an older build, which would treat an omitted value as lost. */
   constructor(asksAgain: (peer: NodeId) => boolean) {
     this.#asksAgain = asksAgain;
   }

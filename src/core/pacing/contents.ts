@@ -1,4 +1,7 @@
-/** Pacing reads these facts about a message's content. */
+/**
+ * The core never encodes a message, but it must know the size of one to pace a slow link. This file estimates that size. It
+ * also finds the states of keys in a message, from which carried-values.ts learns which values have crossed a link.
+ */
 import type { Message, Told } from '../message.ts';
 import type { KeyedState } from '../messages/prefix-messages.ts';
 import type { KeyState } from '../version/state.ts';

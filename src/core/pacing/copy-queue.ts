@@ -1,6 +1,8 @@
 /**
- * The copies that wait for one peer, and those under way to it ([NET-17]). This decides which copy is next; outgoing.ts sends it.
- * The invariants: a key waits once and is under way once, and no copy waits for one of a longer class.
+ * Keeps background replication from flooding the link to one peer, and small keys from waiting behind large ones ([NET-17]). A
+ * *copy* is a key that the peer lacks. This queue orders the copies by size class, and limits those under way by a window that
+ * follows the bandwidth. It decides which copy is next; outgoing.ts sends it.
+ * The invariants: a key waits once and is under way once, and no copy waits for one of a larger size class.
  */
 import { type Dot, sameDot } from '../ids.ts';
 import { limits } from '../limits.ts';
@@ -8,7 +10,7 @@ import type { StoreReason } from '../message.ts';
 import type { KeyState } from '../version/state.ts';
 import { SHORT_BYTES } from './link-progress.ts';
 
-/** A receiver does for each reason all that it does for the earlier ones. */
+/** In rising order: the receiver's handling of each reason includes that of the earlier ones. So a copy for two reasons takes the later one. */
 const REASONS = ['repair', 'hint', 'sync'] as const satisfies readonly StoreReason[];
 export type CopyReason = (typeof REASONS)[number];
 
@@ -18,7 +20,7 @@ export type CopyOutcome =
   /** `refused`: by the peer's disk. `lost`: no answer will come. */
   | { readonly kind: 'refused' | 'lost' };
 
-/** What a part of the node wants of a copy. */
+/** The terms on which a part of the node wants a key sent. */
 export interface CopyTerms {
   readonly reason: CopyReason;
   /** Whether this node may drop its own copy once the peer has it ([STO-10]). */
@@ -29,7 +31,7 @@ export interface CopyTerms {
 
 export interface Copy extends CopyTerms {
   readonly key: string;
-  /** About what it takes on the wire. */
+  /** The approximate size on the wire. */
   readonly bytes: number;
   /** Whether a user waits for it. */
   readonly isAwaited: boolean;
@@ -64,7 +66,7 @@ const WINDOW = {
 
 const has = (dots: readonly Dot[], dot: Dot): boolean => dots.some((other) => sameDot(other, dot));
 
-/** Whether a copy on the terms `a` does all that one of the same state on the terms `b` would. */
+/** Whether sending a state on the terms `a` makes it needless to send it on the terms `b`. */
 export const satisfies = (a: CopyTerms, b: CopyTerms): boolean =>
   REASONS.indexOf(a.reason) >= REASONS.indexOf(b.reason) &&
   (a.strict || !b.strict) &&
@@ -167,7 +169,7 @@ export class CopyQueue {
     this.#count(copy, -1);
   }
 
-  /** A message of so many bytes has got its ack after so many ms. Within a round trip, the window doubles or halves. */
+  /** A message of `bytes` was acked after `ms`. Adapts the window, which can double or halve within a round trip. */
   acked(bytes: number, ms: number): void {
     this.#quickestMs = Math.min(this.#quickestMs, ms);
     const change = ms < this.#quickestMs + WINDOW.queueMs ? bytes : -bytes / 2;

@@ -1,13 +1,16 @@
-/** Postpones the hedges and deadlines of requests while their links still deliver ([NET-14]). */
+/**
+ * On a slow connection, a request would time out or ask further nodes while its data is still in transit, and so congest the link even
+ * more. This file postpones a request's timers while its links still deliver ([NET-14]), or while the server's node for the room is waking.
+ */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { CallTimer } from '../step/timers.ts';
 import type { Pacing } from './pacing.ts';
 
-/** In ms, between two looks at a timer that is postponed. */
+/** In ms: how often a postponed timer is checked again. */
 const LOOK_MS = 200;
 
-/** In ms. A keeper that has to open its node first gets so much longer for an answer ([SLEEP-2]). */
+/** In ms: the extra time for an answer from a keeper that has to open its node first ([SLEEP-2]). */
 const WAKING_MS = 1000;
 
 interface Parts {
@@ -16,7 +19,7 @@ interface Parts {
   readonly detector: { silentMs(peer: NodeId): number };
 }
 
-/** Sets a timer that has fired again if an answer may still be on its way. Returns whether it has. */
+/** Called when a request's timer fires. If an answer may still be on its way, it sets the timer again and returns true. */
 export function postponeCall({ env, pacing, detector }: Parts, timer: CallTimer): boolean {
   const { id, of, kind, dueAt = env.now } = timer;
   const wait = { id, dueAt, isAck: of === 'put' || of === 'put-page' };

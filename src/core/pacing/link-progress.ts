@@ -1,6 +1,7 @@
 /**
- * The progress of one link ([NET-14]). Long messages take the bulk lane, in *convoys*. A convoy ends with a *marker*: a ping in that
- * lane. An *announcement* overtakes it in the control lane, and tells the peer that its answers may be slow.
+ * Tells a slow link from a dead one, by tracking which long messages are still in transit on one link ([NET-14]). A link has two queues: the
+ * *control lane* for short messages, and the *bulk lane* for long ones. Long messages travel in groups, called *convoys*. A convoy ends with
+ * a *marker*: a ping in the bulk lane. An *announcement* overtakes it in the control lane, and tells the peer that its answers may be slow.
  *
  *   control   announcement ──────────►           ◄── the marker's pong
  *   bulk      message  message  marker ──────►
@@ -18,7 +19,7 @@ const OVERTAKING = { bytes: 49_152, perMs: SLOWEST / 2 };
 
 /** Messages that have entered the bulk lane together. */
 export interface Convoy {
-  /** That of its marker. It grows from one convoy to the next. */
+  /** The sequence number of its marker. It grows from one convoy to the next. */
   readonly seq: number;
   readonly sentAt: number;
   /** Infinity until the marker has its pong. */
@@ -87,7 +88,7 @@ export class LinkProgress {
       this.#incoming = this.#incoming.filter((convoy) => convoy.seq > seq);
     } else if (announces !== undefined && announces > this.#lastMarker) {
       this.#lastAnnouncedAt = now;
-      // Those of one moment count as one, which bounds the list.
+      // Announcements of the same millisecond count as one, which bounds the list.
       if (this.#incoming.at(-1)?.announcedAt === Math.floor(now)) this.#incoming.pop();
       this.#incoming.push({ seq: announces, announcedAt: Math.floor(now) });
     }

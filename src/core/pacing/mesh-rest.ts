@@ -1,7 +1,9 @@
 /**
- * Lets a *mesh* rest: a group of holders that link to each other because they reach no keeper ([NET-23]). The nodes form a circle in the
- * order of their ids. Each pings only its two *neighbours*, and while keys change, it compares only with them. Other routine messages wait
- * for a beat, and each beat is for one peer. So their cost does not grow with the group.
+ * Cuts the idle traffic among tabs that all link to each other because they reach no node on a server: a *mesh* ([NET-23]). If
+ * each tab pinged and compared with every other, its cost would grow with their number. This applies to tabs that *hold* a
+ * prefix, that is, store all its keys.
+ * The nodes form a circle in the order of their ids. Each pings only its two *neighbours*, and while keys change, it compares
+ * only with them. Other periodic messages wait for a *beat*, which comes every few seconds and is for one peer in turn.
  *
  * The invariant: each node that fails, and each split of the group, breaks a link between neighbours, which then alert all others.
  * Scenarios: sim/scenarios/meetings.test.ts.
@@ -13,7 +15,7 @@ import { keeperZone } from '../ring/kept.ts';
 /** In gossip intervals: from one beat to the next, and the extra length of a lease. Each peer has several beats within that. */
 const BEAT = 5;
 const LEASE = 600;
-/** A beat renews about so many prefix watches. The others are renewed when half of their lease is over. */
+/** The average number of prefix watches that a beat renews. The others are renewed when half of their lease is over. */
 const WATCHES_PER_BEAT = 2;
 
 export type MeshEnv = Needs<'reach' | 'crowd' | 'holds' | 'random'>;
@@ -59,7 +61,7 @@ export class MeshRest {
     return peers.length > 2 ? [...peers.filter((peer) => peer > self), ...peers.filter((peer) => peer < self)] : [];
   }
 
-  /** By then, all leases are long ones, and anti-entropy has had a round with each partner. */
+  /** Whether the mesh has been unchanged long enough for all leases to be long ones, and for a round of anti-entropy with each partner. */
   get #isCalm(): boolean {
     const { now, times } = this.#env;
     return now > this.#stirredAt + Math.max(times.watchLease, times.syncInterval) + times.gossip;
@@ -87,7 +89,7 @@ export class MeshRest {
     return this.hasBeat(peer) && this.#env.random.below(this.#env.holds.count) >= WATCHES_PER_BEAT;
   }
 
-  /** In ms. */
+  /** The ms to add to a lease at this peer, so that the lease lasts for several of the peer's beats. */
   extraLease(peer: NodeId): number {
     return this.#peers.includes(peer) ? LEASE * this.#env.times.gossip : 0;
   }

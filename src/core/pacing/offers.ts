@@ -1,6 +1,8 @@
 /**
- * The receiver's side of an `offer` ([NET-18]). The invariant: the node accepts an offer only with the values in hand, read from its
- * own disk. So its ack says all that the ack of a `store` does.
+ * Saves the transfer of a large value that the receiver already has. The sender first sends an `offer`, which names the versions without their
+ * bytes ([NET-18]). This file is the receiver's side: it treats the offer as a `store` if it has the values, and otherwise asks for them.
+ * The invariant: the node accepts an offer only after it has read the values from its own replica. So its ack means the same as
+ * that of a `store`.
  */
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';

@@ -1,12 +1,13 @@
 /**
- * Sends copies of this node's keys in the background, through one queue for each peer ([NET-17]). Hints, anti-entropy, holds and the
- * sync state say here which key a peer lacks. A copy has the key's state of the moment at which it leaves.
+ * Sends keys to peers in the background. Hinted handoff, anti-entropy and other kinds of repair may all find that a peer lacks
+ * the same key, and would each send it. So they share one queue for each peer ([NET-17]). A queued key is a *copy*, and its
+ * state is read only when it leaves. Large values are offered by name first, in case the peer has them.
  *
  *   waiting ─► short values: `store` ────────────────────────────► `stored`
  *           └► long values: `offer` ─► the peer has them ────────► `stored`
  *                                    └ `lacking` ─────► `store` ─► `stored`
  *
- * The invariant: each copy ends once. A lost one is not repeated: its part finds again that the peer lacks the key.
+ * The invariant: each copy ends once. A lost one is not repeated here: its caller finds again that the peer lacks the key.
  * Scenarios: sim/scenarios/slow-links.test.ts, sim/scenarios/large-values.test.ts.
  */
 

@@ -1,6 +1,7 @@
 /**
- * Paces this node's links by the progress of each. All messages pass here as they leave, and get their lane ([NET-7]). Each part that
- * waits for a peer asks here whether the answer is overdue.
+ * On a slow connection, one large value can take seconds. It must not hold up pings and small requests, and fixed timeouts must
+ * not take it for lost. So all messages pass here as they leave, and large ones are put into the link's *bulk lane*, a queue
+ * that small ones overtake ([NET-7]). Each part of the node that waits for a peer asks here whether the answer is overdue.
  *
  * The invariant: time that a message spends on a link that still delivers counts towards no deadline ([NET-14]).
  * Scenarios: sim/scenarios/slow-links.test.ts. docs/decisions/slow-connections.md has the reasons.

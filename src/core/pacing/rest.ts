@@ -1,8 +1,9 @@
 /**
- * Lets the links through a keeper rest, since each packet wakes a phone's radio ([NET-19]). *Routine* messages are those that only time
- * causes: pings, probes, gossip, comparisons, and renewals of leases. On a link at rest, they wait for the next *beat*, and leave together.
- * While the keeper's node sleeps, they wait for as long as that lasts, and no lease runs out ([SLEEP-2]).
- * Without a keeper, mesh-rest.ts says which links rest.
+ * Saves the battery of an idle phone, whose radio wakes for each packet ([NET-19]). *Routine* messages are those that only time
+ * causes: pings, probes, gossip, anti-entropy, and renewals of subscriptions (*leases*). If nothing changes, the links to and through
+ * the *keeper* (the server's node for the room) *rest*: their routine messages wait for the next periodic *beat*, and leave together.
+ * While the keeper's node is closed (*sleeps*), they wait until it wakes, and no lease runs out ([SLEEP-2]). Without a keeper,
+ * mesh-rest.ts says which links rest.
  *
  * The invariant: no other message waits. A peer that owes an answer is pinged and judged as on any link.
  * Scenarios: sim/scenarios/phone-at-rest.test.ts.
@@ -12,9 +13,9 @@ import type { NodeId } from '../ids.ts';
 import { keeperZone } from '../ring/kept.ts';
 import { type MeshEnv, MeshRest } from './mesh-rest.ts';
 
-/** In gossip intervals. A presence lasts longer, and so does a silent socket. */
+/** The time between two beats, in gossip intervals. It is shorter than the timeouts of a presence and of a silent socket. */
 const BEAT = 20;
-/** In gossip intervals without a change. */
+/** A lull is this many gossip intervals without a change. */
 const LULL = 2;
 
 interface Parts {
@@ -45,7 +46,7 @@ export class Rest {
     this.mesh.stir();
   }
 
-  /** In a mesh, the neighbours have all held keys, and so find any of them that is missing. */
+  /** A change of held keys does not end a mesh's rest: the neighbours have all held keys, and so find any that is missing. */
   keysChanged(changes: readonly { readonly key: string }[]): void {
     const { now, holds } = this.#parts.env;
     if (changes.length > 0) this.#stirredAt = now;
@@ -73,7 +74,7 @@ export class Rest {
     return this.asleepUntil(peer) === Number.POSITIVE_INFINITY;
   }
 
-  /** When that has last ended: Infinity while it lasts, and -Infinity if it never was so. */
+  /** When the sleep of the keeper on the way to the peer has ended: Infinity while it lasts, and -Infinity if there was none. */
   asleepUntil(peer: NodeId): number {
     const sleep = this.#sleep;
     return sleep && sleep.keeper === (this.#parts.via(peer) ?? peer) ? sleep.until : Number.NEGATIVE_INFINITY;
@@ -82,7 +83,7 @@ export class Rest {
   /** Returns whether this moment is a beat. */
   tick(): boolean {
     const { now, crowd } = this.#parts.env;
-    // Gateways judge their visitors by their silence.
+    // No link rests in a crowd, since a gateway takes a visitor's silence for a failure.
     if (crowd.isOn) this.stir();
     const isMeshBeat = this.mesh.tick();
     if (this.mesh.isOn) return isMeshBeat;
@@ -128,7 +129,7 @@ export class Rest {
     return BEAT * this.#parts.env.times.gossip;
   }
 
-  /** By then, each watch has renewed its lease once more, and so has checked the last change. */
+  /** When the links begin to rest. By then, each watch has renewed its lease once more, and so has checked the last change. */
   get #restsFrom(): number {
     const { watchLease, gossip } = this.#parts.env.times;
     return this.#stirredAt + watchLease / 2 + gossip;

@@ -1,6 +1,7 @@
 /**
- * Shares a tab's one uplink among its peers ([NET-22]). Each link keeps its own queue short, but ten links with bulk fill the connection's
- * buffer, where nothing overtakes. So long values for which no request waits go to one peer at a time, and after the lists.
+ * All links of a tab share one connection. Each link keeps its own queue short, but large values on ten links fill the
+ * connection's buffer, where no urgent message can overtake them. So background transfers of large values go to one peer at a
+ * time, in *turns*. They also wait while the application's lists catch up with a new peer ([NET-22]).
  *
  * The invariant: neither a slow peer nor a list holds the others up for longer than a turn.
  * Scenarios: sim/scenarios/meetings.test.ts.
@@ -12,7 +13,7 @@ import { SHORT_BYTES } from './link-progress.ts';
 
 const ANY = Number.POSITIVE_INFINITY;
 
-/** In ms. After so long, the next peer that waits takes over. */
+/** In ms: the length of a turn. After it, the next peer that waits takes over. */
 const TURN_MS = 10_000;
 
 interface Parts {
