@@ -20,14 +20,14 @@ import {
 } from '../version/state.ts';
 import type { Target } from './fanout.ts';
 
-/** The answer of one node to a get. */
+/** The answer of one node to a get. `settled`: the node has all data of the key's partition. */
 export type Finding = Pick<MessageOf<'fetched'>, 'seen' | 'live' | 'settled' | 'lost'>;
 
 /** Whether a node's answer counts towards R. Even if it does not, its versions are merged into the result. */
 export function countsTowardsR({ primary, isFormer }: Target, { seen, settled, lost }: Finding): boolean {
   // An old owner is asked in addition to the N nodes, and is not one of them.
   if (isFormer) return false;
-  // The node has lost a version of the key, which other nodes may have ([GET-6]). Or it only holds the key ([HOLD-4]).
+  // The node may lack a version that other nodes have ([GET-6]). Or it has the key only as a local copy, not as a replica ([HOLD-4]).
   if (lost) return false;
   if (seen.length > 0) return true;
   // The node knows nothing of the key. That is evidence only if it is an owner with all data of the partition ([GET-6]).
@@ -40,7 +40,7 @@ export class Answers {
   readonly tried = new Map<string, NodeId[]>();
   readonly #session: KeyContext;
   readonly #values: Map<string, Uint8Array>;
-  /** The merged answers. */
+  /** The merged answers. A `Told` is a version as a message has it: with its value, or only with its dot and size. */
   state: KeyState<Told> = nothing;
 
   /** `values`: the values that the caller already has, by the names of their dots. */
@@ -57,7 +57,7 @@ export class Answers {
     for (const { dot, value } of finding.live) if (value) this.#values.set(dotName(dot), value);
   }
 
-  /** Adds the result of a load: values that the node had only named, or the versions that have replaced them since. */
+  /** Adds the result of a load (loads.ts): the values that the node's answer had left out, or the versions that have replaced them since. */
   came(node: NodeId, part: KeyState<Version>): void {
     const before = this.found.get(node);
     if (before) this.add(node, { ...before, ...merge<Told>(before, part) });
@@ -109,7 +109,7 @@ export class Answers {
     });
   }
 
-  /** The nodes that have named the version. */
+  /** The nodes whose answers list the version, with or without its value. */
   nodesWith({ dot }: Told): NodeId[] {
     return [...this.found].flatMap(([node, { live }]) => (versionAt(live, dot) ? [node] : []));
   }

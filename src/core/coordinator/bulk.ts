@@ -35,7 +35,10 @@ export class Bulk {
     this.#ofGets = ofGets;
   }
 
-  /** Returns false if the request cannot go in a page. A put with a given dot is a copy of a write, and has other rules ([VER-6]). */
+  /**
+   * Adds the request to the next page. Returns false if it cannot go in one. A put with a given `dot` repeats an
+   * existing write, as the import of an exported key does, and has other rules ([VER-6]).
+   */
   gather(client: number, request: ClientRequest): boolean {
     const { pageKeys, pageBytes, answerBytes } = this.#limits;
     if (request.kind === 'get') this.#gets.push({ client, request });

@@ -34,7 +34,7 @@ interface Asked extends Target {
 export class Fanout {
   readonly #isUsable: (node: NodeId) => boolean;
   readonly #preference: Preference;
-  /** Nodes of the first N that are asked only if the others do not suffice. */
+  /** The *spares*: nodes among the first N that are asked only if the others do not suffice. */
   #spares: Target[] = [];
   #asked: Asked[] = [];
 
@@ -184,28 +184,35 @@ export const fanoutOf = (env: Needs<'placement' | 'reach'>, key: string, refuser
   new Fanout(env.placement.preferenceOf(key), (node) => env.reach.isUsable(node) && !refusers.includes(node));
 
 /**
- * The nodes that a get or watch asks, and the old owners of a moving partition ([GET-9]). If no other node is within reach, this node asks
- * itself, since even a visitor has the writes that it made while alone ([PUT-13]). A node that holds the key's prefix asks itself too.
+ * The nodes that a get or watch asks, including the old owners of a moving partition ([GET-9]). If no other node is
+ * within reach, this node asks itself: even if it owns no partition, it has the writes that it made while alone
+ * ([PUT-13]). It also asks itself if it stores all keys of the prefix.
  */
 export function readersOf(env: Needs<'placement' | 'reach' | 'inventory' | 'holds'>, key: string): Fanout {
   const partition = env.placement.partitionOf(key);
   const fanout = new Fanout(env.placement.preference(partition), (node) => env.reach.isUsable(node));
   if (fanout.targets.length === 0 && !env.leaves) fanout.add({ node: env.self, primary: false, hintFor: [] });
-  // A visitor is in no preference list, and may keep writes for absent owners.
+  // A *visitor* (a node that owns no partition) is in no preference list. It asks itself if it may have a write that it keeps for absent owners.
   const isKeeper = !env.ring.members.has(env.self) && env.inventory.partitionsOutsideTrees().includes(partition);
-  // A visitor in a crowd does not keep its held keys up to date, so it may have values that were deleted long ago. Its home has
-  // the present ones.
+  // A node that *holds* the key has a local copy of it. But a visitor in a crowd does not keep that copy up to date, so
+  // it may have values that were deleted long ago. It relies on its *home*, the member that watches keys for it.
   const isHolder = env.holds.covers(key) && env.reach.home === undefined;
   const former = [...env.inventory.nonOwnersWith(partition), ...(isKeeper || isHolder ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;
 }
 
-/** The nodes that a get asks beside R owners in a room with a keeper: any of them may have made a receipt say `kept` ([KEEP-14]). */
+/**
+ * If the room has a *keeper* (its node on the server): the reachable *kept nodes*, which run outside of a browser and store every key. A get asks
+ * them in addition to R owners, since it must see each put whose receipt said `kept`, and any of them may have acked that put ([KEEP-14]).
+ */
 export const keptReadersOf = ({ ring, reach }: Needs<'reach'>): readonly NodeId[] =>
   keepersOf(ring).length === 0 ? [] : keptNodesOf(ring).filter((node) => reach.isUsable(node));
 
-/** The node that commits strictly in mode one-strict ([STO-9]): one of the N, if possible outside this node's zone (P§6.1). */
+/**
+ * In the durability mode `one-strict`, the one node whose commit must survive a power cut ([STO-9]). It is one of the
+ * N, if possible outside this node's zone (P§6.1).
+ */
 export function strictTarget({ ring, self }: Facts, { targets }: Fanout): NodeId | undefined {
   const zone = ring.members.get(self)?.zone;
   const inOtherZone = targets.find(({ node, primary }) => primary && ring.members.get(node)?.zone !== zone);

@@ -70,8 +70,8 @@ export class GetPages implements CallOwner {
   }
 
   /**
-   * R owners, this node first ([GET-3]), and the keeper ([KEEP-14]). Undefined if there are too few, or if other nodes may have the key
-   * as well ([GET-9]).
+   * The nodes to ask for the key: R owners, this node first ([GET-3]), and the keeper ([KEEP-14]). Undefined if the get
+   * cannot go in a page: too few owners are ready, or nodes that do not own the key may have it as well ([GET-9]).
    */
   #readersOf({ key, r }: GetRequest): readonly NodeId[] | undefined {
     const env = this.#env;
@@ -97,7 +97,7 @@ export class GetPages implements CallOwner {
       out.send(owner, { type: 'fetch-page', id, keys: share.map(({ request }) => request.key) });
     }
     out.mark('get-page');
-    // The length of the answers is not known yet. A full page has the time of the longest one.
+    // The size of the answers is not known yet. So the deadline assumes the largest answer for a full page, and proportionally less for fewer keys.
     const bytes = (keys / limits.pageKeys) * limits.pageBytes;
     timers.at(now + Math.min(lateAfter(bytes, times), this.#longestMs), { kind: 'end', of: 'get-page', id });
   }
@@ -124,7 +124,7 @@ export class GetPages implements CallOwner {
     }
   }
 
-  /** `states`: the owner's whole answer. The get of a key that it lacks begins again alone. */
+  /** `states`: all keys in the owner's answer. If a key is not among them, its get begins again alone. */
   #heard(id: number, owner: NodeId, states: ReadonlyMap<string, KeyedState>): void {
     const page = this.#pages.get(id);
     const share = page?.get(owner);

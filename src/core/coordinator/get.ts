@@ -47,12 +47,12 @@ interface Get {
   readonly answers: Answers;
   /** R. */
   readonly needed: number;
-  /** Whether the client has named R. Then a kept node does not stand for absent owners. */
+  /** Whether the client has passed its own R. Then the get needs that many answers, and one kept node cannot replace several absent owners. */
   readonly isExplicit: boolean;
   readonly begunAt: number;
   /** The kept nodes that must answer or fail before the reply ([KEEP-14]). */
   readonly kept: NodeId[];
-  /** When a kept node that has the partition has answered ([KEEP-3]). */
+  /** When a kept node with all data of the partition first answered ([KEEP-3]). */
   keptAnswerAt: number | undefined;
   /** How many answers count towards R. */
   counted: number;
@@ -87,7 +87,10 @@ export class Gets implements CallOwner {
     this.#replica = replica;
   }
 
-  /** `spentMs`: the part of its time that the get has spent in a page ([PAGE-3]). */
+  /**
+   * `mayWait`: batching may hold the get's messages back. `spentMs`: how much of its timeout the get has already used
+   * in a multi-key request that did not answer it (get-pages.ts, [PAGE-3]).
+   */
   request(client: number, { key, r, session }: GetRequest, mayWait = false, spentMs = 0): void {
     const env = this.#env;
     this.#budget.earn();
@@ -139,7 +142,8 @@ export class Gets implements CallOwner {
     const { calls, out, limits, now, self } = this.#env;
     askedAt.set(node, now + gatheredMs);
     calls.asked(id, node);
-    // A long `seen` is sent as a digest. An owner that has the same one leaves it out of its answer ([VER-9]).
+    // If the key's clock has many writers, the request carries the digest of the clock that this node knows. An owner
+    // with the same clock then leaves it out of its answer ([VER-9]).
     const hasManyWriters = node !== self && known.length > limits.writersTold;
     const knows = hasManyWriters && { knows: digestOf(known) };
     out.send(node, { type: 'fetch', id, key, ...knows, ...(gatheredMs > 0 && { mayWait: true }) });
@@ -164,7 +168,8 @@ export class Gets implements CallOwner {
       get.isUnsettled = true;
       this.#askSpares(get);
     }
-    // If the partition has moved twice, only the second owner may know the first one. So the get follows the nodes that each answer names.
+    // If the partition has moved twice, only the second owner may know that the first one still has data. So the get
+    // also asks the old owners that each answer names (`holders`).
     if (!isFallback) this.#askOldOwners(get, answer.holders ?? []);
     if (countsTowardsR(target, finding)) {
       if (this.#env.placement.keptBeyondN(get.key).includes(from)) get.countedBeyondN += 1;
@@ -206,7 +211,8 @@ export class Gets implements CallOwner {
     const get = this.#gets.get(id);
     if (get?.stage !== 'asking') return;
     const { now, out } = this.#env;
-    // Before the get gives up, it asks the spares, even if the hedge budget is spent: one of them may have a put that the keeper has missed.
+    // Before the get settles for the keeper's answer, it asks the rest of the first N nodes, even if the budget for
+    // extra requests is spent: one of them may have a put that the keeper has missed.
     const giveUpAt = this.#giveUpAt(get);
     if (giveUpAt !== undefined && !this.#askSpares(get) && now >= giveUpAt) {
       out.mark('keeper-stood-in');
@@ -238,8 +244,8 @@ export class Gets implements CallOwner {
   }
 
   /**
-   * When the keeper's answer becomes enough ([KEEP-15]). Undefined unless all awaited owners are silent: an owner that answers
-   * other requests is merely busy, and the quorum needs it.
+   * When the get stops waiting for owners and settles for the keeper's answer ([KEEP-15]). Undefined unless all awaited
+   * owners are silent: an owner that answers other requests is merely busy, and the quorum needs it.
    */
   #giveUpAt(get: Get): number | undefined {
     const { now, times, reach } = this.#env;
@@ -253,7 +259,7 @@ export class Gets implements CallOwner {
     return Math.max(
       begunAt + SILENCE.hedges * times.hedgeAfter,
       ...owners.map(({ node }) => begunAt + SILENCE.roundTrips * reach.roundTripTo(node)),
-      // Whatever has delayed the keeper's answer has also delayed the questions that it relays.
+      // Requests to other tabs may pass through the keeper. If its answer was delayed, so were those requests, and the owners need time after it.
       keptAnswerAt + times.hedgeAfter,
     );
   }
@@ -279,7 +285,10 @@ export class Gets implements CallOwner {
     this.#conclude(get, this.#quorumAtEnd(get));
   }
 
-  /** A miss is not certain while the room may have nodes that this ring has not met: they may have the key ([PUT-15]). */
+  /**
+   * The quorum once enough nodes have answered. "Not found" counts as `under` while the room may have nodes that this
+   * ring has not met, since they may have the key ([PUT-15]).
+   */
   #quorumIfEnough({ answers }: Get): Quorum {
     return answers.isMiss && this.#env.reach.mayBeApart ? 'under' : 'met';
   }
@@ -305,7 +314,7 @@ export class Gets implements CallOwner {
     return spares.length > 0;
   }
 
-  /** Asks the old owners that a new owner has named. A visitor in a crowd does not know them by itself. */
+  /** Asks the old owners that a new owner has named. In a large room, a node that owns no partition has too few links to know them by itself. */
   #askOldOwners(get: Get, nodes: readonly NodeId[]): void {
     for (const node of nodes) {
       if (!this.#env.reach.isReadable(node)) continue;
@@ -314,7 +323,7 @@ export class Gets implements CallOwner {
     }
   }
 
-  /** Asks all reachable members, once: any of them may keep a hint ([GET-12]). Returns false if none is left. */
+  /** Asks all reachable members, once for each get: any of them may keep the missing write as a hint ([GET-12]). Returns false if none is left. */
   #askWholeList(get: Get): boolean {
     if (get.isWidened) return false;
     get.isWidened = true;
@@ -335,7 +344,10 @@ export class Gets implements CallOwner {
     this.#loads.complete(get.key, get.answers, () => this.#loaded(get, quorum));
   }
 
-  /** A node that has named a value may have left since, or handed the key over. Then the get asks further nodes for it. */
+  /**
+   * The loads have ended. A value may still be missing, if the node that listed its version has left or handed the key
+   * over since. Then the get asks further nodes.
+   */
   #loaded(get: Get, quorum: Quorum): void {
     const { answers, fanout } = get;
     const isTooLarge = sizeOf(answers.shown.live) > this.#env.limits.readBytes;
@@ -388,7 +400,7 @@ export function outcomeOf(answers: Answers, quorum: Quorum): GetOutcome {
   if (siblings.length === shown.live.length) return { siblings, context: contextOf(shown), replicas, quorum };
   if (siblings.length > 0)
     return { siblings, context: contextOf(shown), replicas, quorum: 'under', lacksSiblings: true };
-  // No node could send a value. A put with the context must replace neither these versions nor the earlier ones: the new
-  // versions may be on no disk yet, and if they never get there, the earlier ones are all that is left ([GET-15]).
+  // No node could send a value. So the context is empty, and a put with it replaces neither these unread versions nor their predecessors.
+  // The unread versions may be on no disk yet, and if they never get there, their predecessors are all that is left ([GET-15]).
   return { siblings, context: nothing, replicas, quorum: 'under', unread: contextOf(shown) };
 }

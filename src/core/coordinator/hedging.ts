@@ -42,7 +42,7 @@ export class PeerLatencies {
     return this.#env.now < (this.#late.get(node) ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** How many ms to wait for the answers of all of these nodes: the longest time if one of them has never answered. */
+  /** How many ms to wait for these nodes before they count as late: the largest of their estimates, or `hedgeAfter` if one has never answered. */
   patience(nodes: readonly NodeId[]): number {
     const most = this.#env.times.hedgeAfter;
     const usual = nodes.map((node) => this.#usual.get(node) ?? most);
@@ -62,7 +62,10 @@ const PER_MS = 0.002;
 /** The largest budget, in extra requests: enough to replace a dead node at once. */
 const MOST = 32;
 const SILENT = {
-  /** If this many extra nodes are silent, all nodes are late, and more requests would delay them further. */
+  /**
+   * While this many hedged requests are unanswered, the budget counts as spent: most likely all nodes are slow, and
+   * more requests would add to that.
+   */
   most: 2,
   /** After this many ms, the answer of an extra node counts as lost. */
   ms: 2000,

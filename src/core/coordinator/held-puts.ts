@@ -56,8 +56,9 @@ interface Group {
 
 /** The puts of one key that have no outcome yet. */
 interface OpenKey {
-  /** By id, those that wait for admission ([OVR-1]). */
+  /** By request id, the puts that are saved on this disk, but that admission control has not let through to the owners yet ([OVR-1]). */
   readonly waiting: Map<number, HeldPut>;
+  /** The puts that wait for room in `WINDOW`, merged into one. */
   gathered: Group | undefined;
   readonly underWay: Map<number, Group>;
 }
@@ -109,7 +110,10 @@ export class HeldPuts {
     for (const open of this.#keys.values()) this.#send(open);
   }
 
-  /** A copy of a write (a put with a given dot) is not committed here first, since the owners may store it under another dot ([REAP-5]). */
+  /**
+   * Whether the put is committed here first. A put with a given `dot` (a `putCopy`, which repeats a write) is not, since
+   * the owners may store it under another dot ([REAP-5]).
+   */
   #isHeld({ key, dot }: PutRequest): boolean {
     const { env } = this.#parts;
     return dot === undefined && !env.leaves && env.holds.covers(key);
@@ -142,7 +146,7 @@ export class HeldPuts {
       if (isRefused) return reply({ ok: false, error: 'storage', acks: [], needed: 1 });
       const context = contextOf(write);
       reply({ ok: true, context, acks: [env.self], hinted: [], quorum: 'met', durable: 0, needed: 1 });
-      // The sync state sends the bytes of a chunk, as fast as the connection takes them.
+      // The value of a file's chunk is not sent here. The sync state (unsynced/) uploads it, as fast as the connection takes it.
       if (!env.leaves && (request.deleted || env.storing.hasOwners(request.key)))
         this.#sendToOwners(client, { ...request, write }, {});
     });
@@ -177,7 +181,10 @@ export class HeldPuts {
     if (!isBulk || !bulk.gather(client, request)) puts.request(client, request, mayWait);
   }
 
-  /** A put has its outcome. `write`: set if it is a new one that a node has committed. */
+  /**
+   * A put to the owners has ended: gives a receipt to each put that was merged into it. `write`: set if some node has
+   * committed the put, unless the put is a `putCopy`.
+   */
   ended(client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>): void {
     const { receipts } = this.#parts;
     const open = this.#keys.get(key);

@@ -34,7 +34,9 @@ export class Importing {
     this.#endsAt = now + STALLED_TIMEOUTS * times.requestTimeout;
   }
 
-  /** All held puts have their outcome. A collection may still be preparing further ones, so the import lasts a moment longer. */
+  /**
+   * All of this node's held puts have ended. A collection may still be preparing the next ones, so the import counts as under way a moment longer.
+   */
   drained(): void {
     this.#endsAt = Math.min(this.#endsAt, this.#env.now + this.#env.times.hedgeAfter);
   }

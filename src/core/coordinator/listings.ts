@@ -20,7 +20,10 @@ type Env = Needs<'out' | 'calls' | 'timers' | 'reach' | 'inventory' | 'crowd' | 
 interface Listing {
   readonly id: number;
   readonly client: number;
-  /** The nodes that this node knew of when it asked. One that leaves meanwhile may have handed its keys over too late. */
+  /**
+   * The nodes that this node knew of when it asked. One that leaves the ring meanwhile still counts as unreached: it
+   * may have handed its keys to nodes that had answered already.
+   */
   readonly known: readonly NodeId[];
   readonly waiting: Set<NodeId>;
   readonly question: MessageOf<'list'>;
@@ -83,7 +86,7 @@ export class Listings implements CallOwner {
     this.#stopWaiting(message.id, from);
   }
 
-  /** A gateway refuses if it cannot reach the node. */
+  /** Stops waiting for a node if the member that relays the question (a *gateway*) refuses, because it cannot reach that node. */
   answered(from: NodeId, answer: Answer): void {
     if (answer.type === 'refused') this.#stopWaiting(answer.id, from);
   }
@@ -111,14 +114,19 @@ export class Listings implements CallOwner {
     this.#listings.delete(id);
     env.calls.end(id);
     const unreached = [...new Set([...known, ...this.#knownNodes()])].filter((node) => !listed.has(node));
-    // If all nodes have answered, it does not matter which of them has a key. A visitor in a crowd cannot ask former members.
+    // If all known nodes have answered, every key is listed, whoever owns it. That does not hold for a visitor in a
+    // crowd, which cannot ask former members.
     const coverage = unreached.length === 0 && !env.crowd.isVisitor ? 1 : this.#coverage(listed);
-    // If keys may be missing and no absent node is known, the node names itself: an empty list means complete.
+    // An empty `unreached` tells the client that the list is complete. So if keys may be missing though no absent node
+    // is known, this node names itself.
     if (unreached.length === 0 && (coverage < 1 || env.reach.mayBeApart)) unreached.push(env.self);
     env.out.reply(client, { kind: 'keys', listed, unreached, coverage });
   }
 
-  /** The share of the partitions for which an owner has answered that was given their data ([KEY-7]). */
+  /**
+   * The share of the partitions for which an owner has answered that has their data ([KEY-7]). Each answer lists in
+   * `partial` the partitions whose data its node lacks.
+   */
   #coverage(listed: Listing['listed']): number {
     const lacking = new Map([...listed].map(([node, { partial }]) => [node, new Set(partial)]));
     const owners = primariesOf(this.#env.ring);

@@ -121,8 +121,8 @@ export class Loads implements CallOwner {
   }
 
   /**
-   * If the peer leaves out a value, another message has most likely brought it, so this node reads its own replica. If that
-   * fails, it asks the peer again.
+   * Asks the peer for values, and stores them if this node keeps the key. The peer then leaves out a value that it has just sent
+   * in another message. This node reads such a value from its own replica, and asks the peer again if it is not there.
    */
   #load(peer: NodeId, question: Question): number {
     const env = this.#env;
@@ -145,7 +145,10 @@ export class Loads implements CallOwner {
     loader.whenKnown(key, () => entrance.enter(key, state, { way: 'fetched', from }));
   }
 
-  /** The nodes that have the version: this one too, even if the get has not asked it. A kept node most likely has more bandwidth than a tab. */
+  /**
+   * The nodes that have the version, in the order in which to ask them: this node, even if the get has not asked it,
+   * then the *kept nodes* (those outside of a browser), which most likely have more bandwidth, then the tabs.
+   */
   #nodesWith(key: string, answers: Answers, version: VersionMetadata): NodeId[] {
     const rank = (node: NodeId): number => (node === this.#env.self ? 0 : this.#env.placement.isKept(node) ? 1 : 2);
     const own = versionAt(this.#own.replica.state(key).live, version.dot) ? [this.#env.self] : [];
@@ -192,7 +195,10 @@ export class Loads implements CallOwner {
     this.#end(from, answer.id, answer.type === 'loaded' ? answer : nothing);
   }
 
-  /** A link that carries long values may stand still for seconds. So a peer that is still linked has time to be heard again ([REQ-2]). */
+  /**
+   * A link that carries long values may stall for seconds, and its peer is then suspected. So if the peer is still
+   * linked, its loads get a new timeout instead of failing ([REQ-2]).
+   */
   suspected(peer: NodeId, id: number): void {
     if (this.#env.reach.linked().includes(peer)) this.#heardAt.set(peer, this.#env.now);
     else this.#giveUp(peer, id);
@@ -218,15 +224,15 @@ export class Loads implements CallOwner {
     }
   }
 
-  /** The bytes of the longest load of each peer: these share this node's link. */
+  /** The most bytes that may be arriving at once, and so share this node's bandwidth: the sum of the longest load of each peer. */
   get #bytesAtOnce(): number {
     const longest = (loads: readonly Load[]): number => Math.max(...loads.map(({ versions }) => sizeOf(versions)));
     return [...this.#queues.values()].reduce((sum, loads) => sum + longest(loads), 0);
   }
 
   /**
-   * The peer is silent, but may still answer this load. The loads that wait for their turn end first: otherwise each
-   * would take the place of one that was given up, and the peer would answer all of them at once ([NET-1]).
+   * Gives up a load whose peer is silent, and all loads that have not been sent to that peer yet. Otherwise each of those would be sent in
+   * place of one that was given up. A peer that is only slow would then answer all of them at once, and overflow the link ([NET-1]).
    */
   #giveUp(peer: NodeId, id: number): void {
     const loads = this.#queues.get(peer) ?? [];

@@ -27,7 +27,7 @@ type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'unsynced'
 interface PagedPut extends SentPut {
   /** The first N owners. Only their acks count towards W. */
   readonly counted: readonly NodeId[];
-  /** The kept nodes among the owners, for which the receipt waits ([KEEP-2]). */
+  /** The *kept nodes* among the owners: those that run outside of a browser and store every key. The receipt waits for them ([KEEP-2]). */
   readonly kept: readonly NodeId[];
   isReplied: boolean;
   /** The id under which the put goes on alone, once the page is split. */
@@ -59,7 +59,8 @@ export class PutPages implements CallOwner {
   request(asked: readonly Asked<PutRequest>[]): void {
     const paged = new Map<string, PagedPut>();
     for (const { client, request } of asked) {
-      // An owner checks the siblings of all keys before it stores any, so a page has each key once.
+      // An owner checks the sibling limit for the whole page before it stores any put, and would miss two puts of one
+      // key. So the second one goes alone.
       const put = paged.has(request.key) ? undefined : this.#paged(client, request);
       if (put) paged.set(put.key, put);
       else this.#puts.request(client, request);
@@ -71,13 +72,15 @@ export class PutPages implements CallOwner {
   #paged(client: number, request: PutRequest): PagedPut | undefined {
     const env = this.#env;
     const { key, w, context } = request;
-    // With `one-strict`, each put chooses its strict owner. Of a long context, owners are told only the news ([VER-9]).
+    // Two cases need a message for each put. With `one-strict`, each put chooses the owner that commits strictly. And
+    // if the context has many writers, the put carries only the latest of them ([VER-9]).
     if (env.options.durability === 'one-strict' || context.seen.length >= env.limits.writersTold) return undefined;
     const preference = env.placement.preferenceOf(key);
     const { primaries } = preference;
     const counted = primaries.slice(0, env.ring.n);
     const needed = Math.min(w || env.ring.w, env.reach.copies);
-    // A hub passes no page on, and a phone should send each put once ([GROUP-4]).
+    // The *hub* (the server's node) forwards single puts to other tabs, but not pages. Such a put goes alone, so that a
+    // phone uploads it only once ([GROUP-4]).
     const takesPage = (node: NodeId): boolean => env.reach.isUsableDirectly(node) && !goesThroughHub(env, key, node);
     if (counted.length < needed || !primaries.every(takesPage)) return undefined;
     const kept = primaries.filter((node) => env.placement.isKept(node));
@@ -114,7 +117,7 @@ export class PutPages implements CallOwner {
     const whole = messageOf(puts);
     for (const [owner, share] of shares) {
       const message = share.length === puts.length ? whole : messageOf(share);
-      // On a slow connection, a long page in the control lane would hold up the pings until its owner is suspected.
+      // A long page takes the link's bulk lane. In the control lane of a slow connection, it would hold up the pings until its owner is suspected.
       if (owner !== self && lengthOf(message) > limits.frameBytes) out.sendBehind(owner, message);
       else out.send(owner, message);
     }
@@ -124,7 +127,7 @@ export class PutPages implements CallOwner {
     timers.at(now + times.requestTimeout, { kind: 'end', of: 'put-page', id });
   }
 
-  /** Whether a put of the key has no reply yet. `Puts` knows those of a page that was split. */
+  /** Whether a put of the key in a page has no reply yet. The puts of a split page are left out, since `Puts.isWriting` reports those. */
   isWriting(key: string): boolean {
     const isOpen = (put: PagedPut): boolean => put.key === key && !put.isReplied;
     return [...this.#pages.values()].some(({ puts, isSplit }) => !isSplit && puts.some(isOpen));
@@ -194,7 +197,7 @@ export class PutPages implements CallOwner {
     this.#env.calls.end(id);
   }
 
-  /** From now on, each put that lacks an ack goes on alone. Returns the ids of those among `some`. */
+  /** Splits the page, unless that has happened: put.ts takes over each put that lacks an ack. Returns the ids that the puts in `some` have there. */
   #split(page: Page, some: readonly PagedPut[]): number[] {
     if (!page.isSplit) {
       page.isSplit = true;

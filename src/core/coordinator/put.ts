@@ -7,6 +7,8 @@
  *                                            └ refused, suspected or late: a fallback node gets it as a hint
  *
  * The invariant: a client gets one reply, and it names only nodes that have committed the write.
+ * A *kept node* runs outside of a browser and stores every key. The *hub* is the server's node to which the room's tabs are linked. A node
+ * *holds* a key if it stores all keys of its prefix, whichever nodes own them. A *page* is a message with many puts (put-pages.ts).
  * Scenarios: sim/scenarios/puts.test.ts.
  */
 
@@ -37,22 +39,24 @@ interface Put {
   readonly client: number;
   readonly key: string;
   readonly write: KeyState<Version>;
-  /** A copied write goes as a repair: it is no new sibling, so the limits on siblings do not refuse it ([VER-6]). */
+  /**
+   * `repair` if the put repeats an existing write, as `putCopy` does. That adds no new sibling, so the sibling limits must not refuse it ([VER-6]).
+   */
   readonly reason: 'put' | 'repair';
   readonly isCopy: boolean;
   /**
-   * The write with only the latest writers of its `seen`, since the owners most likely know the others. The nodes in `toldNews`
-   * have got a shortened write, and may ask for the whole one ([VER-9]).
+   * The write with a shortened clock: only the latest writers of its `seen`, since the owners most likely know the others. The
+   * nodes in `toldNews` have got a write without all of its clock or without its value, and may ask for the rest ([VER-9]).
    */
   readonly news: Pick<MessageOf<'store'>, 'seen' | 'live' | 'all'>;
   readonly toldNews: Set<NodeId>;
   readonly fanout: Fanout;
   readonly tally: Tally;
-  /** Whether the client has named W. */
+  /** Whether the client has passed its own W. */
   readonly isExplicit: boolean;
-  /** The target asked for the one strict commit, in mode one-strict. */
+  /** In the durability mode `one-strict`, the one node whose commit must survive a power cut. */
   readonly strictAt: NodeId | undefined;
-  /** Whether the nodes may gather this put with others, until it is late ([BATCH-2]). */
+  /** Whether batching may hold this put's messages back. That ends once the put is late ([BATCH-2]). */
   readonly mayWait: boolean;
   isReplied: boolean;
   /** Whether the wait for the owners is over. From then on, an ack of a fallback node counts as much as an owner's. */
@@ -65,15 +69,15 @@ interface Put {
   awaitsDisk: boolean;
 }
 
-/** A put that a page has brought to all its owners ([PAGE-2]). */
+/** A put that was sent to all its owners in a page ([PAGE-2]). */
 export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isReplied' | 'isExplicit'> {
-  /** As it was when the page left. */
+  /** The key's preference list when the page was sent. */
   readonly preference: Preference;
   /** W. */
   readonly needed: number;
 }
 
-/** `write`: set if the put has its name already, since this node commits it first ([PUT-18]). */
+/** `write`: set if the put has its dot already, because this node has begun to commit it before sending it (held-puts.ts, [PUT-18]). */
 export type NamedPut = PutRequest & { readonly write?: KeyState<Version> };
 
 /** Whether a put may wait for a batch ([BATCH-1]), or for a page ([PAGE-1]). */
@@ -82,7 +86,7 @@ export interface Pace {
   readonly isBulk?: boolean;
 }
 
-/** Takes the outcome of each put, for its client. `write`: set if it is a new one that a node has committed. */
+/** Takes the outcome of each put, for its client. `write`: set if some node has committed the put, unless it repeats an existing write. */
 type Ended = (client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>) => void;
 
 const untroubled = { isLate: false, isDoubtful: false, hasTooManySiblings: false, awaitsDisk: false } as const;
@@ -115,7 +119,7 @@ export class Puts implements CallOwner {
     if (fanout.targets.length < needed && this.#isLastFallback) this.#keepHere(key, fanout);
     const id = env.calls.begin('put');
     const write = this.begin(client, request);
-    // A write with a long value has its whole `seen`. Otherwise an owner might ask for the rest, and get the value twice.
+    // A write with a long value keeps its whole clock. If it were shortened, an owner might ask for the write again, and get the value twice.
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
     const writer = request.dot?.[0] ?? this.#writer.actor;
     const news = isLong ? write : { ...write, ...newsOf(write.seen, env.limits.writersTold, writer) };
@@ -143,7 +147,7 @@ export class Puts implements CallOwner {
     env.timers.at(env.now + env.times.requestTimeout, { kind: 'end', of: 'put', id });
   }
 
-  /** Names the write of a request, and returns the state that the owners get. */
+  /** Gives the write of a request its dot and its date, and returns the state that the owners get. */
   begin(request: number, { key, value, deleted, time, context, dot: copied, write }: NamedPut): KeyState<Version> {
     if (write !== undefined) return write;
     this.#budget.earn();
@@ -198,7 +202,10 @@ export class Puts implements CallOwner {
     this.#ended(client, key, outcome, write);
   }
 
-  /** A visitor is in no preference list, but stands in for its own writes, unless it is to store no data ([PUT-13]). */
+  /**
+   * Whether this node may be the fallback node for its own writes. Even a visitor, which is in no preference list, does
+   * that, unless it was opened to store no data ([PUT-13]).
+   */
   get #isLastFallback(): boolean {
     return this.#env.options.join === 'auto';
   }
@@ -211,7 +218,9 @@ export class Puts implements CallOwner {
     return leaves ? undefined : fanout.add({ node: self, primary: false, hintFor });
   }
 
-  /** Targets that are told the same share one message, so that it is encoded once. */
+  /**
+   * Sends the write to the targets. Those with equal messages share one object, so that it is encoded once. `tellsAll`: the clock is not shortened.
+   */
   #ship(put: Put, targets: readonly Target[], tellsAll = false): void {
     const { id, key, write, reason, news, toldNews, strictAt } = put;
     const { calls, out, options, self, group } = this.#env;
@@ -221,7 +230,7 @@ export class Puts implements CallOwner {
     for (const { node, hintFor } of targets) {
       const strict = mustBeStrict(options, strictAt === node);
       const isSpread = spread?.also.includes(node) === true;
-      // A fallback node knows nothing of the key.
+      // Only other owners get the shortened clock. A fallback node knows nothing of the key, so it could not fill in the rest.
       const isNews = !tellsAll && node !== self && hintFor.length === 0;
       if (isNews || isSpread) toldNews.add(node);
       const told = `${strict} ${hintFor.join()} ${isNews}`;
@@ -233,7 +242,10 @@ export class Puts implements CallOwner {
     }
   }
 
-  /** A fallback node that holds the key may have fetched a long value since the put began. It then gets an offer ([NET-18]). */
+  /**
+   * A fallback node that holds the key may have fetched a long value since the put began. It then gets an *offer*, the
+   * write without the value, and asks for the value only if it lacks it ([NET-18]).
+   */
   #shipToFallback(put: Put, fallback: Target): void {
     const offer = this.#offerOf(put, fallback, put.id);
     if (offer === undefined) return this.#ship(put, [fallback]);
@@ -295,7 +307,10 @@ export class Puts implements CallOwner {
     this.#settle(put);
   }
 
-  /** Nodes are late: asks as many fallback nodes as W lacks acks. If W is met, a late owner has its copy already, or gets it by [AE-1]. */
+  /**
+   * Nodes are late: asks one fallback node for each ack that W still lacks. If W is met, none is asked: a late owner
+   * has the write already, or gets it by anti-entropy ([AE-1]).
+   */
   hedge(id: number): void {
     const put = this.#puts.get(id);
     if (put === undefined) return;
@@ -313,13 +328,13 @@ export class Puts implements CallOwner {
       missing -= 1;
     }
     this.#hedgeLater(put);
-    // The wait for the link to a kept node may be over.
+    // The put may have been waiting only for a link to a kept node (see `#expectsKeptNode`), and that wait may be over.
     this.#settle(put);
   }
 
   /**
-   * If the hub has the write and an owner is silent, this node keeps the hint: the next fallback node may be a locked phone too
-   * ([KEEP-15]). Returns whether it does.
+   * If the hub has the write and an owner is silent, this node becomes that owner's fallback node and keeps the hint. The next node of the
+   * preference list may be just as silent, as a locked phone is ([KEEP-15]). Returns whether this node has taken the hint.
    */
   #standIn(put: Put): boolean {
     const { self, options, leaves, times, group, reach } = this.#env;
@@ -349,7 +364,8 @@ export class Puts implements CallOwner {
     if (this.#needsOwnCommit(put)) return timers.at(now + times.requestTimeout, { kind: 'end', of: 'put', id });
     const mayKeep = put.tally.acks.length === 0 && holds.covers(put.key) && !put.fanout.asks(self);
     if (!mayKeep) return this.#end(put);
-    // This disk most likely has the write. So the node keeps it for the silent owners, as it does offline ([PUT-13]).
+    // No node has acked, but this node holds the key, so its disk most likely has the write. It stops waiting for the
+    // silent owners, and keeps the write as a hint for them, as it does offline ([PUT-13]).
     put.isDoubtful = true;
     put.fanout.giveUp();
     timers.at(now + times.hedgeAfter, { kind: 'end', of: 'put', id });
@@ -363,7 +379,7 @@ export class Puts implements CallOwner {
     if (!put.isReplied) this.#conclude(put);
   }
 
-  /** If no owner has the write, one of the nodes that have it keeps it also for the owners that have no fallback node. */
+  /** The put has ended, and no owner has acked. One fallback node that has the write also keeps the hint for each owner that has no fallback node. */
   #keepForRest(put: Put): void {
     const { key, write, fanout, tally } = put;
     const { calls, out, options } = this.#env;
@@ -380,8 +396,8 @@ export class Puts implements CallOwner {
     if (!put.isReplied && tally.met && !this.#awaitsOwners(put)) this.#conclude(put);
     if (fanout.waiting.length > 0 || put.awaitsDisk) return;
     if (tally.acks.length > 0 && !tally.met && this.#expectsKeptNode(put)) return;
-    // If this node holds the key, it has checked the sibling limit on its own replica, and may have stored the write despite the
-    // owner's refusal.
+    // An owner's refusal for too many siblings ends the put, unless this node holds the key. In that case it has
+    // checked the limit on its own replica, and may have stored the write already.
     const isRefused = put.hasTooManySiblings && !this.#env.holds.covers(put.key);
     if (tally.acks.length > 0 || isRefused) return this.#end(put);
     const { self } = this.#env;
@@ -400,7 +416,10 @@ export class Puts implements CallOwner {
     return (visitMs < times.suspectAfter || group.expectsHub) && keptNodesOf(ring).some((node) => !fanout.asks(node));
   }
 
-  /** A kept node that comes within reach gets the puts that have no receipt yet. Any owner gets those that wait for a slow disk. */
+  /**
+   * A node has come within reach. If it is a kept node, it gets the puts that have no receipt yet. If it is an owner,
+   * it gets the late puts that so far depend on this node's slow disk alone.
+   */
   peerUsable(node: NodeId): void {
     const { placement } = this.#env;
     for (const put of this.#puts.values()) {
@@ -442,8 +461,8 @@ export class Puts implements CallOwner {
   }
 
   /**
-   * The copies that count in place of an owner's. If W needs the ack of a kept node beyond the N, that node is a fallback node like any
-   * other: a get from R owners may miss the write until the owner has it ([KEEP-2]).
+   * The hints for the receipt: which node has acked in place of which owner. A kept node that is not among the N owners is listed
+   * too if W needs its ack, since a get from R owners may then miss the write until the missing owner has it ([KEEP-2]).
    */
   #hinted(put: Put): readonly Hinted[] {
     const { acks, needed } = put.tally;
@@ -474,11 +493,12 @@ export class Puts implements CallOwner {
     if (hinted.length > 0) this.#env.out.mark('sloppy-write');
     const quorum = tally.met ? 'met' : 'under';
     const kept = acks.some((node) => this.#env.placement.isKept(node)) && { kept: true as const };
-    // With more writers than the owners have kept, the next put would take a second round trip ([VER-9]).
+    // The context omits the old writers that the owners drop from the key's clock. Otherwise the client's next put would name a
+    // clock that the owners do not have, and they would ask for that put a second time, with its whole clock ([VER-9]).
     const context = contextOf(withLastWriters(write, this.#env.limits.writersMax));
     const outcome = { ok: true, context, acks, hinted, quorum, durable, needed, ...kept } as const;
     if (put.reason === 'repair') this.#env.unsynced.acknowledged(put.key, write.seen, acks);
-    // Owners may store a copied write under another name ([REAP-5]).
+    // The write of a `putCopy` is not reported as committed, since the owners may have stored it under another dot ([REAP-5]).
     if (put.reason === 'put') this.succeed(put, outcome);
     else this.#ended(client, put.key, outcome);
   }

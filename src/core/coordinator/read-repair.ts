@@ -27,10 +27,11 @@ export function readRepair(
   if (bytesOf(state.live) > Math.min(limits.answerBytes, limits.partBytes)) return;
   for (const { node, primary } of asked) {
     const found = answers.found.get(node);
-    // If the owner's disk has just refused the state, it would refuse it again. Anti-entropy tries later, after a pause.
+    // `lost`: the owner's disk may have just refused the state, and would refuse it again. Anti-entropy tries later, after a pause.
     if (!primary || found === undefined || found.lost || !lacks(found, state)) continue;
     const lacking = state.live.filter(({ dot }) => versionAt(found.live, dot) === undefined);
-    // A long value that is crossing the link, or has just crossed it, may have arrived after the owner's answer.
+    // The owner's answer may be out of date: a long value may have reached it since, if that value has just been sent
+    // or the answer is old. Such a value is not sent again.
     const isCarried = lacking.some((version) => env.pacing.carried.has(node, key, version));
     if (bytesOf(lacking) > limits.frameBytes && (isCarried || env.now > askedAt(node) + OUTDATED_MS)) continue;
     const versions = answers.withValues(lacking);

@@ -28,7 +28,7 @@ export class Receipts {
     this.#parts = parts;
   }
 
-  /** `write`: set if it is a new one that a node has committed. */
+  /** `write`: set if some node has committed the put. It is undefined for a `putCopy`, which repeats a write whose dot the owners may have changed. */
   give(client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>): void {
     const { env, loader, entrance, unsynced, holds, prefixClients } = this.#parts;
     const reply = (): void =>

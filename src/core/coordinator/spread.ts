@@ -19,7 +19,7 @@ interface Put {
 
 type Spread = { readonly also: readonly NodeId[] } & Pick<MessageOf<'store'>, 'standIns' | 'needs'>;
 
-/** Whether the hub passes the put on to this node. The put of a key that is not held takes a direct link if there is one. */
+/** Whether the hub passes the put on to this node. If this tab does not *hold* the key (store all keys of its prefix), it prefers a direct link. */
 export const goesThroughHub = ({ group, holds, reach }: Env, key: string, node: NodeId): boolean =>
   group.isBehindHub(node) && (holds.covers(key) || !reach.isDirect(node));
 
@@ -39,8 +39,8 @@ export function spreadOf(env: Env, put: Put, targets: readonly Target[]): Spread
 }
 
 /**
- * How many acks of the tabs the hub waits for: W, less the owners that ack directly. The hub only counts acks, so it must wait
- * for all if they are not of equal weight.
+ * How many acks the hub collects from the tabs before it reports them: W, less the owners that ack directly. The hub only counts
+ * acks. So if one of the tabs is a fallback node or a kept node, whose acks count differently, the hub must wait for all.
  */
 function acksNeeded({ placement }: Env, { key, tally }: Put, all: readonly Target[], tabs: readonly Target[]): number {
   if (tabs.some(({ node, primary }) => !primary || placement.isKept(node))) return tabs.length;

@@ -18,7 +18,7 @@ export interface WatchSources {
   readonly leases: readonly NodeId[];
   /** The last state that each replica has sent. */
   readonly told: ReadonlyMap<NodeId, Finding>;
-  /** The gateway that watches for a visitor in a crowd. */
+  /** Set if this node is a visitor in a crowd. Its *home* is the member that watches the key for it, and passes the merged state on. */
   readonly home: { readonly node: NodeId } | undefined;
 }
 
@@ -31,9 +31,12 @@ export function quorumOf(env: Env, key: string, sources: WatchSources): GetOutco
   return countOf(env, key, sources) >= neededBy(env) ? 'met' : 'under';
 }
 
-/** Whether all nodes with a lease have sent their state, and one is a kept node that has the partition ([KEEP-3]). */
+/**
+ * Whether all nodes with a lease have sent their state, and one of them is a *kept node* (it stores every key) with all
+ * data of the partition ([KEEP-3]).
+ */
 function hasKeptAnswer(env: Env, key: string, { leases, told, home }: WatchSources): boolean {
-  // The home stands for the owners that it reaches.
+  // A visitor hears only from its home, so the home's state counts as that of each reachable owner.
   const isWhole = (node: NodeId): boolean => told.get(home?.node ?? node)?.settled === true;
   const isAsked = (node: NodeId): boolean => (home ? env.reach.isUsable(node) : leases.includes(node));
   const kept = env.placement.preferenceOf(key).primaries.filter((node) => env.placement.isKept(node));
@@ -48,7 +51,7 @@ export function haveAllAgreed(env: Env, key: string, { leases, told, home }: Wat
     const mustBeSettled = primaries.includes(node) || node === home?.node;
     return finding !== undefined && (finding.settled || !mustBeSettled);
   };
-  // The home or the hub stands for the owners that it reaches.
+  // An owner whose changes come through the home, or through the *hub* (the server's node), needs no lease of its own to count.
   const owners = primaries
     .slice(0, env.ring.n)
     .filter((node) => (home || env.group.bringsKeysOf(node) ? env.reach.isUsable(node) : leases.includes(node)));

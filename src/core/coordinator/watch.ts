@@ -37,7 +37,7 @@ export interface WatchedState {
 
 /** The loading of the long values of one state. */
 interface Loading {
-  /** The number of replies when it began. If there are more at its end, a newer state was shown meanwhile. */
+  /** `Watch.shows` when the loading began. If that count is higher at the end, a newer state was shown meanwhile. */
   readonly shows: number;
   /** Whether further states have come since it began. */
   isBehind: boolean;
@@ -59,7 +59,7 @@ interface Watch {
   reply: Extract<ClientReply, { kind: 'watch' }> | undefined;
   /** The state in that reply, for visitors that begin to watch later. */
   last: WatchedState | undefined;
-  /** The name of that state, so that it is not shown twice. */
+  /** The digest of that state, so that it is not shown twice. */
   shown: string | undefined;
   /** Whether no replica has sent a state since the last renewal. */
   isQuiet: boolean;
@@ -85,7 +85,7 @@ export class Watches {
     const watch = this.#begin(key);
     watch.clients.add(client);
     if (watch.reply === undefined) return;
-    // Nodes may have gone since the last reply.
+    // Replicas may have gone since the last reply, so its quorum may no longer be met.
     if (quorumOf(this.#env, key, watch) === 'under')
       watch.reply = { kind: 'watch', outcome: { ...watch.reply.outcome, quorum: 'under' }, isSettled: false };
     this.#env.out.reply(client, watch.reply);
@@ -171,7 +171,7 @@ export class Watches {
     if (watch.home === undefined && this.#readersOf(key, watch).join() !== watch.leases.join()) this.#lease(key, watch);
   }
 
-  /** The nodes that a get could ask, without those whose writes the hub brings. */
+  /** The nodes at which the watch needs a lease: those that a get could ask, except for the tabs whose writes reach this node through the hub. */
   #readersOf(key: string, { told }: Watch): NodeId[] {
     const { group } = this.#env;
     const readers = readersOf(this.#env, key).targets.map(({ node }) => node);
@@ -196,10 +196,11 @@ export class Watches {
     const watch = this.#watches.get(key);
     const home = watch?.home?.node === from ? watch.home : undefined;
     if (shared !== undefined && home === undefined) return this.#end(key, from, true);
-    // A long state may be overtaken by a later one.
+    // Ignores a node without a lease, and an outdated state from the home: a long message can arrive after a later, shorter one.
     if (!watch?.leases.includes(from) || (home && (shared ?? -1) < home.seq)) return;
     const state = wholeOf(message, watch.told.get(from)?.seen ?? []);
-    // The message may have only the news of `seen`. If this node has missed earlier news, it asks for the whole state.
+    // The message may have only the latest writers of the key's clock. If this node cannot fill in the others from the sender's last state,
+    // `state` is undefined, and it asks for the whole state. A home also gets a reply if all is well, which confirms its `seq`.
     if (home) {
       home.seq = state ? (shared ?? 0) : 0;
       this.#askHome(key, home);
@@ -226,7 +227,7 @@ export class Watches {
     this.#loads.complete(key, answers, () => this.#loaded(key, watch, answers, loading));
   }
 
-  /** A state of which a value has not come is not shown. The next state, or the next renewal, tries again ([WATCH-7]). */
+  /** The loads have ended. If a value is still missing, the state is not shown. The next state, or the next renewal, tries again ([WATCH-7]). */
   #loaded(key: string, watch: Watch, answers: Answers, loading: Loading): void {
     watch.loading = undefined;
     if (this.#watches.get(key) !== watch) return;
@@ -234,7 +235,8 @@ export class Watches {
     const lacking = isTooLarge ? [] : answers.missing;
     const isOutdated = watch.shows !== loading.shows;
     if (lacking.length === 0 && !isOutdated) this.#tell(key, watch, answers);
-    // The state of a node that has gone would hold up all later states. The node sends it again when it is back.
+    // Forgets the states of unreachable nodes that list a missing value. That value cannot be loaded, and would block
+    // all later states. Such a node sends its state again when it is back.
     const gone = lacking
       .flatMap((version) => answers.nodesWith(version))
       .filter((node) => !this.#env.reach.isReadable(node));
@@ -259,7 +261,7 @@ export class Watches {
     watch.reply = { kind: 'watch', outcome: { ...outcome, ...(lacksSiblings && { lacksSiblings }) }, isSettled };
     watch.last = { state: shown, siblings, isSettled };
     for (const client of watch.clients) this.#env.out.reply(client, watch.reply);
-    // Visitors judge the quorum by themselves.
+    // Visitors compute the quorum by themselves, so a change of the quorum alone is not passed on.
     if (isNews) watch.passOn?.(watch.last);
   }
 
@@ -284,11 +286,12 @@ export class Watches {
     }
     for (const node of gone) watch.told.delete(node);
     if (gone.length > 0) watch.isQuiet = false;
-    // An absent owner may take writes. So its earlier answer that it has no version counts only once the owner has confirmed it.
+    // An owner may take writes while it is out of reach. So its last state no longer counts as complete (`settled`), until the owner confirms it.
     for (const [node, said] of watch.told)
       if (said.settled && !watch.leases.includes(node)) watch.told.set(node, { ...said, settled: false });
     for (const node of direct) {
       const said = watch.told.get(node);
+      // An idle link is not woken for a routine renewal (pacing/rest.ts).
       if (said && (said.settled || rest.isAsleep(node)) && rest.defers(node)) continue;
       const told = said && { of: nameOf(said), settled: said.settled };
       out.send(node, { type: 'watch', key, ...(told && { told }), lease: this.#leaseAt(node) });

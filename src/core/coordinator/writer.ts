@@ -13,8 +13,9 @@ import { type Seen, spansOf } from '../version/seen.ts';
 import { actorOf } from '../version/writer-name.ts';
 
 /**
- * A long key is counted under its digest, which bounds the memory. Two keys that share a count still never repeat a dot. A
- * prefix with a UUID stays below the threshold, since each answer to a get would otherwise cost a digest.
+ * The name under which a key's writes are counted. A long key is counted under its digest, which bounds the memory. If
+ * two keys collide, their shared count still never repeats a dot. The threshold is above the length of a typical key, a
+ * prefix with a UUID, since each answer to a get would otherwise cost a digest.
  */
 const counterOf = (key: string): string => (key.length > 64 ? digest(key) : key);
 

@@ -24,7 +24,7 @@ import type { Pulls } from './pulls.ts';
 
 type Env = Needs<'out' | 'clocks' | 'placement'>;
 
-/** In ms: the longest that this node delays its answer to a keeper's comparison while its lists catch up. */
+/** In ms: the longest that this node delays its answer to the *keeper* (the server's node) while its prefix watches fetch missed keys. */
 const LISTS_FIRST_MS = 2000;
 
 export class AntiEntropyAnswers {
@@ -36,9 +36,9 @@ export class AntiEntropyAnswers {
   readonly #pulls: Pulls;
   readonly #holders: Holders;
   readonly #older: ChunksInTrees;
-  /** The comparison of each keeper that waits for this node's lists, and until when. */
+  /** The comparison of each keeper that waits for this node's prefix watches, and until when. */
   readonly #waiting = new Map<NodeId, { readonly message: MessageOf<'compare'>; readonly until: number }>();
-  /** Copies sent because they were asked for. */
+  /** How many keys this node has sent because a peer asked for them. */
   sent = 0;
 
   constructor(
@@ -88,8 +88,8 @@ export class AntiEntropyAnswers {
   }
 
   /**
-   * Delays the answer to a keeper while this node's lists catch up. That most likely removes the difference, which would make the
-   * keeper load all its entries ([WAKE-4]).
+   * Delays the answer to a keeper while this node's prefix watches (its lists) fetch the keys that they have missed. After that
+   * the roots are most likely equal. If they differed, the keeper would have to load all its entries ([WAKE-4]).
    */
   #compareAfterLists(from: NodeId, message: MessageOf<'compare'>): void {
     const { now, ring, times } = this.#env;
@@ -121,7 +121,8 @@ export class AntiEntropyAnswers {
     const replica = this.#replica;
     const { forest, hasRoots } = replica;
     if (hasRoots && (!this.#forgetting.catchUp() || this.#holders.movesManyKeys)) return this.#putOff(from, id);
-    // A node that is still loading answers that all partitions are foreign, whatever their roots.
+    // `brief`: the peer has sent one digest in place of its roots. A node that is still loading does not check that
+    // digest, since it declines all partitions below.
     const roots = brief?.partitions.map((each) => [each, hasRoots ? replica.root(each) : ''] as const) ?? told;
     if (brief && hasRoots && brief.digest !== digestOfRoots(roots))
       return env.out.send(from, { type: 'compared', id, needsRoots: true, differ: [], foreign: [] });
@@ -131,10 +132,11 @@ export class AntiEntropyAnswers {
       roots.flatMap(([partition, root]) => (root === '' ? [] : [partition])),
     );
     const differ: { partition: Partition; branches: readonly string[] }[] = [];
+    // *Foreign* partitions are those that this node does not compare now: it does not own them, is still loading, or is copying them in bulk.
     const foreign: Partition[] = [];
     for (const [partition, root] of roots) {
       if (!this.#env.placement.owns(partition) || !hasRoots) foreign.push(partition);
-      // The peer asks again for a foreign partition, and sends nothing of it meanwhile.
+      // A partition that is being copied in bulk (pulls.ts) is declined. The peer sends nothing of it meanwhile, and asks again later.
       else if (this.#pulls.isUnderWay(partition)) foreign.push(partition);
       else if (root === replica.root(partition)) this.#handOff.learnt(partition, from, !partial.includes(partition));
       else differ.push({ partition, branches: forest.branches(partition) });
@@ -158,7 +160,7 @@ export class AntiEntropyAnswers {
     );
   }
 
-  /** Declines the comparison for now. The peer begins another one a little later. */
+  /** Declines the comparison for now. A `compared` with `uptime` means "not yet", and the peer begins another comparison a little later. */
   #putOff(peer: NodeId, id: number): void {
     const { out } = this.#env;
     const { uptime } = this.#env.clocks;
@@ -172,6 +174,7 @@ export class AntiEntropyAnswers {
 
   #list(from: NodeId, { id, partition, leaves, after, strict, prefix, runs }: MessageOf<'list'>): void {
     if (prefix === undefined && this.#holders.movesManyKeys) return this.#putOff(from, id);
+    // The keys of these leaves whose disk write is under way. They may not be in the tree yet, but are listed too.
     const fresh = [...this.#replica.underWay()].filter((key) => {
       const indexed = this.#replica.indexed(key);
       return (
@@ -201,7 +204,10 @@ export class AntiEntropyAnswers {
     this.#env.out.send(from, { type: 'listed', id, partition, ...page, more: left > 0, ...ofAll });
   }
 
-  /** The partitions whose data this node does not have. Those of other owners are among them: the asker's ring may be another one. */
+  /**
+   * For `keys()`: all partitions whose data this node does not have. That includes those that it does not own, since
+   * the asker may have another view of the ring, in which it does.
+   */
   #unfilled(): Partition[] {
     return [...this.#env.ring.owners.keys()].filter((partition) => !this.#handOff.isFilled(partition));
   }

@@ -12,6 +12,8 @@
  *
  * A difference may be only a write that one disk completes before the other. So after a round that moved something, the next
  * one waits, twice as long each time, until a round finds all equal.
+ * The *keeper*, the server's node, may run from a *summary* (its saved Merkle roots) without loading its entries. It is the *hub*
+ * of the tabs linked to it. A partition is *whole* at a node that has all of its data, and otherwise *partial* (hand-off.ts).
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
 
@@ -50,10 +52,13 @@ type Env = Needs<'out' | 'calls' | 'random' | 'clocks' | 'placement' | 'reach' |
 
 type Loader = Pick<EntryLoader, 'whenAllKnown' | 'whenEachKnown' | 'isLoading'>;
 
-/** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
+/** How many partitions one session compares at once, so that a few keys of each fill the window of wanted keys. More begin when half are done. */
 const SIDE_BY_SIDE = 48;
 
-/** Up to this many roots cost less than the round trip after a digest that differs ([AE-15]). */
+/**
+ * With more roots than this, a comparison may begin with one digest of them. Fewer cost less than the extra round trip
+ * if that digest differs ([AE-15]).
+ */
 const FEW_ROOTS = 16;
 
 /** For this many rounds in a row, a node with a summary assumes that a difference is only a write that is on its way ([WAKE-3]). */
@@ -76,7 +81,7 @@ export class AntiEntropy {
   /** By peer, how many rounds in a row have moved something. */
   readonly #busyRounds = new Map<NodeId, number>();
   rounds = 0;
-  /** Copies sent. */
+  /** How many keys this node has pushed to peers. */
   sent = 0;
 
   constructor(
@@ -109,7 +114,10 @@ export class AntiEntropy {
     this.#begin(peer);
   }
 
-  /** The earliest time to compare with the peer. Tabs behind the hub wait, so that the hub is compared first and one digest finds them equal. */
+  /**
+   * The earliest time to compare with the peer. A tab whose keys the hub has too must wait: once both have compared
+   * with the hub, they are most likely equal, and one digest shows that.
+   */
   #soonest(peer: NodeId): number {
     const { now, times, group, leaves } = this.#env;
     if (leaves || !group.bringsKeysOf(peer)) return now;
@@ -122,7 +130,10 @@ export class AntiEntropy {
     this.due(peer);
   }
 
-  /** The partitions of a pull were left out of all comparisons. The other owners do not know that it is over, so this node begins. */
+  /**
+   * A bulk copy (pulls.ts) has ended, and its partitions were left out of all comparisons meanwhile. The other owners
+   * do not know that it is over, so this node begins the next comparisons.
+   */
   pullEnded(): void {
     const partners = this.#handOff.partners();
     const peers = this.#env.reach.reached().filter((peer) => partners.has(peer));
@@ -130,7 +141,10 @@ export class AntiEntropy {
     for (const peer of peers) this.due(peer);
   }
 
-  /** Begins the comparisons that are due. A partition to hand over waits for no pause, only for the hub's head start. */
+  /**
+   * Begins the comparisons that are due. A peer that must take over a partition is due without the pause between
+   * rounds, as early as `#soonest` allows.
+   */
   tick(): void {
     for (const session of this.#sessions.values()) this.#dropIfSilent(session);
     for (const peer of this.#handOff.uncovered()) {
@@ -152,8 +166,8 @@ export class AntiEntropy {
   }
 
   /**
-   * A comparison under way proves nothing of a partition that this node has gained or lost ([XFER-10]). As an owner, the node has
-   * not asked for durable copies. As an old owner, it has not asked for the peer's keys.
+   * Discards the results of running comparisons for each partition that this node has gained or lost ([XFER-10]). If it has lost one, it
+   * has not asked the peer for the durable commits that a hand-over needs. If it has gained one, it has not asked for the peer's keys.
    */
   ringChanged(): void {
     for (const { revisions, toHandOver } of this.#sessions.values()) {
@@ -162,7 +176,10 @@ export class AntiEntropy {
     }
   }
 
-  /** This node's disk has refused a write. The peers then cancel their queued copies, so no comparison waits for those. A later round asks again. */
+  /**
+   * This node's disk has refused a write. The peers then cancel the keys that they have queued for it, so the
+   * comparisons stop waiting for those keys. A later round asks again.
+   */
   diskRefused(): void {
     const hasAsked = this.#busyRounds.size > 0 || [...this.#sessions.values()].some(({ moved }) => moved);
     // A full keeper stops asking for keys, with the same backoff by which its peers stop sending them ([RETRY-1]).
@@ -212,7 +229,7 @@ export class AntiEntropy {
     });
   }
 
-  /** Whether this node does not own the partition, and will drop what the peer has. */
+  /** Whether this node does not own the partition, and so compares it only to hand it over and drop it. */
   #handsOver(partition: Partition): boolean {
     return !this.#env.placement.owns(partition);
   }
@@ -221,7 +238,7 @@ export class AntiEntropy {
   #dropIfSilent(session: Comparison): void {
     const { times } = this.#env;
     const { id, peer, heardAt } = session;
-    // The outgoing queue reports a copy that is lost.
+    // While pushes are under way, no timeout is needed here: the outgoing queue reports a push that is lost.
     if (exchangesOf(session).some(([, { pushing }]) => pushing > 0)) return;
     if (!this.#env.pacing.isOverdue(peer, { id, dueAt: heardAt + times.requestTimeout, bytes: wantedBytes(session) }))
       return;
@@ -250,20 +267,23 @@ export class AntiEntropy {
   }
 
   #compared(session: Comparison, { differ, foreign, partial = [], uptime, needsRoots }: MessageOf<'compared'>): void {
+    // A `compared` with `uptime` means that the peer cannot compare yet: it is still forgetting expired deletions, or moving many keys.
     if (uptime !== undefined) return this.#putOff(session, this.#env.times.syncAgain);
     if (session.isBrief && needsRoots !== false) {
       this.#putOff(session, 0);
-      // Entries that have loaded since the digest have most likely brought the peer's lists up to date ([WAKE-4]).
+      // The digest differs, so the comparison begins again with all roots. But if this node has loaded its entries since it sent
+      // the digest, the peer's prefix watches have most likely caught up from them, and a digest is tried once more ([WAKE-4]).
       return this.#begin(session.peer, session.isFromSummary && this.#replica.isOpen);
     }
     session.partial = new Set(partial);
     this.#handOff.doubts(partial);
+    // `foreign`: the partitions that the peer declines to compare now. It does not own them, is still loading, or is copying them in bulk.
     const open = new Set([...foreign, ...differ.map(({ partition }) => partition)]);
     const asksAgain = !this.#due.has(session.peer) && foreign.some((partition) => this.#env.placement.owns(partition));
     if (asksAgain) this.#due.set(session.peer, this.#env.now + this.#env.times.syncAgain);
     for (const partition of session.revisions.keys()) {
       if (open.has(partition)) continue;
-      // The peer has found the same, and need not be told.
+      // The roots are equal. The peer has seen that too, so it needs no `synced` message.
       this.#learnt(session, partition);
       this.#cover(session, partition);
     }
@@ -272,13 +292,17 @@ export class AntiEntropy {
     this.#differsFromSummary(session, known);
   }
 
-  /** A node with a summary loads its entries only if neither a write under way nor its log explains the difference. */
+  /**
+   * Roots differ, and this node runs from its summary. Loading all entries is expensive, so it first tries two cheaper explanations: the
+   * peer has missed keys that are in the log of recent changes, or a put is still on its way to one of the two disks.
+   */
   #differsFromSummary(session: Comparison, known: MessageOf<'compared'>['differ']): void {
     const replica = this.#replica;
     const rounds = this.#busyRounds.get(session.peer) ?? 0;
     const differing = known.map(({ partition }) => partition);
     const unused = differing.filter((partition) => !replica.summary?.used.has(partition));
-    // A peer that has just returned calls its partitions partial, and may have missed a key that is in use, too.
+    // The peer has probably missed keys where no recent request explains the difference. If it has just returned, it
+    // reports its partitions as partial, and may have missed keys in those that requests have used, too.
     const behind = new Set([...unused, ...differing.filter((partition) => session.partial.has(partition))]);
     const missed = replica.log.keys.filter((key) => behind.has(replica.place(key).partition));
     const explained = new Set(missed.map((key) => replica.place(key).partition));
@@ -294,7 +318,10 @@ export class AntiEntropy {
     });
   }
 
-  /** Sends logged keys, and then compares again ([WAKE-5]). The peer may have them, so long values wait for that comparison. */
+  /**
+   * Sends the peer these recently changed keys, and then compares again ([WAKE-5]). The peer may have them already, so
+   * keys with long values are left to that comparison.
+   */
   #sendMissed(session: Comparison, missed: readonly string[]): void {
     const { peer } = session;
     const open = new Set(missed.filter((key) => sizeOf(this.#replica.state(key).live) <= SHORT_BYTES));
@@ -372,7 +399,8 @@ export class AntiEntropy {
     const theirs = new Map(entries.map((entry) => [entry.key, entry]));
     const { push, exchange } = this.#exchange(partition, stage, theirs, upTo);
     session.stages.set(partition, exchange);
-    // A hand-over ends with the peer's acks. A further round would push again each writer that the peer has forgotten ([VER-5]).
+    // `moved` causes another round. The pushes of a hand-over do not set it, since the peer's acks suffice. The peer may drop old
+    // writers from a key's clock ([VER-5]), so it would still seem to lack them, and each further round would push the key again.
     session.moved ||= (push.length > 0 && !this.#handsOver(partition)) || exchange.want.length > 0;
     // While the disk refuses writes, nothing is asked for: it would be the same keys again and again.
     const isRefusing = this.#replica.isRefusing || session.lacked.size > 0 || this.#refusing.isPaused(this.#env.self);
@@ -393,7 +421,8 @@ export class AntiEntropy {
     const mine = leaves
       .flatMap((leaf) => this.#replica.forest.keys(partition, leaf))
       .filter((key) => key > after && (upTo === undefined || key <= upTo));
-    // A node that hands over drops what it finds at the peer, so that must be on the peer's disk. It asks for nothing.
+    // In a hand-over, this node will delete its own copy. So a key that the peer lists counts only if it is on the peer's disk (`stored`),
+    // and this node asks for none of the peer's keys. `shares`: this is no hand-over, and this node owns the partition too.
     const shares = !this.#handsOver(partition);
     const push = mine.flatMap((key) => {
       const listed = theirs.get(key);
@@ -401,7 +430,7 @@ export class AntiEntropy {
       const state = this.#replica.state(key);
       return this.#needs(has, state) ? [[key, this.#knownTo(has, state)] as const] : [];
     });
-    // A key on its way to the peer's disk is mostly on its way here, too.
+    // A key that the peer is still committing is not asked for: it is most likely a put that is on its way to this node, too.
     const want = (shares ? [...theirs.values()] : []).filter((listed) => listed.stored && this.#lacks(listed));
     const isFresh = shares && [...theirs.values()].some(({ stored }) => !stored);
     const result = isFresh && listing.result === 'committed' ? 'fresh' : listing.result;
@@ -419,7 +448,10 @@ export class AntiEntropy {
     return lacks(own, other) || lacksDates(own.seen, other.seen, this.#env.limits.writersMax);
   }
 
-  /** The versions of `other` that need not travel to a replica with the state `own`. A writer's date travels only with its version. */
+  /**
+   * The versions of `other` that a replica with the state `own` has already, and that are left out when the key is sent. Leaving a version
+   * out also leaves out its writer's date. So if `own` needs a later date for that writer, the version is sent although both have it.
+   */
   #knownTo(own: KeyState, other: KeyState): Dot[] {
     const inBoth = dotsInBoth(own.live, other.live);
     if (!lacksDates(own.seen, other.seen, this.#env.limits.writersMax)) return inBoth;
@@ -428,7 +460,7 @@ export class AntiEntropy {
 
   /** Asks for further keys, and ends the exchange of each partition that has no keys left or under way. */
   #pump(session: Comparison): void {
-    // A window that is filled when half of it is free carries many keys in each frame and each commit.
+    // The window is refilled only when half of it is free, so that each message and each commit carries many keys.
     if (session.wanted.size <= WINDOW / 2) this.#want(session);
     const busy = new Set([...session.wanted.keys()].map((key) => this.#replica.place(key).partition));
     for (const [partition, exchange] of exchangesOf(session)) {
@@ -471,7 +503,7 @@ export class AntiEntropy {
     this.sent += 1;
   }
 
-  /** If the peer's disk refuses writes, its keys are still asked for. */
+  /** A push has ended. If the peer's disk has refused it, the session goes on, so that this node still gets the keys that it lacks. */
   #pushed(session: Comparison, exchange: Exchange, { kind }: CopyOutcome): void {
     if (this.#sessions.get(session.peer) !== session) return;
     if (kind === 'lost') return this.#interrupt(session);
@@ -519,8 +551,9 @@ export class AntiEntropy {
   }
 
   /**
-   * Whether a kept node needs another round: a partition that became equal by other messages does not count as whole yet.
-   * `keep()` waits for that, and the link to a keeper is about to go idle ([NET-19]).
+   * Whether a *kept node* (one outside of a browser that stores every key) needs another round. A partition that became
+   * equal during this round, through other messages, does not count as whole until a round finds equal roots. `keep()`
+   * waits for that, and the link to a keeper is about to go idle ([NET-19]).
    */
   #leavesKeptNodePartial({ peer, equal, partial }: Comparison): boolean {
     const env = this.#env;

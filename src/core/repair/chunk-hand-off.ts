@@ -29,12 +29,15 @@ export class ChunkHandOff {
     this.#parts = parts;
   }
 
-  /** Marks the chunks of a released prefix as owed, unless another hold covers them. */
+  /** The application no longer *holds* (keeps a local copy of) this prefix: marks its chunks as owed, unless another held prefix covers them. */
   release(prefix: string): void {
     this.#owe((key) => key.startsWith(prefix) && !this.#parts.env.holds.covers(key));
   }
 
-  /** The node leaves: marks its unsynced chunks as owed, since even a visitor must hand over its own uploads. */
+  /**
+   * This node is leaving: marks as owed the chunks that have not reached another device. Even a node that owns no
+   * partition must hand over its uploads.
+   */
   leaves(): void {
     this.#owe(this.#parts.isUnsynced);
   }
@@ -59,7 +62,10 @@ export class ChunkHandOff {
     }
   }
 
-  /** A node that leaves does not wait for the kept nodes: any member passes its chunks on. */
+  /**
+   * Whether owed chunks may go to this peer. Usually it must store all files. A leaving node cannot wait for such a
+   * peer, and takes any member, which passes the chunks on.
+   */
   #takes(peer: NodeId): boolean {
     const { env, isRefusing } = this.#parts;
     if (peer === env.self || !env.reach.isUsable(peer) || env.reach.isLeaving(peer) || isRefusing(peer)) return false;

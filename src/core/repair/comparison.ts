@@ -8,16 +8,19 @@ import type { Listed } from '../message.ts';
 /** Keys that one comparison asks for at once. */
 export const WINDOW = 64;
 
-/** The Merkle trees of some peers have the chunks of files: see older-builds.ts. */
+/** Peers with an older version of Tabring have the chunks of files in their Merkle trees: see older-builds.ts. */
 export interface ChunksInTrees {
   chunksToList(peer: NodeId, partition: Partition, leaves: readonly number[]): string[];
   wantsChunk(listed: Listed): boolean;
 }
 
-/** A comparison waits while a hold gets many keys or an import sends them, since it would move them a second time ([AE-11]). */
+/**
+ * Tells of other transfers. A comparison waits while this node fetches many keys of a prefix that it *holds* (stores in
+ * full), or sends those of an import, since it would move the same keys a second time ([AE-11]).
+ */
 export interface Holders {
   readonly movesManyKeys: boolean;
-  /** Whether the peer may have keys that a watch has yet to get. */
+  /** Whether the peer may have keys that a prefix watch of this node has yet to get. */
   awaits(peer: NodeId): boolean;
 }
 
@@ -54,16 +57,16 @@ export interface Exchange {
 export interface Comparison {
   readonly id: number;
   readonly peer: NodeId;
-  /** The revision of each partition when its root was sent. A partition is taken out when this node gains or loses it. */
+  /** The change count of each partition when its root was sent. A partition is taken out if this node gains or loses it meanwhile. */
   readonly revisions: Map<Partition, number>;
   /** Whether this node has sent only a digest of the roots. */
   readonly isBrief: boolean;
-  /** Whether this node's entries were still on disk at the beginning. */
+  /** Whether this node began from its saved Merkle roots, without having loaded its entries. */
   readonly isFromSummary: boolean;
   /** The partitions that this node did not own at the beginning. */
   readonly toHandOver: ReadonlySet<Partition>;
   readonly differ: { readonly partition: Partition; readonly branches: readonly string[] }[];
-  /** Partitions of which the peer may lack something. */
+  /** Partitions of which the peer has said that it may not have all data. */
   partial: ReadonlySet<Partition>;
   /** Partitions of which this node still lacks something, since its disk refuses writes. */
   readonly lacked: Set<Partition>;

@@ -31,13 +31,19 @@ export class Forgetting {
    * `reapMemory` ([CFG-1]). Undefined if all entries need another pass.
    */
   #oldest: number | undefined;
-  /** The summary's `nextToExpire`: the earliest date that can expire among the entries that are not loaded. */
+  /**
+   * The earliest date that can expire among the entries that are not loaded. It comes from the *summary*, which the
+   * server's node saves so that it can start without loading its entries.
+   */
   #nextOnDisk = Number.NEGATIVE_INFINITY;
   /** Whether the room's time was up to date when the entries on disk were stored. Otherwise their dates may be too early. */
   #trustsDatesOnDisk = false;
-  /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
+  /**
+   * The jumps for which the dates have yet to be corrected. The room's time jumps when this node learns that the room
+   * has run for longer than it knew: see `jumped`.
+   */
   #jump = noJump;
-  /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
+  /** The last jump for which the dates were corrected, and the disk write that stores them. If that write fails, `clear` repeats the correction. */
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
 
   /** `changed`: tells the watchers of a key that it has lost a version. */
@@ -55,7 +61,10 @@ export class Forgetting {
     return isBusy || this.#replica.retention.writersMax !== limits.writersMax ? undefined : this.#oldest;
   }
 
-  /** Continues from the summary that the previous run has saved. `hadLagged`: that run had yet to add an absence to the room's time ([DEL-12]). */
+  /**
+   * Continues from the summary that the previous run has saved. `hadLagged`: that run had not yet added the time for
+   * which the node was closed to the room's time, so the dates that it stored may be too early ([DEL-12]).
+   */
   resume({ oldest, nextToExpire = Number.POSITIVE_INFINITY }: RoomSummary, hadLagged: boolean): void {
     this.#trustsDatesOnDisk = !hadLagged;
     this.#nextOnDisk = nextToExpire;
@@ -86,7 +95,7 @@ export class Forgetting {
     this.#oldest = undefined;
   }
 
-  /** Storage was opened, or takes writes again after it may have refused to forget or to date something. */
+  /** Storage was opened, or takes writes again. It may have refused the writes of the last pass, so that pass is repeated. */
   clear(): void {
     this.#oldest = undefined;
     if (this.#dated && this.#dated.write > this.#replica.lastWritten) this.jumped(this.#dated.from, this.#dated.by);
@@ -100,9 +109,9 @@ export class Forgetting {
   }
 
   /**
-   * The room's time has jumped ahead from the second `from`. Later dates, which this node gave while it was alone, become now.
-   * `by`: the seconds of the jump that the node's absence does not explain, as when two rooms become one. Earlier dates move by
-   * that much, so that they do not age.
+   * The room's time has jumped ahead from the second `from`. Dates after `from`, which this node gave while it was
+   * alone, become now. `by`: the seconds of the jump that the node's absence does not explain, as when two rooms become
+   * one. Earlier dates move by that much, so that the jump does not make their deletions expire early.
    */
   jumped(from: number, by: number): void {
     this.#jump = { from: Math.min(from, this.#jump.from), by: this.#jump.by + by };
@@ -112,8 +121,8 @@ export class Forgetting {
   }
 
   /**
-   * The node's absence explains the jump. The entries that it has left on disk are from before that absence, and have aged by it. So only
-   * the loaded ones may need new dates ([WAKE-2]).
+   * Corrects the dates of the loaded entries only, for a jump that this node's absence explains. The entries that are
+   * still on disk are from before that absence, so they have really aged by it, and keep their dates ([WAKE-2]).
    */
   #dateLoaded(): void {
     Array.from(this.#date(this.#jump));
@@ -123,7 +132,10 @@ export class Forgetting {
     return this.#jump.from < Number.POSITIVE_INFINITY || this.#movesAllDates;
   }
 
-  /** Whether the jumps add up to over half a day. A slow clock makes a short one each day, and new dates mean writing all entries again. */
+  /**
+   * Whether the unexplained jumps add up to over half a day. Shorter ones are only summed up: a slow clock causes one
+   * each day, and moving the dates means writing all entries again.
+   */
   get #movesAllDates(): boolean {
     return this.#jump.by * 1000 > this.#env.times.day / 2;
   }
@@ -179,7 +191,10 @@ export class Forgetting {
     if (this.#jump === jump) this.#jump = noJump;
   }
 
-  /** The reaped set takes the records of all keys before any key forgets: otherwise each slice would write its shards again. */
+  /**
+   * Adds the records of all keys to the reaped set first, and only then lets the entries forget. Otherwise each step of
+   * this pass would write the set's shards again.
+   */
   *#reap(): SlicedWork {
     const replica = this.#replica;
     const due: string[] = [];

@@ -10,7 +10,10 @@ const shrinks = ({ before, after }: StoredChange): boolean => sizeOf(after?.live
 
 export class FreeSpace {
   readonly #env: Needs<'out' | 'reach' | 'rest'>;
-  /** `all`: the disk has even refused a write without keys. A disk that is nearly full still takes those. */
+  /**
+   * `keys`: the disk has refused a write with keys, and the peers are told once a commit frees space. `all`: it has even refused a
+   * write without keys, which a nearly full disk would take. Then the peers are told after any commit.
+   */
   #refuses: 'nothing' | 'keys' | 'all' = 'nothing';
 
   constructor(env: Needs<'out' | 'reach' | 'rest'>) {

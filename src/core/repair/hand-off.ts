@@ -28,12 +28,12 @@ type Env = Needs<'out' | 'slices' | 'placement' | 'reach' | 'inventory' | 'holds
 type Completeness = Pick<Alive, 'ring' | 'partial'>;
 type OnLearnt = (from: NodeId, partition: Partition) => void;
 
-/** This node keeps one record for each partition. If its storage loses something there, it begins a new one. */
+/** The progress of catching up on one partition. It is valid only while the partition's count of lost values is still `losses`. */
 interface Learnt {
   readonly losses: number;
-  /** The nodes from which it has learnt all that they had. */
+  /** The nodes from which this node has *learnt* the partition: a comparison has left it with all that they had. */
   readonly from: NodeId[];
-  /** Whether these were all nodes within reach, at some time. */
+  /** Whether `from` has included, at some moment, all nodes within reach that may have data of the partition. */
   readonly isFromAll?: true;
 }
 
@@ -47,7 +47,8 @@ export class HandOff {
   /** The partitions that are whole: this node has caught up while no node with their data was absent, or has learnt all from a whole node. */
   readonly #whole = new Set<Partition>();
   /**
-   * Partitions that were not complete when this node's last run ended, or at another owner. A node with the rest may have been away since.
+   * The *partial* (not whole) partitions, as this node's last run or another owner has reported them. The missing data
+   * may be at a node that has been away ever since.
    */
   #partial = new Set<Partition>();
   /** By peer, the partitions that differed when it began its last comparison with this node, and whether it had all of each. */
@@ -57,14 +58,14 @@ export class HandOff {
    * absent by then.
    */
   readonly #wereWhole = new Map<Partition, readonly NodeId[]>();
-  /** Partitions that were complete when this node's last run ended, and the nodes that were out by then. */
+  /** Partitions that were whole when this node's last run ended. `#wereOut`: the nodes that had been voted out of the ring by then. */
   #had = new Set<Partition>();
   #wereOut: ReadonlySet<NodeId> = new Set();
   #ringAtOpening: Ring | undefined;
   #storedAsPartial: readonly Partition[] = [];
   /** The number of partitions. In a ring with another number, their ids mean nothing. */
   #partitions = 0;
-  /** Peers that do not know that this node may lack something: it begins the comparison, whatever their ids. */
+  /** Peers that do not know that this node may lack data. Usually the smaller id begins a comparison, but with these peers this node does. */
   readonly #unaware = new Set<NodeId>();
   /** The partition whose keys are being dropped, since it is handed over. */
   #dropping: Partition | undefined;
@@ -90,11 +91,14 @@ export class HandOff {
     for (const peer of peers) this.#unaware.add(peer);
   }
 
-  /** The note of this node's last run names the partitions that were not complete. Its others were. */
+  /**
+   * Storage was opened. `note`: the record of this node's last run, which lists the partitions that were not whole. The others that it owned were.
+   */
   opened(note: Completeness): void {
     const { self, ring } = this.#env;
     const owned = partitionsOf(ring, self);
-    // The disk can have a later ring than the note: it has refused the note, or the node was still reading its entries.
+    // The note may be about an earlier ring than the disk has: the disk has refused a later note, or the node was still
+    // reading its entries. Then no partition counts as whole.
     const isOutdated = note.ring !== undefined && note.ring !== ring.hash;
     this.#partial = new Set(isOutdated ? owned : note.partial);
     this.#had = new Set(owned.filter((partition) => !this.#partial.has(partition)));
@@ -123,7 +127,8 @@ export class HandOff {
       if (partitions !== this.#partitions || this.#env.placement.owns(partition)) this.#wereWhole.delete(partition);
     for (const known of [this.#learnt, this.#whole, this.#had, ...this.#wholeAt.values()]) {
       if (partitions !== this.#partitions) known.clear();
-      // A kept node that is out joins again in the same step, with all its data.
+      // A kept node keeps its records even if it owns nothing for the moment: if it is voted out, it joins again in the
+      // same step, with all its data.
       if (this.#isKept) continue;
       for (const partition of known.keys()) if (!this.#env.placement.owns(partition)) known.delete(partition);
     }
@@ -132,6 +137,7 @@ export class HandOff {
     this.#dropping = undefined;
   }
 
+  /** Records that the peer has committed all that this node had of the partition when its change count was `revision`. */
   cover(peer: NodeId, partition: Partition, revision: number): void {
     const covered = this.#covered.get(peer) ?? new Map<Partition, number>();
     this.#covered.set(peer, covered.set(partition, revision));
@@ -146,7 +152,7 @@ export class HandOff {
     const learnt = this.#learnt.get(partition);
     if (learnt?.losses !== losses) this.#learnt.set(partition, { losses, from: [from] });
     else if (!learnt.from.includes(from)) learnt.from.push(from);
-    // Checked at once, not at the next request: until then an owner may have gone.
+    // `isWhole` records its result. It is called now, since by the next request an owner may have gone, and the partition would not count as whole.
     this.isWhole(partition);
   }
 
@@ -165,7 +171,10 @@ export class HandOff {
     }
   }
 
-  /** These partitions have become equal during a comparison. Only the sync state counts that ([SYNC-13]). */
+  /**
+   * These partitions have become equal during a comparison, through other messages. That does not make them whole. Only
+   * the sync state, which tracks how up to date this tab is, counts it ([SYNC-13]).
+   */
   becameEqual(peer: NodeId, partitions: readonly Partition[]): void {
     for (const partition of partitions) this.#onLearnt?.(peer, partition);
   }
@@ -212,8 +221,8 @@ export class HandOff {
   }
 
   /**
-   * Whether a prefix watch needs no further owner. A kept node that came late may never meet the owners of a partition. A watch goes
-   * on, and gets their keys if they come, so it does not wait for them as the miss of a get does ([KEEP-12]).
+   * Whether this node's data of the partition is enough for a prefix watch. A kept node that joined late may never meet the earlier owners.
+   * A get must then doubt a "not found". But a watch goes on, and gets their keys if they return, so it does not wait for them ([KEEP-12]).
    */
   coversWatch(partition: Partition): boolean {
     return this.hasAllThatIsLeft(partition) || this.#isKeptAlone(partition);
@@ -235,13 +244,14 @@ export class HandOff {
     // A new owner may not know who had the partition before it came: any node may have, unless it has said otherwise.
     if (!this.#had.has(partition)) return this.#env.inventory.missing(partition, true).length > 0;
     const missing = this.#env.inventory.missing(partition, this.#partial.has(partition));
-    // Writes that were made while this node was away are at W others, and at no node that was out before.
+    // This node had the partition when it last ran, so it can lack only later writes. Each of those is at W nodes, none
+    // of which was out by then. So a write can be out of reach only if at least W such nodes are absent.
     return missing.filter((node) => !this.#wereOut.has(node)).length >= this.#env.ring.w;
   }
 
   /**
-   * The partitions, of these or of all that this node owns, of which it may lack something. A node that hands a partition over
-   * says so too, so that the new owner does not take a part for the whole ([GET-13]).
+   * The partitions, of these or of all that this node owns, of which it may lack something. That includes those that it
+   * hands over, so that their new owner does not take incomplete data for all of it ([GET-13]).
    */
   partial(partitions = partitionsOf(this.#env.ring, this.#env.self)): { readonly partial?: readonly Partition[] } {
     const partial = partitions.filter((partition) =>
@@ -250,7 +260,10 @@ export class HandOff {
     return partial.length > 0 ? { partial } : {};
   }
 
-  /** Whether this former owner still has all. Later writes went to its successors, and W of them may have gone since. */
+  /**
+   * Whether this former owner can tell a new owner that it has all of the partition. Writes since it lost the partition
+   * went to other nodes. If W of those have gone since, they may have taken the only copies of a write with them.
+   */
   #handsOverAll(partition: Partition): boolean {
     const wereAbsent = this.#wereWhole.get(partition);
     if (wereAbsent === undefined) return false;
@@ -262,9 +275,9 @@ export class HandOff {
   }
 
   /**
-   * Whether this node owns the partition and has its data ([KEY-7]). Unlike a whole partition, it may lack the writes of the time in
-   * which this node was closed. The server's keeper may also lack the writes that closed tabs still call unsynced: a visit often ends
-   * before the first comparison, and the tab may never return ([KEEP-12]).
+   * Whether this node owns the partition and has its data, so that `keys()` counts it as covered ([KEY-7]). This is weaker than
+   * whole: the node may lack the writes of the time in which it was closed. The *keeper* (the server's node) may also lack writes
+   * that closed tabs have not synced: a visit often ends before the first comparison, and the tab may never return ([KEEP-12]).
    */
   isFilled(partition: Partition): boolean {
     const { placement, options } = this.#env;
@@ -274,8 +287,8 @@ export class HandOff {
   }
 
   /**
-   * The partitions that the next run of this node must take as incomplete. If the ring is as it was at the opening, the next
-   * run can judge the others as this run does. So a node that restarts twice while all others are away still knows what it had.
+   * For the note on disk: the partitions that this node's next run must take as partial. If the ring is unchanged, one that was whole at the
+   * opening is not listed, even if this run could not confirm it. So a node that restarts twice while all others are away still knows what it had.
    */
   toStore(): Completeness {
     const isAsOpened = this.#env.ring.hash === this.#ringAtOpening?.hash;
@@ -285,7 +298,7 @@ export class HandOff {
     return partial.length > 0 ? { ring, partial } : { ring };
   }
 
-  /** Whether the partitions that the disk calls incomplete have all become complete since. */
+  /** Whether all partitions that the note on disk lists as partial have become whole since. */
   get hasFilledAll(): boolean {
     return this.#storedAsPartial.length > 0 && this.#storedAsPartial.every((partition) => this.#whole.has(partition));
   }
@@ -305,9 +318,9 @@ export class HandOff {
     const others = this.#env.placement.preference(partition).primaries.filter((node) => node !== self);
     const sources = this.#sources(partition);
     if (others.length > 0 && sources.length === 0) return false;
-    // A node that is alone lacks nothing of others. But if it has lost something itself, no node brings that back.
+    // With no other owner and no old owner, there is nothing to learn. But a value that this node has lost itself stays missing.
     const isAlone = sources.length === 0 && !this.#replica.losses.isInDoubt(partition, this.#env.now);
-    // An absent member may have learnt more since, so this holds only for the moment.
+    // The ring has other members, and an absent one may have data of the partition. So this result is not recorded, and is checked again each time.
     if (isAlone && ring.members.size > 1) return true;
     if (!isAlone && !(from && sources.every((node) => from.includes(node)))) return false;
     this.#learnt.set(partition, { losses, from: from ?? [], isFromAll: true });
@@ -333,7 +346,10 @@ export class HandOff {
     });
   }
 
-  /** The hub keeps the owners of a group equal. But only a comparison with each of them makes a partition whole ([GROUP-3]). */
+  /**
+   * Whether this node must still compare the partition with this owner. Tabs that are linked to the server's node (their *hub*) stay equal
+   * through it, and skip routine comparisons. But a partition becomes whole only by a comparison with each owner ([GROUP-3]).
+   */
   #mustLearn(partition: Partition, peer: NodeId): boolean {
     const learnt = this.#learnt.get(partition);
     const hasLearnt = learnt?.losses === this.#replica.losses.of(partition) && learnt.from.includes(peer);
@@ -366,8 +382,9 @@ export class HandOff {
   }
 
   /**
-   * Whether the peer is the keeper, and all that this node has to hand over of the partition are held keys. The sync state and
-   * the holds send it those by name, whereas a comparison would make it load all its entries ([WAKE-6]).
+   * Whether the hand-over to this peer needs no comparison. That is so if the peer is the keeper, and this node *holds*
+   * all its keys of the partition (it stores their whole prefixes). The sync state and the holds send those keys one by
+   * one, whereas a comparison would make the keeper load all its entries ([WAKE-6]).
    */
   #isLeftToHolds(peer: NodeId, partition: Partition): boolean {
     const { unsynced, holds, leaves } = this.#env;
@@ -403,7 +420,7 @@ export class HandOff {
       this.#dropping = partition;
       this.#wereWhole.delete(partition);
       for (const [key, entry] of entries) {
-        // If this node has learnt something meanwhile, the partition or the key may have changed: the rest is compared again.
+        // This loop spans several steps. If the ring or a peer has changed meanwhile, it stops, and the remaining keys are compared again.
         if (this.#dropping !== partition) break;
         const isHeld = this.#env.holds.covers(key);
         if (this.#replica.indexed(key)?.entry === entry && (isHandedOver || isHeld)) this.#replica.drop(key, isHeld);
@@ -415,8 +432,9 @@ export class HandOff {
   }
 
   /**
-   * A held key stays on this disk, and its hold refills the absent owners when they come. So the owners within reach are enough for it.
-   * Phones are never all open at once, and would compare such keys at each meeting for good ([HOLD-5]).
+   * The keys that this node may stop storing as a replica. Usually all owners must have them. For held keys, the owners within
+   * reach are enough: such a key stays on this disk as a local copy, which is sent to the absent owners when they come. Phones
+   * are never all open at once, and would otherwise compare such keys at each meeting for ever ([HOLD-5]).
    */
   #handedOverKeys(partition: Partition): string[] {
     const env = this.#env;
@@ -424,7 +442,7 @@ export class HandOff {
     if (this.#isHandedOver(partition)) return forest.allKeys(partition);
     const present = env.placement.preference(partition).primaries.filter((peer) => env.reach.isUsable(peer));
     if (present.length === 0 || present.some((peer) => this.#isUncovered(peer, partition))) return [];
-    // With other keys, the partition stays as it is, so that this node can still vouch for all of it ([GET-13]).
+    // If some keys are not held, none is given up, so that this node can still tell a new owner that it has the whole partition ([GET-13]).
     const keys = forest.allKeys(partition);
     return keys.every((key) => env.holds.covers(key)) ? keys : [];
   }

@@ -34,9 +34,12 @@ export class Hints {
   readonly #replica: Replica;
   readonly #outgoing: Outgoing;
   readonly #refusing: RefusingPeers;
-  /** Since when each owner has had hints here and has taken none. The clock `awake` stands still in a sleep, so that makes no hint old. */
+  /**
+   * Since when each owner has had hints here without taking any. The time is on the clock `awake`, which stands still
+   * while this device sleeps, so that hints do not grow old then.
+   */
   #since = new Map<NodeId, number>();
-  /** The kept nodes that have committed a hint, by its `seen`, which each further write replaces. */
+  /** The kept nodes that have committed a hint. The map's key is the hint's `seen` object, so a further write of the key resets the list. */
   readonly #keptBy = new WeakMap<Seen, readonly NodeId[]>();
   stranded: Stranded = { count: 0, owners: new Set() };
 
@@ -82,14 +85,18 @@ export class Hints {
     this.#outgoing.add(owner, key, terms, (outcome) => this.#ended(key, owner, outcome));
   }
 
-  /** Unless the owner has stored all of the hint, the scan sends it again. A value that was lost may be back by then. */
+  /**
+   * A delivery has ended. Unless the owner has stored all of the hint, the next scan sends it again. If this disk had
+   * lost one of its values, repair may have restored it by then.
+   */
   #ended(key: string, owner: NodeId, outcome: CopyOutcome): void {
     if (outcome.kind !== 'stored' || outcome.lacksValue) return;
     const { state } = outcome;
     const entry = this.#hintFor(owner, key);
     if (entry === undefined) return;
     if (merge(state, entry) === state) this.#delivered(key, owner, entry);
-    // The hint has changed meanwhile, if only in its dates: by the earlier ones the owner would forget too soon ([DEL-2]).
+    // The hint has changed meanwhile, so it is sent again. Even later dates count: with the earlier ones, the owner
+    // would forget a deletion too soon ([DEL-2]).
     else this.#send(key, owner);
   }
 
@@ -130,7 +137,8 @@ export class Hints {
     if (indexed === undefined || indexed.entry.hintFor.length === 0) return false;
     const { hintFor, seen } = indexed.entry;
     const owners = this.#addressees(hintFor, indexed.partition);
-    // A held key gets no hint for kept nodes: its hold finds what they lack, and the hint would be sent again at each visit.
+    // If this node *holds* the key (stores its whole prefix), the kept nodes are not added. The hold sends them what
+    // they lack anyway, and the hint would be sent again at each visit.
     const now = this.#env.holds.covers(key) ? owners : this.#withKeptNodes(owners, seen);
     if (now === hintFor) return false;
     this.#replica.setHintFor(key, now);

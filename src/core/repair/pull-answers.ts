@@ -18,7 +18,10 @@ import { foundPartOf, sizeOf } from '../version/state.ts';
 
 type Env = Needs<'out' | 'pacing' | 'reach' | 'placement'>;
 
-/** First keys come in short pages, so the asker stores one while the next is in transit. A page of items fits into TCP's first window. */
+/**
+ * In keys. The *first keys*, a small room's keys for a new tab, come in short pages, so the tab stores one while the
+ * next is in transit. A page of typical items fits into TCP's initial window.
+ */
 const FIRST_PAGE_KEYS = 25;
 
 /** The keys of one page, and where the next page begins. */
@@ -61,7 +64,10 @@ export class PullAnswers {
     });
   }
 
-  /** All keys with short values, or none: a holder compares a part of a list more slowly than it fetches the whole. */
+  /**
+   * All keys with short values, or none if they exceed the limits. A tab that got only a part of a list would have to
+   * compare to find the rest, which is slower than fetching the whole list.
+   */
   #firstKeys(): string[] {
     const { self, limits, placement, ring } = this.#env;
     const replica = this.#replica;

@@ -47,7 +47,7 @@ interface Pull {
   readonly beganAt: number;
   /** When the last page came, or the pull last yielded. */
   heardAt: number;
-  /** Until when a first watch is expected. Undefined while the node joins. */
+  /** Until when the pull waits for the application's first prefix watch to begin. Undefined while the node joins. */
   watchDueAt: number | undefined;
 }
 
@@ -55,11 +55,11 @@ interface Neighbours {
   readonly entrance: Entrance;
   /** A pull is over, complete or not. */
   ended(): void;
-  /** Whether the client waits for a change of the ring, as that of a store that opens does. */
+  /** Whether a client waits for this node to join or otherwise change the ring, as a store does while it opens. */
   isJoining(): boolean;
   /** Whether a prefix watch of this node is loading its keys for the first time. */
   isWatchLoading(): boolean;
-  /** The prefixes that a pull leaves out, since their holds fetch the keys. */
+  /** The prefixes that this node *holds* (stores in full). A pull leaves them out, since hold/ fetches their keys. */
   heldPrefixes(): readonly string[];
 }
 
@@ -109,7 +109,7 @@ export class Pulls {
 
   #isNew(partition: Partition): boolean {
     if (this.#replica.forest.has(partition) || this.#tried.has(partition) || this.isUnderWay(partition)) return false;
-    // If the partition is whole, the peer's keys are most likely puts that are on their way here.
+    // If this node is known to have all data of the partition, the peer's keys are most likely puts that are on their way here.
     return this.#env.placement.owns(partition) && !this.#handOff.isWhole(partition);
   }
 
@@ -202,7 +202,10 @@ export class Pulls {
     this.#neighbours.ended();
   }
 
-  /** `withManyKeys`: peers that most likely have keys of each of their partitions. No comparison need show that. */
+  /**
+   * `withManyKeys`: peers with so many keys that none of their partitions is likely to be empty. This node pulls from
+   * them without a comparison first.
+   */
   ringChanged(withManyKeys: readonly NodeId[]): void {
     const env = this.#env;
     // A partition that this node gives away is new again if it comes back.

@@ -49,6 +49,7 @@ interface Offer extends Progress, Wait {
   readonly id: number;
 }
 
+/** A node *holds* a prefix if it stores all of its keys, whichever nodes own them. */
 interface Neighbours {
   /** Whether the peer holds a prefix. */
   isHolder(peer: NodeId): boolean;
@@ -65,13 +66,13 @@ export class ReapedAntiEntropy {
   readonly #forgetting: Forgetting;
   readonly #neighbours: Neighbours;
   readonly #offers = new Map<NodeId, Offer>();
-  /** By peer, its offer that waits until this node has caught up. */
+  /** By peer, its `reaped` message that waits until this node has fetched its held keys and forgotten what has expired. */
   readonly #putOff = new Map<NodeId, MessageOf<'reaped'>>();
   /** By peer and shard, the digest of the records that the peer has confirmed. */
   readonly #told = new Map<NodeId, readonly string[]>();
   /** By peer, when its first round began. */
   readonly #metAt = new Map<NodeId, number>();
-  /** The peers that count as told without the old records. */
+  /** The spared peers: they count as having the set, although they were not sent its old records. */
   readonly #spared = new Set<NodeId>();
   /** By peer, the pause after the last round. It doubles while the set keeps changing, as it does if a crowd writes one key. */
   readonly #pauses = new Map<NodeId, { readonly rounds: number; readonly until: number }>();
@@ -97,7 +98,10 @@ export class ReapedAntiEntropy {
     this.#spared.delete(peer);
   }
 
-  /** For a keeper's summary. A spared peer has other digests, so each wake would parse the set to compare with it again ([REAP-12]). */
+  /**
+   * Saves the spared peers in the summary from which the server's node wakes. Their digests differ from this node's, so
+   * without this list, it would parse the set at each wake to compare with them again ([REAP-12]).
+   */
   toStore(): Pick<RoomSummary, 'reaped'> {
     const { reaped } = this.#replica;
     if (reaped.isEmpty || !reaped.isSaved) return {};
@@ -137,8 +141,8 @@ export class ReapedAntiEntropy {
   }
 
   /**
-   * Whether records could reach a peer before the writes that have replaced their versions. A peer without holds would not wait
-   * for those ([REAP-7]).
+   * Whether offers must wait, since this node is still exchanging held keys. A record could otherwise remove a version at a peer
+   * before the write that replaced it arrives. A peer that holds no prefix would not delay the record by itself ([REAP-7]).
    */
   get #owesWrites(): boolean {
     return !this.#env.leaves && this.#neighbours.isCatchingUp();
@@ -150,7 +154,10 @@ export class ReapedAntiEntropy {
     return receivers.length === 0 || receivers.some((peer) => this.#isTold(peer) && !this.#spared.has(peer));
   }
 
-  /** The members that stay. If a leaving node reaches none, other peers take the set, as they take its keys ([XFER-6]). */
+  /**
+   * The peers that get the set: the reachable members that are not leaving. If a leaving node reaches none, other peers
+   * take the set, as they take its keys ([XFER-6]).
+   */
   #receivers(): NodeId[] {
     const env = this.#env;
     const peers = env.reach.peers().filter((peer) => env.reach.isUsable(peer));
@@ -191,10 +198,11 @@ export class ReapedAntiEntropy {
     const { id, digests, records, periods = [] } = message;
     const { reaped } = this.#replica;
     const { isCatchingUp, watches } = this.#neighbours;
-    // An earlier build's record does not bring the write that has replaced its version. A list would lack the item until that comes ([REAP-7]).
+    // Records wait while held keys are still arriving. Older versions of Tabring record replaced writes as deleted.
+    // Such a record would remove an item from a list until the write that replaced it arrives ([REAP-7]).
     if (records.length > 0 && (isCatchingUp() || watches.isCheckingHolder(from)))
       return void this.#putOff.set(from, message);
-    // Most records that this node seems to lack are those that it is about to make itself.
+    // The offer also waits for this node's daily pass (forgetting.ts), which makes most of the records that this node now seems to lack.
     if (!this.#forgetting.catchUp()) return void this.#putOff.set(from, message);
     this.#putOff.delete(from);
     const isNews = reaped.add(records);
@@ -203,7 +211,7 @@ export class ReapedAntiEntropy {
     if (isFirstOffer && differ.length > 0) watches.checkHolder(from);
     const summaries = periods.map((period) => summaryOf(reaped.recordsIn(period)));
     const [oldest] = differ.length > 0 ? reaped.oldestFirst : [];
-    // The sender may be leaving, and then deletes its database.
+    // A leaving sender deletes its database after this ack. So the set must survive a power cut here, even if this message has added nothing.
     const isLeaver = this.#env.reach.isLeaving(from) === true;
     const write = reaped.save(true) ?? (isLeaver ? this.#replica.flush() : undefined);
     this.#env.out.send(from, { type: 'reaped-ack', id, differ, summaries, ...(oldest && { since: oldest[1] }) }, write);

@@ -24,7 +24,7 @@ interface Env {
 interface Breaker {
   /** Undefined once the pause is over. */
   pausedAt: number | undefined;
-  /** The refusals since the delays began, and the acks since the last of them. */
+  /** `refusals`: how many there were since the backoff last began anew. `acks`: how many copies the peer has stored since the last refusal. */
   refusals: number;
   acks: number;
   /** Whether the refused copy was sent alone. If not, it may fit by itself, and the pause is short. */
@@ -46,7 +46,10 @@ export class RefusingPeers {
     this.#breakers.set(peer, { pausedAt: this.#env.now, refusals: refusals + 1, acks: 0, wasAlone: acks === 0 });
   }
 
-  /** The peer has committed a copy. A full keeper finds a gap for one now and then, which is no reason to wake it more often. */
+  /**
+   * The peer has committed a copy, which ends the pause and resets the backoff. The *keeper* (the server's node) keeps
+   * its backoff: even when it is full, a small copy fits now and then, and that is no reason to wake it more often.
+   */
   stored(peer: NodeId): void {
     const breaker = this.#breakers.get(peer);
     if (this.#isKeeper(peer)) this.resume(peer);
@@ -71,7 +74,10 @@ export class RefusingPeers {
     this.#breakers.delete(peer);
   }
 
-  /** Ends the pauses that are over. On an idle link, `isPaused` may be false only in the step of a beat, but an attempt takes several steps. */
+  /**
+   * Records the end of the pauses that are over. On an idle link, `isPaused` may be false only in the one step in which
+   * the link sends its routine messages, but an attempt takes several steps.
+   */
   tick(): void {
     for (const peer of this.#breakers.keys()) if (!this.isPaused(peer)) this.resume(peer);
   }
@@ -87,7 +93,7 @@ export class RefusingPeers {
     return now < pausedAt + delay(wasAlone ? refusals - 1 : 0);
   }
 
-  /** Only a node with its own link hears the keeper announce free space. */
+  /** Whether the peer is a keeper with a direct link. Only then does this node hear it announce free space, and can afford the longer delays. */
   #isKeeper(peer: NodeId): boolean {
     const { ring, reach } = this.#env;
     return ring.members.get(peer)?.zone === keeperZone && reach.isDirect(peer);
@@ -99,7 +105,10 @@ export class RefusingPeers {
     return breaker?.acks === 0 ? breaker.refusals : 0;
   }
 
-  /** The most copies that may be under way. A disk refuses a whole commit, also those of its copies that would fit. */
+  /**
+   * The most copies that may be under way to the peer. It starts at one after a refusal, since a disk refuses a whole
+   * commit, including the copies in it that would fit.
+   */
   windowOf(peer: NodeId): number {
     return 1 + (this.#breakers.get(peer)?.acks ?? Number.POSITIVE_INFINITY);
   }

@@ -22,7 +22,7 @@ type Env = Needs<'out' | 'random' | 'disk' | 'clocks'>;
 /** The most that one slice reads: keys, and bytes of values. One key is always read. */
 const SLICE_KEYS = 8;
 const SLICE_BYTES = 1_048_576;
-/** A pass begins at least this many slices after the previous one. */
+/** A pass over all keys begins at least this many intervals (`times.scrub`) after the previous one began. */
 const PASS_SLICES = 60;
 
 export class Scrub {
@@ -49,7 +49,10 @@ export class Scrub {
     this.#hasBegun = false;
   }
 
-  /** A node that comes back may never stay for a whole pass. So its first pass begins at once, at a random key ([AE-6]). */
+  /**
+   * For a node that returns after an absence. Its visits may all be too short for a whole pass, so its first pass
+   * begins at once, at a random key ([AE-6]).
+   */
   #beginAnywhere(): void {
     this.#hasBegun = true;
     this.#left = this.#replica.keys();
@@ -63,7 +66,7 @@ export class Scrub {
     if (!this.#replica.isOpen || this.#values.isReading || this.#reading > 0) return again;
     if (!this.#hasBegun && this.#env.clocks.hasReturned) this.#beginAnywhere();
     if (this.#left === undefined) {
-      // In its first moment, a node does not know yet how long it was away.
+      // Just after its start, a node does not know yet whether it has returned from an absence. So it checks again soon, not only at the next pass.
       if (now < this.#nextPass) return this.#env.clocks.visitMs === 0 ? again : this.#nextPass;
       this.#hasBegun = true;
       this.#left = this.#replica.keys();
@@ -109,7 +112,7 @@ export class Scrub {
   }
 }
 
-/** The versions whose value is a record of its own. */
+/** The versions that have a value on disk. An empty value is not stored. */
 const withValue = (entry: Entry) => entry.live.filter(({ size }) => size > 0);
 
 const sameEntry = (a: Entry, b: Entry): boolean =>

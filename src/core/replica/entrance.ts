@@ -16,7 +16,7 @@ import type { KeyState, Version } from '../version/state.ts';
 import type { Uptime } from '../version/uptime.ts';
 import type { Replica } from './replica.ts';
 
-/** The part that numbers the entries with writes of this device ([SYNC-2]). */
+/** The sync state, which gives an entry a *serial* number when it gets a write of this device, to track what other devices lack ([SYNC-2]). */
 export interface Serials {
   loaded(key: string, entry: Entry): void;
   /** A state is about to be merged. Returns the serial for the entry, if the key is unsynced. */
@@ -28,9 +28,12 @@ interface Parts {
   readonly uptime: Pick<Uptime, 'lagOf'>;
   readonly replica: Replica;
   readonly serials: Serials;
-  /** Learns of each arriving `seen`, to avoid a dot that is in use. Later, the node may have handed the key over ([VER-20]). */
+  /**
+   * This node's writer checks each arriving clock for dots under its own name, so that it does not use them again. It
+   * cannot wait for its next put, since the node may have handed the key over by then ([VER-20]).
+   */
   readonly writer: { hears(key: string, seen: Seen): void };
-  /** The key has a new entry. `isOnlyNews`: no earlier write of the key is under way. */
+  /** The key has a new entry. `isOnlyNews`: no earlier disk write of the key is under way. */
   changed(key: string, origin: Origin, isOnlyNews: boolean): void;
 }
 
@@ -45,8 +48,8 @@ export class Entrance {
   }
 
   /**
-   * Merges a state, or a part of one. The node must know what its disk has of the key: see `EntryLoader.whenKnown`. Returns the
-   * write after which the disk has the state, or undefined if the disk has it already.
+   * Merges a state, or a part of one. The node must know what its disk has of the key: see `EntryLoader.whenKnown`.
+   * Returns the number of the disk write that stores the state, or undefined if the disk has it already.
    */
   enter(key: string, ...[state, origin]: Arrival): number | undefined {
     return origin === 'disk' ? this.#load(key, state) : this.#merge(key, state, origin);
@@ -55,7 +58,7 @@ export class Entrance {
   #load(key: string, entry: OpenedEntry): number | undefined {
     const { env, replica, serials } = this.#parts;
     serials.loaded(key, replica.load(key, env.storing.fromDisk(key, entry)));
-    // An earlier build has stored entries without dates.
+    // Entries that an older version of Tabring has stored have no dates, and get the present one.
     return replica.date(key, env.clocks.second);
   }
 
@@ -75,7 +78,7 @@ export class Entrance {
     return write;
   }
 
-  /** Whether the peer has yet to hear how long the room has run ([DEL-11]). */
+  /** Whether the peer's count of the room's running time is more than a day behind this node's, so that it dates writes too early ([DEL-11]). */
   #isBehind(peer: NodeId): boolean {
     const { env, uptime } = this.#parts;
     return uptime.lagOf(peer) > env.options.times.day;

@@ -45,7 +45,7 @@ export class EntryLoader {
     this.#replica = replica;
   }
 
-  /** Storage was opened, for the first time or again. The new storage also answers the reads that the earlier one has left open. */
+  /** Storage was opened, for the first time or again. The waiting work stays, since the new storage answers the reads that the old one left open. */
   begin({ entries }: Opened, more: boolean): void {
     this.#parts = [{ entries }];
     this.#prefixes = [];
@@ -74,7 +74,7 @@ export class EntryLoader {
     this.#more = more;
   }
 
-  /** Whether the entries that came with the opening are loaded: then the node may join. */
+  /** Whether the first part of the entries, which comes with the opening of the storage, is loaded. Then the node may join the ring. */
   get isReady(): boolean {
     return this.#isReady;
   }
@@ -137,7 +137,7 @@ export class EntryLoader {
     for (const key of [...unknown])
       this.whenKnown(key, () => {
         unknown.delete(key);
-        // The storage may have been opened again meanwhile.
+        // Checks all keys again: if the storage was opened again meanwhile, those that were known are unknown again.
         if (unknown.size === 0) this.whenEachKnown(keys, run);
       });
   }
@@ -173,7 +173,7 @@ export class EntryLoader {
     this.#waiting.set(key, runs);
     this.#replica.summary?.used.add(this.#replica.place(key).partition);
     this.#disk.read({ key, dots: [], withEntry: true }, ({ entry }) => {
-      // The key has come with the other entries meanwhile, and may have been dropped again: this answer is outdated.
+      // The key was loaded with a regular part during this read, and may have changed or been dropped since. So this answer is outdated.
       if (this.#waiting.get(key) !== runs) return;
       const isKnown = this.isKnown(key);
       if (!entry && !isKnown) this.#replica.loadAbsent(key);

@@ -28,7 +28,7 @@ export class KeyIndex {
   readonly hints = new HintIndex();
   /** The keys whose entries are `heldOnly` ([HOLD-4]). */
   readonly heldOnly = new Set<string>();
-  /** The keys of all chunks. `owedChunks`: those that are not `heldOnly`, which the node has to hand over ([BLOB-10]). */
+  /** The keys of all chunks. `owedChunks`: those that are not `heldOnly`, which the node must send to a node that stores all files ([BLOB-10]). */
   readonly chunks = new Set<string>();
   readonly owedChunks = new Set<string>();
   /** Whether this node has met a key of any file. */

@@ -6,6 +6,7 @@
  *                                           └──► written: the key enters its Merkle tree
  *
  * The invariant: each write of a key carries all that is not on disk yet, so that no write depends on an earlier one.
+ * In this file, a *write* is a numbered disk transaction, not a client's put.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
 import { assert } from '../basics/assert.ts';
@@ -17,7 +18,7 @@ import type { KeyIndex } from './key-index.ts';
 import type { StoredPartitions } from './stored-partitions.ts';
 import { ValueCache } from './values.ts';
 
-/** The key's entry on disk once this write is complete. Write 0 is complete. */
+/** The key's entry on disk once this write is complete. `write: 0` stands for a state that needs no pending write. */
 interface State {
   readonly write: number;
   readonly entry: Entry | undefined;
@@ -136,11 +137,15 @@ export class KeyWrites {
     return value;
   }
 
-  /** Makes the key's next write carry these values again. Returns false if the key has no entry, or has a write under way. */
+  /**
+   * The disk may have lost these values: makes the key's next write carry them again. Returns false if the key has no
+   * entry, or has a write under way.
+   */
   distrust(key: string, siblings: readonly Version[]): boolean {
     const before = this.#index.entryOf(key);
     if (before === undefined || this.#pending.has(key)) return false;
-    // The values at hand count as not on disk. If the disk refuses the write, the key keeps its entry.
+    // The second state pretends that the disk lacks these versions, so `apply` sees them as new. The first is the one
+    // to return to if that write fails.
     const live = before.live.filter(({ dot }) => !versionAt(siblings, dot));
     this.#pending.set(key, [
       { write: 0, entry: before, changed: [] },
@@ -162,7 +167,7 @@ export class KeyWrites {
     this.#writes.delete(write);
   }
 
-  /** The disk has refused a write. Returns the keys that went back to what is on disk, each with the entry that it had. */
+  /** The disk has refused a write. Returns the keys that went back to what is on disk, each with the entry that memory had until now. */
   failed(write: number): (readonly [key: string, believed: Entry])[] {
     const undone: (readonly [string, Entry])[] = [];
     for (const key of this.#writes.get(write) ?? []) {
@@ -173,8 +178,8 @@ export class KeyWrites {
       const entry = this.#index.entryOf(key);
       if (entry) undone.push([key, entry]);
       for (const { dot } of entry?.live ?? []) this.#values.refused(key, dot);
-      // If only dates differ, memory keeps the later ones. No answer relies on them, and with the earlier ones the key would be
-      // forgotten too soon ([DEL-2]).
+      // If the entry differs from the disk's only in its dates, memory keeps its later dates. No ack depends on dates,
+      // and with the earlier ones a deleted key would be forgotten too soon ([DEL-2]).
       const isSame =
         entry && onDisk?.live === entry.live && onDisk.hintFor === entry.hintFor && onDisk.heldOnly === entry.heldOnly;
       this.#index.set(key, isSame && textOf(entry) === textOf(onDisk) ? entry : onDisk);

@@ -23,7 +23,10 @@ export class OwnRuns {
   readonly names: readonly ListedRun[];
   readonly #runs: readonly (readonly Listed[])[];
 
-  /** A run has the keys of one held prefix: between other keys, a peer most likely has further ones. */
+  /**
+   * `own`: the asker's keys, sorted. A run does not cross the border of a *held* prefix, of which the asker stores all
+   * keys. Outside of such a prefix, a peer most likely has keys that the asker lacks, and the digests would differ.
+   */
   constructor(own: readonly Listed[], heldPrefixOf: (key: string) => string | undefined) {
     const runs: { readonly first: Listed; readonly entries: Listed[] }[] = [];
     for (const entry of own) {
@@ -46,7 +49,10 @@ export class OwnRuns {
   }
 }
 
-/** Removes from a page the runs that this disk has too. `keys`: those of this page and of all later ones, into which a run may reach. */
+/**
+ * The peer's side: removes from one page of its list the runs for which its own keys have the same digest. `keys`: the
+ * keys of this page and of all later ones, since a run may extend beyond the page.
+ */
 export function withoutRuns(
   replica: Replica,
   page: readonly Listed[],

@@ -7,12 +7,15 @@
 import type { Partition } from '../ids.ts';
 
 export class Losses {
-  /** The lost keys, each with the time until which it counts if no other owner can be asked. */
+  /** The lost keys by partition, each with the time until which `isInDoubt` counts it. */
   readonly #keys = new Map<Partition, Map<string, number>>();
   readonly #counts = new Map<Partition, number>();
   #count = 0;
 
-  /** A lost value has no `until`. A refused write has one: a fallback node that has taken the write delivers it by then. */
+  /**
+   * `until`: set for a new key that the disk has refused. A fallback node that has taken that put delivers it by then.
+   * A lost value has no such limit.
+   */
   add(key: string, partition: Partition, until = Number.POSITIVE_INFINITY): void {
     const keys = this.#keys.get(partition) ?? new Map<string, number>();
     keys.set(key, Math.max(until, keys.get(key) ?? until));
@@ -29,7 +32,7 @@ export class Losses {
     return this.#keys.get(partition)?.has(key) ?? false;
   }
 
-  /** Whether a node without other owners must still assume that it lacks something of the partition. */
+  /** For a node that has no other owner to compare with: whether it must still assume that it lacks a key of the partition. */
   isInDoubt(partition: Partition, now: number): boolean {
     for (const until of this.#keys.get(partition)?.values() ?? []) {
       if (now < until) return true;
@@ -42,7 +45,7 @@ export class Losses {
     return this.#counts.get(partition) ?? 0;
   }
 
-  /** This node has all that the others have of the partition. */
+  /** This node has got all that the other nodes have of the partition, so its lost keys are forgotten. */
   settled(partition: Partition): void {
     this.#keys.delete(partition);
   }

@@ -126,7 +126,7 @@ function hashOf(key: string, canonical: string, leaf: number): KeyHash {
   return { high: int32At(bytes, 0), low: int32At(bytes, 4), count: 1, leaf };
 }
 
-/** Uses no DataView, since a browser would first move the bytes out of its heap for one. */
+/** Uses no DataView: to create one, a browser would first copy the small array out of the JavaScript heap. */
 function int32At(bytes: Uint8Array, from: number): number {
   let number = 0;
   for (let at = from; at < from + 4; at++) number = (number << 8) | (bytes[at] ?? 0);

@@ -28,7 +28,7 @@ export function partsOf<T extends VersionMetadata>(versions: readonly T[], most:
   return parts;
 }
 
-/** The most bytes that a key takes in a page. A character has up to three bytes, and a number up to nine. */
+/** The most bytes that a key and its state take in a multi-key message. A character takes up to three bytes, and a number up to nine. */
 export function pagedBytes(key: string, { seen, live }: KeyState): number {
   const writers = seen.reduce((sum, [, , spans]) => sum + 48 + 9 * spans.length, 0);
   return 16 + 3 * key.length + writers + bytesOf(live);

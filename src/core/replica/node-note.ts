@@ -15,7 +15,7 @@ interface Parts {
   readonly authors: readonly { toStore(): Partial<KeeperNote> }[];
 }
 
-/** Returns the write; undefined if the node cannot write its note yet. */
+/** Returns the number of the disk write; undefined if the node cannot write its note yet. */
 export function writeNote({ env, uptime, loader, authors }: Parts): number | undefined {
   const time = uptime.note(env.now);
   if (!time || loader.isLoading) return undefined;

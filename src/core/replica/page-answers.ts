@@ -19,7 +19,10 @@ import { hasTooManySiblings } from './sibling-limit.ts';
 /** How many refusals are remembered, so that a duplicate of the message is refused too. A duplicate comes within seconds, if at all. */
 const refusalsKept = 256;
 
-/** The ack of a page that waits for several writes, since some of its keys were being written already, as a holder's own puts are. */
+/**
+ * The ack of a page that waits for several disk writes. Some of its keys were being written already, as when this node
+ * has saved its own puts before sending them (coordinator/held-puts.ts).
+ */
 interface WaitingAck {
   readonly to: NodeId;
   readonly id: number;
@@ -32,7 +35,7 @@ export class PageAnswers {
   readonly #replica: Replica;
   readonly #answers: ReplicaAnswers;
   readonly #entrance: Entrance;
-  /** The last pages that were refused. A client may have been told since that its put is not stored ([VER-6]). */
+  /** The last pages that were refused. A duplicate of one must not be stored: a client may have been told since that its put has failed ([VER-6]). */
   #refused: readonly string[] = [];
   readonly #waiting = new Set<WaitingAck>();
 
@@ -43,7 +46,7 @@ export class PageAnswers {
     this.#entrance = entrance;
   }
 
-  /** If the node works from a summary, the caller must have loaded the entries of the page's keys. */
+  /** If this node has started without loading its entries (see entry-loader.ts), the caller must have loaded those of the page's keys. */
   receive(from: NodeId, message: MessageOf<'store-page' | 'fetch-page'>): void {
     if (message.type === 'store-page') this.#store(from, message);
     else this.#fetch(from, message);
@@ -63,7 +66,7 @@ export class PageAnswers {
     else this.#answers.acknowledge(from, id, strict, [...writes][0]);
   }
 
-  /** If one of a page's writes fails, the others may succeed. Each put then needs an answer of its own. */
+  /** A disk write has ended. If it has failed, the page is refused. Its other disk writes may succeed, so each put needs an answer of its own. */
   writeEnded(write: number, complete: boolean): void {
     for (const ack of this.#waiting) {
       const { to, id, strict, writes } = ack;

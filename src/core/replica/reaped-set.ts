@@ -9,6 +9,8 @@
  *
  * The invariant: only a delete removes a key's last value, and no version goes because other nodes lack it. The set covers the
  * whole room, whoever owns the keys, and two sets join by union (repair/reaped-anti-entropy.ts).
+ * A *sighting* is one element of a key's vector clock (`seen`): a writer, a date, and the *spans* of its counters. A
+ * record has the same form, with a fingerprint of key and writer in place of the writer.
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/overwrites.test.ts.
  */
 
@@ -29,8 +31,8 @@ type Fate = 'deleted' | 'overwritten';
 type Where = 'memory' | 'disk';
 
 /**
- * 64 bits: a version matches one of 64,000 records by chance once in 10^14 times. No writer's name has a colon. Earlier builds know
- * only the fingerprint of `deleted`, and pass the others on.
+ * A fingerprint has 64 bits: a version matches one of 64,000 records by chance once in 10^14 times. The prefix `overwritten:` is unambiguous, since
+ * no writer's name has a colon. Older versions of Tabring apply only `deleted` records, and pass the others on without effect.
  */
 export const fingerprintOf = (key: string, writer: Actor, fate: Fate = 'deleted'): string =>
   digest(`${fate === 'deleted' ? '' : 'overwritten:'}${writer} ${key}`);
@@ -43,7 +45,7 @@ export class ReapedSet {
   readonly #out: Pick<Outbox, 'writeReaped'>;
   readonly #shards: readonly Shard[];
   readonly #writersMax: number;
-  /** The shards that each write under way carries. */
+  /** The shards that each disk write under way carries. */
   readonly #writes = new Map<number, readonly ReapedShard[]>();
   #oldestFirst: Seen | undefined;
 
@@ -116,7 +118,10 @@ export class ReapedSet {
     );
   }
 
-  /** The record of a key's deletion, if the key may have overwritten writes in the set. Its span ends at the date, so a later deletion is news. */
+  /**
+   * The `deletion` record of a deleted key, if the set lacks it. Only a key with `writersMax` writers needs one, since only such a key may
+   * have `overwritten` records. The record's span runs from 1 to the date, so that a later deletion extends the span and counts as new.
+   */
   lackingDeletion(key: string, { seen, live }: KeyState, oldest: number): Sighting[] {
     if (live.length > 0 || seen.length < this.#writersMax) return [];
     const at = Math.max(1, latestDate(seen));
@@ -142,8 +147,9 @@ export class ReapedSet {
   }
 
   /**
-   * The state without those of the `suspects` that were deleted, or whose newer versions it has. Their writers are in `seen` again, as
-   * the newest. So the state also removes these versions at nodes that do not have the set. Returns the state itself if no suspect goes.
+   * Removes from the state those of the `suspects` that the set records as deleted, or as overwritten by versions that the state
+   * has. Their dots go into `seen` with a new date, so that the entry does not forget them at once. The result thus also removes
+   * these versions at nodes that lack the records. Returns the state itself if nothing is removed.
    */
   applyTo<T extends Dotted>(key: string, state: KeyState<T>, suspects: readonly Dotted[], now: number): KeyState<T> {
     if (this.isEmpty) return state;
@@ -200,8 +206,8 @@ export class ReapedSet {
   }
 
   /**
-   * A client's copy of a write that only this set knows becomes a new write ([REAP-5]). The client could not read that the write
-   * was deleted, so its receipt would be for a value that vanishes. All owners derive the same name. `stored`: the key's entry.
+   * Gives an imported write a new dot if the set records its old dot as obsolete and the key's entry (`stored`) has forgotten it ([REAP-5]). No get
+   * could have shown the client that deletion, so it would have a receipt for a value that vanishes. All owners derive the same dot.
    */
   renamed<T extends Dotted>(key: string, copy: KeyState<T>, stored: KeyState): KeyState<T> {
     const [version] = copy.live;
@@ -217,8 +223,8 @@ export class ReapedSet {
   }
 
   /**
-   * Adds the shards that the disk may lack to this step's batch, even if an earlier write under way has them: the disk may refuse
-   * that one. Returns the write; undefined if the disk has the whole set.
+   * Adds the shards that the disk may lack to this step's disk write, even if an earlier write under way has them: the
+   * disk may refuse that one. Returns the number of the write; undefined if the disk has the whole set.
    */
   save(strict: boolean): number | undefined {
     const unsaved = this.#shards.flatMap((each, shard) => (each.isSaved ? [] : [{ shard, records: each.records }]));

@@ -18,7 +18,7 @@ export interface UnparsedShard extends ReapedShard {
 export const isUnparsed = (shard: unknown): shard is UnparsedShard => typeof Object(shard).find === 'function';
 
 export class Shard {
-  /** Sightings with a fingerprint in place of the writer. */
+  /** The records, sorted by fingerprint. They have the type of a vector clock, with a fingerprint in place of each writer. */
   #records: Seen = [];
   /** The records that the disk has. */
   #stored: Seen = this.#records;
@@ -96,7 +96,7 @@ export class Shard {
   join(records: Seen): boolean {
     if (records.length === 0) return false;
     const fitting = this.records.length < this.#most ? records : records.filter((record) => !this.isTooOld(record));
-    // An opening takes the stored records as they are.
+    // An empty shard, as at an opening, keeps the given array itself, so that `open` can tell by identity that the disk has these records.
     const joined = this.records.length === 0 ? fitting : joinSeen(this.records, fitting);
     if (fitting.length === 0 || joined === this.records) return false;
     const oldest = joined.length <= this.#most ? undefined : joined.toSorted(byAge).at(-this.#most);

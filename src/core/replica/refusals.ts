@@ -20,7 +20,10 @@ export class Refusals {
     }
   }
 
-  /** Whether a key that has seen `own` still lacks a refused state. `isMended`: the disk takes writes, and the other owners were heard. */
+  /**
+   * Whether the key's clock `own` still lacks a write that the disk has refused. `isMended`: the disk takes writes
+   * again, and this node has caught up with the other owners, which ends the doubt early.
+   */
   isLacking(key: string, own: Seen, isMended: boolean, now: number): boolean {
     const refused = this.#ofKey.get(key);
     if (refused === undefined) return false;

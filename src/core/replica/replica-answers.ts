@@ -38,7 +38,7 @@ export function nameOf(state: KeyState): string {
   return name;
 }
 
-/** Tells whether this node has all data of a partition ([GET-6]). repair/hand-off.ts implements it. */
+/** Tells whether this node has all data of a partition, which is then *whole* ([GET-6]). repair/hand-off.ts implements it. */
 interface Completeness {
   isWhole(partition: Partition): boolean;
   hasAllThatIsLeft(partition: Partition): boolean;
@@ -51,7 +51,7 @@ export class ReplicaAnswers {
   readonly #values: ValueReader;
   readonly #completeness: Completeness;
   readonly #leases: Leases;
-  /** For each write under way, the `store` messages that it completes. */
+  /** For each disk write under way, the `store` messages whose acks wait for it. */
   readonly #waiting = new Map<number, { readonly to: NodeId; readonly id: number }[]>();
   /** The last puts that were refused for too many siblings. Their clients were told that nothing is stored ([VER-6]). */
   #refusedForSiblings: readonly string[] = [];
@@ -84,7 +84,8 @@ export class ReplicaAnswers {
     const { id, key, hintFor, reason, strict } = message;
     const { out } = this.#env;
     const isMine = this.#env.placement.owns(this.#replica.place(key).partition);
-    // A node that acks a write must know all that the writer had seen ([VER-9]).
+    // The put may carry only the latest writers of its clock. If this node cannot fill in the others, it asks for the
+    // whole put: it must not ack without knowing which versions the put replaces ([VER-9]).
     const state = wholeOf(message, this.#replica.state(key).seen);
     if (state === undefined) {
       out.send(from, { type: 'refused', id, why: 'seen' });
@@ -100,7 +101,8 @@ export class ReplicaAnswers {
       out.send(from, { type: 'refused', id });
       return;
     }
-    // The entry of a key with many writers forgets within days. An import must not undo its replacements ([REAP-5]).
+    // An imported write that was deleted long ago is stored under a new dot. Not so if the key has `writersMax` writers: its
+    // entry forgets replaced writes within days, and an import would bring those back as new ones ([REAP-5]).
     const mayRename = message.copy && this.#replica.state(key).seen.length < this.#env.limits.writersMax;
     const arriving = mayRename ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
     const write = this.#entrance.enter(key, arriving, { way: reason, from, hintFor, strict });
@@ -135,7 +137,7 @@ export class ReplicaAnswers {
     else this.#waiting.set(write, [{ to, id }]);
   }
 
-  /** A write has ended. If it is complete, the driver sends `stored`. */
+  /** A disk write has ended. If it has failed, this sends `refused`. If it is complete, the driver sends the `stored` that it has held back. */
   ended(write: number, complete: boolean): void {
     const waiting = this.#waiting.get(write) ?? [];
     this.#waiting.delete(write);
@@ -199,7 +201,10 @@ export class ReplicaAnswers {
     else pacing.answerInTurn(from, { id: message.id, bytes, send: (sent) => this.#sendValues(from, message, sent) });
   }
 
-  /** `sent`: for an answer that has waited for its turn. That takes the bulk lane even if it is short, since a marker must follow it. */
+  /**
+   * `sent`: set if the answer has waited for room on the link. It then takes the link's bulk lane even if it is short,
+   * since pacing sends a progress marker behind it in that lane.
+   */
   #sendValues(from: NodeId, { id, key, dots, stores }: MessageOf<'load'>, sent?: () => void): void {
     const { out } = this.#env;
     const { carried } = this.#env.pacing;
@@ -214,7 +219,8 @@ export class ReplicaAnswers {
       const versions = found
         .filter((version) => !(stores && carried.spare(from, key, version)))
         .sort((a, b) => compareDots(a.dot, b.dot));
-      // Watchers ask, too: versions that replaced those asked for are sent only once they are on disk ([WATCH-2]).
+      // If a requested version was replaced, the answer has its replacement. That waits for the disk, since the asker
+      // may be a watcher, which must see only committed versions ([WATCH-2]).
       const write = asked.length < dots.length ? this.#replica.uncommitted(key) : undefined;
       const answer = { type: 'loaded', id, ...partOf(state, versions), ...(stores && { key }) } as const;
       if (sent || (write === undefined && found.some((version) => carried.isUnderWay(from, key, version))))
@@ -238,7 +244,10 @@ export class ReplicaAnswers {
     if (isNews) this.#tellWatchers(key, [from], told === undefined);
   }
 
-  /** Whether this node has all that it should have of the key. If only this node has lost some, the rest is enough. */
+  /**
+   * Whether a watcher can take this node's state of the key as complete. That also holds if it is the only owner, and
+   * lacks only values that its own disk has lost.
+   */
   #lacksNothing(key: string): boolean {
     const { partition } = this.#replica.place(key);
     const settled = this.#completeness.isWhole(partition);
@@ -255,10 +264,14 @@ export class ReplicaAnswers {
     this.#tellWatchers(key, this.#leases.watchersOf(key));
   }
 
-  /** Watchers are told only of what is on disk ([WATCH-2]). Of `seen` they get the news, or all if they know nothing yet ([VER-9]). */
+  /**
+   * Watchers are told only of what is on disk ([WATCH-2]). They get only the latest writers of the key's clock, unless
+   * `tellsAll` says that they have no earlier state ([VER-9]).
+   */
   #tellWatchers(key: string, watchers: readonly NodeId[], tellsAll = false): void {
     if (watchers.length === 0) return;
-    // A watcher stores only the values that it loads, and a chunk's reader needs it on disk ([NET-18]).
+    // A file's chunk is announced without its value, so that the watcher loads it. A watcher stores only the values
+    // that it loads, and the reader of a file needs the chunk on its disk ([NET-18]).
     const isBrief = !this.#env.storing.hasOwners(key);
     this.#tell(key, isBrief, (told) => {
       const news = tellsAll ? told : { ...told, ...newsOf(told.seen, this.#env.limits.writersTold) };

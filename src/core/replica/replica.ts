@@ -3,6 +3,7 @@
  * paper's vector clock, P§4.4), and the versions that are still live. The replica merges arriving states into the entries, drops keys that
  * were handed over, forgets old deletions, and records lost values. It ties together the index, the pending disk writes and the Merkle trees.
  * The invariant: a node has one state of a key, and never claims to have seen a write that it has not.
+ * Forgotten writes leave fingerprints in the *reaped set* (reaped-set.ts). A "write" that is a number is a disk transaction, not a client's put.
  */
 
 import { type Dot, dotName, type NodeId, type Partition, sameDot } from '../ids.ts';
@@ -35,19 +36,22 @@ import { StoredPartitions } from './stored-partitions.ts';
 /** How a state is merged. The entrance derives this from the state's origin. */
 export interface Terms {
   readonly keptFor: KeptFor;
-  /** The state must survive a power cut, even if a relaxed write has stored it already ([STO-10]). */
+  /** The state must survive a power cut, even if a *relaxed* (not strict) write has stored it already ([STO-10]). */
   readonly strict: boolean;
-  /** The sender may drop its copy, so the disk must confirm the state, not memory. */
+  /** The sender may drop its copy after the ack. So the entry is written again even if memory says that the disk has it. */
   readonly confirm?: boolean;
-  /** The sender has not heard yet how long the room has run ([DEL-11]). */
+  /** The sender's count of the room's running time is behind, so it may have dated new writes too early ([DEL-11]). */
   readonly hasEarlyDates?: boolean;
-  /** Set if the key is unsynced ([SYNC-2]). */
+  /** Set if the state has a write of this device that has yet to reach another. The sync state tracks the entry by this number ([SYNC-2]). */
   readonly serial?: number | undefined;
 }
 
 const withSerial = (entry: Entry, serial: number | undefined): Entry => (serial ? { ...entry, serial } : entry);
 
-/** A synced entry keeps its serial until another device has replaced all that it had. It then has no write of this device ([SEC-22]). */
+/**
+ * The serial marks an entry that has a write of this device. It stays after that write is synced, and goes only when
+ * other devices have replaced all of the entry's versions ([SEC-22]).
+ */
 function serialAfter(before: Entry | undefined, { live }: KeyState): number | undefined {
   if (before?.serial === undefined) return undefined;
   const staysDeleted = before.live.length === 0 && live.length === 0;
@@ -74,11 +78,11 @@ export class Replica {
   readonly #out: Outbox;
   readonly #second: () => number;
   #open = false;
-  /** Until all entries are loaded: the keys that the disk is known to lack, or that were written. */
+  /** Until all entries are loaded: the keys for which memory is up to date even without an entry. The disk lacks them, or they were written since. */
   readonly #settled = new Set<string>();
   /** Counts the openings of the storage. */
   epoch = 0;
-  /** Stands in for the entries of a keeper until all are loaded: see waking.ts. */
+  /** The saved Merkle roots and key count from which the server's node answers until all its entries are loaded: see waking.ts. */
   summary: ReplicaSummary | undefined;
 
   /** `second`: how long the room has run, in seconds. */
@@ -173,7 +177,7 @@ export class Replica {
     return this.entryOf(key) ?? nothing;
   }
 
-  /** The entry, if this node has it as an owner or owes it to one ([HOLD-4]). */
+  /** The entry, if this node has it as an owner or must deliver it to one. Undefined if it is only a local copy of a held prefix ([HOLD-4]). */
   ringEntry(key: string): Entry | undefined {
     return this.index.heldOnly.has(key) ? undefined : this.entryOf(key);
   }
@@ -191,11 +195,13 @@ export class Replica {
     // If the key has `writersMax` writers, its stored versions are checked too: an overwritten one may be dropped now ([REAP-9]).
     const whole = this.withoutReaped(key, united, united.seen.length < this.retention.writersMax ? live : united.live);
     const merged = this.retention.bounded(key, before, whole);
-    // A state that comes late may be forgotten at once. The sender then waits until the reaped set has it on disk.
+    // The arriving state may have writes that are too old for the entry to keep: an expired deletion, or writers beyond
+    // the limit. They go straight to the reaped set, and the ack waits until that is on disk.
     const reaping = this.#reap(key, whole, strict);
     if (merged.seen.length === 0) return before ? this.#apply(key, undefined, [], strict) : reaping;
     if (before && merged === before && hasRole(before, role)) {
-      // The disk may take the reaped set and refuse the entry's earlier write. So the sender waits for a write with both.
+      // The entry is unchanged, but an earlier write of it may be under way. The disk could refuse that one and take
+      // the reaped set, so the ack waits for a new write with both.
       if (reaping !== undefined) return this.#apply(key, before, [], strict);
       return this.#committing(key, strict) ?? (confirm ? this.#apply(key, before, [], strict) : undefined);
     }
@@ -213,8 +219,8 @@ export class Replica {
   }
 
   /**
-   * Moves the expired sightings of a state into the reaped set, in the same transaction that takes them from the entry
-   * ([REAP-1]). Returns the write after which the disk has them, or undefined if it has them already.
+   * Adds to the reaped set the writes that the key's entry is about to forget, in the same transaction that removes them from the
+   * entry ([REAP-1]). Returns the write after which the disk has them, or undefined if it has them already.
    */
   #reap(key: string, state: KeyState, strict: boolean): number | undefined {
     const kept = this.retention.kept(key, state);
@@ -224,7 +230,10 @@ export class Replica {
     return this.reaped.save(strict) ?? (strict ? this.flush() : undefined);
   }
 
-  /** The disk may refuse a write that moves some of a key to the reaped set, and take the key's next write. So both carry the set ([REAP-1]). */
+  /**
+   * Writes the key's new entry. If the key's previous write is under way and carries the reaped set, this one carries the set too.
+   * Otherwise the disk could refuse the first and take the second, and have forgotten writes in neither the entry nor the set ([REAP-1]).
+   */
   #apply(key: string, after: Entry | undefined, incoming: readonly Version[], strict: boolean): number {
     const earlier = this.writes.uncommitted(key);
     if (earlier !== undefined && this.reaped.isCarriedBy(earlier)) this.reaped.save(strict);
@@ -249,7 +258,7 @@ export class Replica {
     if (before) this.#apply(key, isHeld ? { ...before, ...onlyHeld } : undefined, [], false);
   }
 
-  /** A hint or a held key becomes a plain copy, or a hint loses some of its owners. */
+  /** Sets the absent owners for which the key is kept. With none, a hint or a local copy becomes a plain replica. */
   setHintFor(key: string, hintFor: readonly NodeId[]): void {
     const before = this.entryOf(key);
     if (before)
@@ -303,7 +312,7 @@ export class Replica {
     });
   }
 
-  /** Storage has lost these values: they count as not seen, so that the other replicas bring them back. */
+  /** Storage has lost these values. Their dots are removed from the key's clock, so that repair brings the versions back from other replicas. */
   lost(key: string, dots: readonly Dot[]): void {
     const before = this.entryOf(key);
     if (before === undefined || this.writes.uncommitted(key) !== undefined) return;
@@ -314,7 +323,8 @@ export class Replica {
     this.lastLoss = this.writes.uncommitted(key) ?? 0;
     this.losses.add(key, this.place(key).partition);
     this.#out.mark('value-lost');
-    // The version may have been all that kept its writer from expiring. The other owners would not take that writer back.
+    // A writer is never dropped from the clock while it has a live version. Without that version it may be due to go. It must go
+    // now: the other owners would drop it from each state that they merge, and the entries would keep differing.
     this.forget(key);
   }
 
@@ -348,8 +358,8 @@ export class Replica {
   }
 
   /**
-   * Whether other nodes may have a state of the key that this disk has refused. If none of them has it,
-   * this ends when the disk takes writes again and the others were heard (`settled`), or after `refusalMs`.
+   * Whether other nodes may have a state of the key that this disk has refused. If none of them has it, this ends after
+   * `refusalMs`, or once the disk takes writes again and this node has caught up with the other owners (`settled`).
    */
   lacksRefused(key: string, settled: boolean, now: number): boolean {
     return this.#refusals.isLacking(key, this.state(key).seen, settled && !this.isRefusing, now);

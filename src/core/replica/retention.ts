@@ -3,6 +3,8 @@
  * and deleted writes a key's entry still remembers: a deleted key expires after some days ([DEL-2]), and any key keeps only its latest
  * writers ([VER-5]). Both depend on the dates of writes, which this file also corrects. repair/forgetting.ts advances the time limit.
  * The invariant: an entry forgets a write only in the transaction that adds its fingerprint to the *reaped set* (reaped-set.ts, [REAP-1]).
+ * A *sighting* is one element of a key's clock (`seen`): a writer, a date and its counters. Dates are seconds of the *room's time*, which
+ * counts how long the room has run. That time *jumps* when this node learns that the room has run for longer than it knew.
  */
 import { covers, includes, latestDate, type Seen, type Sighting, UNDATED, withDate } from '../version/seen.ts';
 import { type KeyState, versionAt } from '../version/state.ts';
@@ -20,10 +22,13 @@ export const noJump: Jump = { from: Number.POSITIVE_INFINITY, by: 0 };
 export class Retention {
   /** Keys that were deleted before this second are forgotten ([DEL-2]). */
   oldest = Number.NEGATIVE_INFINITY;
-  /** How many writers an entry has at present ([VER-5], [VER-27]). */
+  /** How many writers an entry keeps. The limit is higher while a peer with an older version of Tabring is linked ([VER-5], [VER-27]). */
   writersMax: number;
   readonly #reaped: ReapedSet;
-  /** The sightings merged since the node's start or its last long stall. They are newer than that absence, and must not age by it ([DEL-2]). */
+  /**
+   * The sightings merged since the node's start or its last long stall. If the room's time then jumps by the length of that
+   * absence, these get the present date: they came after the absence, and must not expire earlier because of it ([DEL-2]).
+   */
   #heard = new WeakSet<Sighting>();
 
   constructor(reaped: ReapedSet, writersMax: number) {
@@ -40,8 +45,8 @@ export class Retention {
   kept(key: string, state: KeyState): Seen {
     if (state.seen.length > 0 && this.#hasExpired(state)) return [];
     const seen = remembered(state.seen, state.live, this.writersMax);
-    // Earlier builds forget each old write, and take none back. This entry forgets the writes that they have recorded as deleted,
-    // so that both entries become equal ([REAP-11]).
+    // Older versions of Tabring forget every old replaced write, record it as deleted, and never merge it back. This
+    // entry forgets the writes with such a record too. Otherwise it would never become equal to theirs ([REAP-11]).
     const stays = (sighting: Sighting): boolean =>
       sighting[1] >= this.oldest ||
       state.live.some(({ dot }) => dot[0] === sighting[0]) ||
@@ -49,7 +54,10 @@ export class Retention {
     return seen.every(stays) ? seen : seen.filter(stays);
   }
 
-  /** The second that `oldest` must pass before `kept` drops any of this state. `mayParse`: whether the reaped set may be asked. */
+  /**
+   * The date that `oldest` must pass before `kept` drops any of this state. `mayParse`: whether to look into the reaped
+   * set, which may mean parsing it.
+   */
   expiryOf(key: string, { seen, live }: KeyState, mayParse: boolean): number {
     if (live.length === 0) return latestDate(seen);
     const replaced = mayParse ? seen.filter(([writer]) => !live.some(({ dot }) => dot[0] === writer)) : [];
@@ -109,14 +117,14 @@ export class Retention {
     for (const sighting of after) if (!known.has(sighting)) this.#heard.add(sighting);
   }
 
-  /** The node has stood still for long. If the room has run on meanwhile, all sightings have aged. */
+  /** The node has not run for a long time, as in a frozen tab. The sightings merged so far are from before that absence, so they age by it. */
   stalled(): void {
     this.#heard = new WeakSet();
   }
 
   /**
-   * Corrects the seconds at which writes were seen. Undated ones become `now`. After a long jump, so do those after `from` and those
-   * in `#heard`. All others move by `by`. Returns `seen` itself if no date changes.
+   * Corrects the dates of sightings. Undated ones become `now`. After a long jump, so do those dated after `from` and those in `#heard`,
+   * which are recent but were dated before this node knew of the jump. All others move by `by`. Returns `seen` itself if no date changes.
    */
   dated(seen: Seen, now: number, { from, by }: Jump): Seen {
     const dated = seen.map((sighting: Sighting): Sighting => {

@@ -14,10 +14,13 @@ export const onlyHeld: Role = { hintFor: [], heldOnly: true };
 export const hasRole = (entry: Entry, { hintFor, heldOnly }: Role): boolean =>
   entry.heldOnly ? heldOnly === true : entry.hintFor === hintFor;
 
-/** The absent owners of a hint, or none for a plain copy. With `hold`, the node owes the state to no owner. */
+/** Why an arriving state is stored: the absent owners of a hint, or none for a plain replica. `hold`: only as a local copy, for no owner. */
 export type KeptFor = readonly NodeId[] | 'hold';
 
-/** The role of an entry once a state is merged into it. A hint or a plain copy stays owed until it is handed over. */
+/**
+ * The role of an entry once a state is merged into it. A hint or a plain replica never becomes a mere local copy by a
+ * merge, since the node must still hand it over.
+ */
 export function roleAfter(before: Entry | undefined, keptFor: KeptFor): Role {
   const owed = before?.heldOnly ? undefined : before;
   if (keptFor !== 'hold') return { hintFor: hintForAfter(owed, keptFor) };
@@ -25,8 +28,8 @@ export function roleAfter(before: Entry | undefined, keptFor: KeptFor): Role {
 }
 
 /**
- * A plain copy stays plain, and makes a hint plain. Hints add up. A hint for more nodes than
- * a key can have owners becomes a plain copy. Returns the same array if nothing changes.
+ * The owners for which the merged entry is a hint; none for a plain replica. If either side is a plain replica, so is the result. Two hints join
+ * their owners, and become a plain replica if that gives more nodes than a key can have owners. Returns the same array if nothing changes.
  */
 function hintForAfter(before: Entry | undefined, hintFor: readonly NodeId[]): readonly NodeId[] {
   const known = before?.hintFor ?? hintFor;

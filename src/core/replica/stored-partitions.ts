@@ -38,7 +38,10 @@ export class StoredPartitions {
     for (const all of [this.forest, this.#relaxed, this.#strict]) all.clear();
   }
 
-  /** The ring has another number of partitions. Any of them may have a relaxed write, and all keys must enter their trees again. */
+  /**
+   * The ring has another number of partitions. The caller puts all keys into their trees again. Any new partition may
+   * have a key whose last write was *relaxed* (not strict), so all inherit the latest such write.
+   */
   repartition(partitions: number): void {
     this.forest.clear();
     const relaxed = Math.max(0, ...this.#relaxed.values());

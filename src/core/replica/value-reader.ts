@@ -66,7 +66,7 @@ export class ValueReader {
     const lost: Dot[] = [];
     for (const [at, version] of missing.entries()) {
       const value = found[at];
-      // A version that was replaced meanwhile is neither cached nor missed.
+      // A version that was replaced during the read is not cached, and does not count as lost if its value is gone.
       const isLive = live.includes(version);
       if (value?.length === version.size) {
         values.set(dotName(version.dot), value);
