@@ -28,7 +28,7 @@ export class Receipts {
     this.#parts = parts;
   }
 
-  /** `write`: set if some node has committed the put. It is undefined for a `putCopy`, which repeats a write whose dot the owners may have changed. */
+  /** `write`: set if some node has committed the put. It is undefined for a `putCopy`, whose write the owners may have stored under another dot. */
   give(client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>): void {
     const { env, loader, entrance, unsynced, holds, prefixClients } = this.#parts;
     const reply = (): void =>
