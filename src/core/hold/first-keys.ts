@@ -2,6 +2,7 @@
  * Saves a new tab the round trips before it can show its first list ([HOLD-20]). If the room is small, the keeper (the server's node) sends the
  * keys in its first answer. The tab asks before it knows the ring, or which lists the application will open. So each key waits in memory until
  * the node owns it, or holds (stores) its prefix.
+ * If the keeper sends no page (a message of keys) for a request timeout, the keys that still wait are dropped.
  *
  *   status, pull ─► history, pages ─► the node joins, and a list opens ─► commit ─► the hold compares
  *
@@ -18,7 +19,7 @@ interface Parts {
   readonly env: Needs<'out' | 'calls' | 'placement' | 'reach' | 'holds'>;
   readonly replica: Pick<Replica, 'isOpen' | 'size'>;
   readonly entrance: Entrance;
-  /** Holds and comparisons need not wait any more. */
+  /** Called when the keeper's answer is complete and its disk writes have ended. Holds and comparisons wait for that (see `areAwaited`). */
   arrived(): void;
 }
 
@@ -51,7 +52,7 @@ export class FirstKeys {
     return this.#parts.env.placement.isKept(from) && (!isWhole || writes.size > 0);
   }
 
-  /** In a kept room, the first link is that to the keeper. */
+  /** A link has opened. A new, empty node asks the peer of its first link for the keys: if the room has a keeper, that peer is the keeper. */
   linked(peer: NodeId): void {
     const { env, replica } = this.#parts;
     const isNew = this.#mayAsk && env.ring.members.size === 0 && replica.size === 0;
@@ -94,7 +95,7 @@ export class FirstKeys {
     if (this.#answer?.writes.delete(write) && !this.areAwaited) this.#parts.arrived();
   }
 
-  /** Gives up a keeper that is gone or silent, and drops the keys that no list has wanted. */
+  /** Stores the keys that have become held or owned. If the keeper is out of reach or has sent no page for a while, drops the waiting keys. */
   tick(): void {
     if (this.#answer === undefined) return;
     const { now, times, reach } = this.#parts.env;

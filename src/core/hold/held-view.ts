@@ -17,13 +17,13 @@ import { type KeyState, partOf, type Version } from '../version/state.ts';
 /** A hold, as its views use it. */
 export interface ViewedHold {
   readonly feed: Feed;
-  /** The keys that the node has loaded so far. `update` brings the others. */
+  /** The prefix's keys that the node has loaded from disk so far. The hold passes the later ones to the view's `update`. */
   keys(): readonly string[];
   isLoaded(): boolean;
   status(): PrefixStatus;
   later(work: () => void): void;
   began(): void;
-  /** Makes the hold compare with its sources anew. */
+  /** Makes the hold subscribe again at its sources (the nodes that send it the prefix), and compare its keys with theirs. */
   restart(): void;
   ended(isTooLarge: boolean): void;
 }
@@ -38,10 +38,10 @@ export class HeldView implements PrefixView {
   readonly #changed = new Set<string>();
   /** The keys that may have changed on disk. */
   readonly #toRead = new Set<string>();
-  /** The number of keys in the present page that storage has yet to answer for. */
+  /** The view reads its keys in batches (pages). This many reads of the present batch are still under way. */
   #reading = 0;
   #isPaused = false;
-  /** The last write that the disk had taken at the last report. */
+  /** The number of the last finished disk write at the time of the last `#report`. */
   #written: number;
   #status: ViewStatus = 'reading';
 
@@ -51,7 +51,8 @@ export class HeldView implements PrefixView {
     this.#hold = hold;
     this.#written = replica.lastWritten;
     this.listener = listener;
-    // With more writers in its context than the owners have, a put would be sent twice ([VER-9]).
+    // The view remembers no more writers of a key than a replica does, because the client's next put carries them as its context. With extra
+    // writers, the put's digest of writers would differ from the owners', and they would ask for the put again in full ([VER-9]).
     this.shown = new ShownKeys(env, replica.reaped, replica.retention.writersMax, (key, news) => {
       if (news === 'versions') this.#changed.add(key);
     });
@@ -78,13 +79,14 @@ export class HeldView implements PrefixView {
   }
 
   wrote(key: string, write: KeyState<Version>): void {
-    // A view gets the deleted keys last, and an import may bring one of their versions before that.
+    // While the replica is loading, the view may not yet have read that this key is deleted: deleted keys come last. An import may write a version
+    // that the deletion has already replaced. So merge the stored state first, or the view would show that version.
     if (!this.#replica.isOpen) this.shown.take(key, this.#hold.feed.state(key));
     if (this.shown.isNewsToWriter(key, write)) this.#changed.add(key);
     this.shown.take(key, write);
   }
 
-  /** These keys have changed on disk. With none, only the feed or the status may have. */
+  /** Reads the keys that have changed on disk. Called without keys if only the hold's status or its feed (prefix/feed.ts) may have changed. */
   update(keys: readonly string[] = []): void {
     for (const key of keys) this.#toRead.add(key);
     if (this.#toRead.size > 0 && this.#reading === 0 && !this.#isPaused) this.#readPage();
@@ -108,13 +110,13 @@ export class HeldView implements PrefixView {
     const { feed } = this.#hold;
     const stored = feed.state(key);
     feed.read(key, this.shown.take(key, stored), (found) => {
-      // If a value is still missing, a write under way has replaced it, and that write brings the key again.
+      // If a value was not found, a disk write under way has replaced it. When that write ends, the view reads the key again.
       this.shown.take(key, this.#withoutLost(key, withValuesOf(stored, found)));
       then();
     });
   }
 
-  /** A version whose value the disk has lost must not hide its siblings. */
+  /** Removes the versions whose values the disk has lost. A state is shown only with all its values, so these would hide their siblings. */
   #withoutLost(key: string, state: KeyState<Told>): KeyState<Told> {
     if (state.live.every(hasValue)) return state;
     const { seen } = this.#replica.state(key);
@@ -134,7 +136,8 @@ export class HeldView implements PrefixView {
 
   #report(): void {
     const { lastLoss, lastWritten, isRefusing } = this.#replica;
-    // A comparison finds a lost value only once the disk has noted the loss ([PREFIX-4]).
+    // A value was lost before the view became live: compare again, to fetch it from another node. The checksums show the gap only after the disk
+    // write that records the loss, so this is checked until that write has ended ([PREFIX-4]).
     if (lastLoss > this.#written && this.#status !== 'live' && !isRefusing) this.#hold.restart();
     this.#written = lastWritten;
     const status = this.#hold.status();

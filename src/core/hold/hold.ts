@@ -2,10 +2,11 @@
  * Keeps a full local replica of one prefix, so that a list works offline and while its owners are closed. The node *holds* the prefix: it stores
  * all of its keys, whichever nodes own them ([HOLD-1]). A prefix watch brings the keys from other nodes into the replica, and *views* show the
  * replica to clients. An owner that lacks a key is sent it, as a *refill*.
+ * The other nodes are the watch's *sources*. The hold is its *sink*, which takes the states that arrive, and a *feed* indexes the stored keys.
  *
  *   sources ─► watch ─► replica ─► disk ─► views          owners that lack a key ◄─ refills ◄─ replica
  *
- * The invariant: the disk gets whatever a view has shown. If the disk refuses a state, the views show it all the same, and give it
+ * The disk eventually gets whatever a view has shown. If the disk refuses a state, the views show it all the same, and give it
  * to the disk again when that takes writes ([HOLD-6]).
  *
  * An *inner* hold lies within a shorter prefix, the *outer* one. Its watch rests while the outer watch serves it ([HOLD-11]).
@@ -50,12 +51,12 @@ export interface HoldParts {
 }
 
 /**
- * If an outer watch has loaded for `afterMs`, up to `holds` of its inner holds fetch their own keys. A document then does not wait for all
- * others.
+ * If an outer watch is still loading after `afterMs`, up to `holds` of its inner holds *overtake* it: they fetch their keys by watches of their
+ * own. One open document then does not wait for all other documents under the outer prefix.
  */
 const OVERTAKING = { afterMs: 1000, holds: 8 };
 
-/** In ms, from the beginning of a hold. For this long, its inner views wait for links that are being made. */
+/** In ms, from the beginning of a hold. For this long, its inner views say `loading` instead of `offline` if a member is not linked yet. */
 const LINKING_MS = 10_000;
 
 export class Hold implements ReplicaSink {
@@ -69,7 +70,7 @@ export class Hold implements ReplicaSink {
   readonly #inner = new Set<Hold>();
   readonly #overtaking = new Set<Hold>();
   #loadingSince: number | undefined;
-  /** By write, the states that the views get if the disk refuses it. */
+  /** By disk write under way, the states that it stores. Views normally read them from disk, but get them from here if the write is refused. */
   readonly #unsaved = new Map<number, (readonly [key: string, state: KeyState<Told>])[]>();
 
   constructor(parts: HoldParts, prefix: string) {
@@ -92,7 +93,10 @@ export class Hold implements ReplicaSink {
     return this.#views.size > 0 || [...this.#inner].some(({ isViewed }) => isViewed);
   }
 
-  /** The hold whose watch brings this one's keys. A visitor in a crowd gets only the keys that it shows. */
+  /**
+   * The hold whose watch brings this one's keys: normally the outermost one. A visitor in a crowd fetches only the keys that it shows, so there
+   * each hold uses its own watch.
+   */
   get #server(): Hold {
     const outer = this.#outer;
     return outer && !outer.#overtaking.has(this) && !this.#parts.env.crowd.isVisitor ? outer.#server : this;
@@ -102,7 +106,10 @@ export class Hold implements ReplicaSink {
     return this.#parts.env.crowd.isVisitor ? this.#views.size > 0 : this.#server === this && this.isViewed;
   }
 
-  /** Whether keys of an inner hold may be about to come. The outer watch keeps its status while it meets a further node ([HOLD-11]). */
+  /**
+   * Whether keys of this inner hold may be about to come, so that a new view should stay `loading`. The outer watch's status does not tell, since
+   * that stays the same while the watch compares with a node that has just been linked ([HOLD-11]).
+   */
   get #expectsKeys(): boolean {
     if (this.#outer === undefined) return false;
     const { env } = this.#parts;
@@ -132,7 +139,8 @@ export class Hold implements ReplicaSink {
         ['reading', 'loading'].includes(view.status()) && this.#expectsKeys ? 'loading' : this.#server.#watch.status,
       later: (work) => watches.later(work),
       began: () => {
-        // A new watcher is live only with all that was written before it began. So the watch asks its sources anew.
+        // A new view may be `live` only when it has all that was written before it began. So the first view ends the watch's subscriptions, and
+        // `begin` makes new ones, which compare again.
         if (!this.#server.isViewed) this.#server.#watch.end();
         this.#views.add(view);
         this.#server.begin();
@@ -147,14 +155,17 @@ export class Hold implements ReplicaSink {
     return view;
   }
 
-  /** A view does not wait for the feed's index, which hashes each key. */
+  /** The prefix's keys. While the feed is still hashing them into its index, they come from the replica, so that a view need not wait. */
   #keys(): string[] {
     const { buckets, isReady } = this.#feed;
     if (isReady) return [...buckets.usedIn(allBuckets)].flatMap((bucket) => [...buckets.keysIn(bucket)]);
     return [...this.#parts.replica.names()].filter((key) => key.startsWith(this.#watch.prefix));
   }
 
-  /** A client has asked for the prefix. Subscribers hear of the hold at once, or they would send keys that it fetches itself ([HOLD-3]). */
+  /**
+   * A client has asked for the prefix. The nodes that watch it here are told at once that this node holds it. Otherwise they would send it keys
+   * that it fetches by itself ([HOLD-3]).
+   */
   begin(): void {
     this.update();
     this.#parts.feeds.update();
@@ -209,7 +220,7 @@ export class Hold implements ReplicaSink {
     return this.#feed.buckets;
   }
 
-  /** A member that leaves hands its keys over, and takes no further ones. */
+  /** False while the keys load. Also false in a member that is leaving: it then holds no prefix, so that it takes no new keys while handing over. */
   get isReady(): boolean {
     return this.#feed.isReady && !this.#parts.firstKeys.areAwaited && this.#parts.env.holds.covers(this.#watch.prefix);
   }
@@ -224,7 +235,8 @@ export class Hold implements ReplicaSink {
 
   take(key: string, heard: KeyState<Told>, origin: Watched): readonly Told[] {
     const { replica, entrance, beingPut } = this.#parts;
-    // An owner may name this node's own write before the put has its acks ([NET-18]).
+    // An owner may report this node's own write, without its value, while the put still waits for acks. Take the value from that put instead of
+    // fetching it ([NET-18]).
     const told = replica.withoutReaped(key, heard.live.every(hasValue) ? heard : withValuesOf(heard, beingPut(key)));
     const missing = missingValues(replica.state(key), told);
     if (missing.length > 0) return missing;

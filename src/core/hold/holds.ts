@@ -22,7 +22,7 @@ import { type HoldReason, LastingPrefixes } from './lasting-prefixes.ts';
 interface Parts extends HoldParts {
   readonly env: HoldParts['env'] & Needs<'rest'>;
   readonly loader: Pick<EntryLoader, 'whenKnown' | 'whenAllKnown' | 'hasAllOf'>;
-  /** Writes the node's note, with `toStore`. */
+  /** Writes the node's note (its own record on disk), which includes `toStore`. */
   note(): void;
   released(prefix: string): void;
 }
@@ -30,11 +30,11 @@ interface Parts extends HoldParts {
 /** In ms. The disk has recovered if it refuses nothing for this long after the holds have stored the refused keys again. */
 const RECOVERED_MS = 60_000;
 
-/** A reply that waits for a write. */
+/** A reply to a client that waits for a disk write. */
 interface Wait {
-  /** Undefined while the node reads the entries that the write needs. */
+  /** The number of the disk write. Undefined while the node still loads the key's entry. */
   write: number | undefined;
-  /** Set only if other nodes have the write. Otherwise the reply waits as long as the disk takes ([PUT-20]). */
+  /** When to stop waiting. Set only if other nodes have acknowledged the put. Otherwise the reply waits as long as the disk takes ([PUT-20]). */
   readonly until?: number;
   reply(isStored: boolean): void;
 }
@@ -42,16 +42,16 @@ interface Wait {
 export class Holds {
   readonly #parts: Parts;
   readonly #holds = new Map<string, Hold>();
-  /** A released prefix is held while a client watches it. */
+  /** The prefixes that stay held across restarts. One that was released from here stays in `#holds` while a client still watches it. */
   readonly #lasting: LastingPrefixes;
-  /** The prefix of files that this node holds unasked: the last value of `Storing.collectedPrefix`. */
+  /** The prefix of file chunks that this node holds without a client's request, if any: the last value of `Storing.collectedPrefix`. */
   #collected: string | undefined;
   readonly #waits = new Set<Wait>();
-  /** Whether the disk has refused a write, or was opened again, since the holds last made up for that. */
+  /** Whether the disk has refused a write, or was opened again, since the last *restore*, in which the holds store the missing keys again. */
   #isDiskBehind = false;
-  /** The number of values that the disk had lost by then. */
+  /** The number of values that the disk had lost at the last restore. */
   #losses = 0;
-  /** When the holds have last made up for it, and how often before that. Undefined once the disk has recovered. */
+  /** The time of the last restore, and the number of restores before it. Undefined once the disk has recovered. */
   #restore: { readonly at: number; readonly retries: number } | undefined;
   /** Whether this node was in the ring when it began to leave. */
   #leavesRing: boolean | undefined;
@@ -78,7 +78,7 @@ export class Holds {
     return this.#lasting.pinOf(key);
   }
 
-  /** The lasting prefixes whose keys a watch brings. */
+  /** The held prefixes that outlast a restart and need a watch of their own. */
   followed(): string[] {
     return this.#lasting.followed();
   }
@@ -94,14 +94,20 @@ export class Holds {
     return leaves && this.#leavesRing === true;
   }
 
-  /** Whether this node may leave. A visitor refills the nodes within reach, and waits for no absent one ([HOLD-10]). */
+  /**
+   * Whether the holds let this node leave. A visitor first sends the nodes within reach the keys that they lack, but waits for no absent node
+   * ([HOLD-10]).
+   */
   get isHandedOver(): boolean {
     const { heldOnly, isRefusing, index } = this.#parts.replica;
     if (index.owedChunks.size > 0 && !isRefusing) return false;
     return this.#releasesAll ? heldOnly.size === 0 || isRefusing : !this.isCatchingUp;
   }
 
-  /** A tab may have ended between its own commit and the receipt. No other node then has the write, so even a visitor owes it to the owners. */
+  /**
+   * This node begins to leave. An unsynced held key may be on no other node, if its tab closed after the local commit and before the put had its
+   * acks. If no owner is within reach, the key becomes a plain copy, which even a visitor must hand over before it leaves.
+   */
   leaves(unsynced: Iterable<string>): void {
     const { env, replica } = this.#parts;
     for (const key of unsynced) {
@@ -140,7 +146,7 @@ export class Holds {
 
   // Clients
 
-  /** `within`: the prefix to hold, whose watch then serves this one. */
+  /** Opens a view of `prefix`. `within`: a shorter prefix to hold instead, whose watch then also brings the keys of `prefix`. */
   view(prefix: string, listener: ViewListener, within = prefix): PrefixView {
     this.#use(within, 'watched');
     const hold = this.#holdOf(prefix);
@@ -179,7 +185,10 @@ export class Holds {
     });
   }
 
-  /** A put has its acks. Its receipt also waits for this disk, unless that stalls. If the disk has refused the write, it gets it again. */
+  /**
+   * A put has its acks. If the key is held and the local disk lacks the write, as after a refusal, this stores it. The client's receipt (`reply`)
+   * waits for that disk write, but at most for `suspectAfter`.
+   */
   wrote(key: string, write: KeyState<Version>, reply: () => void): void {
     const { env, loader, replica, entrance } = this.#parts;
     if (!env.holds.covers(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
@@ -248,7 +257,7 @@ export class Holds {
     for (const wait of this.#waits) if (wait.write === write) this.#endWait(wait, complete);
   }
 
-  /** Ends waits that are late, and stores the keys that the disk has refused or lost again, once it takes writes. */
+  /** Sends the replies that have waited too long. Once the disk takes writes again, restores the keys that it has refused or lost. */
   tick(): void {
     const { env, replica, note } = this.#parts;
     this.#collectIfDue();
@@ -265,14 +274,17 @@ export class Holds {
     this.reassign();
   }
 
-  /** Whether the next retry is due. Retries back off, since a nearly full disk takes the node's small notes, and refuses the same keys again. */
+  /**
+   * Whether the next restore is due. Restores back off, since a nearly full disk seems to recover when it takes the node's small note, and then
+   * refuses the same keys again.
+   */
   get #mayRestore(): boolean {
     const { now, reach, rest } = this.#parts.env;
     const delay = reach.linked().some((peer) => rest.isAsleep(peer)) ? wakingRetryDelay : retryDelay;
     return this.#restore === undefined || now >= this.#restore.at + delay(this.#restore.retries);
   }
 
-  /** A key is no longer `heldOnly` if this node owns it, or has to hand it over since it is released. */
+  /** Turns a `heldOnly` key into a plain copy if this node now owns it, or if its prefix was released and the key must be handed to its owners. */
   reassign(): void {
     const { env, replica } = this.#parts;
     this.#collectIfDue();

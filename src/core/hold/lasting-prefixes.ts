@@ -8,10 +8,10 @@ import type { Limits } from '../limits.ts';
 import { allChunks, isChunk } from '../ring/file-keys.ts';
 import type { Alive } from '../storage.ts';
 
-/** `watched`: only a watch has begun the hold. */
+/** `asked`: the client has requested the hold. `watched`: the client has only watched the prefix. */
 export type HoldReason = 'asked' | 'watched';
 
-/** Chunks never change. So the hold of single files keeps their chunks on the disk, and follows no source. */
+/** A *pin* is a hold on the chunks of a single file. It only keeps them on the disk, and needs no watch, since chunks never change. */
 const isPin = (prefix: string): boolean => isChunk(prefix) && prefix !== allChunks;
 
 export class LastingPrefixes {

@@ -11,7 +11,7 @@ import type { LongAnswer } from '../capabilities/link-pacing.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 
-/** A reader's least share, two chunks of a file: one is on the link while the pong for the other returns. */
+/** A reader's least share of the window: two chunks of a file. One is on the link while the pong that confirms the other returns. */
 const LEAST_BYTES = 524_288;
 /** The most requests of one reader that wait: enough to fill several windows. Further ones are dropped, and time out at their reader. */
 const WAITING_MAX = 256;

@@ -16,7 +16,7 @@ const LEAST_BYTES = 512;
 
 interface Passage {
   readonly convoy: Pick<Convoy, 'arrivedAt'>;
-  /** Whether a message has left the value out since it arrived. */
+  /** Whether the peer has asked for the value since it crossed the link, and got only its name. */
   isSpared: boolean;
 }
 
@@ -46,12 +46,15 @@ export class CarriedValues {
     return this.#passageOf(peer, key, version) !== undefined;
   }
 
-  /** Whether the value is in the bulk lane. A message that relies on it must follow it there. */
+  /** Whether the value is still in the link's queue for long messages (the bulk lane). A message that only names it must queue behind it. */
   isUnderWay(peer: NodeId, key: string, version: VersionMetadata): boolean {
     return this.#passageOf(peer, key, version)?.convoy.arrivedAt === Number.POSITIVE_INFINITY;
   }
 
-  /** Whether to leave out a value that the peer has asked for. If the peer asks twice after its arrival, the value was lost. */
+  /**
+   * Whether to leave out a value that the peer has asked for, since it is crossing the link or has just done so. After its arrival it is left out
+   * only once: a peer that asks a second time really lacks it.
+   */
   spare(peer: NodeId, key: string, version: VersionMetadata): boolean {
     const passage = this.#passageOf(peer, key, version);
     if (passage === undefined || passage.isSpared || !this.#asksAgain(peer)) return false;

@@ -15,7 +15,7 @@ const REASONS = ['repair', 'hint', 'sync'] as const satisfies readonly StoreReas
 export type CopyReason = (typeof REASONS)[number];
 
 export type CopyOutcome =
-  /** `lacksValue`: a value of the state could not be read, so the peer knows less. */
+  /** `lacksValue`: this node could not read one of the values, so the peer has not got all of `state`. */
   | { readonly kind: 'stored'; readonly state: KeyState; readonly lacksValue: boolean }
   /** `refused`: by the peer's disk. `lost`: no answer will come. */
   | { readonly kind: 'refused' | 'lost' };
@@ -35,13 +35,13 @@ export interface Copy extends CopyTerms {
   readonly bytes: number;
   /** Whether a user waits for it. */
   readonly isAwaited: boolean;
-  /** Each reason has one listener, however often its part has asked. */
+  /** The callbacks for the copy's outcome, one for each reason. A later request for the same reason replaces the earlier callback. */
   readonly listeners: Readonly<Partial<Record<CopyReason, (outcome: CopyOutcome) => void>>>;
 }
 
-/** The most bytes of a copy of each class. */
+/** The size classes, each given by the most bytes of a copy in it. */
 const CLASSES = [SHORT_BYTES, limits.frameBytes, limits.answerBytes, Number.POSITIVE_INFINITY];
-/** The first class of long copies. */
+/** The index in `CLASSES` from which on a copy counts as long. */
 const LONG = 2;
 
 const classOf = ({ bytes }: Copy): number => CLASSES.findIndex((most) => bytes <= most);
@@ -60,7 +60,7 @@ const WINDOW = {
   /** With round trips of 100 ms, a visit of ten seconds can send some 20,000 keys. */
   mostCopies: 256,
   leastBytes: 2 * limits.frameBytes,
-  /** The window grows until copies take this many ms longer than the quickest. Other messages wait as long behind them. */
+  /** The window grows until acks take this many ms longer than the quickest one. Other messages on the link are delayed by about as much. */
   queueMs: 400,
 };
 
@@ -131,8 +131,8 @@ export class CopyQueue {
   }
 
   /**
-   * The copies that fit into the window, up to the length `longest`. They are under way from now on.
-   * `mostCopies` is finite for a peer that is short of space. The shortest copies then go first, since deletions make room for the others.
+   * Takes the waiting copies that fit into the window and have at most `longest` bytes, and marks them as under way. `mostCopies` is finite for a
+   * peer that is short of disk space. The shortest copies then go first, since deletions are short and free space for the others.
    */
   take(mostBytes: number, longest: number, mostCopies = Number.POSITIVE_INFINITY): Copy[] {
     const taken: Copy[] = [];

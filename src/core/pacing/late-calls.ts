@@ -23,13 +23,14 @@ interface Parts {
 export function postponeCall({ env, pacing, detector }: Parts, timer: CallTimer): boolean {
   const { id, of, kind, dueAt = env.now } = timer;
   const wait = { id, dueAt, isAck: of === 'put' || of === 'put-page' };
-  // A busy link has more time before its peer is suspected. A hedge does not wait for that.
+  // The failure detector allows a busy link a longer silence. Only the request's final timeout shares that patience: the timer that asks a further
+  // node (a hedge) fires once the peer has been silent for the usual time.
   const delivers = (peer: NodeId): boolean => kind === 'end' || detector.silentMs(peer) < env.times.suspectAfter;
   const awaited = env.calls.awaited(id);
-  // A put that the hub passes on has spent its time on the link to the hub.
+  // A put for tabs of the group may travel by way of the hub, so the progress of the link to the hub counts too.
   const { hub } = env.group;
   const carriers = hub !== undefined && awaited.some((peer) => env.group.has(peer)) ? [hub, ...awaited] : awaited;
-  // Once the hub has answered, the tabs behind it need only their usual time.
+  // Once the hub is awake and has answered, the tabs behind it get only the usual time of a hedge, not the time for waking.
   const wakingMs =
     hub === undefined || awaited.includes(hub) || env.rest.isAsleep(hub) ? WAKING_MS : env.times.hedgeAfter;
   const wakes = (peer: NodeId): boolean => env.now < Math.min(dueAt, env.rest.asleepUntil(peer)) + wakingMs;

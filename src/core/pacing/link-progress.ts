@@ -14,7 +14,10 @@ import type { Message, MessageOf } from '../message.ts';
 /** A message of up to this many bytes always takes the control lane. */
 export const SHORT_BYTES = 2048;
 
-/** Longer messages take it too, up to this many bytes at once, and at a rate that even the slowest link carries beside its pings. */
+/**
+ * Longer messages may take the control lane too, within a token bucket: up to `bytes` at once, refilled at `perMs`. Even the slowest link carries
+ * that rate beside its pings.
+ */
 const OVERTAKING = { bytes: 49_152, perMs: SLOWEST / 2 };
 
 /** Messages that have entered the bulk lane together. */
@@ -52,14 +55,14 @@ export class LinkProgress {
     return this.#unmarkedBytes;
   }
 
-  /** Whether a message of this length takes the control lane. If so, it counts against later ones. */
+  /** Whether a message of this length may take the control lane. If so, its bytes are taken from the `OVERTAKING` budget. */
   letsOvertake(bytes: number, now: number): boolean {
     const left = Math.min(OVERTAKING.bytes, this.#overtaking.bytes + (now - this.#overtaking.at) * OVERTAKING.perMs);
     if (bytes <= left) this.#overtaking = { bytes: left - bytes, at: now };
     return bytes <= left;
   }
 
-  /** A message enters the bulk lane. `seq`: for a new convoy. */
+  /** A message enters the bulk lane. It joins the last convoy if that has no marker yet, and otherwise begins a convoy with the number `seq`. */
   addBulk(message: Message, bytes: number, now: number, seq: number): Convoy {
     const open = this.#unmarkedBytes > 0 ? this.#outgoing.at(-1) : undefined;
     const convoy = open ?? { seq, sentAt: now, arrivedAt: Number.POSITIVE_INFINITY };
@@ -69,7 +72,7 @@ export class LinkProgress {
     return convoy;
   }
 
-  /** The `seq` of the marker to send now, if any. A cut may have dropped a marker, so the last one is repeated after `repeatMs`. */
+  /** The `seq` of the marker to send now, if any. A network outage may have dropped a marker, so the last one is repeated after `repeatMs`. */
   mark(now: number, repeatMs: number): number | undefined {
     if (this.#unmarkedBytes === 0 && now - this.#markedAt < repeatMs) return undefined;
     this.#unmarkedBytes = 0;

@@ -12,7 +12,10 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { keeperZone } from '../ring/kept.ts';
 
-/** In gossip intervals: from one beat to the next, and the extra length of a lease. Each peer has several beats within that. */
+/**
+ * In gossip intervals. `BEAT`: the time between two beats. `LEASE`: the extra time for which a subscription at a peer lasts without renewal. It is
+ * long enough for several beats with each peer.
+ */
 const BEAT = 5;
 const LEASE = 600;
 /** The average number of prefix watches that a beat renews. The others are renewed when half of their lease is over. */
@@ -51,7 +54,10 @@ export class MeshRest {
     return true;
   }
 
-  /** A node that holds nothing waits for its peers in each get, and so needs fresh verdicts on all of them. */
+  /**
+   * The peers of the circle, or none if this node does not rest as part of a mesh. A node that holds no prefix does not: its gets wait for peers,
+   * so its failure detector must keep pinging all of them.
+   */
   #circle(): NodeId[] {
     const { self, ring, reach, crowd, holds } = this.#env;
     if (holds.count === 0 || crowd.isOn) return [];
@@ -75,7 +81,7 @@ export class MeshRest {
     return peer === this.#peers[0] || peer === this.#peers.at(-1);
   }
 
-  /** Whether the link rests even while held keys change. */
+  /** Whether the link is *lazy*: it leads to no neighbour, and so rests even while held keys change. */
   isLazy(peer: NodeId): boolean {
     return this.mayRest(peer) && !this.isNeighbour(peer);
   }
@@ -84,7 +90,7 @@ export class MeshRest {
     return this.#env.now === this.#beat.at && peer === this.#peers[this.#beat.count % this.#peers.length];
   }
 
-  /** Draws whether a prefix watch skips this peer's beat. */
+  /** Decides at random whether a prefix watch skips its renewal at this peer's beat, so that a beat renews about `WATCHES_PER_BEAT` watches. */
   skipsWatch(peer: NodeId): boolean {
     return this.hasBeat(peer) && this.#env.random.below(this.#env.holds.count) >= WATCHES_PER_BEAT;
   }

@@ -30,7 +30,7 @@ export class Offers {
     const own = stateOf(key);
     const askForValues = (): void => out.send(from, { type: 'lacking', id });
     if (merge(own, offer).live.some((version) => versionAt(own.live, version.dot) !== version)) return askForValues();
-    // The other versions of the offer were replaced.
+    // An offered version that this node does not store has been replaced here, so only the values of the shared versions are needed.
     const shared = own.live.filter(({ dot }) => versionAt(offer.live, dot));
     values.read(key, shared, (live) => {
       if (live.length < shared.length || stateOf(key).live !== own.live) return askForValues();

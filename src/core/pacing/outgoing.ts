@@ -108,19 +108,20 @@ export class Outgoing implements CallOwner {
     return this.#queues.get(to)?.has(key, reason) === true;
   }
 
-  /** Runs at the end of each step, when all copies of the step have their place. */
+  /** Starts the copies that fit. Runs at the end of each step, so that all copies of the step are queued and leave in the order of their rank. */
   stepped(): void {
     if (!this.#hasChanged) return;
     this.#hasChanged = false;
     const { env, uplink, refusing } = this.#parts;
-    // All peers share this node's uplink, and a kept node passes long values on.
+    // All peers share this node's uplink. While a kept node (one outside of a browser that stores every key) has long copies to get, the other
+    // peers get none, since the kept node passes long values on to them.
     const feedsKeptNode = [...this.#queues].some(
       ([peer, { hasLongCopies }]) => hasLongCopies && env.placement.isKept(peer),
     );
     for (const [to, queue] of [...this.#queues]) {
       const longest = feedsKeptNode && !env.placement.isKept(to) ? env.limits.answerBytes : uplink.longestFor(to);
       const copies = queue.take(env.reach.windowTo(to), longest, refusing.windowOf(to));
-      // The peer that has waited longest gets the next turn.
+      // A peer that gets a long copy moves to the end of the map, so that the peer that has waited longest gets the next turn.
       if (copies.some(isLong) && this.#queues.delete(to)) this.#queues.set(to, queue);
       for (const copy of copies) this.#begin(to, queue, copy);
     }
@@ -139,7 +140,7 @@ export class Outgoing implements CallOwner {
       freeUplink,
     };
     const parts = partsOf(newsIn(transfer.state, copy.known), env.limits.partBytes);
-    // An offer costs a round trip, and the peer is unlikely to have a write that a user waits for.
+    // An offer costs a round trip. The peer is unlikely to have a write that a user waits for, so such a write is offered only if it is large.
     const unofferedBytes = isAwaited(copy.key) ? env.limits.frameBytes : SHORT_BYTES;
     for (const part of parts.map((versions) => this.#newPart(transfer, versions))) {
       if (takesOffers(to) && sizeOf(part.versions) > unofferedBytes) this.#offer(part);
@@ -167,7 +168,7 @@ export class Outgoing implements CallOwner {
     });
   }
 
-  /** Another message may have taken the values along since the copy was queued, or even since it was offered. */
+  /** Sends the values. If another message has carried one of them over this link since the copy was queued or offered, sends an offer instead. */
   #store(part: Part, found: readonly Version[]): void {
     const { pacing, stateOf } = this.#parts;
     const { id, transfer, versions } = part;
@@ -217,7 +218,9 @@ export class Outgoing implements CallOwner {
     if (isNeedless) tell(next, outcome);
   }
 
-  /** A disk that is nearly full may still take shorter copies. */
+  /**
+   * The peer's disk has refused a copy. Waiting copies of this size class and larger ones fail too. A nearly full disk may still take shorter ones.
+   */
   #refused(transfer: Transfer): void {
     const { to, queue, copy } = transfer;
     this.#parts.refusing.refused(to);
@@ -251,7 +254,7 @@ export class Outgoing implements CallOwner {
     this.#hasChanged = true;
   }
 
-  /** The peer is out of reach. Its link remembers the values that may still arrive. */
+  /** The peer is out of reach, so all its copies end as lost. carried-values.ts still remembers the values in transit, which may yet arrive. */
   forget(peer: NodeId): void {
     for (const copy of this.#queues.get(peer)?.removeFrom() ?? []) tell(copy, { kind: 'lost' });
     for (const { transfer } of this.#underWay.values()) if (transfer.to === peer) this.#end(transfer, { kind: 'lost' });

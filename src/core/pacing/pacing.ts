@@ -31,7 +31,7 @@ interface Parts {
   };
   /** The linked node that gets the messages for this one: itself, or a gateway in a crowd. */
   nextHop(node: NodeId): NodeId | undefined;
-  /** False for a peer of an older build, or behind a relay that may be one. Its announcements may not come. */
+  /** False for a peer of an older build, or behind a relay that may be one. This node may then not be told that long messages are on their way. */
   knowsPacing(peer: NodeId): boolean;
 }
 
@@ -69,13 +69,16 @@ export class Pacing implements LinkPacing {
     return env.now >= answeredBy && (isAck || !link?.isBringing(answeredBy));
   }
 
-  /** Sends the answer when the link to the peer has room for it. Markers show the progress only of a direct link. */
+  /** Sends the answer when the link to the peer has room for it. Without a direct link the progress cannot be measured, so it leaves at once. */
   answerInTurn(peer: NodeId, answer: LongAnswer): void {
     if (this.#parts.nextHop(peer) === peer) this.#answers.add(peer, answer);
     else answer.send(() => undefined);
   }
 
-  /** The messages of a step as they leave. `mayWait`: the driver gathers them, and a marker would end that ([BATCH-2]). */
+  /**
+   * Assigns each message of a step to its lane, and adds a *marker* behind long ones: a ping whose pong shows that they have arrived
+   * (link-progress.ts). `mayWait`: the driver is batching the messages, and a marker would make it send the batch early ([BATCH-2]).
+   */
   dispatch(sends: readonly Send[], mayWait: boolean): readonly Send[] {
     const leaving = sends.map((send) => this.#withLane(send, mayWait));
     const { now, times } = this.#parts.env;
@@ -94,7 +97,7 @@ export class Pacing implements LinkPacing {
     const { to, message } = send;
     const hop = nextHop(to);
     if (hop === undefined) return send;
-    // A relay keeps a marker behind the messages that it has passed on.
+    // A relayed marker takes the bulk lane here too, so that it does not overtake the long messages whose arrival it is to prove.
     if (message.type === 'relay' && 'isMarker' in message.message) return { ...send, isBulk: true };
     const bytes = lengthOf(message);
     if (!send.isBulk && (bytes <= SHORT_BYTES || this.#linkTo(hop).letsOvertake(bytes, env.now))) {

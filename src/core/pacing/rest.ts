@@ -22,7 +22,7 @@ interface Parts {
   readonly env: Needs<'reach' | 'crowd' | 'group'> & MeshEnv;
   /** The relay of the link to this peer, if any. */
   via(peer: NodeId): NodeId | undefined;
-  /** Whether the peer answers, and has this node's history. */
+  /** Whether the peer answers, and has the same membership history as this node. */
   isInStep(peer: NodeId): boolean;
 }
 
@@ -32,7 +32,7 @@ export class Rest {
   #stirredAt = 0;
   #beatAt = 0;
   #passesAt = 0;
-  /** The keeper's last sleep. It lasts until Infinity while it goes on. */
+  /** The keeper's last sleep, and when it ended. `until` is Infinity while the keeper still sleeps. */
   #sleep: { readonly keeper: NodeId; readonly until: number } | undefined;
 
   constructor(parts: Parts) {
@@ -40,13 +40,16 @@ export class Rest {
     this.mesh = new MeshRest(parts.env);
   }
 
-  /** Keys or links have changed, or the page has woken. */
+  /** Ends the rest, because keys or links have changed, or the browser has resumed this tab. */
   stir(): void {
     this.#stirredAt = this.#parts.env.now;
     this.mesh.stir();
   }
 
-  /** A change of held keys does not end a mesh's rest: the neighbours have all held keys, and so find any that is missing. */
+  /**
+   * Ends the rest, except in a mesh if only held keys have changed. There, a node's two neighbours store those keys too, so comparing with them
+   * finds any missed change.
+   */
   keysChanged(changes: readonly { readonly key: string }[]): void {
     const { now, holds } = this.#parts.env;
     if (changes.length > 0) this.#stirredAt = now;
@@ -74,7 +77,7 @@ export class Rest {
     return this.asleepUntil(peer) === Number.POSITIVE_INFINITY;
   }
 
-  /** When the sleep of the keeper on the way to the peer has ended: Infinity while it lasts, and -Infinity if there was none. */
+  /** When the keeper's last sleep ended, if the keeper is this peer or relays to it: Infinity while it sleeps, and -Infinity if there was none. */
   asleepUntil(peer: NodeId): number {
     const sleep = this.#sleep;
     return sleep && sleep.keeper === (this.#parts.via(peer) ?? peer) ? sleep.until : Number.NEGATIVE_INFINITY;
@@ -107,7 +110,10 @@ export class Rest {
     return this.#parts.env.now !== this.#passesAt && !this.mesh.hasBeat(peer) && this.isResting(peer);
   }
 
-  /** While writes are under way, checksums differ in any case. So a check with the hub waits for a lull, but at most for a beat's time. */
+  /**
+   * Whether to put off comparing checksums with the hub. While keys are changing, the checksums differ in any case. So the check waits for a pause
+   * in the changes (`LULL`), but at most for the time between two beats.
+   */
   awaitsLull(peer: NodeId, checkedAt: number): boolean {
     const { now, times, group } = this.#parts.env;
     const isBusy = now < this.#stirredAt + LULL * times.gossip;

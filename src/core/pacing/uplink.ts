@@ -39,7 +39,10 @@ export class Uplink {
     this.#parts = parts;
   }
 
-  /** The most bytes of a copy that may leave for the peer now. A kept node has a good connection and passes values on, so it never waits. */
+  /**
+   * The size limit for a background copy to the peer at this moment. There is none to or from a kept node (one outside of a browser that stores
+   * every key), which has a good connection and passes values on.
+   */
   longestFor(peer: NodeId): number {
     const { env, watches } = this.#parts;
     if (peer === env.self || env.placement.isKept(env.self) || env.placement.isKept(peer)) return ANY;

@@ -52,7 +52,7 @@ export function changeOfHashes(key: string, before?: KeyContext, after?: KeyCont
   return { plain: differenceOf(added.plain, removed.plain), exact: differenceOf(added.exact, removed.exact) };
 }
 
-/** Buckets are also summed in groups of this many, since a source sums up its ranges for each page that it sends. */
+/** Buckets are also summed in groups of this many. This makes the checksum of a wide range cheap, which each message of changes needs. */
 const GROUP = 16;
 
 class Sums {

@@ -15,20 +15,23 @@ import type { BucketRange, PrefixQuery } from '../messages/prefix-messages.ts';
 import type { Feed } from './feed.ts';
 import { allBuckets, BUCKETS, joined, rangeOf, rangesFrom, sharesOf, split, widthOf } from './ranges.ts';
 
-/** `exact`: by the checksums that also cover deletions. `listing`: finds the deletions at a source without such checksums. */
+/**
+ * `plain`: compares the checksums of live versions. `exact`: compares those that also cover deletions. `listing`: lists all keys instead, to find
+ * the deletions at a source that has no exact checksums.
+ */
 export type Method = 'plain' | 'exact' | 'listing';
 
 /** A list with keys in at most this many buckets is short: on a slow connection, all its values cost less than the round trips of a search. */
 const SHORT_LIST = 48;
 
-/** A search in more ranges than this finds many keys, which no second source should list too. */
+/** If more ranges than this remain to be searched, many keys differ. The comparison is then costly, and other sources wait for it. */
 const FEW_RANGES = 256;
 
 /** A long list is loaded in up to this many streams, each with one page under way ([PREFIX-16]). */
 const LOAD_STREAMS = 8;
 
 export class Comparison {
-  /** The partitions that it compares. The source owns or holds them. Empty if it lists the source's hints and extras. */
+  /** The partitions to compare, which the source owns or holds. Empty for a comparison made by `ofForeign`. */
   readonly partitions: readonly Partition[];
   readonly #buckets: Feed['buckets'];
   readonly #isExact: boolean;
@@ -46,19 +49,19 @@ export class Comparison {
     this.#isExact = method === 'exact';
   }
 
-  /** `of`: the number of partitions of the ring. */
+  /** Compares partitions that the source *covers*: it should have all their keys. `of`: the number of partitions of the ring. */
   static ofCovered(buckets: Feed['buckets'], partitions: readonly Partition[], of: number, method: Method): Comparison {
     const comparison = new Comparison(buckets, partitions, method);
     const ranges = joined(partitions.map((partition) => rangeOf(partition, of)));
-    // Empty partitions between others would only make the query longer.
+    // Load at once only if the watcher has nothing in any of the partitions. Singling out the empty ones would only make the query longer.
     if (buckets.checksum(ranges, comparison.#isExact) === 0) comparison.#load(ranges);
     else if (method === 'listing') comparison.#toList = ranges;
-    // The source's summary has shown that the whole differs.
+    // The source's overall checksum has already shown a difference, so a single range is split at once.
     else comparison.#toSum = ranges.length === 1 ? ranges.flatMap(split) : ranges;
     return comparison;
   }
 
-  /** Lists the source's keys in partitions that it does not own: hints and extras. These are few, or the owners have them too. */
+  /** Lists the source's keys in partitions that it does not own: hints, and other copies (extras). These are few, or the owners have them too. */
   static ofForeign(buckets: Feed['buckets'], ranges: readonly BucketRange[]): Comparison {
     const comparison = new Comparison(buckets, [], 'listing');
     comparison.#toList = ranges;
@@ -131,8 +134,8 @@ export class Comparison {
   }
 
   /**
-   * Whether the list is short, which counts only in an exact comparison. A watcher that keeps no deletions may have few keys, while the source
-   * has any number of deleted ones.
+   * Whether the watcher's list is short enough to load differing ranges at once instead of searching them. Only in an exact comparison: otherwise
+   * the watcher keeps no deletions, and may have few keys while the source would list any number of deleted ones.
    */
   get #hasShortList(): boolean {
     return this.#isExact && [...this.#buckets.usedIn(allBuckets)].length <= SHORT_LIST;

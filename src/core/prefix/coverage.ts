@@ -2,6 +2,7 @@
  * The read quorum (P§4.5) of a prefix watch: decides whether the watcher can be sure to have all keys of its prefix ([PREFIX-4]). These keys are
  * spread over all partitions, so each partition needs enough owners among the *sources*, the nodes that send the watcher keys. The watch derives
  * its status from these checks: `loading`, `live` or `offline`.
+ * A visitor in a crowd relies on a single peer, its *home*, which watches on its behalf. It takes over the home's status.
  */
 import type { Facts } from '../capabilities/facts.ts';
 import type { Needs } from '../capabilities/needs.ts';
@@ -21,7 +22,7 @@ export function lacksOwners(env: Env, sources: Sources): boolean {
   return distinctPrimariesOf(env.ring).some((owners) => !areEnough(env, owners.filter(isThere), owners));
 }
 
-/** Whether this small ring may be only a part of the room ([PUT-15]). */
+/** Whether the ring is so small that the room may have other nodes, with other keys, that this node has not met yet ([PUT-15]). */
 export function mayBeApart(env: Env): boolean {
   return env.reach.mayBeApart || env.ring.members.size < Math.min(env.ring.r, env.reach.copies);
 }
@@ -63,7 +64,7 @@ export function staysComplete(env: Env, sources: Sources): boolean {
 
 const isFollowed = (source: Source | undefined): boolean => source?.isSynced === true && !source.isSilent;
 
-/** R of the owners, or a kept node ([KEEP-3]). */
+/** Whether `some` are a read quorum: R of the owners, or one kept node, which stores every key ([KEEP-3]). */
 const areEnough = (env: Env, some: readonly NodeId[], owners: readonly NodeId[]): boolean =>
   some.length >= Math.max(1, Math.min(env.ring.r, owners.length)) || some.some((node) => env.placement.isKept(node));
 

@@ -12,12 +12,15 @@ export interface Feed {
   readonly buckets: Pick<Buckets, 'checksum' | 'keysIn' | 'usedIn'>;
   /** False until the feed has loaded its keys. */
   readonly isReady: boolean;
-  /** Set while a ready feed has only its summary and the keys that have changed, and no `buckets` ([WAKE-1]). */
+  /**
+   * Set in a keeper that has woken and not yet loaded its keys. The feed then has only its saved checksums and the keys that have changed, and
+   * `buckets` cannot be used ([WAKE-1]).
+   */
   readonly unread?: UnreadKeys | undefined;
   state(key: string): KeyState<Told>;
   /** Calls `then` with those of these versions whose values are there, at once or in a later step. */
   read(key: string, versions: readonly Told[], then: (found: readonly Version[]) => void): void;
-  /** `completeness` stays the same object until it changes. */
+  /** The feed's checksums, and how complete its keys are. `completeness` stays the same object until it changes, so callers compare by identity. */
   summary(): SourceSummary;
   close(): void;
 }
@@ -25,18 +28,18 @@ export interface Feed {
 export interface UnreadKeys {
   /** The exact checksum of each range, if the summary has them all. */
   checksums(ranges: readonly BucketRange[]): number[] | undefined;
-  /** The keys that have changed last. */
+  /** The keys in the keeper's log of recent changes. */
   logged(): string[];
   /** Calls `then` when `state` knows these keys. */
   load(keys: readonly string[], then: () => void): void;
-  /** The listener hears when the feed has its buckets. */
+  /** Loads all keys. The feed's listener is called when `buckets` is filled. */
   loadAll(): void;
 }
 
 export interface FeedListener {
   /**
-   * These keys have changed. With none, only `isReady` or the summary may have. `held`: further keys that have changed, and that the
-   * node only holds, or has fetched as a holder. The watchers get these from other sources.
+   * `keys` have changed, and are to be pushed to watchers. `held` have changed too, but this node only holds them or has fetched them as a holder,
+   * so watchers get them from other sources. If both are empty, only `isReady` or the summary may have changed.
    */
   changed(keys: readonly string[], held?: readonly string[]): void;
   /** The feed has ended at a limit. */

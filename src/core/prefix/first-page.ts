@@ -30,8 +30,9 @@ export const shortened = (checksum: number): number => checksum % 2 ** 16;
 const placeOf = (key: string, count: number): number => Math.floor((bucketOf(key) * count) / BUCKETS);
 
 /**
- * For a keeper that has woken and not loaded its keys: the keys in its log of recent changes that lie in ranges that differ ([WAKE-5]). A range
- * without such a key may differ by the holder's own edits. Undefined if the holder is new, and needs more than the log has.
+ * For a keeper that has woken and not loaded its keys: the keys in its log of recent changes that lie in ranges that differ ([WAKE-5]). Other
+ * differing ranges are ignored, since the holder's own edits may be the cause. Undefined if the keeper has to load all keys: its saved checksums do
+ * not fit these ranges, or the holder has no keys yet and needs more than the log has.
  */
 export function missedKeys(unread: UnreadKeys, checksums: readonly number[]): string[] | undefined {
   const own = unread.checksums(equalRanges(checksums.length));

@@ -16,11 +16,14 @@ import { type Sink, withValuesOf } from './sink.ts';
 export class KeyQuestions {
   readonly #sink: Sink;
   readonly #source: NodeId;
-  /** The keys to ask for once, whatever comes meanwhile, each with the source's versions that the watcher knows as replaced. */
+  /**
+   * The keys to ask for once, even if a push brings them meanwhile. Each has the source's versions that the watcher knows to be replaced, so that
+   * the source does not send their values.
+   */
   readonly #toLookUp = new Map<string, readonly Dot[]>();
   /**
-   * The keys of `#toLookUp` whose push omitted a version that the watcher lacks, until they are asked for. The answer to an earlier question may
-   * be older than that push.
+   * The keys given to `askForWhole` and not yet asked for since. The answer to an earlier question does not settle them, because it may be older
+   * than the push.
    */
   readonly #missed = new Set<string>();
   /** The source's states that wait for values. */
@@ -45,7 +48,7 @@ export class KeyQuestions {
     return this.#fetching.has(key);
   }
 
-  /** Other sources may be asked for the values. */
+  /** This source is too busy to send the requested values, so other sources may be asked for them. */
   release(): void {
     this.#fetching.clear();
   }
@@ -58,13 +61,16 @@ export class KeyQuestions {
     return includes(joinSeen(this.#sink.context(key).seen, this.#incomplete.get(key)?.seen ?? []), writes);
   }
 
-  /** A push has omitted a version that the watcher lacks. The rest of it could drop the version that the omitted one replaces ([PREFIX-15]). */
+  /**
+   * Asks for the key's whole state, because a push has left out a version that the watcher lacks. Merging only the rest of that push could remove
+   * an old version before its replacement has arrived ([PREFIX-15]).
+   */
   askForWhole(key: string): void {
     this.lookUp(key, this.#toLookUp.get(key));
     this.#missed.add(key);
   }
 
-  /** Passes a state of the source to the sink, or keeps it. Returns the versions whose values it waits for. */
+  /** Passes a state of the source to the watcher's store (sink.ts), or keeps it here if values are missing. Returns the versions that lack one. */
   hear(key: string, told: KeyState<Told>, way: Watched['way'] = 'pushed'): readonly Told[] {
     const earlier = this.#incomplete.get(key);
     const state = earlier ? withValuesOf(merge(earlier, told), told.live) : told;
@@ -110,7 +116,7 @@ export class KeyQuestions {
     const hasProgress = wanted.some((asked) => !missing.some(({ dot }) => sameDot(dot, asked)));
     if (wanted.length === 0 || hasProgress) return true;
     this.#drop(key);
-    // A source that still names such a value would be asked without end.
+    // Take the rest of the answer, unless it still lists a version whose value is lost: the watch would then ask for that value without end.
     if (!told.live.some(({ dot }) => wanted.some((asked) => sameDot(dot, asked)))) this.hear(key, told);
     return false;
   }

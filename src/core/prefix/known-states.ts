@@ -10,7 +10,7 @@ import { newsOf } from '../version/seen.ts';
 import { type KeyState, lacks, merge, metadataOf, nothing } from '../version/state.ts';
 import { withLastWriters } from '../version/writer-limit.ts';
 
-/** If further keys change, the oldest ones are forgotten, and their next push is whole. An import has up to 1,000 puts under way. */
+/** Beyond this many keys, the oldest are forgotten, and their next push omits no version. Enough for the 1,000 puts that an import has under way. */
 const MOST_KEYS = 2048;
 
 export class KnownStates {
@@ -22,7 +22,7 @@ export class KnownStates {
     return this.#states.get(key) ?? nothing;
   }
 
-  /** A put names only the last writers that its sender has seen ([VER-9]), so only those are compared. */
+  /** Whether the subscriber most likely has this state. A put names only a key's latest writers ([VER-9]), so only those are compared. */
   includes(key: string, { seen, live }: KeyState): boolean {
     return this.#states.has(key) && !lacks(this.of(key), { seen: newsOf(seen, limits.writersTold).seen, live });
   }

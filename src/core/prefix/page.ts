@@ -85,7 +85,8 @@ export class Page {
     if (this.#entries.length === 0) return then(states);
     for (const { key, state, toRead } of this.#entries) {
       this.#feed.read(key, toRead, (found) => {
-        // A write may have replaced the value. With the old state, the watcher would conclude that this source has no values.
+        // If a value was not found, a write may have replaced it, so send the present state. With the old one, the watcher would conclude that this
+        // source has lost the value.
         const { seen, live } = found.length < toRead.length ? this.#feed.state(key) : state;
         states.push({ key, seen, live: live.map((version) => versionAt(found, version.dot) ?? metadataOf(version)) });
         if (states.length === this.#entries.length) then(states.map(this.#withoutSpared));

@@ -26,7 +26,7 @@ export interface PrefixView {
   begin(): void;
   takeChanged(): readonly string[];
   wrote(key: string, write: KeyState<Version>): void;
-  /** A prefix that is too large to watch is released, or the node would go on fetching it. */
+  /** Ends the view. `isTooLarge`: it has exceeded the limits. Its prefix is then released too, or the node would go on fetching it. */
   end(isTooLarge: boolean): void;
 }
 

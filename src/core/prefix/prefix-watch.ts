@@ -31,10 +31,10 @@ type Env = Needs<'out' | 'calls' | 'placement' | 'reach' | 'crowd' | 'pacing' | 
 /** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits this long. */
 const EXAMINE_AGAIN_MS = 60_000;
 
-/** In ms. For this long, a source waits for its turn behind any comparison. */
+/** In ms. For this long, a source waits while its partitions are compared with another source. After that, it waits only for costly comparisons. */
 const TURN_MS = 1000;
 
-/** The pages of one source that may be on their way to the disk. Otherwise a slow disk would let them pile up in memory. */
+/** The most pages (messages of keys) from one source that may wait for the disk. Without a limit, a slow disk would let them pile up in memory. */
 const UNSAVED_PAGES = 4;
 
 /** A fetch of at most this many keys does not hold up anti-entropy: getting them twice costs little. */
@@ -45,9 +45,12 @@ export interface WatchOptions {
   readonly sink: Sink;
   /** Whether the watch serves visitors. It then needs the deleted keys too, which they may still have. */
   readonly isShared: boolean;
-  /** Whether anything waits for the watch. A hold that no client watches has no status, and rests in a crowd's visitor. */
+  /**
+   * Whether a client or a visitor uses the watch. If not, as for a hold without a view, the status is not worked out, and a visitor in a crowd does
+   * not subscribe at all.
+   */
   readonly isWanted: () => boolean;
-  /** Whether another watch brings the keys for now. */
+  /** Whether the watch of a shorter prefix brings the keys for now, so that this one needs no subscriptions. */
   readonly rests?: () => boolean;
 }
 
@@ -134,7 +137,8 @@ export class PrefixWatch {
       if (nodes.has(node) && source.isHome === (node === home)) continue;
       source.end();
       this.#sources.delete(node);
-      // A holder does not push what it has fetched, and may have got more from that node than this watch has.
+      // The remaining holders may have fetched keys from that node which this watch has missed. Holders do not push fetched keys, so ask for their
+      // checksums soon.
       for (const other of this.#sources.values()) if (other.isHolder) other.renewSoon();
     }
     for (const node of nodes) {
@@ -148,7 +152,10 @@ export class PrefixWatch {
     return this.#withOpening(new Source(this.#env, this.#options, node, isHome));
   }
 
-  /** While one source brings keys, a second one would most likely bring the same. */
+  /**
+   * Lets the source subscribe with the sink's checksums, so that its first page has the keys that differ (first-page.ts). Only one peer at a time
+   * gets them, since a second one would most likely send the same keys.
+   */
   #withOpening(source: Source): Source {
     const isPeer = (each: Source): boolean => each.node !== this.#env.self && !each.isHome;
     const isFirst = ![...this.#sources.values()].some((other) => isPeer(other) && (other.opening || other.comparison));
@@ -164,7 +171,7 @@ export class PrefixWatch {
     const isFirstPage = message.seq === message.since;
     this.#hear(source, message.states, isFirstPage ? 'fetched' : 'pushed');
     if (isFirstPage) this.#awaitDisk(source, message.states);
-    // With the long values of that page, there is most likely nothing left to search for.
+    // Fetch the first page's long values before comparing. Once they are here, the checksums are most likely equal, and no search is needed.
     if (isFirstPage && source.questions.lacksValues && !source.query) this.#askForKeys(source);
     this.#goOn();
   }
@@ -182,7 +189,8 @@ export class PrefixWatch {
       const answered = message.spares ? [] : query.keys.slice(0, Math.max(1, message.next));
       for (const question of answered) this.#lookedUp(source, question, theirs.get(question[0]) ?? nothing);
     } else {
-      // The list says all that the source knows, unless its reaped set has further records ([PREFIX-11]).
+      // If this node has all records of the source's reaped set, the list alone shows which keys the source lacks. Otherwise the source may have
+      // deleted such a key long ago, and `#listed` asks first ([PREFIX-11]).
       const saysAll = sink.kind === 'replica' && !source.isHome && sink.hasReaped(message.reaped);
       for (const key of source.comparison?.answered(query, message) ?? []) {
         if (saysAll) this.#refill(source, key, theirs.get(key) ?? nothing);
@@ -210,7 +218,10 @@ export class PrefixWatch {
     if (write !== undefined) source.unsaved.add(write);
   }
 
-  /** A source that has not seen a version may have it in its reaped set. So the watch asks before it refills. */
+  /**
+   * The watcher may have a version that the source's list does not show. The source either lacks it, or has replaced it so long ago that only its
+   * reaped set says so. So the watch asks about the key before it sends it to the source (a refill).
+   */
   #listed(source: Source, key: string, theirs: KeyState<Told>): void {
     const { seen, live } = this.#sink.context(key);
     const isAhead = live.some(({ dot }) => !covers(theirs.seen, dot));
@@ -220,7 +231,7 @@ export class PrefixWatch {
   }
 
   #lookedUp(source: Source, question: KeyQuestion, theirs: KeyState<Told>): void {
-    // If the source has the values later, its next renewal finds them.
+    // The source has lost the values. Forget the last comparison, so that the next renewal compares again in case the source has them by then.
     if (!source.questions.answered(question, theirs)) source.examined = undefined;
     this.#refill(source, question[0], theirs);
   }
@@ -233,14 +244,14 @@ export class PrefixWatch {
     const partition = this.#env.placement.partitionOf(key);
     if (this.#env.placement.owns(partition) && source.isFilling(partition)) return;
     const own = sink.context(key);
-    // A home's watch keeps fewer deletions than a replica, so only its versions count.
+    // A home serves from a watch in memory, which keeps fewer deletions than a replica. So it counts as behind only if its live versions differ.
     const isLacking = source.isHome
       ? merge<Dotted>(theirs, own).live !== theirs.live
       : this.#env.placement.preferenceOf(key).primaries.includes(source.node) && lacks<Dotted>(theirs, own);
     if (isLacking) sink.refill(source.node, key, theirs);
   }
 
-  /** A write of the sink is on disk, or the disk has refused it. */
+  /** A disk write of the sink has been committed or refused. */
   writeEnded(write: number): void {
     const waiting = [...this.#sources.values()].filter(({ unsaved }) => unsaved.delete(write));
     if (waiting.length > 0) this.#goOn();
@@ -259,7 +270,8 @@ export class PrefixWatch {
 
   #goOn(): void {
     this.#askSources();
-    // A watch that is live is judged when time passes or nodes go, and not after each change.
+    // The status of a live watch is worked out in `update`, and not after each message. A visitor's follows its home's, which any message may
+    // change.
     if (this.status !== 'live' || this.#env.reach.home !== undefined) this.#judge();
   }
 
@@ -267,7 +279,10 @@ export class PrefixWatch {
     return [...this.#sources.values()].every((source) => !source.isReady || !source.hasWork);
   }
 
-  /** Whether a source is about to change the sink's checksum. One with a full uplink does not hold up the others ([PREFIX-13]). */
+  /**
+   * Whether a source is about to bring keys, so that checking the checksums now would be pointless. A source that is slow to answer a small
+   * comparison, as when its uplink is full, does not count, and so does not hold up the others ([PREFIX-13]).
+   */
   get #expectsKeys(): boolean {
     const isSlow = ({ comparison, waitedMs }: Source) => comparison?.isCostly === false && waitedMs >= TURN_MS;
     return [...this.#sources.values()].some((source) => source.isReady && source.hasWork && !isSlow(source));
@@ -278,7 +293,7 @@ export class PrefixWatch {
     const keys = sink.kind === 'memory' ? sink.takeQuestions() : [];
     for (const source of this.#sources.values()) {
       for (const key of keys) source.questions.lookUp(key);
-      // The checksums of a replica have a key only when it is on disk. Until then, another source would send it again.
+      // A comparison ends only when its keys are on disk. Until then the replica's checksums lack them, and the next source would send them again.
       if (source.comparison?.isOver && source.unsaved.size === 0) source.comparison = undefined;
     }
     for (const source of this.#sources.values()) this.#ask(source);
@@ -300,14 +315,15 @@ export class PrefixWatch {
     if (source.query) return;
     if (!source.questions.isEmpty && !source.isBusy) this.#askForKeys(source);
     if (source.hasWork) return;
-    // The source may have brought versions that others have deleted, or lack. Their checksums then differ.
+    // This source may have brought versions that other sources lack or have deleted. So check the checksums of all sources again.
     if (!source.isSynced) for (const other of this.#sources.values()) other.needsCheck = true;
     source.isSynced = true;
   }
 
   /**
-   * A partition is compared with one source at a time. So only the first one sends its values, and the others are found equal. But each
-   * phone may have edits of its own, so a source that has waited for a while waits only for costly comparisons ([PREFIX-13]).
+   * The source's next comparison, if one can begin. A partition is compared with one source at a time, so that only the first sends its values, and
+   * the others are found equal. But each source may have edits of its own. So after `TURN_MS`, a source waits only for comparisons that are costly
+   * or still being stored ([PREFIX-13]).
    */
   #nextComparison(source: Source): Comparison | undefined {
     const { buckets } = this.#sink;
@@ -339,7 +355,7 @@ export class PrefixWatch {
   #askForKeys(source: Source): void {
     const { limits, self } = this.#env;
     const inTime = [...this.#sources.values()].filter(({ isLate, isReady }) => isReady && !isLate);
-    // Values that a former owner has named may be on their way from the new one.
+    // Wait while any source sends a long list with values. It may be a new owner, and bring the very values that a former owner has only named.
     const loadsMany = ({ query, comparison }: Source) => query?.kind === 'list' && !query.brief && comparison?.isCostly;
     if (source.node !== self && inTime.some(loadsMany)) return;
     const isFetched = (key: string): boolean => inTime.some(({ questions }) => questions.isFetching(key));
@@ -349,7 +365,7 @@ export class PrefixWatch {
       source.ask({ kind: 'keys', keys, ...patience }, Math.min(bytes, limits.prefixPageBytes + limits.valueBytes));
   }
 
-  /** Undefined if the source has sent no checksum, or one of other partitions than this node expects. */
+  /** The difference between the source's checksum and the sink's. Undefined if the source has sent none, or has summed it by another ring. */
   #differenceTo(source: Source): number | undefined {
     const { summary, covered, isHolder, node } = source;
     if (this.#sink.kind === 'replica' && node === this.#env.self) return 0;

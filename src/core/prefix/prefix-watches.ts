@@ -14,7 +14,7 @@ type Env = Needs<
 >;
 
 interface WatchOwner {
-  /** The sink or the status may have changed. */
+  /** The watch's keys or its status may have changed. */
   worked(): void;
   /** A source has ended its subscription at a limit. */
   refused(): void;
@@ -23,7 +23,7 @@ interface WatchOwner {
 export class PrefixWatches {
   readonly #env: Env;
   readonly #owners = new Map<PrefixWatch, WatchOwner>();
-  /** The work that goes on with the timer. */
+  /** The work that `later` has put off until the next `prefix` timer. */
   readonly #paused: (() => void)[] = [];
 
   constructor(env: Env) {
@@ -52,7 +52,7 @@ export class PrefixWatches {
     return [...this.#owners.keys()].some(({ isMeeting }) => isMeeting);
   }
 
-  /** Anti-entropy waits meanwhile, since it would bring the same keys ([AE-11]). */
+  /** Whether a hold is fetching many keys. Anti-entropy waits meanwhile, since it would bring the same keys ([AE-11]). */
   get isFillingReplica(): boolean {
     return [...this.#owners.keys()].some(({ isFillingReplica }) => isFillingReplica);
   }
@@ -67,7 +67,10 @@ export class PrefixWatches {
     return this.#atHolder(peer).length > 0;
   }
 
-  /** A holder does not push what it has fetched. Its checksums show whether there is any such key ([REAP-7]). */
+  /**
+   * Asks a peer that holds a watched prefix for its checksums now. It does not push keys that it has fetched from others, so only the checksums
+   * show whether this node lacks any. The node must have those keys before it accepts the peer's reaped set ([REAP-7]).
+   */
   checkHolder(peer: NodeId): void {
     for (const source of this.#atHolder(peer)) source.renewNow();
   }
@@ -109,7 +112,7 @@ export class PrefixWatches {
       if (message.type === 'prefix-changed') return this.run(watch, () => watch.changed(source, message));
       return this.run(watch, () => watch.fetched(source, message));
     }
-    // The source has missed the end of this subscription.
+    // No watch has this subscription any more, and the sender has missed its end. A lease of 0 cancels it again.
     if (message.type === 'prefix-changed')
       this.#env.out.send(from, { type: 'prefix-watch', id: message.id, prefix: '', lease: 0, shared: false });
   }

@@ -59,8 +59,8 @@ function lookUp({ feed, replica, second }: Source, page: Page, questions: readon
 }
 
 /**
- * The wanted versions, or else those that the watcher does not have. The wanted ones go alone: the watcher may know another one
- * as replaced, and its value would fill each page.
+ * The versions whose values the watcher has asked for or, if none of them is live, those that it lacks. Requested versions go alone: another one
+ * may be a version that the watcher knows to be replaced, whose value would take up the page each time.
  */
 function versionsToSend(live: readonly Told[], dots: readonly Dot[], wanted: readonly Dot[]): readonly Told[] {
   const wantedNames = new Set(wanted.map(dotName));

@@ -28,18 +28,21 @@ import { hasValue } from './sink.ts';
 
 type Env = Needs<'slices' | 'holds' | 'storing'>;
 
-/** Indexing a key, and passing over a key of another prefix, cost this share of a key of other sliced work. */
+/** Long work is cut into slices of a number of keys. Indexing a key, and skipping a key of another prefix, count as these fractions of one. */
 const INDEXED_COST = 1 / 4;
 const SKIPPED_COST = 1 / 64;
 
 /**
- * Whether a state came from a source, which other watchers have too. If this node pushed such states, each change would pass between each pair of
- * tabs ([HOLD-8]).
+ * Whether this node got a state by watching or copying another node, from which other watchers get it too. If each node pushed such states on, each
+ * change would pass between each pair of tabs ([HOLD-8]).
  */
 const isFromSource = (way: Origin['way'] | undefined): boolean =>
   way === 'fetched' || way === 'pushed' || way === 'pull';
 
-/** A holder has its own write before it stands in for the owners. No other node may then push that write. */
+/**
+ * Whether a key that was only held has become a hint. A holder stores its own write first, and takes the hint for absent owners later. The state is
+ * the same then, but must be pushed, since no other node may have the write.
+ */
 const hasBecomeHint = ({ before, after }: StoredChange): boolean =>
   before?.heldOnly === true && after !== undefined && after.hintFor.length > 0;
 
@@ -70,7 +73,7 @@ export class ReplicaFeeds implements Feeds {
   /** Kept between two calls of `update`, since it is costly while partitions move. */
   #completeness: Extract<Completeness, { kind: 'replica' }> = { kind: 'replica', ring: '', partial: [] };
 
-  /** `isComplete`: whether this node has all that is left of a partition that it owns. */
+  /** `isComplete`: whether this node has got all keys of an owned partition that can still be had. The others are reported as `partial`. */
   constructor(
     env: Env,
     replica: Replica,
@@ -130,7 +133,10 @@ export class ReplicaFeeds implements Feeds {
     return [...indexed, ...unread].slice(0, this.#env.limits.servedPrefixes);
   }
 
-  /** The state on disk, with the dates in memory. A watcher would keep dates that this node is just correcting ([DEL-2]). */
+  /**
+   * The state on disk, but with the dates in memory. This node may be just correcting the dates on disk, and a watcher would keep the wrong ones
+   * ([DEL-2]).
+   */
   #stateOf(key: string): KeyState {
     const stored = this.#replica.storedEntry(key) ?? nothing;
     const { seen } = this.#replica.state(key);
@@ -195,7 +201,7 @@ export class ReplicaFeeds implements Feeds {
       cost = 0;
       yield;
     }
-    // A watcher would fetch the deletions that this node is just forgetting, and remember them anew ([DEL-11]).
+    // Wait until this node has dropped its expired deletions. Otherwise a watcher would fetch them, and keep them as if they were new ([DEL-11]).
     while (this.#env.slices.isUnderWay('forget')) yield;
     // `reopened` has emptied the index meanwhile, and fills it again.
     if (index.buckets !== buckets) return;
@@ -218,7 +224,9 @@ export class ReplicaFeeds implements Feeds {
     return way === 'heir' || (!isFromSource(way) && !entry?.heldOnly);
   }
 
-  /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */
+  /**
+   * A disk write has been committed. Watchers are not told of keys in which it has only changed dates, or forgotten writes, or that it has dropped.
+   */
   stored(changes: readonly StoredChange[]): void {
     for (const sums of this.#sums.values()) for (const change of changes) sums.stored(change);
     for (const index of this.#indexes.values()) {
@@ -229,7 +237,8 @@ export class ReplicaFeeds implements Feeds {
         if (!key.startsWith(index.prefix)) continue;
         index.buckets.set(key, after, this.#replica.place(key).bucket);
         const state = after ?? nothing;
-        // A delete of weeks ago takes a version straight into the reaped set, and leaves no news in the entry ([REAP-1]).
+        // The last branch is for a delete that arrives weeks late. It goes straight into the reaped set, so the entry loses a version without
+        // gaining a write ([REAP-1]).
         if (lacks(before, state)) (this.#isPushed(key, after) ? keys : held).push(key);
         else if (hasBecomeHint(change)) keys.push(key);
         else if (state.live.length < before.live.length && this.#env.holds.covers(key)) held.push(key);

@@ -34,7 +34,7 @@ export class SharedFeeds implements Feeds {
     const worked = (): void => {
       const changed = sink.takeChanged();
       if (changed.length > 0 && areOverLimits(this.#env, [...this.#shown])) return listener.overflowed();
-      // A holder has nearly all keys itself, so its visitors need not wait for the slowest member.
+      // A gateway that holds the prefix has nearly all keys on its own disk, so its visitors need not wait for the slowest member.
       const hasKeys = isReady || watch.hasLoaded || (this.#env.holds.covers(prefix) && watch.hasOwnKeys);
       const isNews = watch.status !== completeness.status || hasKeys !== isReady;
       if (isNews) completeness = { kind: 'gateway', status: watch.status };

@@ -76,15 +76,19 @@ export class ShownKeys {
     return [];
   }
 
-  /** The merge of two states as a watcher makes it. A source may have been away for weeks, and lack the reaped set ([REAP-2]). */
+  /**
+   * Merges two states, and drops the versions that the reaped set knows to be replaced. A source that was away for weeks may still send those
+   * ([REAP-2]).
+   */
   merged<T extends Dotted>(key: string, own: KeyState<T>, told: KeyState<T>): KeyState<T> {
     const merged = merge(this.#withoutOutnumbered(own, told.seen), told);
     return this.#reaped.applyTo(key, merged, merged.live, this.#env.clocks.second);
   }
 
   /**
-   * A key with very many writers leaves the oldest ones to the reaped set ([VER-5]). Their versions count as not seen here, and
-   * not as replaced: if one of them is still live somewhere, it comes again.
+   * A replica remembers only a key's latest writers, and moves older ones to its reaped set ([VER-5]). So if `seen` is full, it cannot show whether
+   * a version of an older writer was replaced. This drops such versions as if never seen, and not as replaced: one that is still live somewhere
+   * comes again.
    */
   #withoutOutnumbered<T extends Dotted>(state: KeyState<T>, seen: Seen): KeyState<T> {
     const { writersMax } = this.#env.limits;
@@ -95,13 +99,16 @@ export class ShownKeys {
     return kept.length < state.live.length ? partOf(state, kept) : state;
   }
 
-  /** The client knows its own write from the receipt. So it must also hear that this write is gone already ([PREFIX-8]). */
+  /**
+   * Whether to report the key after the client's own write, even if the shown versions stay the same. The client assumes from its receipt that the
+   * write is live, so it must be told if another write has already replaced it ([PREFIX-8]).
+   */
   isNewsToWriter(key: string, write: KeyState): boolean {
     const { seen, live } = this.state(key);
     return write.live.length > 0 ? dotsInBoth(write.live, live).length === 0 : !includes(seen, write.seen);
   }
 
-  /** Goes back to an earlier `seen` of the present versions. */
+  /** Resets the key's clock to an earlier `seen`, and keeps its live versions. */
   forgetBeyond(key: string, seen: Seen): void {
     this.#set(key, { seen, live: this.state(key).live }, 'none');
   }
@@ -115,7 +122,7 @@ export class ShownKeys {
     if (this.#deleted.size > limits.prefixKeys) this.#forgetOldestDeleted();
   }
 
-  /** Forgets half of them at once: each search for the first key of a set passes over all that were removed before. */
+  /** Forgets the older half of the deleted keys. One at a time would be slow, since finding a Set's first key skips over all removed ones. */
   #forgetOldestDeleted(): void {
     for (const key of this.#deleted) {
       if (this.#deleted.size <= limits.prefixKeys / 2) return;

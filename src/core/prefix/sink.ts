@@ -20,7 +20,7 @@ interface AnySink {
 
 export interface MemorySink extends AnySink {
   readonly kind: 'memory';
-  /** A source keeps naming this state, though the watch has compared with it. */
+  /** A source still lists this state after a comparison, so the sink may wrongly count its versions as replaced (see watched-keys.ts). */
   doubt(key: string, named: KeyState<Told>): void;
   /** The keys to ask all sources for. */
   takeQuestions(): readonly string[];
@@ -32,7 +32,7 @@ export interface ReplicaSink extends AnySink {
   readonly kind: 'replica';
   /** Whether a check of the checksums must wait: the disk has refused its last write, or an import has yet to reach the sources. */
   readonly isBoundToDiffer: boolean;
-  /** The write after which the disk has these keys; undefined if it has them. */
+  /** The number of the last disk write under way for these keys; undefined if all are committed. */
   uncommitted(keys: readonly string[]): number | undefined;
   /** Whether the node is known to have all records of a reaped set with this digest. */
   hasReaped(digest: string | undefined): boolean;

@@ -21,7 +21,7 @@ import type { Sink } from './sink.ts';
 
 type Env = Needs<'out' | 'calls' | 'reach' | 'crowd' | 'pacing' | 'rest'>;
 
-/** A lease outlasts one lost renewal. */
+/** The length of a lease, in intervals between two renewals. So it outlasts one lost renewal. */
 const LEASE_IN_PAUSES = 2.5;
 
 interface Call {
@@ -39,15 +39,15 @@ const ringOf = (summary: SourceSummary | undefined): string | undefined =>
 export class Source {
   readonly node: NodeId;
   readonly id: number;
-  /** Whether the source is this visitor's home, which has the keys of all partitions. */
+  /** Whether the source is this visitor's *home*: the member that watches on its behalf in a crowd, and so has the keys of all partitions. */
   readonly isHome: boolean;
   summary: SourceSummary | undefined;
   isSynced = false;
-  /** Whether its checksum is to be held against the watcher's, once the watch has nothing else to do. */
+  /** Whether the source's checksum is to be compared with the watcher's, once the watch has nothing else to do. */
   needsCheck = false;
-  /** The difference of the two checksums when it was last looked into. `isLasting`: the comparison before had not removed it. */
+  /** The difference of the two checksums that last began a comparison. `isLasting`: the comparison before it had found the same difference. */
   examined: { readonly difference: number; readonly at: number; readonly isLasting: boolean } | undefined;
-  /** The partitions to compare, and the buckets to list that the source neither owns nor holds. */
+  /** `due`: the partitions still to compare. `foreign`: the buckets still to list, in which the source has only stray keys such as hints. */
   due = new Set<Partition>();
   foreign: readonly BucketRange[] = [];
   comparison: Comparison | undefined;
@@ -56,27 +56,30 @@ export class Source {
   /** The checksums that go with the subscription, until the source has answered ([PREFIX-14]). */
   opening: readonly number[] | undefined;
   readonly questions: KeyQuestions;
-  /** The writes under way that store its answers. */
+  /** The disk writes under way that store the source's answers. */
   readonly unsaved = new Set<number>();
   readonly #env: Env;
   readonly #subscription: Pick<MessageOf<'prefix-watch'>, 'prefix' | 'shared' | 'holds'>;
   /** The `seq` from which on the source has sent every change. A new value means a new subscription. */
   #since: number | undefined;
   #seq = -1;
-  /** The oldest first. Only the load of a long list has several. */
+  /** The queries under way, the oldest first. There are several only while a long list is loaded. */
   #calls: Call[] = [];
   #renewedAt = Number.NEGATIVE_INFINITY;
-  /** In ms, from that renewal to the next one. */
+  /** In ms, from the last renewal to the next one. */
   #pause = 0;
   #leaseMs = 0;
-  /** The first renewal since the source was last heard. */
+  /** The time of the oldest renewal that the source has not answered. */
   #unansweredSince: number | undefined;
   #wasHeard = false;
-  /** Whether its last page had no summary, since changes still wait there. */
+  /** Whether the source has more changes to send. It shows that by leaving the summary (its checksums) out of a page of changes. */
   #hasFurtherChanges = false;
-  /** The end of the keeper's last sleep that this subscription has caught up with. */
+  /** When this subscription began, or was last resumed. If a sleep of the keeper ends after that, it has to be resumed (`hasSlept`). */
   #sleptUntil: number;
-  /** Whether the next page may be of a new subscription only because of that sleep. */
+  /**
+   * Set from `resume` until the source's next page, if the source was synced. The keeper may have dropped the subscription in its sleep. The new
+   * one is then compared, but the source goes on counting as synced.
+   */
   #isResuming = false;
   #busyUntil = 0;
 
@@ -188,7 +191,7 @@ export class Source {
     this.#renewedAt = Math.min(this.#renewedAt, this.#env.now - this.#pause);
   }
 
-  /** Asks for the source's checksum, also at rest. */
+  /** Asks for the source's checksum at once, even if the link is idle and renewals otherwise wait. */
   renewNow(): void {
     if (this.isCurrent) this.#renew();
   }
@@ -199,13 +202,17 @@ export class Source {
     return Number.isFinite(until) && until > this.#sleptUntil;
   }
 
-  /** Renews the subscription. The source stays synced: the watcher lacks only the changes that have just woken the keeper. */
+  /**
+   * Renews the subscription after the keeper's sleep. The source stays synced: no key changes during a sleep, so the watcher lacks at most the
+   * changes that have just woken the keeper.
+   */
   resume(): void {
     this.#sleptUntil = this.#env.now;
     this.#isResuming = this.isSynced;
     this.#seq = -1;
     this.#renew();
-    // Those changes may still be on their way, so the next renewal checks. A new subscription is compared in any case ([WAKE-3]).
+    // Those changes may still be on their way, so the checksums are compared only at the next renewal. If the keeper begins a new subscription,
+    // that is compared in any case ([WAKE-3]).
     this.needsCheck = false;
   }
 
@@ -214,7 +221,7 @@ export class Source {
     const { now, times, out } = this.#env;
     const isEager = !this.#wasHeard && !this.isSilent;
     const isAsleep = this.#env.rest.isAsleep(this.node);
-    // This node has stood still for so long that the source has ended the subscription.
+    // The lease has run out without a renewal, as when this tab was frozen. So the source has ended the subscription.
     if (now - this.#renewedAt >= this.#leaseMs && !isAsleep) this.#resubscribed(undefined);
     if (!this.#waitsForBeat && now - this.#renewedAt >= (isEager ? times.gossip : this.#pause)) this.#renew();
     const call = this.#call;
@@ -227,7 +234,10 @@ export class Source {
     out.send(this.node, call.message);
   }
 
-  /** Whether the renewal can wait, because the link is idle ([NET-19]). A lease from before the keeper joined the ring is too short to wait. */
+  /**
+   * Whether the renewal can wait for the next periodic exchange (beat) of an idle link ([NET-19]). It cannot if the lease lacks the extra time for
+   * that, as when it was taken before this node knew the peer as the keeper.
+   */
   get #waitsForBeat(): boolean {
     const { now, rest } = this.#env;
     if (!this.isSynced || !this.isCurrent || this.#leaseMs <= rest.extraLease(this.node)) return false;

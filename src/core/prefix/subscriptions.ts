@@ -30,12 +30,12 @@ type Env = Needs<
 /** In ms. A feed without subscribers is kept for this long, since a tab that reloads soon asks for it again. */
 const LINGER_MS = 60_000;
 
-/** In ms, between two pages that only repeat another owner's changes, on an idle link in a room without a keeper ([NET-23]). */
+/** In ms, between two pages on a *lazy* link (pacing/mesh-rest.ts) whose keys another owner has most likely pushed already ([NET-23]). */
 const LAZY_PAUSE_MS = 2500;
 
 interface Topic {
   readonly prefix: string;
-  /** Whether the feed is a watch that this node keeps for its visitors. */
+  /** Whether the feed, from which the keys are read (feed.ts), is a watch that this node keeps for its visitors instead of its replica. */
   readonly isShared: boolean;
   readonly feed: Feed;
   readonly subscribers: Set<Subscriber>;
@@ -59,11 +59,11 @@ interface Subscriber {
   since: number | undefined;
   /** Whether it has yet to confirm its first page, whose `seq` is `since`. */
   isBeginning: boolean;
-  /** Of the last page. */
+  /** The sequence number of the last page. */
   seq: number;
-  /** Whether it is from before the keeper's sleep, and has not renewed since. Its changes are noted, and wait ([WAKE-3]). */
+  /** Whether the keeper has restored it after a sleep, and it has not renewed since. Its changes are noted, but not sent until then ([WAKE-3]). */
   isDormant: boolean;
-  /** Its query that waits for the feed's buckets. */
+  /** Its query that waits until a keeper that has just woken has loaded all keys. */
   query: MessageOf<'prefix-fetch'> | undefined;
   /** The keys that have changed and are not sent yet, the oldest first. */
   readonly changed: Set<string>;
@@ -72,13 +72,13 @@ interface Subscriber {
   pushedAt: number;
   /** Whether a renewal waits for its answer. */
   isAsking: boolean;
-  /** The summary that was sent last. */
+  /** The summary (this node's checksums and completeness) that was sent last. */
   told: SourceSummary | undefined;
   /** The page that is not confirmed yet. */
   unconfirmed: Unconfirmed | 'reading' | undefined;
 }
 
-/** The puts of an import bring its keys to their owners, so no push has to ([AE-11]). */
+/** An import by this node's client. Its puts bring the keys to their owners, so these keys need no push ([AE-11]). */
 interface Import {
   isUnderWay(): boolean;
   /** Whether a put of the key has yet to leave. */
@@ -95,12 +95,15 @@ interface Unconfirmed {
 const differs = (summary: SourceSummary, told: SourceSummary | undefined): boolean =>
   summary.completeness !== told?.completeness || (summary.held === undefined) !== (told.held === undefined);
 
-/** Leaves out the keys that the subscriber has. Behind its first page they stay, since it needs a summary that covers them. */
+/**
+ * Leaves out the keys that the subscriber already has. Until it has confirmed its first page, none is left out: the keys then cause a second page,
+ * whose checksums include them.
+ */
 function newsFor({ known, topic, isBeginning }: Subscriber, keys: readonly string[]): readonly string[] {
   return known && !isBeginning ? keys.filter((key) => !known.includes(key, topic.feed.state(key))) : keys;
 }
 
-/** A first page with differences needs the feed's buckets. */
+/** Whether the feed can serve the subscriber. One that has sent checksums must wait until the feed has loaded its keys, to find the differences. */
 const isReadyFor = ({ topic: { feed }, checksums }: Subscriber): boolean => feed.isReady && !(checksums && feed.unread);
 
 export class Subscriptions {
@@ -159,7 +162,7 @@ export class Subscriptions {
   #watch(node: NodeId, known: Subscriber | undefined, message: MessageOf<'prefix-watch'>): void {
     const { id, lease, shared } = message;
     if (lease === 0) return known && this.#end(known);
-    // The visitor will hear that this node is no gateway any more.
+    // Only a member watches on behalf of visitors. No answer is needed: the visitor will learn that this node has stopped being its gateway.
     if (shared && !this.#isMember) return;
     const subscriber = known ?? this.#begin(node, message);
     if (subscriber === undefined) return this.#env.out.send(node, { type: 'prefix-refused', id });
@@ -276,7 +279,8 @@ export class Subscriptions {
       const { holds, topic, known } = subscriber;
       if (!holds || !known) continue;
       for (const state of statesIn(inner)) if (state.key.startsWith(topic.prefix)) known.add(state.key, state);
-      // A holder whose disk is full shows a change only if it gets a push ([HOLD-6]). A refusal does not name its key.
+      // A holder whose disk has refused a `store` can show that change only if it gets a push ([HOLD-6]). A refusal does not name its key, so push
+      // all keys that the holder was asked to store.
       if (inner.type === 'refused' && inner.why !== 'seen') this.#changed(subscriber, known.takeRefusable());
     }
   }
@@ -301,8 +305,9 @@ export class Subscriptions {
   }
 
   /**
-   * If each holder pushed each write, a write would cost a message for each pair of tabs ([HOLD-8]). A watcher that has missed the
-   * owners' messages finds the key by the checksum, unless it is of an earlier build. This node's own hold needs no key.
+   * The changed keys to push to the subscriber. The `held` ones, which this node has only as a holder, are normally left out: if each holder pushed
+   * each write, a write would cost a message for each pair of tabs ([HOLD-8]). A watcher that has missed the owners' pushes finds those keys by the
+   * checksum, unless it is of an earlier build. This node's own hold needs no push, since it shares the replica.
    */
   #toPush({ node, holds, topic }: Subscriber, keys: readonly string[], held: readonly string[]): readonly string[] {
     const isOwn = node === this.#env.self;
@@ -326,7 +331,10 @@ export class Subscriptions {
     if (subscriber.query) this.#fetch(subscriber, subscriber.query);
   }
 
-  /** A watcher that owns the key gets a put at the same time as this node. Other watchers get it from the first owner. */
+  /**
+   * Whether the subscriber gets the change sooner by another way, so that this push can wait. A subscriber that owns the key gets the put at the
+   * same time as this node. Any other gets a push from the first owner within reach.
+   */
   #hasSoonerSource({ node, topic }: Subscriber, key: string): boolean {
     const env = this.#env;
     if (topic.isShared || node === env.self || env.group.inPlaceOfHub.includes(node)) return false;
@@ -338,7 +346,8 @@ export class Subscriptions {
     if (subscriber.unconfirmed === 'reading' || subscriber.unconfirmed?.message.seq !== seq) return;
     subscriber.unconfirmed = undefined;
     if (seq === subscriber.since) subscriber.isBeginning = false;
-    // The first summary lacks the edits that a holder has brought along. The holder would compare twice if the next one waited.
+    // A returning holder may have sent its own edits since the first page, whose checksums lack them. Send the next page at once, or the holder
+    // would compare twice.
     subscriber.isDue ||= subscriber.holds === true && seq === subscriber.since && subscriber.changed.size > 0;
     this.#push(subscriber);
   }
@@ -348,7 +357,7 @@ export class Subscriptions {
     const { id, topic, changed, known, unconfirmed } = subscriber;
     const { feed } = topic;
     const isReady = isReadyFor(subscriber);
-    // A page that only says that the feed is loading must not cost the first real one a round trip.
+    // Do not wait for the confirmation of a page that only said that the feed is loading. That would delay the first real page by a round trip.
     const isOutdated = typeof unconfirmed === 'object' && unconfirmed.message.since === undefined && isReady;
     if (subscriber.isDormant || (unconfirmed !== undefined && !isOutdated)) return;
     const summary = isReady ? feed.summary() : undefined;
@@ -366,7 +375,7 @@ export class Subscriptions {
       if (isBrief) page.add(key, feed.state(key), []);
       else page.addShort(key, known?.of(key));
     }
-    // The summary holds for the subscriber only when it has all changes so far.
+    // Only the page that has the last waiting change carries the summary. Before that, the subscriber's checksums could not equal it.
     const last = changed.size === 0 && !awaitsImport && summary && { summary };
     const since = subscriber.since !== undefined && { since: subscriber.since };
     if (last) subscriber.told = summary;
@@ -393,7 +402,10 @@ export class Subscriptions {
     return new Page(subscriber.topic.feed, this.#env.limits, this.#namingFor(subscriber));
   }
 
-  /** The keys in which a new subscriber differs ([PREFIX-14]). A node that has only a part of the prefix cannot tell. */
+  /**
+   * A page with the keys in which a new subscriber differs ([PREFIX-14]). Undefined if they are too many, or if this node has only a part of the
+   * prefix, so that its checksums would differ in any case.
+   */
   #firstPage(subscriber: Subscriber): Page | undefined {
     const env = this.#env;
     const { checksums, topic } = subscriber;
@@ -404,7 +416,10 @@ export class Subscriptions {
     return hasAll && addDifferences(page, topic.feed, checksums) ? page : undefined;
   }
 
-  /** Puts and repairs bring values to a holder as well. It has those that have just crossed the link, such as its own. */
+  /**
+   * Which values a page leaves out. A holder also gets values by puts and repairs, so it is sent only short ones unasked, and none that has just
+   * crossed the link in either direction.
+   */
   #namingFor({ node, holds = false }: Subscriber): Naming {
     const { limits } = this.#env;
     const { carried } = this.#env.pacing;
@@ -466,7 +481,10 @@ export class Subscriptions {
     if (subscriber.isDue) this.#push(subscriber, isBrief);
   }
 
-  /** On a lazy link, the keys are only named. The subscriber asks for those that the first owner has not brought. */
+  /**
+   * Sends the keys that have waited in case another node's push was lost. On a lazy link, the page has no values, and the subscriber asks for those
+   * that the first owner has not brought.
+   */
   #backUp(subscriber: Subscriber): void {
     const { now, rest } = this.#env;
     if (subscriber.isDue || !rest.mesh.isLazy(subscriber.node)) this.#flush(subscriber);

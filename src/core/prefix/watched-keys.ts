@@ -30,15 +30,18 @@ export class WatchedKeys implements MemorySink {
   readonly #changed = new Set<string>();
   /** The part of `known` that is not in `#known` yet. */
   readonly #toKnow: KnownKey[];
-  /** The keys of `known` that the watch has not yielded. */
+  /** The keys of `known` that the watch has not yet reported (yielded) to the client. */
   readonly #known = new Map<string, KeyContext>();
-  /** The keys of `#known` that have changed, and have a version that no source has named. The client would drop its value. */
+  /**
+   * The keys of `#known` that have changed, but are not reported yet: the client has a version that no source has sent so far. A report would lack
+   * that version, and the client would drop its value.
+   */
   readonly #withheld = new Set<string>();
   readonly #questions: string[] = [];
-  /** By key, the `seen` that the client has, if the watch has since heard only of further writes that are obsolete. */
+  /** By key, the clock (`seen`) that the client was last told, if the clock has grown since without a change of the live versions. See `doubt`. */
   readonly #seenByClient = new Map<string, Seen>();
 
-  /** `isShared`: the watch serves visitors. These may have a deleted version that the watch has never shown. */
+  /** `isShared`: the watch serves visitors. It then also reports a change of the clock alone, which may delete a version that only a visitor has. */
   constructor(env: Needs<'clocks'>, reaped: ReapedSet, known: readonly KnownKey[], isShared: boolean) {
     this.shown = new ShownKeys(env, reaped, WRITERS_FACTOR * env.limits.writersMax, (key, news) =>
       this.#shownAnew(key, news),
@@ -103,7 +106,7 @@ export class WatchedKeys implements MemorySink {
   }
 
   wrote(key: string, write: KeyState<Version>): void {
-    // Without the key of `known`, the state would lack its versions. The sources bring the write later.
+    // While `known` is still being read, a report could lack the versions that the client has of this key. The sources bring the write later.
     if (!this.isReady) return;
     if (this.shown.isNewsToWriter(key, write)) this.#changed.add(key);
     this.take(key, write);
@@ -125,8 +128,8 @@ export class WatchedKeys implements MemorySink {
   }
 
   /**
-   * If the named versions count as replaced here, by writes of which the client knows nothing, these writes are forgotten: all disks
-   * may have lost them. Otherwise a source brings them again.
+   * A source keeps listing versions that count as replaced here. If the client was never told of the replacing writes, this forgets those writes,
+   * since all disks may have lost them. If a source still has them, it sends them again.
    */
   doubt(key: string, named: KeyState<Told>): void {
     const seen = this.#seenByClient.get(key);

@@ -23,19 +23,19 @@ import type { Devices } from './devices.ts';
 import type { FileUploads } from './file-uploads.ts';
 import type { Unsynced } from './unsynced.ts';
 
-/** In ms. Most puts have their acks by then, and cost no message. */
+/** In ms: the *grace*, for which a new unsynced key waits before peers are asked. Most puts have their acks by then, and need no question. */
 const GRACE_MS = 100;
 /** In ms. Each unsynced key adds 1 ms to the grace, up to this. Otherwise busy tabs would send more frames about their puts than for them. */
 const LONGEST_GRACE_MS = 1000;
 /** In ms, between two rounds over all keys while a witness lacks some. Each key adds `perKey`. */
 const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
-/** In ms. A witness of an earlier build gets the values in each round. */
+/** In ms, between two rounds for a witness that answers no questions, such as one of an earlier build. Each round sends it the values. */
 const REFILL_PAUSE_MS = 10_000;
-/** More unsynced keys are not sent unasked, since the witness may have them. */
+/** With more unsynced keys than this, a new witness is asked before any is sent, since it may have them already. */
 const FEW_KEYS = 256;
 /** If a question names at most this many keys, the witness requests them even while a bulk transfer would bring them. */
 const FEW_EDITS = 32;
-/** A round asks about this many of the long values that are being sent. Another device with a faster connection may have brought them. */
+/** A round also asks about up to this many long values that are still being sent. A faster device may have brought them to the witness. */
 const KEYS_UNDER_WAY = 16;
 /** The owners of a key have this many rounds to come within reach. After that, a fallback node gets the key. */
 const ROUNDS_FOR_OWNERS = 4;
@@ -51,7 +51,7 @@ interface Parts {
   readonly busy: { readonly until: number };
   /** Whether a put of the key by this node has no reply yet. */
   isWriting(key: string): boolean;
-  /** The same for a held key. That is unsynced from its own commit on, and the put's acks mostly confirm it. */
+  /** Whether a put of this held key has no reply yet. Such a key is unsynced from its local commit on, but the put's acks mostly confirm it. */
   isWritingHeld(key: string): boolean;
   /** Sends the key's state to an owner. Its ack confirms the key. */
   refill(owner: NodeId, key: string, known: readonly Dot[]): void;
@@ -62,7 +62,7 @@ interface Parts {
   comesInPages(key: string): boolean;
 }
 
-/** The questions to one peer. One page of them is under way at a time. */
+/** The questions to one peer. A *round* asks about all unsynced keys, in *pages* (messages of keys), of which one is under way at a time. */
 interface Asking {
   readonly queue: Set<string>;
   /** When the page under way is given up; 0 if there is none. */
@@ -120,7 +120,10 @@ export class Confirmations {
       if (uploads.covers(key) && unsynced.keys.has(key) && !isRefilling(witness, key)) this.#send(witness, key);
   }
 
-  /** If all other owners of a key stay away, as those of lost phones do, the next member keeps a copy until they have it ([XFER-1]). */
+  /**
+   * If all owners on other devices stay away, as those of lost phones do, sends the key to a stand-in: the first witness within reach further down
+   * the preference list. That node keeps a copy until the owners have it ([XFER-1]).
+   */
   #sendToStandIn(witness: NodeId, { page, rounds }: Asking): void {
     const { env, devices, unsynced, uploads, refill, isRefilling, refusing, isWriting } = this.#parts;
     if (devices.by !== 'devices' || rounds < ROUNDS_FOR_OWNERS || refusing.isPaused(witness)) return;
@@ -135,7 +138,10 @@ export class Confirmations {
     }
   }
 
-  /** A peer may have become a witness by a change of the ring, or reachable through a gateway. New writes keep their grace. */
+  /**
+   * Asks the peers regularly, since one may have become a witness by a change of the ring, or reachable through a gateway. Not while new writes
+   * wait out their grace.
+   */
   tick(): void {
     const { env, unsynced, uploads } = this.#parts;
     uploads.tick();
@@ -188,10 +194,13 @@ export class Confirmations {
     confirmed.length = 0;
   }
 
-  /** A witness that takes no questions gets the key at once, since its rounds are rare. */
+  /**
+   * The key has a new unsynced write: queues a question to the peer. A witness that answers no questions gets the key at once, since its rounds are
+   * rare.
+   */
   #tellOf(key: string, peer: NodeId, asking: Asking): void {
     const { devices, unsynced, refusing, isWritingHeld } = this.#parts;
-    // A new edit may fit where a file did not.
+    // If the peer's disk has refused earlier keys, try again at once: a small new edit may fit where a file did not.
     if (!devices.isHere(peer) && !isWritingHeld(key)) refusing.restart(peer);
     if (!devices.answers(peer)) this.#send(peer, key);
     else if (!devices.isHere(peer) || !unsynced.keys.get(key)?.isHeard) asking.queue.add(key);
@@ -215,13 +224,13 @@ export class Confirmations {
     if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, asking.until || asking.roundAt);
   }
 
-  /** The peer may be overloaded, and a round over all keys would make that worse. */
+  /** A page has had no answer, so its keys are queued again. The peer may be overloaded, and a round over all keys would make that worse. */
   #giveUpPage(asking: Asking): void {
     for (const { key } of asking.page) asking.queue.add(key);
     asking.until = 0;
   }
 
-  /** Another tab says by itself when it learns more, so it gets one round. */
+  /** Queues all unsynced keys for the peer. A tab of this device gets only one round, since it reports later confirmations unasked. */
   #beginRound(peer: NodeId, asking: Asking): void {
     const { env, devices, replica, unsynced, isRefilling } = this.#parts;
     const { keys } = unsynced;
@@ -261,7 +270,8 @@ export class Confirmations {
       asking.queue.delete(key);
       const known = unsynced.keys.get(key);
       if (known === undefined || (!isTab && this.#parts.isWritingHeld(key))) continue;
-      // A third tab would count a copy that may be synced.
+      // This node has only copied the key from another tab, where it may be synced already. While that tab is within reach, other tabs are not
+      // told, or they would count the key as unsynced too.
       if (isTab && known.copyOf !== undefined && known.copyOf !== peer && env.reach.isUsable(known.copyOf)) continue;
       known.isShared ||= isTab;
       if (known.copyOf === peer) known.askedAsCopy = peer;
@@ -298,12 +308,13 @@ export class Confirmations {
   /** Counts the unsynced keys of another tab of this device. Returns the others, which are synced here. */
   #adopt(states: readonly SeenKey[], areCopies = false): SeenKey[] {
     const { devices, unsynced, isWriting } = this.#parts;
-    // A write may have come here by another device, which says nothing about the keeper. A copy that left here had been synced.
+    // Whether this node may call a stored write synced because it does not count it as unsynced. If the keeper is the witness, it may not: the
+    // write may have come from another device, and never reached the keeper. It may for a copy that the other tab took from here.
     const mayVouch = areCopies || devices.by === 'devices';
     return states.filter((state) => {
       // Another device may have brought this node's own write, which counts as unsynced only from its receipt on.
       if (mayVouch && !unsynced.keys.has(state.key) && this.#isStored(state) && !isWriting(state.key)) return true;
-      // A tab names its copy to no third tab, so this node must still name the writes that it counts by itself.
+      // The other tab tells no further tab of a key that it has only copied. So if this node counts the key itself, it must go on telling them.
       const isOwnToName = areCopies && (unsynced.keys.has(state.key) || isWriting(state.key));
       const added = unsynced.add(state.key, state.seen, areCopies);
       added.isShared = true;
@@ -322,7 +333,10 @@ export class Confirmations {
     );
   };
 
-  /** The keys that this node owns and lacks. Many are left to a bulk transfer under way, which is cheaper. A few edits must not wait for it. */
+  /**
+   * The keys that this node owns and lacks. If a question has many keys, those that a running bulk transfer will bring are left out, since that is
+   * cheaper. A few edits must not wait for it.
+   */
   #wanted(states: readonly SeenKey[]): WantedKey[] {
     const { env, replica, comesInPages } = this.#parts;
     return states.flatMap(({ key, seen }): WantedKey[] => {
@@ -345,7 +359,8 @@ export class Confirmations {
     const counts = devices.isHere(from) ? devices.accept(grounds) : devices.isWitness(from);
     for (const { key, seen } of counts ? states : []) {
       const known = unsynced.keys.get(key);
-      // If the key has stopped being a copy since this node asked, the tab's answer proves nothing.
+      // This node may have asked that tab about the key as a mere copy from it. If the key has since got unsynced writes from elsewhere, that
+      // answer proves nothing.
       if (known?.askedAsCopy !== from || known.copyOf === from) unsynced.confirm(key, seen, from);
     }
     for (const [key, known] of wants) if (unsynced.keys.has(key)) this.#send(from, key, known);

@@ -75,14 +75,17 @@ export class Devices {
     return witness === this.by && !this.#env.reach.linked().includes(witness);
   }
 
-  /** In a copied profile, the other old tabs may still name the zone with which this node has opened ([ID-21]). */
+  /**
+   * Whether the node is of this device. A browser profile that turns out to be a copy gets a new zone, but its other open tabs may still name the
+   * zone with which this node has opened. So both count ([ID-21]).
+   */
   isHere(node: NodeId): boolean {
     const { zone, options } = this.#env;
     const its = this.zoneOf(node);
     return its === zone || its === (options.zone || zone);
   }
 
-  /** The first messages of a new tab may overtake its `status`. */
+  /** Like `isHere`, but also true for a peer that has yet to name its zone: the first messages of a new tab may overtake its `status`. */
   mayBeHere(node: NodeId): boolean {
     if (this.zoneOf(node) !== undefined) return this.isHere(node);
     return !this.#said.has(node) && this.#env.reach.isUsable(node);
@@ -93,13 +96,19 @@ export class Devices {
     return this.zoneOf(node) !== undefined && !this.isHere(node);
   }
 
-  /** Another node of this device calls writes synced. Returns whether they are synced here as well, and then relies on its grounds. */
+  /**
+   * Another node of this device calls writes synced, on these grounds: its witness, and that keeper's runs (keeper-runs.ts). Returns whether the
+   * writes count as synced here too. If so, this node relies on those runs as well.
+   */
   accept({ by, runs }: SyncGrounds): boolean {
     if (by !== this.by) return this.by === 'devices';
     return this.keeper === undefined || this.runs.adopt(this.keeper, runs);
   }
 
-  /** Chooses which nodes are witnesses now. A keeper that has lost its folder returns as another node, so the one within reach comes first. */
+  /**
+   * Chooses the witnesses: a keeper's id, `keeper` while one is awaited, or `devices`. A keeper that has lost its data returns under a new id, so a
+   * keeper within reach is preferred to an absent one.
+   */
   choose(): SyncedBy {
     const env = this.#env;
     const { members, out } = env.ring;

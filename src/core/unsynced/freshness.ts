@@ -21,9 +21,9 @@ interface Parts {
   readonly membership: { readonly isWaiting: boolean; isHidden(node: NodeId): boolean };
   readonly watches: { awaits(peer: NodeId): boolean; isHolder(peer: NodeId): boolean };
   wall(now: number): number | undefined;
-  /** Begins a comparison, also if it is the peer's turn. */
+  /** Begins anti-entropy with the peer, even if it is the peer's turn to begin. */
   compare(peer: NodeId): void;
-  /** Writes the node's note, with `toStore`. */
+  /** Writes the node's note (its own record on disk), which includes `toStore`. */
   note(): void;
 }
 
@@ -32,7 +32,7 @@ interface Contact {
   readonly since: number;
   /** The partitions of which this node has got all that the peer had. */
   readonly compared: Set<Partition>;
-  /** Set if the link has outlasted a break, which the peer may not have noticed. The peer then begins no comparison. */
+  /** Set if the contact was broken while the link stayed open. The peer may not have noticed and then begins no comparison, so this node must. */
   isResumed: boolean;
 }
 
@@ -105,11 +105,14 @@ export class Freshness {
       this.heardAt = wall(Math.max(...sources.map((peer) => env.reach.lastMessageAt(peer)))) ?? this.heardAt;
     if (this.state === before) return;
     env.out.notice({ kind: 'freshness' });
-    // A visit may end before the next regular note.
+    // Save `heardAt` now, since the tab may close before the next regular note.
     if (this.state === 'current') note();
   }
 
-  /** A visitor that stores nothing cannot say what is new. Nor can a device that waits for the room as this one does. */
+  /**
+   * Whether catching up with the peer says anything about the room. It does not if the peer is a visitor that stores nothing, or while this node
+   * still waits to find the room: the peer may be waiting too.
+   */
   #isSource(peer: NodeId): boolean {
     const { env, devices, membership, watches } = this.#parts;
     if (!env.reach.isUsable(peer) || membership.isWaiting) return false;
@@ -132,13 +135,16 @@ export class Freshness {
     );
   }
 
-  /** A hidden page stalls all the time, and waits for the next regular comparison. */
+  /**
+   * Compares with the peer after a broken contact. A hidden tab does not, since the browser stalls it all the time: it waits for regular
+   * anti-entropy.
+   */
   #compareIfResumed(peer: NodeId): void {
     const { env, membership, compare } = this.#parts;
     const contact = this.#contacts.get(peer);
     if (!contact?.isResumed || env.now < contact.since + env.times.syncAgain || membership.isHidden(env.self)) return;
     contact.isResumed = false;
-    // A comparison that the peer began before this contact counts only for the partitions that differed.
+    // Compare unless all shared partitions are done. A comparison that the peer began before this contact marks only those that differed as done.
     if (!this.#hasComparedAll(peer)) compare(peer);
   }
 }

@@ -19,7 +19,7 @@ import { keeperZone } from '../ring/kept.ts';
 /** Stands for any run of a keeper of an earlier build, and for the runs that an earlier build has not noted. */
 const UNNAMED = [''];
 
-/** For how many peers the keeper remembers runs, and how many for each. A tab may end before it has noted its last run. */
+/** For how many peers the keeper remembers runs, and how many for each. One run is too few: a tab may close before it has saved the latest name. */
 const REMEMBERED = { peers: 256, runs: 2 };
 
 /** The keeper's side. In any other node, it does nothing. */
@@ -85,7 +85,10 @@ export class OwnRuns {
     return [...new Set([...this.#runsOf(peer), ...ofOthers, ...this.#ended])].slice(0, RUNS_MAX - 1);
   }
 
-  /** Only the first `status` has the ended runs. If it is lost, the device asks about all its keys. */
+  /**
+   * The runs to name in a `status` to the peer. Only the first one has the ended runs. If it is lost, the device assumes a restored backup, and
+   * asks about all its keys.
+   */
   saysTo(peer: NodeId): Pick<MessageOf<'status'>, 'runs'> {
     if (this.#present === undefined) return {};
     const ended = this.#told.has(peer) ? [] : this.#endedFor(peer);
@@ -132,7 +135,10 @@ export class TrustedRuns {
     return hasAll;
   }
 
-  /** Returns whether the confirmations of these runs count. While the keeper is away they do, and the next contact checks them. */
+  /**
+   * Another tab of this device relies on these runs. Returns whether their confirmations count here too. While the keeper is away they do, and the
+   * next contact checks the runs.
+   */
   adopt(keeper: NodeId, runs: readonly string[] = UNNAMED): boolean {
     const said = this.#said.get(keeper);
     if (said !== undefined) return runs.every((run) => said.includes(run));

@@ -25,12 +25,15 @@ import type { Unsynced } from './unsynced.ts';
 
 /** The most keys that are being asked about or sent at a time. */
 const KEYS_AT_ONCE = 64;
-/** With more files, the note names all chunks. */
+/** With more files than this, the note names the prefix of all chunks instead of each file. */
 const NOTED_FILES = 100;
 /** In ms. The node from which a key has come may be uploading it. While that node is within reach, this one waits this long before it asks. */
 const HEAD_START_MS = 5000;
 
-/** In ms. A visitor in a crowd hears of the keeper's absence from its gateways within this time. An erase waits longer. */
+/**
+ * In ms. A visitor in a crowd hears of the keeper's absence from its gateways within this time. Until then it keeps a doubt about each key that it
+ * has got. `eraseRoom` waits longer than this.
+ */
 const HEARSAY_MS = 7000;
 
 interface Parts {
@@ -52,7 +55,7 @@ interface Doubt {
   /** Where and when the last of them came. */
   readonly from: NodeId | undefined;
   readonly at: number;
-  /** Whether the keeper has seemed within reach ever since the first of them came. */
+  /** Whether the keeper has seemed within reach ever since the first key came. Such a doubt ends after `HEARSAY_MS`, without a question. */
   isSlight: boolean;
 }
 
@@ -73,7 +76,7 @@ export class SecondHand implements CallOwner {
     return this.#parts.unsynced.isOn && this.#parts.devices.by !== 'devices';
   }
 
-  /** An earlier build has not noted where its chunks came from. */
+  /** Reads the note. That of an earlier build does not say where chunks came from, so all chunks are then in doubt. */
   opened(alive: Alive | undefined): void {
     this.#opened = alive ? (alive.secondHand ?? [allChunks]) : [];
   }
@@ -91,19 +94,23 @@ export class SecondHand implements CallOwner {
     const from = 'from' in origin ? origin.from : undefined;
     const isOfPeer = from !== undefined && from !== env.self && from !== devices.by;
     const isInDoubt = origin.way === 'heir' || (isOfPeer && (isChunk(key) || !env.reach.isUsable(devices.by)));
-    // At its next visit, such a node compares only the prefixes that it shows.
+    // A visitor in a crowd learns late that the keeper is away, and at its next visit compares only the prefixes that it shows. So it notes the key
+    // even while the keeper seems within reach.
     const isHearsay = isOfPeer && env.crowd.isVisitor;
     if (this.#isOn && (isInDoubt || isHearsay) && this.#doubt(key, from, !isInDoubt)) note();
   }
 
-  /** Returns whether the note lacks the key's prefix. Hints and anti-entropy bring the keys that this node does not hold. */
+  /**
+   * Records that the keeper may lack the key. Returns whether the note has yet to name its prefix. Keys that are neither chunks nor held are
+   * ignored, since hinted handoff and anti-entropy bring them to the keeper.
+   */
   #doubt(key: string, from?: NodeId, isSlight = false): boolean {
     const { env } = this.#parts;
     const prefix = isChunk(key) ? key.slice(0, key.lastIndexOf('/') + 1) : env.holds.prefixOf(key);
     if (prefix === undefined) return false;
     const known = this.#doubts.get(prefix);
     const keys = (known?.keys ?? new Set<string>()).add(key);
-    // Further keys must not put off the questions about earlier ones.
+    // A slight doubt must not replace a real one for the same prefix, which would put off the questions about the earlier keys.
     if (!isSlight || known?.isSlight !== false) this.#doubts.set(prefix, { keys, from, at: env.now, isSlight });
     return known === undefined;
   }
@@ -122,7 +129,7 @@ export class SecondHand implements CallOwner {
     this.#ask(keeper);
   }
 
-  /** Returns whether the note had prefixes. */
+  /** Puts the stored keys under the prefixes of the opened note in doubt. Returns whether the note had any. */
   #findOpened(): boolean {
     const prefixes = this.#opened;
     if (prefixes.length === 0) return false;
@@ -137,7 +144,7 @@ export class SecondHand implements CallOwner {
     return !isChunk(prefix) && !this.#parts.env.crowd.isVisitor;
   }
 
-  /** Whether the holds have compared their prefixes with the keeper, and have refilled it. */
+  /** Whether the holds have compared their prefixes with the keeper, and have sent it the keys that it lacked. */
   #hasCompared(keeper: NodeId): boolean {
     const { holds, watches } = this.#parts;
     return !holds.isCatchingUp && !watches.awaits(keeper);

@@ -29,19 +29,22 @@ import { UnsyncedFiles } from './unsynced-files.ts';
 const NOTE_PAUSE_MS = 100;
 
 export interface UnsyncedKey {
-  /** The number by which the note names the key's entry. Further changes keep it, so that the spans of the note stay few. */
+  /**
+   * A number that is also stored in the key's entry. The note lists the unsynced keys as ranges (spans) of these serials. A key keeps its serial
+   * through further writes, so that the ranges stay few.
+   */
   serial: number;
   /** The writes that a witness must have. */
   seen: Seen;
-  /** Set if all of these writes came from this other tab. They may have been synced there long ago. */
+  /** Set if the key is a mere *copy*: all of these writes came from this other tab. They may have been synced there long ago. */
   copyOf: NodeId | undefined;
-  /** The tab that was last asked about the key as a copy. Its answer counts only while the key is one. */
+  /** The tab that was last asked about the key as a copy. Its answer counts only while `copyOf` is still that tab. */
   askedAsCopy?: NodeId | undefined;
   /** Whether some of these writes are known to be on a disk. If not, the key leaves the set when this node's disk refuses them. */
   isStored: boolean;
   /** Whether another tab of this device may count the key too. */
   isShared: boolean;
-  /** Set if another tab has named all of these writes. It names them to the further tabs as well. */
+  /** Set if another tab has reported all of these writes as unsynced. That tab tells the device's other tabs too, so this node need not. */
   isHeard?: boolean;
   /** Set if the key was synced before. The witness may well have it, and so gets no value unasked. */
   isDoubted?: boolean;
@@ -59,9 +62,9 @@ interface Parts {
 export class Unsynced implements Serials {
   readonly #parts: Parts;
   readonly #keys = new Map<string, UnsyncedKey>();
-  /** The keys that were unsynced when a database was lost. Views may give them to the next one ([HOLD-6]). */
+  /** The keys that were unsynced when a database was lost. If an open view stores one in the new database, it is unsynced again ([HOLD-6]). */
   readonly #ofLostDatabase = new Set<string>();
-  /** The note that the entries are judged by as they are loaded. */
+  /** The note that was on disk at the opening. It says which of the entries that are being loaded are unsynced. */
   #opened: SyncNote | undefined;
   #lastSerial = 0;
   #spans: readonly number[] | undefined;
@@ -139,12 +142,12 @@ export class Unsynced implements Serials {
     return this.#isNoteDue ? this.#mayNoteAt : Number.POSITIVE_INFINITY;
   }
 
-  /** The node may end without another step. */
+  /** The tab may close without another step, so the next note does not wait for `NOTE_PAUSE_MS`. */
   mayEnd(): void {
     this.#mayNoteAt = 0;
   }
 
-  /** A write has ended. `undone`: its keys, if the disk has refused it. A later note makes up for a refused one. */
+  /** A disk write has ended. `undone`: its keys, if the disk has refused it. If it was the note, the next note makes up for it. */
   writeEnded(write: number, undone: readonly { readonly key: string }[]): void {
     for (const { key } of undone) this.#undone(key);
     if (this.#noteWrite === write) this.#noteWrite = undefined;
@@ -177,14 +180,18 @@ export class Unsynced implements Serials {
     return this.#keys.get(key)?.serial || undefined;
   }
 
-  /** The forgotten writes that come back into the entry. They may be this device's own, and a new keeper may lack them. */
+  /**
+   * The writes in an arriving state that the entry had already moved to the reaped set, and that now return to it. They count as unsynced, since
+   * they may be this device's own, and a new keeper may lack them.
+   */
   #forgottenIn(key: string, { seen, live }: KeyState, origin: Origin): Seen {
     const { devices, replica } = this.#parts;
     if (this.#keys.has(key)) return replica.reaped.storedOf(key, seen);
     if (devices.by === 'devices' || !('from' in origin)) return [];
     const own = replica.state(key).seen;
     const isRecent = ([, at]: Sighting): boolean => at >= replica.retention.oldest && !devices.isWitness(origin.from);
-    // A replaced version brings all forgotten writes of its writer back, and its sender lacks the replacement.
+    // Old writes count too if the sender still has one of them as a live version. That version brings all forgotten writes of its writer back into
+    // the entry, and shows that the sender lacks the write that has replaced it.
     const isLive = (sighting: Sighting): boolean => live.some(({ dot }) => covers([sighting], dot));
     const isOutdated = 'isOutdated' in origin && origin.isOutdated === true;
     const isBack = (sighting: Sighting): boolean =>
@@ -192,7 +199,10 @@ export class Unsynced implements Serials {
     return replica.reaped.storedOf(key, seen).filter(isBack);
   }
 
-  /** The first chunks of an upload may have reached another witness than the one that gets its manifest ([BLOB-11]). */
+  /**
+   * The client writes a file's record (its manifest), so the file's chunks become unsynced again. One witness must have the whole file, and the
+   * first chunks may have reached another witness than the one that gets the manifest ([BLOB-11]).
+   */
   #doubtChunksOf(record: string): void {
     const { devices, replica, note } = this.#parts;
     if (devices.by !== 'devices') return;
@@ -203,7 +213,10 @@ export class Unsynced implements Serials {
     note();
   }
 
-  /** The node of this device whose unsynced writes a state of this origin may have. Receipts and heirs count their keys themselves. */
+  /**
+   * The node of this device from which a state has come, if any: the state may then have unsynced writes. Acknowledged puts and the keys of closed
+   * tabs are counted elsewhere, by `acknowledged` and `#inherited`.
+   */
   #tabOf(key: string, origin: Origin): NodeId | undefined {
     const { env, devices } = this.#parts;
     if ('from' in origin) return devices.mayBeHere(origin.from) ? origin.from : undefined;
@@ -212,9 +225,9 @@ export class Unsynced implements Serials {
   }
 
   /**
-   * A tab of this device has these writes, and no witness is known to. This node need not store the key.
-   * Unless that tab has only copied the writes (`isCopy`), this node stops taking them for a copy. The tab from which they came
-   * may have got them from another device, and would then call them synced.
+   * Counts the key as unsynced: a tab of this device has these writes, and no witness is known to. This node need not store the key. Unless that
+   * tab has only copied the writes (`isCopy`), this clears `copyOf`. Otherwise the tab in `copyOf`, which may have got the writes from another
+   * device, could wrongly confirm them.
    */
   add(key: string, seen: Seen, isCopy = false): UnsyncedKey {
     const unsynced = this.#grow(key, seen, undefined);
@@ -229,11 +242,11 @@ export class Unsynced implements Serials {
   /** A put of this node's client has these acks. */
   acknowledged(key: string, seen: Seen, acks: readonly NodeId[]): void {
     if (this.isOn && !acks.some((node) => this.#parts.devices.isWitness(node))) this.#count(key, seen);
-    // No witness is asked about a held key while it is being put.
+    // Questions to witnesses skip a held key while its put is under way, so queue the key again now.
     if (this.#keys.has(key) && this.#parts.env.holds.covers(key)) this.news.grown.add(key);
   }
 
-  /** `syncedBy`: set if the state was synced in the database of the closed tab. */
+  /** Counts a key that this node takes over from a closed tab, unless it is known to be synced. `syncedBy`: set if it was synced in that tab. */
   #inherited(key: string, seen: Seen, syncedBy: SyncGrounds | undefined): void {
     const { devices, replica } = this.#parts;
     const isSyncedHere = devices.by === 'devices' && !this.#keys.has(key) && includes(replica.state(key).seen, seen);
@@ -244,11 +257,14 @@ export class Unsynced implements Serials {
   #count(key: string, seen: Seen): void {
     const { replica } = this.#parts;
     const serial = this.#number(this.add(key, seen));
-    // The writes may have reached the entry by way of another device.
+    // If the entry already has the writes, as by way of another device, no disk write would store the serial. So store it here.
     if (includes(replica.state(key).seen, seen)) replica.setSerial(key, serial);
   }
 
-  /** Whether a put with these acks waits for the keeper, and has left no entry on this device that would say so after a reload. */
+  /**
+   * Whether this node must store a copy of its client's put. It must if the keeper has yet to get the write and no node of this device has stored
+   * it: after a reload, nothing would show that the write is unsynced.
+   */
   needsCopy(key: string, acks: readonly NodeId[]): boolean {
     const { env, devices } = this.#parts;
     if (!this.isOn || devices.by === 'devices' || env.options.join === 'visit' || env.leaves) return false;
@@ -306,7 +322,9 @@ export class Unsynced implements Serials {
     return forgotten.length === 0 ? state : { seen: joinSeen(state.seen, forgotten), live: state.live };
   }
 
-  /** Only the keeper is asked about every key. Of several other devices, any one is enough. */
+  /**
+   * Whether this node makes sure that `node` gets every unsynced key. That is true only of the keeper: of several other devices, any one is enough.
+   */
   isConfirmedBy(node: NodeId): boolean {
     const { devices } = this.#parts;
     return this.isOn && node === devices.keeper && !devices.neverAnswers(node);
@@ -361,7 +379,7 @@ export class Unsynced implements Serials {
     note();
   }
 
-  /** The confirmations of other devices say nothing any more. Those of a keeper still hold. */
+  /** Makes all stored keys unsynced again, because the other devices' confirmations no longer count. Does nothing if the witness is a keeper. */
   witnessesLost(): void {
     if (!this.isOn || this.#parts.devices.by !== 'devices') return;
     this.#addAll(true);
