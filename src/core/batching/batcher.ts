@@ -24,7 +24,7 @@ const AVERAGE = {
   weight: 1 / 8,
   /** From this average on, the machine counts as saturated. */
   saturatedMs: 15,
-  /** An older average says nothing of the load, which may consist of gets. The machine then counts as saturated too. */
+  /** An average that is older than this is ignored, since a load of only gets makes no commits to measure. The machine then counts as saturated. */
   validMs: 1000,
 };
 /** How long the messages of a round wait for its commit, in ms. If it takes longer, its acks need frames of their own. */
@@ -186,11 +186,17 @@ export function isPatientRequest(message: Message): boolean {
   return (inner.type === 'store' || inner.type === 'fetch') && inner.mayWait === true;
 }
 
-/** Timers fire within any step, and their messages, such as pings, never wait. */
+/**
+ * Whether the message belongs to a request that may wait. A step for such a request can also fire timers, whose messages, such as pings, must not
+ * wait.
+ */
 const isOfWaitingRequest = (message: Message): boolean =>
   isPatientRequest(message) || unwrapped(message).type === 'fetched';
 
-/** While witnesses confirm its puts, a node writes its note ten times a second ([SYNC-2]). */
+/**
+ * Whether the batch has only the node's *note*, its record of uptime and sync state. While other devices confirm its puts, a node writes that ten
+ * times a second ([SYNC-2]). So the note joins the waiting writes, and does not flush them.
+ */
 const isNote = ({ writes }: WriteBatch): boolean => writes.length === 1 && writes[0]?.kind === 'alive';
 
 const unwrapped = (message: Message): Message => (message.type === 'relay' ? message.message : message);

@@ -10,7 +10,7 @@ import type { ClientRequest } from '../client-requests.ts';
 
 /** In requests per ms. At a lower rate, a wait would seldom gather a second request. */
 const LEAST_RATE = 0.015;
-/** The node is busy when the requests that count are this far ahead of the least rate. */
+/** The node is busy when its leaky bucket (`#level`) has this many requests, which takes a rate above `LEAST_RATE`. */
 const BUSY_LEVEL = 6;
 /** The level rises no further, so that a node is idle again within a second after its load. */
 const MOST_LEVEL = 18;
@@ -27,13 +27,16 @@ const FOLLOW_UP_MS = 20;
  */
 const BURST = {
   pauseMs: 2,
-  /** Only this many requests of a burst count. A busy page is late, and then makes a few requests at once. */
+  /**
+   * Only this many requests of a burst count as load. It is more than one, because a busy tab runs its timers late, and then makes a few requests at
+   * once.
+   */
   counted: 3,
   /** A burst of this length is bulk work, which a wait would only slow down. It does not count, and its rest does not wait. */
   longest: 40,
 };
 
-/** Other requests are few, or are batches themselves. */
+/** Only gets and puts may wait. Other requests are rare, or are batches themselves. */
 export const isBatchable = ({ kind }: Pick<ClientRequest, 'kind'>): boolean => kind === 'get' || kind === 'put';
 
 /** A long put fills frames and a commit by itself. A wait would only slow down the chunks of a file, and the edits beside them. */

@@ -66,7 +66,10 @@ export class Clocks {
     return this.#uptime.hasReturned;
   }
 
-  /** Whether this run may last only seconds. A node that joins at once means to stay, but the keeper's nodes close with their tabs. */
+  /**
+   * Whether this run may last only seconds, so that the node should store its times often. Only a node with `join: 'now'` is expected to stay, and
+   * not even that one if it has come back after a break, or is a kept node, as the server's is, which closes when its tabs do.
+   */
   get mayCloseSoon(): boolean {
     return this.#facts.options.join !== 'now' || this.#placement.isKept(this.#facts.self) || this.hasReturned;
   }

@@ -13,7 +13,7 @@ export interface Facts {
   /** Time of the step that is running. */
   readonly now: number;
   readonly ring: Ring;
-  /** The ring's times where it sets them ([CFG-1]), else the node's own. */
+  /** Timeouts and intervals: those of the ring's settings ([CFG-1]), and the node's own where the ring sets none. */
   readonly times: Times;
   /** Whether this node is leaving: then it does not wait for dead peers to take over its data ([XFER-3]). */
   readonly leaves: boolean;

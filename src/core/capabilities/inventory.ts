@@ -37,20 +37,20 @@ export class Inventory {
     this.#sources = sources;
   }
 
-  /** Whether some entries of the storage are neither loaded nor in a summary: they may be of any partition ([STO-7]). */
+  /** Whether some stored entries are neither loaded nor covered by saved Merkle roots. The node may then have data of any partition ([STO-7]). */
   get isReading(): boolean {
     return !this.#sources.replica.hasRoots;
   }
 
-  /** Whether this node has more keys than one page of a pull takes ([AE-7]). */
+  /** Whether this node has more keys than fit into one message of a pull, by which a new owner copies its partitions ([AE-7]). */
   get hasManyKeys(): boolean {
     return this.#sources.replica.size > this.#facts.limits.pageKeys;
   }
 
-  /** The partitions of which this node has plain copies without being a primary. */
+  /** The partitions that this node does not own, but of which it has copies in its Merkle trees. Hints are not among those. */
   extras(): readonly Partition[] {
     const { ring, self } = this.#facts;
-    // Each tick asks several times, and in a small ring each member owns all.
+    // A shortcut, since this runs several times a tick, and in a small ring each member owns all partitions.
     if (partitionsOf(ring, self).length === ring.partitions) return [];
     return this.#sources.replica.forest.partitions().filter((partition) => !this.#placement.owns(partition));
   }

@@ -31,6 +31,6 @@ export interface LongAnswer {
   /** The id of the request that this answers. */
   readonly id: number;
   readonly bytes: number;
-  /** Reads the values and sends them in the bulk lane. Calls `sent` in the step in which they leave. */
+  /** Reads the values and sends them in the link's queue for long messages. Calls `sent` in the step in which they leave. */
   send(sent: () => void): void;
 }

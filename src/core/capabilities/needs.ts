@@ -91,7 +91,7 @@ export interface SharedParts {
     isConfirmedBy(node: NodeId): boolean;
     /** A node has acked these writes of the key, which may make them synced ([SYNC-4]). */
     committed(node: NodeId, key: string, seen: Seen): void;
-    /** A write of this device has these acks. A client's copy of an earlier write counts as one ([SYNC-1]). */
+    /** These nodes have acked a write of this device. A client's import of an earlier write also counts as a write of this device ([SYNC-1]). */
     acknowledged(key: string, seen: Seen, acks: readonly NodeId[]): void;
   };
 }

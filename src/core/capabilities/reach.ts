@@ -44,7 +44,7 @@ export class Reach {
     return node === this.#facts.self || detector.usable(node) || gateways.routes.has(node);
   }
 
-  /** Whether messages reach the node without a relay or gateway, which carry no pages ([PAGE-1], [AE-7]). */
+  /** Whether messages reach the node without a relay or gateway. Only such a link carries multi-key messages ([PAGE-1], [AE-7]). */
   isDirect(node: NodeId): boolean {
     const { detector, directLinks } = this.#sources;
     return node === this.#facts.self || (directLinks.has(node) && detector.via(node) === undefined);
@@ -87,7 +87,10 @@ export class Reach {
       : Math.max(0, ...this.peers().map((other) => detector.silentMs(other)));
   }
 
-  /** A visitor of a crowd also reads from former members: they have links to all gateways while they hand their data over. */
+  /**
+   * Whether a get may ask the node. A visitor in a crowd (a large room) may also ask former members: they keep links to all gateways while they hand
+   * their data over.
+   */
   isReadable(node: NodeId): boolean {
     const { known, members } = this.#facts.ring;
     return this.isUsable(node) || (this.#sources.crowd.isVisitor && known.has(node) && !members.has(node));
@@ -98,7 +101,10 @@ export class Reach {
     return this.#sources.detector.linked();
   }
 
-  /** The linked peers that hear of each change. Left out are this member's visitors in a crowd, and the tabs that the hub tells. */
+  /**
+   * The linked peers with which this node gossips. Left out are this member's visitors in a crowd, and the tabs that get their news from the hub (the
+   * server's node).
+   */
   peers(): readonly NodeId[] {
     const { crowd, group } = this.#sources;
     if (!crowd.isOn && group.hub === undefined) return this.linked();
@@ -136,8 +142,8 @@ export class Reach {
   }
 
   /**
-   * N, or the number of nodes in the room if it has fewer: members, and nodes that no
-   * link reaches. So a node that is cut off does not call a single copy enough ([PUT-12]).
+   * How many copies a write should have: N, or the number of nodes in the room if that is less. Nodes that no link reaches count beside the members,
+   * so that a node that is cut off does not take its single copy for enough ([PUT-12]).
    */
   get copies(): number {
     const { members, n } = this.#facts.ring;

@@ -25,8 +25,8 @@ export interface StoringSources {
 }
 
 /**
- * Whether the sender of a chunk relies on this node to pass it on. A repair from an earlier build does not count: that build would send the
- * chunk again as soon as this node had dropped it.
+ * Whether the sender of a chunk relies on this node to pass it on. A repair from an earlier build does not count: this node would pass the chunk on
+ * and delete it, and that build would then send it again.
  */
 const isEntrusted = (origin: Origin): boolean =>
   origin.way === 'put' || origin.way === 'hint' || (origin.way === 'heir' && !origin.heldOnly);
@@ -46,7 +46,10 @@ export class Storing {
     return !isChunk(key) && this.#placement.preferenceOf(key).primaries.includes(node);
   }
 
-  /** Whether this node names a key that it has just stored to the other holders. No owner pushes a chunk ([BLOB-17]). */
+  /**
+   * Whether this node tells the other holders that it has just stored the key, so that they can fetch it. A chunk has no owner that would push it
+   * ([BLOB-17]).
+   */
   announces(key: string, { live }: KeyState): boolean {
     return isLongChunk(key, sizeOf(live)) && !this.#sources.unsynced.keys.has(key);
   }
@@ -68,14 +71,17 @@ export class Storing {
     return awaitsKeeper || keptNodesOf(ring).length > 0 ? this.#placement.isKept(node) : ring.members.has(node);
   }
 
-  /** Whether the witness gets the unsynced keys of files, whoever owns them. A visitor in a crowd has links only to its gateways. */
+  /**
+   * Whether this node uploads its new files to this *witness*, a node of another device whose commit makes a write synced. A visitor in a large room
+   * uploads to any witness, since it has links to only a few members.
+   */
   takesFiles(witness: NodeId): boolean {
     return this.storesAllFiles(witness) || this.#sources.crowd.isVisitor;
   }
 
   /**
-   * The prefix of all files, if this node holds it without a client's request. The keeper does not need to: each device uploads its files
-   * there.
+   * The prefix of all files, if this node holds it without a client's request, in order to collect them. The keeper (the server's node) does not need
+   * to: each device uploads its files there.
    */
   get collectedPrefix(): string | undefined {
     const { replica, subscriptions, unsynced } = this.#sources;
@@ -90,7 +96,7 @@ export class Storing {
    */
   keptFor(key: string, origin: Origin): readonly NodeId[] | 'hold' {
     const { holds, replica } = this.#sources;
-    // The sender of a hint drops its chunk, so even a node that has read the file must pass it on.
+    // The sender of a hint deletes its chunk after the ack. So this node must pass the chunk on, even if it already stores it as a reader.
     if (isChunk(key)) return origin.way === 'hint' || (isEntrusted(origin) && !replica.heldOnly.has(key)) ? [] : 'hold';
     // If the sender's ring is outdated, it may ask an owner to keep a hint. The owner then stores a copy of its own.
     if (this.#placement.ownsKey(key)) return [];
@@ -99,7 +105,7 @@ export class Storing {
     return isOwed || !holds.covers(key) ? [] : 'hold';
   }
 
-  /** An earlier build has kept chunks as hints for their owners. */
+  /** Earlier builds stored chunks as hints for the ring's owners. Chunks have no owners, so such a hint is loaded as an ordinary copy. */
   fromDisk(key: string, entry: OpenedEntry): OpenedEntry {
     return isChunk(key) ? { ...entry, hintFor: [] } : entry;
   }
@@ -111,12 +117,18 @@ export class Storing {
     return isChunk(key) ? options.join !== 'visit' && !leaves : this.#placement.ownsKey(key);
   }
 
-  /** False if this node has come to own the key, or must hand it over. A chunk stays without a hold, until its file is released. */
+  /**
+   * Whether a key that this node stores only for itself keeps that role. False if the node has come to own the key, or no longer holds its prefix and
+   * must hand it over. A chunk keeps the role even without a hold, until its file is released.
+   */
   staysHeldOnly(key: string): boolean {
     return isChunk(key) || (!this.#placement.ownsKey(key) && this.#sources.holds.covers(key));
   }
 
-  /** Whether this node's answer to a get may count towards R ([HOLD-4]). An earlier build asks the ring's owners for a chunk. */
+  /**
+   * Whether this node's answer to a get may count towards R. A copy that it only holds does not ([HOLD-4]). Earlier builds ask the ring's owners for
+   * a chunk, but only a kept node (a member outside of a browser) can answer for all chunks.
+   */
   countsInQuorum(key: string): boolean {
     return isChunk(key) ? this.#placement.isKept(this.#facts.self) : !this.#sources.replica.heldOnly.has(key);
   }

@@ -17,7 +17,7 @@ import type { GatewayLoad, GatewayStatus } from '../message.ts';
 
 type Env = Needs<'out' | 'random' | 'reach' | 'group'>;
 
-/** If only loads have changed, a member tells this many visitors in each tick. */
+/** If only loads (the members' numbers of visitors) have changed, a member tells this many visitors in each tick. */
 const TOLD_AT_ONCE = 8;
 /** A member redirects no visitor until it has this many times its share of links, since each new link is costly. */
 const TOLERANCE = 1.05;
@@ -46,9 +46,9 @@ export class GatewayRole {
   #version = 0;
   /** The linked peers that know the present loads. */
   readonly #told = new Set<NodeId>();
-  /** The empty visitors that the other members were told of, as one text. */
+  /** The last result of `#emptyVisitors` that the other members were told, as a text to compare. */
   #toldEmpty = '';
-  /** The request to the visitor that is being greeted. */
+  /** Set only during `#greet`: the redirect or call to join that `statusFor` adds to the outgoing `status`. */
   #request: Pick<GatewayStatus, 'moveTo' | 'join'> = {};
   #remindedAt = 0;
   #movedAt = 0;
@@ -92,7 +92,10 @@ export class GatewayRole {
     };
   }
 
-  /** The linked nodes that are out and have nothing. Without this news, owners that have no link to them would doubt their misses. */
+  /**
+   * The linked nodes that were voted out, and store nothing. An owner without a link to such a node must hear this, or it could not be sure that a
+   * key which it lacks does not exist.
+   */
   #emptyVisitors(): NodeId[] {
     const { partitionReports, digest } = this.#membership;
     return [...this.#env.ring.out].filter(
@@ -136,7 +139,7 @@ export class GatewayRole {
     return [...this.#dialledAt].flatMap(([node, since]) => (now - since > WAIT.link * times.gossip ? [node] : []));
   }
 
-  /** The visitors that have been silent for long. A visitor that is back dials again. */
+  /** The visitors that have been silent for long, whose links are to be closed. A visitor that comes back dials again. */
   silent(): NodeId[] {
     const { now, times } = this.#env;
     const isSilent = (peer: NodeId) => now - (this.#detector.heardAt(peer) ?? 0) > WAIT.silent * times.gossip;
@@ -189,7 +192,10 @@ export class GatewayRole {
     return random.pick(free, own - Math.ceil(share));
   }
 
-  /** Sends visitors to other members. One that arrives at an unlinkable member can become its relay ([CROWD-16]). */
+  /**
+   * Redirects visitors to other members. That includes members with which this one cannot link: a visitor that has links to both can be called to
+   * join, and then relays between them ([CROWD-16]).
+   */
   #spread(unlinkable: readonly NodeId[]): void {
     const { now, self, random, out } = this.#env;
     const targets = [...unlinkable.filter((node) => this.#crowd.linksOf(node) === 0), ...this.#lessLoaded()];
@@ -206,7 +212,10 @@ export class GatewayRole {
     }
   }
 
-  /** Members call in the order of their ids, and a change of the ring starts the turns again. So most often only one calls. */
+  /**
+   * Asks visitors to join if members are missing. Members take turns in the order of their ids, and a change of the ring starts the turns again. So
+   * most often only one member calls.
+   */
   #call(unlinkable: readonly NodeId[]): void {
     const { now, self, ring, times } = this.#env;
     const called = this.#toCall(unlinkable);
@@ -221,7 +230,10 @@ export class GatewayRole {
     this.#greet(called, { join: true });
   }
 
-  /** Visitors that have stayed fill the ring. Others join only while the present members are too few, or this one needs a relay. */
+  /**
+   * The visitors to call. Those that have been open long enough to own data fill the ring up to `membersMax`. Newer ones are called only if too few
+   * members are present, or this member needs a relay.
+   */
   #toCall(unlinkable: readonly NodeId[]): NodeId[] {
     const { self, ring, limits } = this.#env;
     const { visitorReports, membersMax } = this.#crowd;
@@ -240,7 +252,10 @@ export class GatewayRole {
     return [...stayed, ...early].slice(0, Math.max(needed, welcome));
   }
 
-  /** Counts the members that have a link, or may only be slow to get one. More members would make a busy room busier. */
+  /**
+   * Counts the members that are linked, or have lacked a link only briefly. In a busy room links open slowly, and calling replacements would add to
+   * the load.
+   */
   #present(): number {
     const { now, self, ring, times } = this.#env;
     const unlinked = [...ring.members.keys()].filter(

@@ -36,7 +36,7 @@ const COST = {
 /** How many of the nodes that are out are dialled. The others dial when they are back, or the signaling server lists them. */
 const DIALLED_OUT = 32;
 
-/** After the loss of a hub: the tabs that this one can still dial, by way of the group's standby links (group/standby.ts). */
+/** After the loss of the hub (the server's node): the tabs that this one can still dial, by signals along standby links (group/standby.ts). */
 interface FormerGroup {
   readonly routes: ReadonlyMap<NodeId, NodeId>;
 }
@@ -60,7 +60,10 @@ export class Gateways {
   #move: { readonly from: NodeId; readonly to: NodeId } | undefined;
   /** The earliest time of the next move to a relay. There may be no two members that reach all others, so the visitor pauses between tries. */
   #movesToRelayAt = 0;
-  /** A returning visitor chooses no member before this time: the signaling server names some that are there. */
+  /**
+   * Until this time, a visitor without any link dials no member from its stored ring. It waits for the signaling server to name members that are
+   * online.
+   */
   #choosesAt = 0;
   /** When the room was last known to be no crowd. */
   #smallAt = Number.NEGATIVE_INFINITY;
@@ -102,7 +105,7 @@ export class Gateways {
     const isLinked = [...this.routes.keys()].every((node) => this.#detector.usable(node));
     if (!isLinked && this.#env.now < this.#joinsBy) return false;
     this.#joinsBy = undefined;
-    // The caller may be cut off from members that this visitor reaches.
+    // The member that called may be cut off from members that this visitor reaches. If those fill the ring already, the visitor declines.
     return this.routes.size < this.#crowd.membersMax;
   }
 
@@ -121,7 +124,7 @@ export class Gateways {
     return this.#crowd.gatewayReports.get(gateway)?.members ?? [];
   }
 
-  /** A tab keeps its link to a keeper, also to one that is no hub ([GROUP-1]). */
+  /** The server's nodes. A visitor always keeps its link to one, even if that node does not act as the hub of the tabs ([GROUP-1]). */
   get #keepers(): readonly NodeId[] {
     return keepersOf(this.#env.ring);
   }
@@ -217,7 +220,7 @@ export class Gateways {
     const good = [...new Set([...this.#keepers, ...before, ...this.#env.reach.linked()])]
       .filter(isGood)
       .slice(0, limits.gateways);
-    // A member that is cut off from most others is no home.
+    // The first gateway is the home. One that reaches at most half as many members as the best gateway goes last.
     const most = Math.max(...good.map((node) => this.#loadsFrom(node).length));
     const isCutOff = (node: NodeId): number => Number(2 * this.#loadsFrom(node).length <= most);
     return good.sort((a, b) => isCutOff(a) - isCutOff(b));
@@ -251,7 +254,7 @@ export class Gateways {
   #giveUpLate(): NodeId[] {
     const { now, ring, times } = this.#env;
     const { usable } = this;
-    // A visitor that has a gateway is in no hurry.
+    // A visitor that has one working gateway gives each further link the longest time to open.
     const leeway = usable.length > 0 ? (PATIENCE.most - this.#patience) * times.gossip : 0;
     const isDue = ([node, until]: [NodeId, number]): boolean => until + leeway < now && !usable.includes(node);
     const failed = [...this.#chosen].filter(isDue).map(([node]) => node);
@@ -291,8 +294,8 @@ export class Gateways {
   }
 
   /**
-   * Whether this node links to its gateways only. A former member needs all owners until it has handed over its data, and
-   * a node that is about to join needs all members.
+   * Whether this node links to its gateways only. A former member needs links to all owners until it has handed over its data, and a node that is
+   * about to join needs links to all members.
    */
   get linksToGatewaysOnly(): boolean {
     const { ring, self, options } = this.#env;

@@ -30,7 +30,7 @@ export class Links {
   readonly #roles: Roles;
   /** The last report to the driver, as a text to compare. */
   #dialled: string;
-  /** The same for the gateways of this visitor. */
+  /** This visitor's last report to its gateways, as a text to compare. */
   #visit = '';
 
   constructor(env: Needs<'out'>, roles: Roles) {

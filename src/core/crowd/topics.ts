@@ -96,7 +96,7 @@ export class Topics {
     this.#keysOf.delete(node);
   }
 
-  /** Repeats states without their values, since the link may only be slow. */
+  /** Repeats the states that visitors have not confirmed. It leaves the values out, since the first message may still be crossing a slow link. */
   tick(): void {
     const { now, times } = this.#env;
     for (const [watcher, at] of this.#sentAt) if (now - at >= times.gossip) this.#send(watcher, false);
@@ -115,7 +115,10 @@ export class Topics {
     out.send(node, { type: 'changed', key, ...seen, live, settled: isSettled, shared: seq });
   }
 
-  /** Sends a visitor values that were only named, or those that have replaced them. Returns false if the replica is to answer. */
+  /**
+   * Answers a visitor that asks for values which a state listed without their bytes. If those were replaced meanwhile, it gets the present ones.
+   * Returns false if this node's replica is to answer instead.
+   */
   #load(node: NodeId, { id, key, dots }: MessageOf<'load'>): boolean {
     const { shown, watchers } = this.#topics.get(key) ?? {};
     if (shown === undefined || !watchers?.has(node)) return false;

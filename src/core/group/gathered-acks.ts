@@ -27,7 +27,7 @@ export class GatheredAcks {
   readonly #gatherings = new Map<string, Gathering>();
   /** The gatherings that still hold acks back. */
   readonly #waiting = new Set<Gathering>();
-  /** The hub's own acks, by the write that they wait for. */
+  /** The hub's own acks, by the id of the disk write that they wait for. */
   readonly #uncommitted = new Map<number, Send[]>();
   readonly #committed: Send[] = [];
 

@@ -2,6 +2,7 @@
  * Chooses the few direct links that a tab needs while the server's node, the *hub*, relays its other messages ([GROUP-5]). Each WebRTC link costs
  * packets even when idle. So a tab links only to the hub, to one earlier tab in case the server fails (standby.ts), and to the members while it
  * uses *plain* keys: those that are neither held nor part of a file, so that each request waits for their owners.
+ * It also keeps using its direct links to the tabs of its own zone (its device). A key is *held* if the tab stores its whole prefix for offline use.
  *
  *   expects the hub ──a list comes──► in the group ──the hub is lost──► expects the hub ──it stays away──► links as without a keeper
  *
@@ -17,11 +18,14 @@ import { Standby } from './standby.ts';
 
 /** In ms. */
 const WAIT = {
-  /** For the keeper, after the opening or the loss of its link. A new socket takes less, and costs far less than links to all tabs. */
+  /**
+   * How long a tab that has opened, or has lost its socket, waits for the keeper (the server's node) before it dials other tabs. A new socket usually
+   * opens sooner, and costs far less than links to all tabs.
+   */
   hub: 1500,
   /** From the last get or put of a plain key until the links to the members are needless. */
   use: 60_000,
-  /** Until a needless link is closed. The other end may have a need that the hub has yet to tell. */
+  /** Until a link that this tab does not need is closed. The other tab may have begun to need it, and that news takes a while through the hub. */
   hangUp: 10_000,
   /** After the loss of the hub, until the routes along the standby links are outdated. */
   standby: 60_000,
@@ -53,7 +57,7 @@ export class GroupLinks {
     this.#doubtedAt = this.#env.now;
   }
 
-  /** This node stood still for `ms`, in which it could not call the hub. */
+  /** This node ran no code for `ms`, and so could not reconnect to the hub. That time does not count towards `WAIT.hub`. */
   postpone(ms: number): void {
     if (this.#hubAt !== undefined) this.#hubAt = Math.min(this.#env.now, this.#hubAt + ms);
   }
@@ -68,7 +72,10 @@ export class GroupLinks {
     if (storing.isPlain(key)) this.#usedAt = now;
   }
 
-  /** As in a crowd, the members of a large group cannot take a link from each visitor. */
+  /**
+   * Whether this tab wants direct links to the members, because it has used a plain key lately. A visitor in a large group does not, since the
+   * members cannot take a link from each visitor.
+   */
   get #isDirect(): boolean {
     const { now, self, ring, limits } = this.#env;
     return now < this.#usedAt + WAIT.use && (ring.members.has(self) || this.#group.tabs.size < limits.crowdAbove);
@@ -85,7 +92,8 @@ export class GroupLinks {
   /** Whether this tab has a hub, or expects one. */
   get isSparse(): boolean {
     const { now, zone, ring, reach } = this.#env;
-    // If the link is silent here and at another tab, no new socket will help.
+    // The tab stops waiting early if its socket is open but silent, and another tab has lost the hub too: then the server has failed, and a new
+    // socket would not help.
     const isGone = (keeper: NodeId): boolean =>
       now >= (this.#hubAt ?? now) + WAIT.hub ||
       (reach.isDirect(keeper) && now < this.#doubtedAt + this.#env.times.requestTimeout);
@@ -133,7 +141,7 @@ export class GroupLinks {
     }
     const hangUp = usual.hangUp.filter((node) => !this.#group.inPlaceOfHub.includes(node));
     if (routes.length === 0) return { ...usual, hangUp };
-    // No server says which visitors are there.
+    // With the server gone, no signaling server lists the visitors. So this tab dials all tabs of the former group, unless they are a crowd.
     const dial = crowd.isOn ? usual.dial : [...new Set([...usual.dial, ...this.routes.keys()])];
     return { dial, hangUp, routes };
   }

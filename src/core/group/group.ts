@@ -39,7 +39,7 @@ export class Group {
   /** The listed tabs whose direct link is in use. These are pinged, and gossip, as outside of a group ([GROUP-5]). */
   inUse: ReadonlySet<NodeId> = new Set();
 
-  /** The other ends of this tab's standby links. They outlast the hub. */
+  /** The other ends of this tab's standby links. They stay set when the hub is lost, which is when they are needed. */
   neighbours: readonly NodeId[] = [];
 
   constructor(env: Needs<'reach'>) {
@@ -60,7 +60,9 @@ export class Group {
     return keepersOf(ring).some((keeper) => reach.isUsable(keeper) && reach.knowsDirectly(keeper, 'groups'));
   }
 
-  /** Whether the ring has a keeper whose link or list is missing. One of an earlier protocol sends no list. */
+  /**
+   * Whether the ring has a keeper whose link or list is missing. A linked keeper of an earlier protocol does not count, since it never sends a list.
+   */
   get lacksHub(): boolean {
     const { ring, reach } = this.#env;
     return !this.isOn && (this.reachesHub || keepersOf(ring).some((keeper) => !reach.isDirect(keeper)));
@@ -85,34 +87,40 @@ export class Group {
     return this.isHub ? this.#env.reach.knowsDirectly(peer, 'groups') : peer === this.hub || this.has(peer);
   }
 
-  /** The same, also for a keeper whose list has yet to come. */
+  /** Like `includes`, but also true for a linked keeper whose list has not arrived yet. */
   expects(peer: NodeId): boolean {
     return this.includes(peer) || (this.isKeeper(peer) && this.#env.reach.knowsDirectly(peer, 'groups'));
   }
 
-  /** Without the hub, neighbours pass on all changes. The server was their STUN server too, so no other link may open ([GROUP-7]). */
+  /**
+   * While there is no hub: the standby neighbours, which pass on all changes in its place. These may be the only links that the tab gets, since the
+   * lost server was also its STUN server ([GROUP-7]).
+   */
   get inPlaceOfHub(): readonly NodeId[] {
     return this.hub === undefined ? this.neighbours.filter((node) => this.#env.reach.isUsableDirectly(node)) : [];
   }
 
-  /** Whether the hub speaks for the peer, so that it gets no routine message. */
+  /** Whether the hub reports the peer's liveness and `status`, so that this tab sends the peer no pings or gossip. */
   isQuiet(peer: NodeId): boolean {
     return this.has(peer) && !this.inUse.has(peer);
   }
 
-  /** Whether edits and presence go through the hub. The tabs of one device hear each other sooner. */
+  /** Whether the peer's edits and presence come through the hub. Linked tabs of the same device exchange them directly, which is faster. */
   isBehindHub(peer: NodeId): boolean {
     return this.has(peer) && !(this.inUse.has(peer) && this.tabs.get(peer)?.zone === this.#env.zone);
   }
 
-  /** Whether the hub has the peer's keys, so that this node need not follow the peer, or compare with it ([GROUP-3]). */
+  /** Whether the hub has the peer's keys, so that this node needs neither a prefix watch at the peer nor anti-entropy with it ([GROUP-3]). */
   bringsKeysOf(peer: NodeId): boolean {
     const { ring, limits } = this.#env;
     const isUsualSource = ring.members.has(peer) || this.tabs.size < limits.crowdAbove;
     return this.isBehindHub(peer) && !(this.#list?.lacksKeys && isUsualSource);
   }
 
-  /** The list may overtake the history that names its sender as the keeper. */
+  /**
+   * Stores a list even if its sender is not known as a keeper: the list may arrive before the membership history that says so. `update` checks the
+   * sender.
+   */
   receive(from: NodeId, { after, checksum, tabs, gone = [], lacksKeys }: MessageOf<'group'>): void {
     const { self, zone, limits } = this.#env;
     const before = this.#list?.from === from ? this.#list : undefined;

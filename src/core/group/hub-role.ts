@@ -15,9 +15,15 @@ import { keeperZone } from '../ring/kept.ts';
 import type { Origin } from '../version/origin.ts';
 import { listedTabOf, TabList } from './tab-list.ts';
 
-/** In ms for each tab. After news to all tabs, further arrivals and departures within this time wait for the next tick. */
+/**
+ * In ms, multiplied by the number of tabs. For this long after the hub has sent a changed list, further arrivals and departures wait for the next
+ * tick.
+ */
 const PAUSE_PER_TAB_MS = 5;
-/** In ms. A full disk still takes some writes, so one refusal counts for this long. */
+/**
+ * In ms: for how long after a refused write the hub says that it may lack keys. A later commit does not end that, since a full disk still takes some
+ * writes.
+ */
 const REFUSAL_MS = 60_000;
 
 interface Parts {
@@ -26,6 +32,7 @@ interface Parts {
   readonly handOff: { coversWatch(partition: number): boolean };
 }
 
+/** The list that a tab was last sent, and when. */
 interface Told {
   readonly list: TabList;
   readonly at: number;
@@ -46,6 +53,7 @@ export class HubRole {
     this.#parts = parts;
   }
 
+  /** A peer's `status` has come. A tab that has no list yet gets one at once. */
   said(peer: NodeId, status: MessageOf<'status'>): void {
     const { env } = this.#parts;
     if (env.zone !== keeperZone) return;
@@ -70,8 +78,8 @@ export class HubRole {
   }
 
   /**
-   * A tab sends its repairs, such as offline edits, only to the hub. The key's other owners may not follow the prefix, so the hub passes the
-   * repairs on to them ([GROUP-3]).
+   * The hub's replica has taken a state. A tab sends its repairs, such as offline edits, only to the hub. The key's other owners may not watch its
+   * prefix, and would miss them, so the hub passes the repairs on ([GROUP-3]).
    */
   entered(key: string, origin: Origin): void {
     const { env, refills } = this.#parts;
@@ -92,6 +100,7 @@ export class HubRole {
     const list = this.#newList(tabs);
     if (list.checksum !== this.#list.checksum) this.#pausedUntil = now + PAUSE_PER_TAB_MS * tabs.length;
     this.#list = list;
+    // A hub that has just woken lacks the `status` of some tabs. Tabs that have a list from before keep it until the new one is complete.
     const isWaking =
       now < (this.#firstStatusAt ?? now) + times.suspectAfter && tabs.some((tab) => !this.#statuses.has(tab));
     for (const tab of tabs) {
@@ -131,6 +140,7 @@ export class HubRole {
     return new TabList(listed, tabs.length > 1 && this.#lacksKeys);
   }
 
+  /** Whether the members may have keys that the hub lacks: its disk has refused a write, or it is still being filled ([GROUP-8]). */
   get #lacksKeys(): boolean {
     const { env, handOff } = this.#parts;
     if (env.now < this.#refusedAt + REFUSAL_MS) return true;

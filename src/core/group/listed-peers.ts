@@ -16,7 +16,9 @@ import type { Group } from './group.ts';
 import type { GroupLinks } from './group-links.ts';
 import { reportOf } from './tab-list.ts';
 
-/** In ms, between two pings of the standby link while the hub sleeps. */
+/**
+ * In ms. While the hub sleeps, a tab pings its *parent* this often: the earlier tab to which it keeps a link in case the server fails (standby.ts).
+ */
 const STANDBY_PING_MS = 25_000;
 
 interface Parts {
@@ -29,16 +31,19 @@ interface Parts {
 }
 
 export interface GroupChanges {
-  /** The peers that have come within reach, and those that this node has to compare with, since the hub no longer lists them. */
+  /**
+   * The peers to treat as newly linked: those that the hub has begun to relay to, and directly linked ones that it no longer lists. The keys of the
+   * latter no longer come through the hub, so they need anti-entropy.
+   */
   readonly met: readonly NodeId[];
-  /** The peers that only the hub has reached. */
+  /** The peers that are unreachable now: their only route was the hub, which no longer lists them or is itself lost. */
   readonly gone: readonly NodeId[];
   readonly reports: readonly (readonly [NodeId, StatusReport])[];
 }
 
 export class ListedPeers {
   readonly #parts: Parts;
-  /** The list entries that were last reported to the other parts, of the peers for which the hub speaks. */
+  /** The list entries that were last passed on as `status` reports. Tabs that gossip directly with this one are left out. */
   #reported = new Map<NodeId, ListedTab>();
   /** This tab's last report to the hub, as a text to compare. */
   #told = '';
@@ -49,12 +54,12 @@ export class ListedPeers {
     this.#parts = parts;
   }
 
-  /** The other parts have forgotten the peer. */
+  /** The peer's link has closed, and the other parts have dropped its `status`. If the hub still lists the peer, `update` reports its entry again. */
   lost(peer: NodeId): void {
     this.#reported.delete(peer);
   }
 
-  /** Undefined if this node neither has a hub, nor has just lost one. */
+  /** Applies the hub's latest list, and returns the changes. Undefined if this node neither has a hub, nor has just lost one. */
   update(): GroupChanges | undefined {
     const { env, group, groupLinks, detector, crowd } = this.#parts;
     const { hub: hubBefore, tabs: before } = group;
@@ -93,7 +98,7 @@ export class ListedPeers {
     return news.map(([node, tab]) => [node, reportOf(tab, membership.digest)]);
   }
 
-  /** A list has come, which the next `update` confirms. */
+  /** A list has come. Makes the next `update` send the hub a `status`, which confirms the list. */
   owesAnswer(): void {
     this.#told = '';
   }
@@ -104,7 +109,10 @@ export class ListedPeers {
     this.#told = told;
   }
 
-  /** The link to a stopped page stays open, and a sleeping hub pings no tab. A suspicion wakes the hub, which then unlists the tab ([GROUP-10]). */
+  /**
+   * Detects a frozen parent tab, whose link stays open, while the hub sleeps and pings no tab. If the parent does not answer, this tab's probe wakes
+   * the hub, which then drops the parent from its list ([GROUP-10]).
+   */
   #checkParent(hub: NodeId): void {
     const { env, group, groupLinks, detector } = this.#parts;
     if (!env.rest.isAsleep(hub)) this.#parentCheckedAt = env.now;

@@ -15,15 +15,16 @@ import type { Tabs } from './group.ts';
 
 /** An idle WebRTC link still costs packets, so a tab has at most this many children. */
 const CHILDREN = 2;
-/** In ms. A new tab first loads its keys, and hears of the tabs that have come with it. */
+/** In ms, before a new tab's first attempt. Meanwhile it loads its keys, and learns of other tabs that have opened at the same time. */
 const FIRST_PAUSE_MS = 1000;
 /** In ms: the time for one attempt. A connection that is under way by then may still open. */
 const ATTEMPT_MS = 4000;
 /** In ms, after a failed attempt. */
 const PAUSE = { least: 250, most: 300_000 };
-/** If a tab that has other links cannot be reached, this network probably allows none. That counts as this many failures. */
+/** If an attempt fails with a tab that has standby links to others, this tab's network probably blocks WebRTC. That counts as this many failures. */
 const OWN_FAULT = 6;
 
+/** A tab's *rank* is its place in the order of arrival. "Earlier" means a lower rank, or an equal rank and a smaller id. */
 const byRank = (a: ListedTab, b: ListedTab): number => (a.rank ?? 0) - (b.rank ?? 0) || (a.node < b.node ? -1 : 1);
 
 const rankAfter = (tabs: Tabs): number =>
@@ -48,7 +49,7 @@ function freePlaces(candidates: readonly ListedTab[], tabs: Tabs): NodeId[] {
   return [...free].flatMap(([node, count]) => Array<NodeId>(count).fill(node));
 }
 
-/** The tabs that have no parent, or one that earlier children have filled. The first tab needs none. */
+/** The tabs that need a new parent: they have none, or theirs has `CHILDREN` earlier children. The first tab is the root, and needs none. */
 function seekersAmong(inOrder: readonly ListedTab[]): NodeId[] {
   const children = new Map<NodeId | undefined, number>([[undefined, CHILDREN]]);
   return inOrder.slice(1).flatMap(({ node, parent }) => {
@@ -72,6 +73,7 @@ export class Standby {
     this.#env = env;
   }
 
+  /** This tab's place in the tree, which it reports to the hub for the list of tabs. */
   get told(): TabLinks {
     return {
       ...(this.#rank !== undefined && { rank: this.#rank }),
@@ -109,7 +111,7 @@ export class Standby {
     if (!open.includes(this.#parent ?? ''))
       this.#parent = freePlaces(earlier, tabs).find((node) => open.includes(node)) ?? open.at(-1);
     if (this.#attempt?.node === this.#parent) this.#attempt = undefined;
-    // A parent with too many children serves until another link is open.
+    // If its parent has too many children, this tab looks for another one, but keeps the old link until the new one is open.
     const seekers = seekersAmong([...earlier, this.#own]);
     if (seekers.includes(own.node)) return this.#seek(earlier, tabs, seekers.length - 1);
     this.#attempt = undefined;
@@ -127,7 +129,8 @@ export class Standby {
     const cost = (node: NodeId): number =>
       2 * (this.#failed.get(node) ?? 0) + (tabs.get(node)?.hidden ? 2 : 0) + (linked.has(node) ? 0 : 1);
     const free = freePlaces(earlier, tabs).sort((a, b) => cost(a) - cost(b));
-    // The first attempt may be with a tab that has just come, and has no link yet.
+    // The first attempt only takes this tab's place in the queue, even if that parent has no link yet: it may just have arrived. Later attempts
+    // choose among the cheapest tabs.
     const first = this.#failures === 0 ? free[Math.min(ahead, free.length - 1)] : undefined;
     const node = first ?? this.#likeliest(free, earlier, cost, ahead);
     if (node !== undefined) this.#attempt = { node, until: now + ATTEMPT_MS };
@@ -154,7 +157,9 @@ export class Standby {
     this.#pausedUntil = this.#env.now + backoff(PAUSE, this.#failures);
   }
 
-  /** The tab has gone, which may be why the attempt has failed. If no other has failed, the next one needs no pause. */
+  /**
+   * Forgets the failed attempts with a tab that has left, since its leaving may have caused them. If no other attempt has failed, the backoff ends.
+   */
   #excuse(node: NodeId): void {
     this.#failed.delete(node);
     if (this.#failed.size > 0) return;

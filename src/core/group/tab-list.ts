@@ -57,7 +57,7 @@ export class TabList {
     return (this.checksum - (this.#checksums.get(receiver) ?? 0)) >>> 0;
   }
 
-  /** `before`: the list that the receiver has. */
+  /** `before`: the list that the receiver already has, so that the message needs only the changes. Without it, the message has the whole list. */
   messageFor(receiver: NodeId, before: TabList | undefined): MessageOf<'group'> {
     const known = before ? before.#checksums : new Map<NodeId, number>();
     const gone = [...known.keys()].filter((node) => !this.has(node));

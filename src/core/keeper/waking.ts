@@ -39,7 +39,10 @@ export class Waking {
     this.#parts = parts;
   }
 
-  /** The storage has left its entries unread. `isFirst`: the node has had no other storage before. `missed`: as in its last note. */
+  /**
+   * The storage has opened with a summary in place of its entries. The node loads them all anyway if it cannot use the summary. `isFirst`: this is no
+   * reopening. `missed`: the ms that the room may have run without this node, as it last stored them.
+   */
   opened(summary: RoomSummary, isFirst: boolean, missed = 0): void {
     const { replica, loader, forgetting, reapedAntiEntropy, feeds, subscriptions } = this.#parts;
     loader.defer();
@@ -60,7 +63,10 @@ export class Waking {
     feeds.reopened();
   }
 
-  /** A node with unfinished work on its entries leaves no summary, so the next node finds that work. */
+  /**
+   * The summary to save when the node closes. With unfinished work, such as hints or writes under way, there is none: the next wake then loads all
+   * entries, and finds that work.
+   */
   toStore(): Pick<KeeperNote, 'summary'> {
     const { env, replica, forgetting, reapedAntiEntropy, feeds, subscriptions, holds, runs } = this.#parts;
     if (!runs.hasEnded || !this.#ownsAll(env.ring.partitions)) return {};

@@ -31,7 +31,10 @@ export class Attendance {
   #calledAt: number | undefined;
   /** Node time of the next roll call; undefined while this node meets no member. */
   #dueAt: number | undefined;
-  /** The nodes that the last roll call of this meeting found gone, and for how many ms no voter may have heard of each. */
+  /**
+   * The nodes that the last roll call found gone, each with the ms for which all voters must have heard nothing of it. Empty while this node meets no
+   * member.
+   */
   #gone = new Map<NodeId, number>();
 
   constructor(env: Needs<'reach'>, uptime: Uptime) {
@@ -79,7 +82,7 @@ export class Attendance {
       this.#gone.clear();
       return false;
     }
-    // The links to further members get a moment to open.
+    // The first roll call waits one gossip interval, so that members whose links are still opening do not count as absent.
     this.#dueAt ??= now + times.gossip;
     if (now < this.#dueAt) return false;
     this.#dueAt = now + ROLL_CALL_MS;
@@ -108,10 +111,10 @@ export class Attendance {
   #findGone(): Map<NodeId, number> {
     const { ring, times } = this.#env;
     const absent = [...this.#absences.values()].filter(({ missed }) => missed > 0).sort((a, b) => a.missed - b.missed);
-    // The ring waits for only N + `spareMembers` one-timers: those that were there last.
+    // Of the absent one-timers and nodes that are out, only the N + `spareMembers` most recent get the full wait. The surplus is removed sooner.
     const oneTimers = absent.filter(({ node }) => this.#isOneTimer(node) || ring.out.has(node));
     const surplus = new Set(oneTimers.slice(ring.n + spareMembers));
-    // A server has one keeper for a room. Any other one is from before the server lost its folder.
+    // A server runs one node, the keeper, for a room. If one is reachable, an absent one is left over from before the server lost its data.
     const keepers = [...ring.members].flatMap(([node, { zone }]) => (zone === keeperZone ? [node] : []));
     const hasKeeper = keepers.some((node) => this.#env.reach.isUsable(node));
     const gone = new Map<NodeId, number>();
@@ -123,7 +126,10 @@ export class Attendance {
     return gone;
   }
 
-  /** After how many ms of absence the node is gone, if the ring's settings name no time. That is always later than it is out. */
+  /**
+   * After how many ms of absence the node is gone, if the ring's settings have no `removeAfter`. It is always more than `outAfter`, after which a
+   * member is voted out.
+   */
   #patience(node: NodeId, isSurplus: boolean): number {
     const { outAfter } = this.#env.times;
     if (outAfter === 0) return Number.POSITIVE_INFINITY;

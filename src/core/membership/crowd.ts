@@ -29,13 +29,13 @@ const END = {
 export class Crowd {
   readonly #env: Needs<'reach' | 'group'>;
   #isLarge = false;
-  /** Whether a linked peer is not in this node's group. */
+  /** Whether a linked peer is outside this node's group: the tabs that talk through the server's node, their hub. */
   #meetsOutsiders = false;
   /** The last report of each linked member that takes the room for a crowd. */
   readonly gatewayReports = new Map<NodeId, GatewayStatus>();
   /** The last report of each linked visitor. */
   readonly visitorReports = new Map<NodeId, VisitorStatus>();
-  /** The last number that each gateway has asked this visitor to confirm. */
+  /** By gateway, the version number of its last report that asked for a confirmation. This visitor sends the number back. */
   readonly confirmed = new Map<NodeId, number>();
   /** The load that each linked member has reported of itself. */
   readonly #loadOf = new Map<NodeId, GatewayLoad | undefined>();
@@ -87,9 +87,10 @@ export class Crowd {
       this.#isLarge = true;
       return;
     }
-    // A member of a group reports only to the tabs outside of it, and this tab may be about to get its list.
+    // A missing report means "no crowd" only if it comes from a member, and this tab reaches no hub. Members of a group send no report to the group's
+    // tabs, and this tab may be one of them before the hub's list of tabs has arrived.
     if (visit || this.#env.group.reachesHub || !ring.members.has(from)) return;
-    // This member knows of no crowd. It may need a moment to count the room.
+    // The sender knows of no crowd. If the signaling server has just announced one, the sender may not have counted the room yet.
     const isEarly = now - (this.#announcedAt ?? Number.NEGATIVE_INFINITY) < END.after * times.gossip;
     if (wasGateway || (this.gatewayReports.size === 0 && !isEarly)) this.#isLarge = false;
   }
@@ -106,7 +107,7 @@ export class Crowd {
     const { now, self, ring, limits, times, group } = this.#env;
     this.#meetsOutsiders = this.#env.reach.linked().some((peer) => !group.includes(peer));
     if (!ring.members.has(self)) {
-      // If this visitor joins, it goes on with what it believes now.
+      // A visitor does not count. It only notes its present belief, so that it starts from that belief if it becomes a member.
       this.#largeAt = this.isOn ? now : Number.NEGATIVE_INFINITY;
       return;
     }
@@ -115,7 +116,7 @@ export class Crowd {
     if (!this.isOn && !isAnnounced && this.visitorReports.size + this.gatewayReports.size === 0) return;
     const { members, visitors } = sizeOf(this.loads());
     const size = Math.max(members + visitors, this.#env.reach.linked().length + 1);
-    // `members` counts only those that take the room for a crowd. If another one does, the lower threshold holds.
+    // `members` counts this node and the members that report a crowd. If any of them sees a crowd, the lower threshold for ending one applies.
     const threshold = limits.crowdAbove * (this.isOn || members > 1 ? END.share : 1);
     const hasVisitors = visitors + this.visitorReports.size > 0;
     if (isAnnounced || (size > threshold && hasVisitors)) this.#largeAt = now;
@@ -147,7 +148,7 @@ export class Crowd {
     const served = this.usableVisitors().filter((node) => this.visitorReports.get(node)?.gateways[0] === self);
     return [...ring.members.keys()].flatMap((node): GatewayLoad[] => {
       if (node === self) return [[self, this.linksOf(self), served.length]];
-      // The members of a group tell each other no loads. Taken as equal, they get no visitors from this one.
+      // Members of a group exchange no loads. Their load is taken as equal to this member's, so that it redirects no visitors to them.
       const load = this.#env.group.includes(node) ? ([node, this.linksOf(self), 0] as const) : this.#loadOf.get(node);
       const row = this.#env.reach.isUsable(node) && load;
       return row ? [row] : [];

@@ -18,7 +18,7 @@ export class DeltaLog {
   add(digest: string, before: MembershipHistory, after: MembershipHistory): void {
     const had = new Set(before);
     const events = after.filter((event) => !had.has(event));
-    // A new checkpoint does not say which events it has brought, so the log starts again.
+    // A checkpoint (older events, compacted into one) does not list its events. So no delta can span a new one, and the log starts again.
     if (checkpointOf(after) !== checkpointOf(before) || events.length === 0) this.#changes = [];
     else this.#changes = [...this.#changes, { before: digest, events }].slice(-CHANGES);
   }
@@ -27,7 +27,7 @@ export class DeltaLog {
   since(digest: string): MembershipHistory | undefined {
     const from = this.#changes.findLastIndex(({ before }) => before === digest);
     if (from < 0) return undefined;
-    // Two events may have had one stamp, of which one has won.
+    // `unite` rather than concatenation: if two events had the same stamp, only the one that all nodes choose may stay.
     return this.#changes.slice(from).reduce<MembershipHistory>((all, { events }) => unite(all, events), []);
   }
 }

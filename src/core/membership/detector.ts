@@ -28,7 +28,7 @@ interface Peer {
   verdict: Verdict;
   /** When a message last came from it. */
   heardAt: number | undefined;
-  /** The same, or when another node last said that it reaches the peer. */
+  /** When a message last came from the peer, or another node last said that it reaches the peer. */
   heardOfAt: number | undefined;
   rttMs: number | undefined;
   /** When other nodes were last asked about it. */
@@ -37,13 +37,13 @@ interface Peer {
   probes: number;
   /** Since when it owes an answer; undefined if it owes none. */
   owesSince: number | undefined;
-  /** When its last ping was answered. Its next ping says how long that took. */
+  /** When this node answered the peer's last ping. The peer's next ping reports the round-trip time, which proves that the answer arrived. */
   pongedAt: number;
   /** When it is pinged again, if it owes nothing. */
   turnAt: number;
   /** The pings without an answer, oldest first. */
   pings: readonly Ping[];
-  /** How long the answer to the last ping took, until the peer is told. */
+  /** The round-trip time of this node's last ping, until the next ping reports it to the peer. */
   untoldMs: number | undefined;
 }
 
@@ -52,12 +52,12 @@ interface Ping {
   readonly sentAt: number;
 }
 
-/** The ticks from one turn of a peer to the next: 2 with 4 links, 5 with 15. So an idle node sends few messages a second. */
+/** The ticks (half seconds) between two pings of a peer: 2 with 4 links, 5 with 15. So an idle node sends few messages a second. */
 const TURN = {
   perLink: 1 / 3,
   least: 2,
   most: 32,
-  /** Between a hub and a tab. Their socket reports its own end, and each request tests it. */
+  /** Between a tab and its hub (the server's node). Pings can be rare, since a WebSocket reports when it closes, and each request tests it. */
   ofHub: 20,
 };
 /** In ticks. Of two peers, the one with the smaller id pings this long before its turn, so that the other need not. */
@@ -65,7 +65,7 @@ const LEAD = 0.5;
 /** In ticks. The peer with the larger id pings this long after its turn, if no ping has come. */
 const GRACE = 0.25;
 
-/** A node with this many links needs a round trip before its next tick, to bound its gossip ([MEM-35]). */
+/** When a node gets this many links, it pings at once: gossip-budget.ts needs a round-trip time before the next tick ([MEM-35]). */
 const MANY_LINKS = 6;
 /** How many other nodes are asked whether they reach a suspect. */
 const PROBES = 3;
@@ -100,7 +100,7 @@ const PROOFS: ReadonlySet<MessageType> = new Set([
   'page',
 ]);
 
-/** A gateway owes the answer to a request that it is to pass on, and the answer proves the link to it. */
+/** Looks inside a relayed message: the node that passes a request on owes its answer, and the answer proves the link to that node. */
 const typeOf = (message: Message): MessageType => (message.type === 'relay' ? message.message : message).type;
 
 /** Reasons to give a peer more time to answer, as other parts of the node know them. */
@@ -210,22 +210,22 @@ export class Detector {
     if (this.linked().length === MANY_LINKS) this.check(node);
   }
 
-  /** The hub reaches the peer, which counts as a round trip ([GROUP-2]). */
+  /** The hub lists the peer among the tabs that it reaches. That counts as a round trip ([GROUP-2]). */
   listed(node: NodeId, hub: NodeId): void {
     const { now } = this.#env;
     this.up(node);
     Object.assign(this.#peer(node), { via: hub, heardAt: now, heardOfAt: now });
   }
 
-  /** The hub has judged the peer, so it needs no probe. */
+  /** The hub no longer lists the peer. This node takes the hub's verdict, and does not probe. */
   unlisted(node: NodeId): void {
     this.#peer(node).verdict = 'unreachable';
     this.down(node);
   }
 
   /**
-   * The link to the peer goes through this relay from now on, or directly. The verdict stays: an offer proves nothing,
-   * so a new link is used only after a round trip.
+   * The link to the peer goes through the relay `via` from now on, or directly. The verdict stays: a relay's offer does not prove that the route
+   * works, so a new link is used only after a round trip.
    */
   routed(node: NodeId, via: NodeId | undefined): void {
     const peer = this.#peer(node);
@@ -245,7 +245,9 @@ export class Detector {
     if (peer.verdict === 'up') this.#suspect(node, peer);
   }
 
-  /** The server has answered in place of its sleeping keeper. The keeper counts as heard, but still owes its answers. */
+  /**
+   * The server has answered for its node, the keeper, which is closed while the room is idle. The keeper counts as heard, but still owes its answers.
+   */
   sleeps(node: NodeId): void {
     const peer = this.#peer(node);
     peer.heardAt = this.#env.now;
@@ -255,17 +257,17 @@ export class Detector {
   /** A message came. Returns whether it proves that an unusable peer is usable again. */
   heard(node: NodeId, message: Message): boolean {
     const { now, self } = this.#env;
-    // The node gets its own messages once a write is complete.
+    // A node also sends messages to itself, such as the ack of its own commit.
     if (node === self) return false;
     const peer = this.#peer(node);
     peer.heardAt = now;
     peer.heardOfAt = now;
-    // The link may be whole again.
+    // A message from a peer that is not up suggests that the link works again, so the next tick pings the peer.
     if (peer.verdict !== 'up') peer.turnAt = now;
     const provenAt = this.#provenAt(peer, message);
     if (provenAt === undefined) return false;
     this.#answeredAt = Math.max(this.#answeredAt, provenAt);
-    // Requests that were sent later may still be lost.
+    // The proof covers only the time up to `provenAt`. A request that was sent after that still needs its answer.
     if (peer.owesSince !== undefined && peer.owesSince <= provenAt) peer.owesSince = undefined;
     if (!peer.linked || peer.verdict === 'up') return false;
     peer.verdict = 'up';
@@ -326,8 +328,8 @@ export class Detector {
   }
 
   /**
-   * The ticks between two pings of this peer. Between a member and its visitors they have no upper bound, so that a larger
-   * crowd sends the member no more pings ([CROWD-7]). Two hidden tabs rest longer, since no user waits for their
+   * The ticks between two pings of this peer. Between a member and its visitors in a crowd (a large room), the interval has no upper bound, so that
+   * more visitors do not mean more pings for the member ([CROWD-7]). Two hidden tabs ping each other less often, since no user waits for their
    * verdicts ([MEM-4]).
    */
   #turnTicks(node: NodeId): number {
@@ -370,7 +372,7 @@ export class Detector {
       const isAsked = silentMs >= times.ping;
       const isVouchedFor = peer.verdict === 'up' && this.#env.group.isQuiet(node);
       if (isVouchedFor) peer.heardAt = peer.heardOfAt = now;
-      // One slow answer is no reason to wake the keeper.
+      // If no peer answers, this node may be cut off, and pings all peers to find out. It waits longer if the ping would wake the sleeping keeper.
       const mayBeAlone = aloneMs >= (this.#env.rest.isAsleep(node) ? times.suspectAfter : times.ping);
       if (isAsked || (!isVouchedFor && (this.#hasTurn(node, peer) || mayBeAlone))) this.#ping(node, peer, patience);
       // If all peers fell silent together, this node is cut off: each owes its answer from that moment ([MEM-3]).
@@ -390,7 +392,7 @@ export class Detector {
   #patience(node: NodeId, { rttMs = 0 }: Peer): number {
     const { suspectAfter, hiddenFactor, requestTimeout } = this.#env.times;
     const { isHidden, isBusy } = this.#conditions;
-    // A full link has pings wait in its buffers, and stands still for seconds after a lost packet ([NET-14]).
+    // On a saturated link, pings queue behind long messages, and one lost packet stalls the link for seconds ([NET-14]).
     const stallMs = isBusy(node) ? requestTimeout : 0;
     return (suspectAfter + Math.min(rttMs, suspectAfter)) * (isHidden(node) ? hiddenFactor : 1) + stallMs;
   }
@@ -409,7 +411,7 @@ export class Detector {
   #isProbeDue(node: NodeId, { verdict, probedAt, probes }: Peer): boolean {
     const { now, ring, times, rest } = this.#env;
     if (verdict === 'up' || (verdict === 'unreachable' && !ring.members.has(node))) return false;
-    // The hub says by itself when a member is back.
+    // The hub announces a member that is back, so its tabs need not probe.
     if (verdict === 'unreachable' && this.#env.group.isOn) return false;
     return now - probedAt > backoff({ least: times.suspectAfter }, probes) && !rest.defersAll;
   }
@@ -439,10 +441,11 @@ export class Detector {
     if (peer.verdict === 'unreachable') peer.probes = Math.min(peer.probes + 1, MOST_DOUBLINGS);
     // In a crowd, only members ask, and only about each other.
     const asked = crowd.isVisitor || crowd.isOwnVisitor(node) ? [] : this.#env.reach.peers();
-    // An absent member that had come back would have woken the keeper.
+    // A probe would wake the sleeping keeper for nothing: if the absent member had come back, the keeper would be awake.
     const knowsNoMore = (other: NodeId): boolean => peer.verdict === 'unreachable' && this.#env.rest.isAsleep(other);
     const others = asked.filter((other) => other !== node && this.usable(other) && !knowsNoMore(other));
-    // On idle links without a keeper, each node pings only two neighbours. The others would not notice the silence ([NET-23]).
+    // In an idle room without a keeper, each node pings only two neighbours. So all peers get the probe, or they would not notice the silence
+    // ([NET-23]).
     const alertsAll = peer.linked && others.some((other) => this.#env.rest.mesh.isLazy(other));
     for (const other of alertsAll ? others : random.pick(others, PROBES))
       out.send(other, { type: 'probe', target: node });
@@ -462,7 +465,7 @@ export class Detector {
   probeEnded(node: NodeId): void {
     const peer = this.#peers.get(node);
     if (peer === undefined || peer.verdict !== 'suspect') return;
-    // If its link works only one way, the peer's pings still come, one in each of its turns.
+    // A peer whose link works only towards this node still pings once in each turn. A message within the last turn therefore keeps it a suspect.
     const { now, times } = this.#env;
     const lastTurn = peer.linked ? now - (this.#turnTicks(node) + 1) * times.ping : now;
     if (peer.heardOfAt !== undefined && peer.heardOfAt > Math.min(peer.probedAt, lastTurn)) return;

@@ -59,7 +59,7 @@ export class GossipBudget {
     this.#greeted.delete(peer);
   }
 
-  /** Returns the peers that get their `status` now. Some of the allowance stays for answers. */
+  /** Refills the allowance, and returns the waiting peers that get their `status` now. Two messages of the allowance stay for answers to peers. */
   tick(): NodeId[] {
     for (const kind of ['digests', 'events'] as const)
       this.#left[kind] = Math.min(this.#left[kind] + PER_TICK[kind], SAVED_TICKS * PER_TICK[kind]);

@@ -7,13 +7,13 @@
 import { limits } from '../limits.ts';
 import { digestOf, type MembershipHistory } from '../ring/history.ts';
 
-/** Wall times take half of the range, and all events in the life of a ring less than another quarter. */
+/** A ring's first stamp, a wall time, is in the lower half of the range. All later events of an honest ring add less than a quarter. */
 const highestPlausible = 0.75 * limits.lamportMax;
 const highestAccepted = 0.875 * limits.lamportMax;
 
 const headOf = (history: MembershipHistory): number => history.at(-1)?.stamp[0] ?? 0;
 
-/** Whether one history ends implausibly high, and so far above the other that no full history bridges the gap. */
+/** Whether one history ends with an implausibly high stamp, further above the other's than the most events of a history could explain. */
 export function areIrreconcilable(a: MembershipHistory, b: MembershipHistory): boolean {
   const low = Math.min(headOf(a), headOf(b));
   const high = Math.max(headOf(a), headOf(b));

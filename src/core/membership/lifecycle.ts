@@ -63,13 +63,13 @@ export class Lifecycle {
   readonly #crowd: Crowd;
   readonly #gateways: GatewayNews;
   #phase: Phase = { kind: 'outside' };
-  /** Whether its disk knew no ring. */
+  /** Whether this node's storage had no membership history when it was opened. */
   #isNew = true;
   /** Since when the node has been there without a break. */
   #awakeSince = 0;
   /** Since when members within reach are few; undefined while there are enough. */
   #fewSince: number | undefined;
-  /** Since when the ring has had a free place for this visitor, which has stayed. */
+  /** Since when the reachable members have been fewer than their bound, counted once this visitor has stayed long enough to join. */
   #placeSince: number | undefined;
   /** Since when this node has had links, but no member within reach; undefined otherwise. */
   #withoutMembersSince: number | undefined;
@@ -92,7 +92,7 @@ export class Lifecycle {
     this.#gateways = gateways;
   }
 
-  /** How this visitor would join if a member called it. */
+  /** How this visitor would join if a member called it: 'stayed' if it is ready to own data, else 'early'. Undefined if it will not join. */
   get joins(): VisitorStatus['joins'] {
     if (!this.isVisiting || this.#env.options.join === 'visit') return undefined;
     return this.#hasStayed && !this.#isPausing ? 'stayed' : 'early';
@@ -106,7 +106,7 @@ export class Lifecycle {
     this.#isNew = history.length === 0;
   }
 
-  /** The node stood still: a tab that sleeps now and then does not count as staying. */
+  /** The tab ran no code for a while. Its probation time starts again, since a tab that is often suspended would be a poor owner. */
   stalled(): void {
     this.#awakeSince = this.#env.now;
   }
@@ -165,7 +165,8 @@ export class Lifecycle {
       this.#phase = { kind: 'member' };
       return this.#membership.asked(request, this.#resumeFacts());
     }
-    // The first link tells the node of all members, and the links to them come up one by one.
+    // The first link brings the whole ring, but the links to the other members open one by one. Without `patience`, the node would take those members
+    // for absent, and join needlessly. Only a new node in a ring that is really small need not wait.
     const areFew = this.#membership.ring.members.size < this.#membership.ring.n + spareMembers;
     const patience = this.#isNew && areFew ? 0 : meetIntervals * times.gossip;
     if (this.#shouldJoin(patience)) {
@@ -175,7 +176,7 @@ export class Lifecycle {
     }
     this.#phase = { kind: 'visiting', patience };
     this.#env.out.mark('visit');
-    // While a crowd gathers, its history changes faster than a busy disk takes it.
+    // Replies without waiting for the disk: while a crowd gathers, its history changes faster than a busy disk can store it.
     if (this.#isInCrowd) return this.#env.out.reply(request, { kind: 'done' });
     return this.#membership.asked(request, []);
   }
@@ -192,7 +193,10 @@ export class Lifecycle {
     this.#membership.say(this.#joinFacts());
   }
 
-  /** A member may step down, end its probation by a second join, or become a regular. If the ring no longer lists it, it visits. */
+  /**
+   * A member may step down, end its probation by a second `join` event, or become a regular by a `zone` event that repeats its zone. If the ring no
+   * longer lists it, it becomes a visitor.
+   */
   #member(): void {
     const { self, ring } = this.#env;
     const known = ring.members.get(self);
@@ -229,12 +233,12 @@ export class Lifecycle {
     );
   }
 
-  /** Whether the ring of this node has a bound on its present members ([CROWD-6]). */
+  /** Whether the number of reachable members is limited: in a crowd, and in a group, whose tabs talk through the server's node ([CROWD-6]). */
   get #isBounded(): boolean {
     return this.#isInCrowd || (this.#env.group.hub !== undefined && this.#env.options.join !== 'now');
   }
 
-  /** In a group, the visitors that have stayed fill the ring up to its bound. */
+  /** Whether the ring has a place for this visitor. If its size is bounded, visitors take the free places in the order of their ids. */
   #hasPlace(): boolean {
     const { now } = this.#env;
     const places = this.#crowd.membersMax - this.#present;
@@ -348,7 +352,7 @@ export class Lifecycle {
   /** How many ms a node that is out waits before it joins again: none the first time, then twice as long each time. */
   #pause(): number {
     const { self, ring, times } = this.#env;
-    // A kept node that paused would hand its data over, and drop it.
+    // A kept node (a member outside of a browser that stores all keys) never pauses: as a visitor, it would hand its data over and delete it.
     if (!ring.out.has(self) || this.#env.placement.isKept(self)) return 0;
     const outs = this.#membership.history.filter((event) => event.kind === 'out' && event.node === self).length;
     return outs < 2 ? 0 : backoff({ least: times.outAfter, most: longestPause }, outs - 2);

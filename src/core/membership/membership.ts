@@ -37,7 +37,7 @@ interface Peer {
   hidden: boolean;
   /** Whether the peer is leaving the ring. */
   leaves: boolean;
-  /** Whether the peer has more keys than one page takes. */
+  /** Whether the peer has more keys than fit into one multi-key message. */
   hasManyKeys: boolean;
 }
 
@@ -55,10 +55,10 @@ const FAN_OUT = 8;
  * been lost.
  */
 const ROUNDS_WHEN_AGREED = 3;
-/** The same between a hub and its tabs, whose sockets lose nothing. */
+/** Replaces `ROUNDS_WHEN_AGREED` for a tab whose only gossip partner is the hub (the server's node), since a WebSocket loses no message. */
 const ROUNDS_WITH_HUB = 20;
 
-/** Two nodes with equal digests have the same events, folded or not, and have computed the same ring from them. */
+/** Two nodes with equal digests have the same events, compacted or not, and have computed the same ring from them. */
 const digestWith = (ring: Ring, history: MembershipHistory): string => digestOf(history) + ring.hash;
 const emptyDigest = digestWith(foldHistory([]), []);
 
@@ -168,7 +168,10 @@ export class Membership {
     this.#waiting.clear();
   }
 
-  /** Time has passed: writes a refused history again, and folds the events that all members have ([RING-7]). */
+  /**
+   * Time has passed: writes a refused history again, and *folds* the events that all members have, which compacts them into one checkpoint
+   * ([RING-7]).
+   */
   tick(): void {
     for (const peer of this.#budget.tick()) this.greet(peer);
     if (this.#disk.kind === 'refused') {
@@ -177,7 +180,8 @@ export class Membership {
       this.#sent.clear();
       for (const peer of this.#env.reach.linked()) this.greet(peer);
     }
-    // A checkpoint would hide that this ring is only a guest's, so a waiting node folds as late as it can.
+    // An invited node that has met no other device has only a provisional ring (ring/guest-ring.ts). A checkpoint would erase that mark, so the node
+    // folds as late as it can.
     const isLong = this.isWaiting ? this.#isHalfFull : this.#history.length > this.#env.limits.historyLength;
     if (!isLong || this.#disk.kind !== 'stored' || this.#isLeaverHere || !this.#isEverywhere()) return;
     this.#learn(checkpoint(this.#history));
@@ -201,7 +205,7 @@ export class Membership {
   /** The other members that must have the history before it is folded. Once the fold is overdue, only those within reach. */
   get #toHaveIt(): NodeId[] {
     const others = [...this.#ring.members.keys()].filter((node) => node !== this.#env.self);
-    // The members of a room with regulars may never be there together ([RING-8]).
+    // With regulars (tabs that come back after breaks), all members may never be online together, so the fold cannot wait for all ([RING-8]).
     const waitsInVain = this.#ring.regulars.size > 0 && this.#history.length > 2 * this.#env.limits.historyLength;
     return this.#isHalfFull || waitsInVain ? others.filter((node) => this.#env.reach.isUsable(node)) : others;
   }
@@ -232,12 +236,12 @@ export class Membership {
     timers.at(now + times.requestTimeout, { kind: 'end', of: 'event', id: request });
   }
 
-  /** The disk takes too long: the event may still reach other nodes, but the client stops waiting for it ([REQ-1]). */
+  /** The request has timed out before the history was on disk. The client gets a failure, though the event may still reach other nodes ([REQ-1]). */
   end(request: number): void {
     const { now, out, timers, times } = this.#env;
     const since = this.#waiting.get(request);
     if (since === undefined) return;
-    // A failed join ends the opening, so a disk that is only slow gets more time ([API-4]).
+    // A failed join makes the store fail to open. So a disk that is slow, but has refused nothing, gets more time ([API-4]).
     if (!this.#wasRefused && now < since + diskTimeoutMs)
       return timers.at(now + times.requestTimeout, { kind: 'end', of: 'event', id: request });
     this.#waiting.delete(request);
@@ -255,7 +259,10 @@ export class Membership {
     this.asked(request, [{ kind: 'config', ...config }]);
   }
 
-  /** This node has all data of a closed one, whose history may have events that no other node knows ([ID-2]). */
+  /**
+   * This node has taken over the data of a closed tab, `node`. It merges that tab's history, which may have events that no other node knows, and
+   * removes the tab from the ring ([ID-2]).
+   */
   inherited(request: number, node: NodeId, history: MembershipHistory): void {
     this.#take(history);
     const { members, out } = this.#ring;
@@ -283,7 +290,10 @@ export class Membership {
     this.#learn(history);
   }
 
-  /** Sends a peer a `status`: the digest of this node's history, and its hints and extras. The peer answers if its own digest differs. */
+  /**
+   * Sends a peer a `status`: the digest of this node's history, and the partitions of which it has hints or other copies (*extras*) without owning
+   * them. The peer answers if its own digest differs.
+   */
   greet(peer: NodeId): void {
     const env = this.#env;
     if (env.group.isQuiet(peer)) return;
@@ -308,7 +318,7 @@ export class Membership {
 
   /** A message about the history leaves only when the history is on disk. */
   #tell(peer: NodeId, message: MessageOf<'status' | 'history' | 'news'>): void {
-    // A newcomer cannot work without a history. A page that hides or leaves may take no further step.
+    // Two cases bypass the gossip budget: a newcomer cannot work without the history, and a hidden or leaving tab may never run again.
     const isNewcomer = message.type === 'history' && this.#peers.get(peer)?.digest === emptyDigest;
     if (!isNewcomer && !this.#hidden && !this.#leaves && !this.#budget.spend(peer, message)) return;
     if (message.type === 'history') this.#sent.set(peer, { history: this.#history, at: this.#env.now });
@@ -323,8 +333,9 @@ export class Membership {
   }
 
   /**
-   * Whether enough linked peers are known to have this node's history on disk: two, a kept node, or one in a ring of one member. If all
-   * of them leave as well, none may pass it on. Then each usable peer must have it ([XFER-4]).
+   * Whether enough linked peers have this node's history on disk for this node to leave: two peers, a kept node (a member outside of a browser), or
+   * one peer in a ring of one member. If all of those are leaving too, they may never pass the history on, so each usable peer must have it
+   * ([XFER-4]).
    */
   get isTold(): boolean {
     const told = this.#env.reach.linked().filter((peer) => this.#hasStored(peer));
@@ -354,7 +365,10 @@ export class Membership {
     return this.#env.random.pick(peersUp, FAN_OUT);
   }
 
-  /** The larger a crowd, the less its visitors gossip ([CROWD-7]): their gateways make sure that they hear of each change. */
+  /**
+   * One round of gossip, with one random peer. In a crowd (a large room), a visitor skips more rounds the more visitors its first gateway has
+   * ([CROWD-7]). That is safe, because gateways push each change to their visitors.
+   */
   gossip(): void {
     const { crowd, random, rest } = this.#env;
     const { home } = this.#env.reach;
@@ -382,7 +396,8 @@ export class Membership {
     this.reported(from, message);
     if (digest === this.#digest) return;
     if (digest === emptyDigest || this.#history.length === 0) {
-      // A newcomer says several times that it has nothing. But it soon founds a ring, so a lost history is repeated early.
+      // A newcomer reports its empty history several times in a row, so it gets at most one answer a tick. The pause is no longer than that, because
+      // a newcomer whose answer was lost soon founds a ring of its own.
       const { now, times } = this.#env;
       if (now < (this.#sent.get(from)?.at ?? Number.NEGATIVE_INFINITY) + times.ping) return;
       this.#sent.delete(from);
@@ -392,7 +407,7 @@ export class Membership {
     const missed = this.#deltaLog.since(digest);
     // If the peer has a history that this node once had, it gets the events since then.
     if (missed) this.#tellNews(from, missed, digest);
-    // Otherwise the peer is ahead, or has diverged. Empty news ask it for its own.
+    // Otherwise the peer is ahead, or has diverged. A `news` message without events asks the peer to send its own.
     else this.#tellNews(from, [], this.#digest);
   }
 
@@ -463,7 +478,7 @@ export class Membership {
     const extras = this.#env.inventory.isReading ? [] : this.#env.inventory.extras();
     const { leaves } = this.#env;
     const hints = new Set(this.#env.inventory.partitionsOutsideTrees());
-    // Until absent owners hear that these hints are gone, they do not trust a miss ([GET-6]).
+    // Peers must hear when hints are gone. Until then, an owner that was away cannot trust its own answer that a key does not exist ([GET-6]).
     const hasAllHints = [...this.#hinted].every((partition) => hints.has(partition));
     const hasSameData = hasAllHints && leaves === this.#leaves && extras.join() === this.#extras.join();
     if (hasSameData && hidden === this.#hidden) return false;

@@ -152,14 +152,17 @@ export class OutVoting {
   #outAfter(node: NodeId, voters: number): number {
     const { ring, times } = this.#env;
     if (ring.out.has(node) || this.#keepsPlace(node)) return 0;
-    // The tabs of a short visit are no better owners than the absent member.
+    // This tab has itself been open only briefly. Moving the absent member's data to tabs that may close as soon would gain nothing.
     if (this.#isQuiet && this.#env.clocks.visitMs < times.outAfter) return 0;
     if (this.#closed.has(node)) return times.outAfter / SOONER.closed;
     if (voters < ring.n) return times.outAfter / SOONER.few;
     return times.outAfter;
   }
 
-  /** Whether the room has regulars, and few of its tabs are there. A node that leaves cannot wait for the others. */
+  /**
+   * Whether the room is *quiet*: it has regulars, and fewer than N + `spareMembers` of its member tabs are reachable. Never while a node is leaving,
+   * since that node cannot wait for absent members to take over its data.
+   */
   get #isQuiet(): boolean {
     const env = this.#env;
     const { members, regulars, n } = env.ring;
@@ -205,7 +208,7 @@ export class OutVoting {
     }
   }
 
-  /** Whether this node has not heard of the other one for `ms`. A node that opened more recently agrees if it never has. */
+  /** Whether this node has not heard of `node` for `ms`. Also true if it has never heard of it, even if this node has run for less than `ms`. */
   #isSilent(node: NodeId, ms: number): boolean {
     const { now, reach } = this.#env;
     // In a crowd, a node that leaves reaches members through its gateways, of which the detector knows nothing.
@@ -214,8 +217,8 @@ export class OutVoting {
   }
 
   /**
-   * Whether this node votes no although the node is silent: it has met the node in an earlier visit, or the node keeps its place. Only `ms` tells
-   * whether the vote is about a removal.
+   * Whether this node votes no although `node` is silent. It objects to a removal if it has met `node` within `ms`, perhaps in an earlier visit, and
+   * to voting it out if `#keepsPlace`. The message does not name the kind of vote, so that is inferred from `ms`.
    */
   #objects(node: NodeId, ms: number): boolean {
     const { outAfter, removeAfter } = this.#env.times;

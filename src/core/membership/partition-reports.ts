@@ -22,7 +22,7 @@ type Status = Pick<MessageOf<'status'>, 'digest' | 'extras' | 'hints' | 'census'
 interface Report {
   /** Digest of the peer's history at that time. */
   readonly digest: string;
-  /** The partitions of which it has plain copies. */
+  /** The partitions that the peer does not own, but of which it stores copies other than hints. */
   readonly extras: ReadonlySet<Partition>;
   /** The partitions of which it has hints, or writes that are not on its disk yet. */
   readonly hints: ReadonlySet<Partition>;
@@ -33,7 +33,7 @@ interface Report {
 export class PartitionReports {
   /** The last report of each linked node, whatever its ring was. */
   readonly #latest = new Map<NodeId, Report>();
-  /** The last report that each node made with a ring that this node has had as well. */
+  /** Each node's last report whose digest matched this node's history, when it arrived or later. */
   readonly #confirmed = new Map<NodeId, Report>();
   /** The partitions that former primaries likely have. */
   readonly #presumed = new Map<NodeId, Set<Partition>>();
@@ -61,7 +61,7 @@ export class PartitionReports {
     return report?.digest === digest && report.extras.size + report.hints.size === 0;
   }
 
-  /** A former primary of a partition likely still has it, unless it has had this ring already. */
+  /** Presumes that each former owner still has the partitions that it has lost, unless it has already reported under the new ring. */
   ringChanged(moves: Moves, { members, out, known }: Ring, digest: string): void {
     for (const node of this.#confirmed.keys()) {
       if (!members.has(node) && !out.has(node)) this.#confirmed.delete(node);

@@ -8,6 +8,7 @@
  *   group        tab ──► hub ──► tab                             the hub passes all states on ([GROUP-3])
  *
  * The invariants: a node shows only states that a usable peer offers now, so no state needs a tombstone or an expiry.
+ * A node's *offer* is the set of states that it has for a subscriber: its own, and those that it passes on.
  * All messages leave in rounds, whose pauses bound the traffic ([PRES-5]). Without an open presence, a room sends nothing.
  * Scenarios: sim/scenarios/presence.test.ts.
  */
@@ -51,7 +52,9 @@ export class PresenceExchange {
   #isStale = false;
   /** The ring and the crowd for which the offers were made, as a text to compare. */
   #roles = '';
-  /** Set for a moment after the hub has woken. It has yet to hear the states of the other tabs. */
+  /**
+   * After the hub (the server's node) has woken, it has yet to hear the other tabs' states. Until this time, this node keeps showing the old ones.
+   */
   #hubLearnsUntil: number | undefined;
   #isScheduled = false;
   #pausedUntil = 0;
@@ -86,11 +89,12 @@ export class PresenceExchange {
     this.#schedule();
   }
 
-  /** The keeper has forgotten both subscriptions, so they begin anew ([SLEEP-2]). */
+  /** The server's node has woken from sleep without its memory, so the subscriptions in both directions begin anew ([SLEEP-2]). */
   keeperWoke(keeper: NodeId): void {
     this.#hubLearnsUntil = this.#env.now + this.#env.times.suspectAfter;
     this.#subscriptions.delete(keeper);
-    // Unanswered updates may have caused this wake. A new lease for them would cause the next one.
+    // The keeper's subscription is restored only if it had confirmed an update. Otherwise this node's repeats may be what woke it, and a renewed
+    // subscription would wake it again and again.
     const wasListening = this.#subscribers.get(keeper)?.hasConfirmed;
     this.#subscribers.delete(keeper);
     if (wasListening) this.receive(keeper, { type: 'presence', has: 0 });

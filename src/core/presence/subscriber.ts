@@ -16,7 +16,7 @@ import { RENEW_AFTER } from './subscription.ts';
 const LEASE = 3.5 * RENEW_AFTER;
 /** In gossip intervals: the wait before an update is repeated. */
 const PATIENCE = { least: 1, most: 4 };
-/** After this many repeats without an answer, the keeper's sleep no longer explains the peer's silence. */
+/** A subscription does not expire while the keeper (the server's node) on its route sleeps. After this many unanswered repeats, it expires anyway. */
 const UNANSWERED = 4;
 /** An update takes no further entry once it has this many bytes. The others follow in the next one. */
 const UPDATE_BYTES = 16_384;
@@ -31,7 +31,7 @@ export class Subscriber {
   readonly #peer: NodeId;
   /** The versions that the peer has once it has taken `#last`. The node that was told longest ago is first. */
   readonly #told = new Map<NodeId, number>();
-  /** The offer of which the peer was told everything. */
+  /** The last offer (the set of states to send) that has gone out completely. While the offer is this same map, there is nothing to send. */
   #toldAllOf: Offer | undefined;
   #last: PresenceUpdate | undefined;
   /** The number of the update that the peer has confirmed last. */
@@ -52,9 +52,9 @@ export class Subscriber {
 
   get hasExpired(): boolean {
     const { now, rest, times } = this.#env;
-    // Each repeat wakes the keeper, whose next sleep would extend the lease again.
+    // Without this limit, a peer that never answers would never expire: each repeat wakes the keeper, and each new sleep extends the lease.
     const isDeaf = this.#repeats >= UNANSWERED && this.#last?.seq !== this.#has;
-    // The peer has turned to the hub. Its lease from the time without one may last for minutes.
+    // The peer now gets presence from the hub (the keeper, as the tabs' relay). Its earlier lease may last for minutes, so it is ended here.
     if (isDeaf && this.#env.group.isBehindHub(this.#peer)) return true;
     return (
       now - Math.max(this.#heardAt, isDeaf ? 0 : rest.asleepUntil(this.#peer)) > LEASE * times.gossip + this.#extraLease
@@ -63,13 +63,13 @@ export class Subscriber {
 
   heard(has: number, extraLease = 0): void {
     this.#extraLease = extraLease;
-    // The peer had confirmed all, and has lost it since: no answer is under way that would be worth waiting for.
+    // The peer had confirmed the last update, and now reports an empty copy. No update is in flight, so a full one can leave at once.
     if (has === 0 && this.#has === this.#last?.seq) this.#repeatsAt = 0;
     this.#has = has;
     this.#heardAt = this.#env.now;
   }
 
-  /** The link has ended. A page that returns has lost its copy, so the next update builds on none. */
+  /** The link has closed. A tab that comes back has lost its copy, so the next update starts from nothing. */
   unlinked(): void {
     this.#last = undefined;
     this.#repeatsAt = 0;
@@ -115,7 +115,7 @@ export class Subscriber {
       if (bytes >= UPDATE_BYTES) break;
     }
     this.#toldAllOf = bytes < UPDATE_BYTES ? offer : undefined;
-    // The numbers of calls differ from those of an earlier process of this node. 0 is no update.
+    // Call ids serve as update numbers because they differ from those of this node's earlier runs. 1 is added, since 0 means "no update".
     return { seq: this.#env.calls.nextId() + 1, after, entries, gone };
   }
 }

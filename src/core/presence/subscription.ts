@@ -10,9 +10,12 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { PresenceEntry, PresenceUpdate } from '../message.ts';
 
-/** In gossip intervals: a quiet subscription is renewed this often. That also restores one which the peer has forgotten. */
+/** In gossip intervals: a subscription without updates is renewed this often. That also restores one which the peer has forgotten. */
 export const RENEW_AFTER = 10;
-/** In gossip intervals: the wait for the first update. It doubles, since a peer behind a relay may have no presence. */
+/**
+ * In gossip intervals: the wait for the first update, before this node asks again. It doubles, since a peer behind a relay may not support presence,
+ * and never answer.
+ */
 const PATIENCE = { least: 0.5, most: RENEW_AFTER / 2 };
 
 export class Subscription {

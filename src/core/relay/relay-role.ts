@@ -2,6 +2,7 @@
  * Makes this member a *relay* for two nodes that cannot link directly, as behind NATs ([RELAY-1]). Peers tell the member to which nodes they lack
  * a link. If it has a direct link to such a node, it offers both ends to carry their messages, until one of its two links closes or neither end
  * asks for it any more.
+ * As the *hub* (the server's node), it relays between its tabs without offers, and fans a tab's put out to the key's other owners ([GROUP-4]).
  * The invariant: each offer is the whole list, so a later one makes up for a lost one.
  * Scenarios: sim/scenarios/relays.test.ts.
  */
@@ -42,12 +43,15 @@ export class RelayRole {
     this.update(saidGoodbye ? peer : undefined);
   }
 
-  /** Passes a message on. A visitor of a crowd needs no offer for that ([CROWD-3]). */
+  /**
+   * Passes a message on, if this member has offered that route. The hub's tabs need no offer, and nor do the requests of visitors in a large room, or
+   * their answers ([CROWD-3]).
+   */
   forward(from: NodeId, to: NodeId, message: Relayed): void {
     const isInGroup = this.#env.group.isHub && [from, to].every((node) => this.#direct.knows(node, 'groups'));
     const mayPass = isInGroup || isVisitorMessage(message) ? this.#direct.has(to) : this.#offered.get(from)?.has(to);
     if (mayPass) this.#env.out.send(to, { type: 'relay', from, message });
-    // The sender believes in an offer that does not hold.
+    // The sender pings along a route that this member does not offer, so it has missed an update. It gets the present offer again.
     else if (message.type === 'ping' && this.#isSettled(from)) this.#toRemind.add(from);
   }
 
@@ -88,7 +92,9 @@ export class RelayRole {
     return offers;
   }
 
-  /** A node that has just come back gets a moment to link directly with the peers that have missed it. */
+  /**
+   * Whether the node's link is old enough to offer a relay to it. A node that has just connected first gets a gossip interval to open direct links.
+   */
   #isSettled(node: NodeId): boolean {
     return this.#direct.has(node) && this.#direct.age(node) >= this.#env.times.gossip;
   }

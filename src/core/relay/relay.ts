@@ -37,8 +37,8 @@ export class Relay {
   readonly #open = new Map<string, { readonly id: number; readonly via: NodeId; readonly send: Send }>();
 
   /**
-   * By id and sender, when an unanswered `store` came through the hub although its sender has a direct link. The ack goes back through the hub,
-   * which gathers the acks.
+   * The `store` requests that came through the hub (the server's node) although their sender has a direct link, by id and sender, with their times.
+   * Their acks must go back through the hub too, which gathers them for the writer (group/gathered-acks.ts).
    */
   readonly #fromHub = new Map<string, number>();
 
@@ -75,18 +75,18 @@ export class Relay {
   #relayOf(to: NodeId, message: Relayed): NodeId | undefined {
     const { hub } = this.#env.group;
     if (hub !== undefined && message.type === 'stored' && this.#fromHub.delete(`${message.id} ${to}`)) return hub;
-    // The request of a new tab may overtake the list that names it.
+    // A new tab's request may arrive before the hub's list that names the tab. The answer then needs a route although no link is known.
     if (hub !== undefined && !this.#detector.isLinked(to)) return this.#back.get(to)?.via ?? hub;
     if (this.#detector.usable(to) || !isVisitorMessage(message)) return this.#detector.via(to);
     return this.via(to) ?? this.#back.get(to)?.via ?? this.#env.reach.home;
   }
 
-  /** A relay has brought a message of another node. Returns whether the relay may speak for that node. */
+  /** The relay `peer` has brought a message of `from`. Returns whether this node accepts it from that relay. If so, it notes the route back. */
   accepts(peer: NodeId, from: NodeId, message: Relayed): boolean {
     const { now, self, ring } = this.#env;
     if (from === self) return false;
     const isOfLink = this.#links.maySpeakFor(peer, from);
-    // Without an offer, only a visitor's gateway may speak for a member.
+    // In a crowd, requests and answers need no offer. But a message in a member's name is accepted only from one of this node's own gateways.
     const isOfCrowd = isVisitorMessage(message) && (!ring.members.has(from) || this.#gateways.usable.includes(peer));
     if (!isOfLink && !isOfCrowd) return false;
     if (!ring.members.has(from) && !isAnswer(message)) this.#back.set(from, { via: peer, at: now });

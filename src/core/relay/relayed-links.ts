@@ -33,7 +33,7 @@ export class RelayedLinks {
   readonly #direct: DirectLinks;
   readonly #detector: Detector;
   readonly #gateways: Gateways;
-  /** The nodes to which each relay offers to carry messages. */
+  /** By relay, its *offer*: the nodes to which it will carry this node's messages. */
   readonly #offers = new Map<NodeId, ReadonlySet<NodeId>>();
   /** The peers with a relayed link, and when the relay of each was chosen. */
   readonly #chosenAt = new Map<NodeId, number>();
@@ -89,8 +89,8 @@ export class RelayedLinks {
   }
 
   /**
-   * Whether the relay may speak for the node. It may not if a direct link works, except for the messages that were under
-   * way when that link opened ([RELAY-7]).
+   * Whether this node accepts messages of `node` from this relay. The hub (the server's node) may always bring them. Another relay needs an offer,
+   * and is refused if a direct link works, except for the messages that were under way when that link opened ([RELAY-7]).
    */
   maySpeakFor(relay: NodeId, node: NodeId): boolean {
     if (relay === this.#env.group.hub) return true;
@@ -119,7 +119,7 @@ export class RelayedLinks {
       if (next === undefined) this.#chosenAt.delete(node);
       if (next === via) continue;
       if (next !== undefined) this.#choose(node, next);
-      // The direct link still looks open, though the other end has lost it.
+      // No relay is needed or left, but a direct link is open at this end. The node goes back to that link, and a ping tests it.
       else if (this.#direct.has(node)) this.#detector.routed(node, undefined);
       else closed.push(node);
       if (next !== undefined && via !== undefined) moved.push(node);
@@ -134,7 +134,7 @@ export class RelayedLinks {
     this.#env.out.notice({ kind: 'membership' });
   }
 
-  /** A link keeps its relay while it works. If the peer is silent, each relay has its turn ([RELAY-3]). */
+  /** A link keeps its relay while it works. If the peer is silent, the relays that offer it are tried one after the other ([RELAY-3]). */
   #relayFor(node: NodeId, via: NodeId | undefined): NodeId | undefined {
     const { now, times, random } = this.#env;
     const offering = [...this.#offers].filter(([, nodes]) => nodes.has(node)).map(([relay]) => relay);
@@ -152,7 +152,8 @@ export class RelayedLinks {
   request(): void {
     const { now, times, ring, out, rest } = this.#env;
     const nodes = this.#missing();
-    // A relay that carries a link beside a direct one may have missed that this node has taken its request back.
+    // These relays still carry a link although a direct one is open. They may have missed that this node withdrew its request, so they are told
+    // again.
     const needless = [...this.#chosenAt.keys()].flatMap(
       (node) => (this.#direct.has(node) && this.#detector.via(node)) || [],
     );
@@ -189,7 +190,7 @@ export class RelayedLinks {
   #needed(): NodeId[] {
     const { ring, crowd } = this.#env;
     const { introducedWithoutLink } = this.#env.reach;
-    // The hub lists its tabs unasked, and any other tab asks by itself.
+    // With a hub, this node asks for no relay: the hub relays between its tabs anyway, and a tab outside of the group sends its own request.
     if (this.#env.group.isHub || this.#env.group.reachesHub) return [];
     const members = [...ring.members.keys()];
     if (!crowd.isOn) return [...members, ...introducedWithoutLink];

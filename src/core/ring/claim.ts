@@ -57,7 +57,7 @@ export class Claim {
       const owner = claim.#claimants.get(members[place]?.node ?? '');
       if (owner) claim.#give(partition, owner);
     });
-    // Every claim leads to fair shares, but a faulty member may have sent this one.
+    // A table that this class has computed is fair already. But the checkpoint may come from a faulty member, so unfair shares are corrected.
     if (claim.#claimants.size > 0) claim.#settle(isOff);
     return claim;
   }
@@ -135,7 +135,7 @@ export class Claim {
     let best: [Partition, Claimant] | undefined;
     let bestScore = -1;
     let bestTie = 0;
-    // These loops are most of the time of a fold, and a new page runs them before they are compiled.
+    // These loops take most of the time of computing a ring, and a new tab runs them before the JIT has compiled them.
     for (const to of receivers) {
       const distances = this.#distancesOf(to);
       for (const partitions of givers) {

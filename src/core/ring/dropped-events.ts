@@ -40,7 +40,7 @@ export function departuresOf(history: MembershipHistory): Departures {
   };
 }
 
-/** The facts of `part` that were lost when it was merged into `merged`, and still hold. */
+/** The events of `part` (without their stamps) that the checkpoint of `merged` has dropped, and that no later event has superseded. */
 export function droppedFacts(part: MembershipHistory, merged: MembershipHistory): Fact[] {
   const foldedUpTo = checkpointOf(merged)?.stamp[0];
   if (foldedUpTo === undefined) return [];

@@ -33,7 +33,9 @@ export type RingEvent =
       readonly node: NodeId;
       readonly weight: number;
       readonly zone: string;
-      /** The node joined early, since members were few. It joins once more when it has stayed ([MEM-24]). */
+      /**
+       * The node joined before it had been open for long, since members were few. A second `join` without this mark ends its probation ([MEM-24]).
+       */
       readonly onProbation?: true;
     }
   | { readonly stamp: Stamp; readonly kind: 'leave'; readonly node: NodeId }
@@ -83,7 +85,7 @@ export interface Checkpoint {
   readonly out?: readonly NodeId[];
   /** For each partition the place of its owner in `members`. */
   readonly owners: readonly number[];
-  /** Earlier builds leave it out. It is no part of any digest, so that they still agree with this one. */
+  /** Earlier builds leave it out. It is no part of any digest, so that their digests still equal this build's. */
   readonly departures?: Departures;
   /** The members that are regulars ([MEM-32]). Like `departures`, it is no part of any digest. */
   readonly regulars?: readonly NodeId[];

@@ -25,7 +25,9 @@ export function partitionOf(position: string, partitions: number): Partition {
   return Math.floor(Number.parseInt(position.slice(0, 8), 16) / (2 ** 32 / partitions));
 }
 
-/** The bucket of a prefix watch: the partition in a ring with the most partitions. */
+/**
+ * The *bucket* of a key, the unit in which prefix watches compare checksums. It is the key's partition in a ring with the most partitions allowed.
+ */
 export const bucketAt = (position: string): number => partitionOf(position, limits.partitionsMax);
 
 /** The leaf of the partition's Merkle tree: the last byte, which no partition depends on. */

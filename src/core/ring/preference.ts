@@ -197,7 +197,7 @@ function walkClockwise(ring: Ring, partition: Partition, primariesOnly: boolean)
     steps.push({ node, role: 'skipped', reason });
   };
   const mayEndEarly = primariesOnly && keptNodesOf(ring).length === 0;
-  // Once it has met all members that have stayed, the first round only skips.
+  // With `primariesOnly`, the first round ends once it has met all members that are not on probation, since it could only skip the rest.
   const isDone = (lateOnes = 0) =>
     stops.size + (primariesOnly ? lateOnes : 0) >= ring.members.size || (mayEndEarly && primaries >= wanted);
   goRound(ring, partition, isDone, (node, isLate) => (isLate || stops.has(node) ? skip(node) : meet(node)));

@@ -22,7 +22,8 @@ export interface CopiedWrite {
 const lastOfEachWriter = (seen: Seen): Dot[] => seen.map(([actor, , spans]) => [actor, spans.at(-1) ?? 0]);
 
 function copiedWrite(dot: Dot, seen: Seen, deleted: boolean): CopiedWrite {
-  // The copy's dates may be in another room's time ([DEL-3]). A put gives the writers in `live` its own date, so `live` names them all.
+  // The copy's dates may count another room's running time, so they are set to 0 ([DEL-3]). A put re-dates the writers that its context names in
+  // `live`, so `live` names them all.
   const context: KeyContext = {
     seen: seen.map(([actor, , spans]) => [actor, 0, spans]),
     live: lastOfEachWriter(seen).map((last) => ({ dot: last })),

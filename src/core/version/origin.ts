@@ -21,17 +21,23 @@ interface Pulled {
   readonly from: NodeId;
 }
 
-/** A source of a held prefix has `pushed` news of a write, or this node has `fetched` the state from it. */
+/**
+ * The key is under a *held* prefix, all of whose keys this node stores. A peer that it watches has `pushed` a write, or this node has `fetched` the
+ * state.
+ */
 export interface Watched {
   readonly way: 'pushed' | 'fetched';
   readonly from: NodeId;
-  /** Whether the source's state had a version that the reaped set has taken out of it ([REAP-2]). */
+  /**
+   * Whether the peer's state had a version that this node removed, because its reaped set (the fingerprints of forgotten writes) shows it as obsolete
+   * ([REAP-2]).
+   */
   readonly isOutdated?: boolean;
 }
 
 /**
- * From the database of a closed tab ([ID-2]). `heldOnly`: that node stored the key only for a hold, and did not have to hand it to an owner.
- * `syncedBy`: set if the key was synced there.
+ * From the database of a closed tab ([ID-2]). `heldOnly`: that tab stored the key only because it held the prefix, and did not have to hand it to an
+ * owner. `syncedBy`: set if that tab knew that another device or the server has the key.
  */
 interface Inherited {
   readonly way: 'heir';

@@ -9,7 +9,7 @@ type Dated = readonly [fingerprint: string, at: number, ...unknown[]];
 
 export const byFingerprint = (a: Dated, b: Dated): number => (a[0] < b[0] ? -1 : Number(a[0] > b[0]));
 
-/** Records leave a full shard in this order. It is the same at all nodes, so that they keep the same records. */
+/** A full shard (a part of the reaped set) drops records in this order. It is the same at all nodes, so that they keep the same records. */
 export const byAge = (a: Dated, b: Dated): number => a[1] - b[1] || byFingerprint(a, b);
 
 type PeriodEnd = readonly [fingerprint: string, at: number];

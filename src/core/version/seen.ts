@@ -12,8 +12,8 @@ import { digest } from '../basics/utf8.ts';
 import type { Actor, Dot } from '../ids.ts';
 
 /**
- * `at`: in seconds that the room has run. `spans`: the first and the last number
- * of each span, ascending. Between two spans, at least one number is missing.
+ * One writer's entry in a clock. `at`: its date, in seconds that the room has run. `spans`: the counters of its writes, as the first and the last
+ * number of each run, ascending. `[1, 3, 5, 5]` means the writes 1, 2, 3 and 5. Between two spans, at least one number is missing.
  */
 export type Sighting = readonly [actor: Actor, at: number, spans: readonly number[]];
 
@@ -142,8 +142,9 @@ function withoutNumbers(spans: readonly number[], gone: readonly number[]): read
 export const digestOf = (seen: Seen): string => digest(JSON.stringify(seen));
 
 /**
- * The part for a receiver that most likely knows the rest ([VER-9]): the `most` newest entries, with all of
- * the same second, and the entry of `writer`. `all`: digest of the whole set, if some of it is left out.
+ * Shortens a clock for a receiver that most likely has its older entries ([VER-9]). It keeps the `most` newest entries, any others with the same date
+ * as the last of those, and the entry of `writer`. If it leaves entries out, `all` is the digest of the full clock, by which the receiver checks its
+ * own.
  */
 export function newsOf(seen: Seen, most: number, writer?: Actor): { readonly seen: Seen; readonly all?: string } {
   const times = seen.map(([, at]) => at).sort((a, b) => b - a);

@@ -121,8 +121,9 @@ export function onlyVersions<T extends Dotted>({ seen }: KeyContext, versions: r
 }
 
 /**
- * The part with those of the `wanted` versions whose values were `found`. `now`: the key's state after that read. If a missing version
- * was replaced meanwhile, the part is empty: its receiver would drop a version without getting one that replaces it ([VER-4]).
+ * The part of `state` to send after the values of `wanted` were read from disk, of which only `found` were there. `now`: the key's state after that
+ * read. If a missing version was replaced meanwhile, the part is empty: otherwise its receiver would drop an old version without getting the one that
+ * replaces it ([VER-4]).
  */
 export function foundPartOf<T extends Dotted>(
   state: KeyContext,
@@ -136,8 +137,8 @@ export function foundPartOf<T extends Dotted>(
 }
 
 /**
- * Rebuilds the whole state from a message that has only the newest writers of `seen` ([VER-9]). `own`: the writes that the receiver has seen.
- * Undefined if the receiver lacks some of the omitted writes, or has further ones.
+ * Rebuilds the full state from a message whose clock has only the newest writers ([VER-9]). `own`: the receiver's clock, which supplies the rest.
+ * Undefined if the result does not match the digest `all`: the receiver lacks some of the omitted writes, or has further ones.
  */
 export function wholeOf<T extends Dotted>(
   { seen, live, all }: KeyState<T> & { readonly all?: string },
@@ -149,8 +150,8 @@ export function wholeOf<T extends Dotted>(
 }
 
 /**
- * A write by a client that has seen `context`: it replaces exactly that ([PUT-2]). Without a version,
- * it is a delete. The versions that it replaces are remembered from `at` on, however old they are.
+ * The state of a write by a client that has read `context`. It replaces exactly the versions in that context ([PUT-2]). Without a version, it is a
+ * delete. The writers of the replaced versions get the date `at`, so the clock remembers the replacement for the full time, however old they were.
  */
 export function writeOf<T extends Dotted>(
   context: KeyContext,

@@ -16,7 +16,10 @@ import type { Alive } from '../storage.ts';
 /** In ms. A tab that had no contact for this long is on a new visit, and was not just reloaded ([MEM-32]). */
 export const BREAK_MS = 1_800_000;
 
-/** The least ms between two writes of the note to disk, and the share of its visit that a node may leave unrecorded. */
+/**
+ * The *note* is the record on disk that has the room's time. `leastMs`: between two writes of it. `share`: the part of its visit that a node may
+ * leave unrecorded.
+ */
 const NOTE = { leastMs: 2000, share: 1 / 4 };
 
 /** In ms. The clocks of two devices agree if they differ by less. */
@@ -41,7 +44,7 @@ export class Uptime {
   #missed = 0;
   /** Whether the wall clock was set back before the opening. Then the node cannot tell for how long it was away. */
   #isSetBack = false;
-  /** Whether the disk had no note. Such a node knows only from its peers that the room's time may lag behind the calendar. */
+  /** Whether the disk had no note. A new node has no absence of its own, so only its peers can tell it that the room's time may be behind. */
   #isNew = false;
   #hasHeardOfLag = false;
   /** Wall time at node time 0, once it is known. */
@@ -74,8 +77,8 @@ export class Uptime {
   }
 
   /**
-   * The room's time with the time added in which this node was closed, for `learnt`. Undefined if no other device has confirmed the wall
-   * clock, or if less than `BREAK_MS` would be added.
+   * The room's time plus the time for which this node was closed, by its wall clock. The caller passes it to `learnt`. Undefined if no other device
+   * has confirmed the wall clock, or if less than `BREAK_MS` would be added.
    */
   byCalendar(now: number): number | undefined {
     const behind = this.#confirmedBirth - this.#bornOnWall;
@@ -85,7 +88,9 @@ export class Uptime {
     return this.at(now) + behind;
   }
 
-  /** Wall time at which the room's time was 0, if it had never stood still. Infinity without a confirmed clock. */
+  /**
+   * The confirmed wall time minus the room's time. It grows by each period that the room's time has not counted. Infinity without a confirmed clock.
+   */
   get #confirmedBirth(): number {
     return (this.#confirmedOffset ?? Number.POSITIVE_INFINITY) + this.#bornAt;
   }
@@ -103,7 +108,7 @@ export class Uptime {
       this.away = Math.max(this.away, away);
       this.#isSetBack = away < 0;
     } else if (away >= AGREEMENT_MS) {
-      // The calendar adds only the time in which the node was closed.
+      // `byCalendar` must add only time in which the node was closed. This jump came while it was open, so both of its reference points move along.
       this.#bornOnWall += away;
       if (this.#confirmedOffset !== undefined) this.#confirmedOffset += away;
     }
@@ -139,12 +144,15 @@ export class Uptime {
     this.#peersBornAt.set(peer, now - uptime);
   }
 
-  /** Whether the room's time has yet to catch up with an absence of this node. */
+  /** Whether the room's time may be behind: this node was away for `BREAK_MS` or more, and neither a peer nor the wall clock has made up for that. */
   get mayLag(): boolean {
     return this.#missed >= BREAK_MS;
   }
 
-  /** The peer reports that its room time may lag. A new node that has its time from this peer then dates its writes late, as the peer does. */
+  /**
+   * The peer reports that its room's time may be behind. A new node that has adopted about the same time may be behind too, so `atMost` then adds its
+   * full margin to the dates of writes.
+   */
   peerMayLag(peer: NodeId): void {
     if (this.#isNew && this.lagOf(peer) < BREAK_MS) this.#hasHeardOfLag = true;
   }
@@ -182,8 +190,8 @@ export class Uptime {
   }
 
   /**
-   * The period of the notes, in ms. A tab is closed without warning, so notes are frequent while the visit is short ([DEL-10]).
-   * The period grows by doubling: the next multiple of one that grew steadily would always be only a moment away.
+   * The ms between two writes of the note. A tab is closed without warning, so notes are frequent while the visit is short ([DEL-10]). The period
+   * grows by doubling, because the timer fires at its next multiple: with steady growth, that would always be only a moment away.
    */
   notePause(now: number, most: number): number {
     const doublings = Math.floor(Math.log2(Math.max(1, (this.visitMs(now) * NOTE.share) / NOTE.leastMs)));

@@ -26,8 +26,8 @@ export const WRITERS_CEILING = 2500;
 const NEWEST_FEW = 8;
 
 /**
- * In seconds: how far a new writer moves the dates of its key ([VER-5]). In a room of short visits the room's time hardly
- * passes, so without this step hundreds of page loads would lie within `GRACE`.
+ * In seconds: how far a new writer moves the dates of its key ([VER-5]). Dates count the time that the room has run, which hardly grows if tabs are
+ * open only briefly. Without this step, hundreds of page loads would lie within `GRACE`, and none would be dropped.
  */
 const NEW_WRITER_STEP = 20;
 
@@ -39,13 +39,13 @@ function nthNewestDate(seen: Seen, n: number): number {
 }
 
 /**
- * The earliest date for a write that follows these writes. The clock of its node is not enough: a node
- * that was closed dates its writes later than a new node does, by as long as it was closed ([VER-22]).
+ * The earliest date for a write that follows these writes. The node's own clock is not enough ([VER-22]): a node that was closed adds its absence to
+ * its dates, and a new node does not, so the new node's later write could get the earlier date.
  */
 export const dateAfter = (seen: Seen, isNewWriter = false): number =>
   Math.min(nthNewestDate(seen, NEWEST_FEW) + (isNewWriter ? NEW_WRITER_STEP : 1), Number.MAX_SAFE_INTEGER);
 
-/** Merges a state into that of a replica, and corrects the dates by which the key would forget its newest writes first. */
+/** Merges a state into that of a replica. It also moves dates forward that are so early that truncation would drop the newest writes first. */
 export function mergeDated<T extends Dotted>(stored: KeyState<T>, incoming: KeyState<T>, most: number): KeyState<T> {
   const merged = withReplacementsDated(stored, merge(stored, incoming));
   return withNewsDated(stored.seen, incoming.seen, merged, most);
@@ -59,14 +59,15 @@ function withReplacementsDated<T extends Dotted>(before: KeyState<T>, merged: Ke
   if (merged.live === before.live || before.seen.length < NEWEST_FEW) return merged;
   const due = dateAfter(before.seen);
   const replaced = before.live.map(({ dot }) => dot).filter((dot) => versionAt(merged.live, dot) === undefined);
-  // Small differences stay: with other dates than the writer's context, its next put would take a second round trip ([VER-9]).
+  // A date that is early by at most `GRACE` stays. If the replica's dates differed from the writer's context, the clocks' digests would differ, and
+  // the writer's next put would need a second round trip ([VER-9]).
   const early = replaced.filter(([writer]) => (dateOf(merged.seen, writer) ?? due) < due - GRACE);
   return early.length === 0 ? merged : { seen: joinSeen(merged.seen, seenOf(early, due)), live: merged.live };
 }
 
 /**
- * `merged`, with a later date for those of the last writers of `incoming` that bring news and would be forgotten at once. The
- * write that `incoming` carries is among them. An owner must not acknowledge a delete and keep nothing of it ([PUT-3]).
+ * `merged`, with a later date for each of the newest writers of `incoming` that has a write which this replica lacked, but is dated so early that
+ * truncation would drop it at once. That includes the write being stored: an owner must not acknowledge a delete and keep no trace of it ([PUT-3]).
  */
 function withNewsDated<T extends Dotted>(before: Seen, incoming: Seen, merged: KeyState<T>, most: number): KeyState<T> {
   if (merged.seen === before || merged.seen.length <= Math.max(most, NEWEST_FEW)) return merged;
@@ -81,13 +82,13 @@ function withNewsDated<T extends Dotted>(before: Seen, incoming: Seen, merged: K
   return { seen: joinSeen(merged.seen, dated), live: merged.live };
 }
 
-/** Whether a key that has seen these writes may have forgotten a writer of this date, for having more than `most`. */
+/** Whether truncation to `most` writers may have dropped a writer with the date `at` from the clock `seen`. */
 export const isOutnumbered = (at: number, seen: Seen, most: number): boolean =>
   at < nthNewestDate(seen, most) - GRACE || at <= nthNewestDate(seen, WRITERS_CEILING);
 
 /**
- * Whether `other` has dates by which a replica with `own` may forget writers. Merkle trees leave dates out, so
- * owners can have different dates. One of them then forgets more, and they differ until the other has its dates.
+ * Whether the clock `own` is over the limit, and `other` has later dates or further writes. Merkle trees leave dates out, so owners can have
+ * different dates. They then drop different writers, and differ until the one that is behind gets the other's dates.
  */
 export const lacksDates = (own: Seen, other: Seen, most: number): boolean =>
   own.length > most && joinSeen(own, other) !== own;
@@ -105,7 +106,7 @@ export function remembered(seen: Seen, live: readonly Dotted[], most: number): S
   return left.length === seen.length ? seen : left;
 }
 
-/** The state without the writers that an entry would leave out for their number. */
+/** The state with its clock truncated to `most` writers, as a replica would store it. */
 export const withLastWriters = <T extends Dotted>({ seen, live }: KeyState<T>, most: number): KeyState<T> => ({
   seen: remembered(seen, live, most),
   live,

@@ -24,11 +24,11 @@ export class Reactions {
   readonly #parts: Subsystems;
   /** The requests to leave that are under way. */
   #leaving: number[] = [];
-  /** The requests to join that wait for the entries of the opening. */
+  /** The requests to join that wait until the stored entries are loaded far enough. */
   #joining: { readonly request: number; readonly time: number }[] = [];
   /**
-   * The highest room time that peers have reported before this node joins, minus the node's own clock, in ms ([DEL-3]). Undefined after the
-   * join.
+   * The highest room's time (how long the room has run) that peers have reported before this node joins, minus the node's own clock, in ms ([DEL-3]).
+   * Undefined after the join.
    */
   #ahead: number | undefined = Number.NEGATIVE_INFINITY;
   /** Since when no other node can be reached, though there are members. */
@@ -93,7 +93,8 @@ export class Reactions {
     for (const part of [env.slices, antiEntropy, pulls, scrub, handOff, forgetting]) part.clear();
     this.#parts.inheritance.clear();
     this.#parts.outgoing.clear();
-    // A new database has nothing, even if its node was an owner.
+    // `alive` is the node's *note*, its stored record of its own state. A new database has no data even if the ring names its node as an owner, so it
+    // skips this.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
     if (isFirst) this.#parts.attendance.opened(opened.alive);
@@ -148,14 +149,15 @@ export class Reactions {
     const changes = complete ? replica.changesOf(write) : [];
     const undone = complete ? [] : replica.changesOf(write);
     this.#parts.rest.keysChanged(changes);
-    // A tab must fetch the keys that its disk has refused again. A keeper need not: the tabs resend them.
+    // A tab must fetch the keys that its disk has refused again, so its links leave their idle mode. The keeper (the server's node) need not: the
+    // tabs resend those keys.
     if (undone.length > 0 && env.zone !== keeperZone) this.#parts.rest.stir();
     replica.ended(write, complete, env.now);
     this.#parts.unsynced.writeEnded(write, undone);
     if (env.zone === keeperZone) replica.log.stored(changes);
     this.#parts.feeds.stored(changes);
     this.#parts.holds.writeEnded(write, complete);
-    // After the replica: the comparison that follows a pull needs the trees with this write.
+    // After `replica.ended`: the anti-entropy that follows a pull (the copying of a new partition) needs Merkle trees that include this write.
     this.#parts.pulls.writeEnded(write, complete);
     if (complete) this.#parts.freeSpace.committed(changes);
     else this.#parts.freeSpace.refused(undone);
@@ -215,14 +217,17 @@ export class Reactions {
     env.out.notice({ kind: 'members-reached' });
   }
 
-  /** The keeper's node has fallen asleep. It has missed no change so far, since any message would have woken it. */
+  /** The keeper has closed its node because the room is idle. It has missed no change so far, since any message would have woken it. */
   keeperSleeps(keeper: NodeId): void {
     const { rest, detector } = this.#parts;
     rest.sleeps(keeper);
     detector.sleeps(keeper);
   }
 
-  /** The keeper has lost its memory, and the leases at the peers behind it have run out ([SLEEP-2]). */
+  /**
+   * The keeper has woken without its memory. Watches at the keeper, and at the peers to which it relays, have expired and must be renewed
+   * ([SLEEP-2]).
+   */
   keeperWoke(keeper: NodeId): void {
     const { env, rest, membership, pacing, relayedLinks, confirmations, watches, prefixWatches, presence } =
       this.#parts;
@@ -244,7 +249,7 @@ export class Reactions {
     relayedLinks.lost(peer);
     this.#parts.group.lost(peer);
     this.#parts.hubRole.lost(peer, saidGoodbye);
-    // First, so that no request turns to a tab behind the lost hub.
+    // Before `#peerDown`: the tabs that only the hub relayed to must be unreachable by then, or requests would fall back to them.
     if (peer === this.#parts.group.hub) this.#groupMayHaveChanged();
     // If the other end has lost the link sooner, a relay may carry it already.
     if (detector.via(peer) === undefined) this.#peerDown(peer, saidGoodbye);
@@ -261,7 +266,9 @@ export class Reactions {
     this.#parts.prefixWatches.update();
   }
 
-  /** The hub has come or gone, or lists other tabs ([GROUP-2]). `closed`: those that have said goodbye. */
+  /**
+   * The hub (the keeper, as the relay between its tabs) has come or gone, or lists other tabs ([GROUP-2]). `closed`: the tabs that have said goodbye.
+   */
   #groupMayHaveChanged(closed: readonly NodeId[] = []): void {
     const { listedPeers, membership, detector } = this.#parts;
     const changes = listedPeers.update();
@@ -280,7 +287,7 @@ export class Reactions {
     const { detector, membership, relayedLinks } = this.#parts;
     const news = relayedLinks.offered(relay, nodes);
     this.#relaysMayHaveChanged(closed);
-    // The peer may have started again while another relay kept its link open.
+    // A new offer may mean that the peer has restarted, unnoticed because another relay kept its link open. So it gets this node's `status` again.
     for (const node of news) if (detector.via(node) !== undefined && detector.usable(node)) membership.greet(node);
   }
 
@@ -378,7 +385,10 @@ export class Reactions {
     this.#parts.env.out.reply(request, { kind: 'done' });
   }
 
-  /** Peers hear of the zone with the next `status`. A tab that has opened in it links later than this. */
+  /**
+   * This browser profile is a copy of another one, and takes a new zone ([ID-21]). Peers hear of it with the next `status`. A tab that opens in the
+   * new zone links to this node only after this step.
+   */
   copied(request: number, zone: string): void {
     this.#parts.env.zone = zone;
     this.#parts.env.out.reply(request, { kind: 'done' });
@@ -411,15 +421,20 @@ export class Reactions {
     if (jump === undefined) return;
     const isLong = env.clocks.uptime - before > env.times.day;
     forgetting.jumped(isLong ? before / 1000 : Number.POSITIVE_INFINITY, jump / 1000);
-    // The entries get their dates before the disk has the new time: a node that stops in between would forget them.
+    // Entries are re-dated before the new time is stored. In the other order, a node that stopped in between would find them too old, and forget
+    // them.
     forgetting.catchUp();
     this.#parts.reapedAntiEntropy.offer();
     this.noteAlive();
-    // Peers that are behind catch up at once, and the others trust this node's dates again.
+    // After a jump of more than a day, all peers hear the new time at once. Those that are behind adopt it, and those that were ahead stop
+    // distrusting this node's dates.
     if (isLong) for (const peer of env.reach.linked()) membership.greet(peer);
   }
 
-  /** A peer has told the room's time and its wall time. The tabs of this device have the same clock, and confirm nothing ([DEL-12]). */
+  /**
+   * A peer has told the room's time and its wall time. Only another device can confirm this node's wall clock, since the tabs of one device share it
+   * ([DEL-12]).
+   */
   timeSaid(peer: NodeId, status: MessageOf<'status'>): void {
     const { env, uptime, devices } = this.#parts;
     const { minute, zone = devices.zoneOf(peer) } = status;
@@ -471,7 +486,7 @@ export class Reactions {
     watches.renew();
     this.#parts.feeds.update();
     this.#parts.prefixWatches.update();
-    // If the node stops after this, its next run must know which partitions were new here.
+    // The note records which partitions are new here, so that a restart does not take them for complete.
     this.noteAlive();
   }
 
@@ -501,7 +516,10 @@ export class Reactions {
     this.#raiseAlarms();
   }
 
-  /** The beat comes first: it lets this tick's routine messages pass. Relays build on the detector's verdicts, and gateways on both. */
+  /**
+   * `rest.tick` comes first: on a *beat*, the periodic moment at which idle links send their routine messages, it lets this tick's messages pass.
+   * Relays build on the detector's verdicts, and gateways on both.
+   */
   #judgeLinks(): void {
     const { rest, detector, relayedLinks, relayRole, links, relay, topics } = this.#parts;
     if (rest.tick()) this.#beat();
@@ -524,7 +542,10 @@ export class Reactions {
     for (const part of [refusing, holds, chunks, pacing, uplink, outgoing]) part.tick();
   }
 
-  /** The witnesses are updated first: a new keeper makes keys unsynced again, and the node must then not record that it is in sync. */
+  /**
+   * The witnesses (the nodes whose commit makes a write synced) are updated first: a new keeper makes keys unsynced again, and the node must then not
+   * record that it is in sync.
+   */
   #updateSyncState(): void {
     const { unsynced, confirmations, freshness, holds } = this.#parts;
     unsynced.witnessesMayHaveChanged();
@@ -542,7 +563,10 @@ export class Reactions {
     presence.check();
   }
 
-  /** Forgetting fills the reaped set before that is offered. A silent pull ends before anti-entropy, which skips pulled partitions. */
+  /**
+   * Forgetting adds fingerprints to the reaped set, so it runs before that set is compared with peers. A pull whose source is silent is ended before
+   * anti-entropy, which skips the partitions that are being pulled.
+   */
   #repair(): void {
     const { membership, forgetting, reapedAntiEntropy, pulls, antiEntropy } = this.#parts;
     membership.tick();
@@ -553,8 +577,8 @@ export class Reactions {
   }
 
   /**
-   * The vote uses the roll call. It may change the history, and so may a checkpoint in `#repair`. All parts adapt to the new ring
-   * after both, and before the node joins it or drops a partition by it.
+   * The roll call (the count of absent members) comes before the vote on them. The vote may change the history, and so may a checkpoint in `#repair`.
+   * All parts adapt to the new ring after both, and before the node joins or drops a partition under that ring.
    */
   #updateRing(): void {
     const { env, membership, attendance, outVoting, handOff } = this.#parts;
@@ -569,7 +593,10 @@ export class Reactions {
     if (handOff.hasFilledAll || (hasCalledRoll && env.clocks.mayCloseSoon)) this.noteAlive();
   }
 
-  /** Sends the routine messages that have timers of their own. The others follow in the same tick ([NET-19]). */
+  /**
+   * On a beat, sends the gossip, watch renewals and anti-entropy that idle links have put off, without waiting for their timers. The other routine
+   * messages follow in the same tick ([NET-19]).
+   */
   #beat(): void {
     const { env, rest, membership, watches } = this.#parts;
     const resting = env.reach
@@ -584,9 +611,9 @@ export class Reactions {
   #raiseAlarms(): void {
     const { env, replica, hints, uptime, alarms, membership } = this.#parts;
     const others = [...env.ring.members.keys()].filter((node) => node !== env.self);
-    // Visitors, and nodes that are out, count as others, too.
+    // Any usable peer means that this node is not alone, even a visitor or a node that is out.
     const isAlone = others.length > 0 && !env.reach.linked().some((node) => env.reach.isUsable(node));
-    // A node that is cut off counts as away, though it is awake ([DEL-7]).
+    // Time in which the node is cut off counts as absence for the alarm `late-return`, though the node runs ([DEL-7]).
     if (!isAlone) uptime.heard(env.now);
     this.#aloneSince = isAlone ? (this.#aloneSince ?? env.now) : undefined;
     const isLate = uptime.away > env.times.reapMemory;
@@ -614,7 +641,7 @@ export class Reactions {
     this.compareAll();
   }
 
-  /** A disk that refuses writes is tried again in each round, so its node skips none. */
+  /** The anti-entropy timer has fired. A busy node skips most rounds, unless its disk refuses writes: each round also tests that disk again. */
   antiEntropyDue(): void {
     const { env, busy, replica } = this.#parts;
     if (busy.takeRound(env.now) || replica.isRefusing) this.compareAll();
@@ -639,7 +666,8 @@ export class Reactions {
     membership.announce(isHidden);
     if (isHidden) groupLinks.pageHidden();
     else rest.stir();
-    // The hub must hear of a new rank in this step, which may be the last.
+    // A hidden tab takes the last place among the standby links (group/standby.ts). The hub must hear that now, since the tab may be frozen after
+    // this step.
     this.#groupMayHaveChanged();
     this.mayEnd();
   }
@@ -732,7 +760,7 @@ export class Reactions {
     const isLast = members.size === 0 && !isAwaited && isAlone && membership.agreesWithAll;
     // If this node was a visitor, peers need not know that it has left.
     const isTold = !known.has(env.self) || membership.isTold;
-    // Remembered deletions are handed over as well ([XFER-3]), and so are forgotten ones ([REAP-3]).
+    // The hand-over includes deleted keys ([XFER-3]), and the reaped set, which has the fingerprints of older deletions ([REAP-3]).
     if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedAntiEntropy.isHandedOver)) return;
     for (const request of this.#leaving.splice(0)) env.out.reply(request, { kind: 'done' });
   }
