@@ -1,7 +1,4 @@
-/**
- * A page with a store and nothing else, so the cost of the demo's interface is not counted as the store's. See
- * opening.ts.
- */
+/** A page with a store and nothing else, so the cost of the demo's interface is not counted as the store's. */
 import { json, openStore } from '../src/index.ts';
 
 const signaling = new URL('/', location.href);

@@ -7,22 +7,19 @@ import { build } from 'vite';
 import { startServer } from '../signaling-server/server.ts';
 
 /**
- * `page`: a folder with a build to measure; without it, this source is built. `run` gets the address of the page, a
- * folder for profiles, and the folder of the build, to which `addTo` may have added files. Ends the process if all this
- * takes longer than `ms`.
+ * `page`: a folder with a build to measure; without it, this source is built. `run` gets the address of the page and a
+ * folder for profiles. Ends the process if all this takes longer than `ms`.
  */
 export async function withPage(
   page: string | undefined,
   ms: number,
-  run: (url: string, folder: string, dist: string) => Promise<void>,
-  addTo?: (dist: string) => Promise<void>,
+  run: (url: string, folder: string) => Promise<void>,
 ): Promise<void> {
   await withFolder(ms, async (folder) => {
     const dist = page ?? (await buildInto(join(folder, 'page')));
-    await addTo?.(dist);
     const server = await startServer({ dist });
     try {
-      await run(server.url, folder, dist);
+      await run(server.url, folder);
     } finally {
       await server.close();
     }
