@@ -73,7 +73,7 @@ export function tableOf(figures: Figures): string {
   const lines = rows.map(([name, measured, ratio]) =>
     measured === undefined
       ? row([name, '–', '', '', '', ''])
-      : row([name, String(measured.count), ...msOf(measured).slice(0, 3), ratio?.toFixed(2) ?? '']),
+      : row([name, String(measured.count), ...msOf(measured), ratio?.toFixed(2) ?? '']),
   );
   const head = row([figures.layout, 'count', 'p50 ms', 'p95 ms', 'p99 ms', 'p50 / floor']);
   const late = `p99 of a put / p99 of a bare put: ${ratios.putP99.toFixed(2)}`;
@@ -81,8 +81,7 @@ export function tableOf(figures: Figures): string {
   return [head, ...lines, late, inFlight].join('\n');
 }
 
-/** p50, p95, p99 and p99.9. */
-export const msOf = ({ p50, p95, p99, p999 }: Quantiles): string[] => [p50, p95, p99, p999].map((ms) => ms.toFixed(2));
+const msOf = ({ p50, p95, p99 }: Quantiles): string[] => [p50, p95, p99].map((ms) => ms.toFixed(2));
 
 export const row = ([name = '', ...cells]: readonly string[]): string =>
   name.padEnd(32) + cells.map((cell) => cell.padStart(12)).join('');

@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
 import { startServer } from '../signaling-server/server.ts';
 import { buildAlone } from './build-alone.ts';
-import { countCosts } from './costs.ts';
+import { meterCpu } from './cpu-time.ts';
 import { row } from './figures.ts';
 import { withFolder } from './served.ts';
 import { Tabs } from './tabs.ts';
@@ -28,22 +28,31 @@ const settleMs = 30_000;
 const pauseMs = 60_000;
 if (!(seconds > 0 && seconds * 1000 < pauseMs)) throw new RangeError('--seconds must be above 0 and below 60');
 
-/** The seconds of processor time that the browser of these pages has used, and the messages that they have sent. */
-async function usedBy(pages: readonly Page[]): Promise<{ readonly cpu: number; readonly sends: number }> {
-  const session = await pages[0]?.context().browser()?.newBrowserCDPSession();
-  if (session === undefined) throw new Error('the pages have a browser');
-  const sends = await Promise.all(pages.map((page) => page.evaluate(() => costs.frames)));
-  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-  await session.detach();
-  const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
-  return { cpu: sum(processInfo.map(({ cpuTime }) => cpuTime)), sends: sum(sends) };
+declare global {
+  /** Of `countFrames`. */
+  var framesSent: number;
 }
 
+/** Runs in each page before its own code. */
+function countFrames(): void {
+  globalThis.framesSent = 0;
+  RTCDataChannel.prototype.send = new Proxy(RTCDataChannel.prototype.send, {
+    apply(send, channel, parameters) {
+      globalThis.framesSent += 1;
+      Reflect.apply(send, channel, parameters);
+    },
+  });
+}
+
+const framesOf = async (pages: readonly Page[]): Promise<number> =>
+  (await Promise.all(pages.map((page) => page.evaluate(() => framesSent)))).reduce((all, each) => all + each, 0);
+
 async function measure(name: string, pages: readonly Page[]): Promise<void> {
-  const before = await usedBy(pages);
+  if (pages[0] === undefined) throw new RangeError('--tabs must be above 0');
+  const before = await framesOf(pages);
+  const usedMs = await meterCpu(pages[0]);
   await sleep(seconds * 1000);
-  const { cpu, sends } = await usedBy(pages);
-  const rates = [100 * (cpu - before.cpu), sends - before.sends].map((all) => (all / seconds).toFixed(1));
+  const rates = [(await usedMs()) / 10, (await framesOf(pages)) - before].map((all) => (all / seconds).toFixed(1));
   console.log(row([name, ...rates]));
 }
 
@@ -61,7 +70,7 @@ await withFolder(runMs, async (folder) => {
   try {
     for (const tabs of values.tabs.split(',').map(Number)) {
       await using opened = new Tabs(folder);
-      const pages = await opened.open(`${server.url}/alone.html#rest-${tabs}`, tabs, 1, countCosts);
+      const pages = await opened.open(`${server.url}/alone.html#rest-${tabs}`, tabs, 1, countFrames);
       await sleep(settleMs);
       await measure(`${tabs} tabs`, pages);
       for (const page of pages) await page.evaluate(hide);

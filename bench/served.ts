@@ -16,7 +16,7 @@ export async function withPage(
   run: (url: string, folder: string) => Promise<void>,
 ): Promise<void> {
   await withFolder(ms, async (folder) => {
-    const dist = page ?? (await buildInto(join(folder, 'page')));
+    const dist = page ?? (await buildDemo(join(folder, 'page')));
     const server = await startServer({ dist });
     try {
       await run(server.url, folder);
@@ -43,8 +43,8 @@ export async function withFolder(ms: number, run: (folder: string) => Promise<vo
   }
 }
 
-/** Builds the demo page of the checkout at `root`. */
-export async function buildInto(outDir: string, root = fileURLToPath(new URL('..', import.meta.url))): Promise<string> {
+async function buildDemo(outDir: string): Promise<string> {
+  const root = fileURLToPath(new URL('..', import.meta.url));
   await build({ root, logLevel: 'warn', build: { outDir, emptyOutDir: true } });
   return outDir;
 }

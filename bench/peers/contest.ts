@@ -1,35 +1,24 @@
 /**
- * Tabring beside its floor, y-webrtc and its release 1.0.0: the same works in the same browser, in turns. Each tab is a
- * device of its own, except under load.
+ * Tabring beside its floor, other stores and its release 1.0.0: the same works in the same browser, in turns. Each tab is a
+ * device of its own.
  */
 
-import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { build, type Plugin } from 'esbuild';
-import { recorded } from '../../e2e/builds/other-builds.ts';
 import { startServer } from '../../signaling-server/server.ts';
 import { quantiles, row } from '../figures.ts';
+import { type Bundled, filesOf, thisCheckout } from './bundles.ts';
 import { Devices } from './devices.ts';
 import { listWorks } from './list-works.ts';
-import { loadWorks } from './load-works.ts';
 import { openingWorks } from './opening-works.ts';
 import { serveDocuments, servePages, serveTopics } from './servers.ts';
 import { textWorks } from './text-works.ts';
 import { type Work, works } from './works.ts';
 
-const here = fileURLToPath(new URL('.', import.meta.url));
-
-interface Store {
-  readonly name: string;
-  /** The script of each kind of page that the store has. */
-  readonly scripts: Partial<Record<Work['page'], string>>;
-  /** For Tabring: the checkout whose package is built and measured. */
-  readonly checkout?: string;
-  /** For an earlier release of Tabring: its library in e2e/builds. */
-  readonly release?: string;
+interface Store extends Bundled {
   readonly keys: number;
+  /** It has no network. */
+  readonly isLocal?: true;
 }
 
 /** The figures of all runs, by row and store. */
@@ -48,20 +37,13 @@ export interface ContestOptions {
   readonly measured: (line: string) => void;
 }
 
-const tabringScripts = {
-  keys: 'tabring.ts',
-  list: 'tabring-list.ts',
-  load: 'tabring-load.ts',
-  visit: 'tabring-visit.ts',
-};
+const tabringScripts = { keys: 'tabring.ts', list: 'tabring-list.ts', visit: 'tabring-visit.ts' };
 
 function tabringIn(name: string, checkout: string): Store {
   const hasCollections = existsSync(join(checkout, 'src/collection'));
   const hasProvider = existsSync(join(checkout, 'src/yjs'));
-  const { keys, load } = tabringScripts;
   const scripts = {
-    keys,
-    load,
+    keys: tabringScripts.keys,
     ...(hasCollections && { ...tabringScripts, 'long-list': tabringScripts.list }),
     ...(hasProvider && { text: 'tabring-text.ts' }),
   };
@@ -73,39 +55,12 @@ const storesOf = (beside: string | undefined): Store[] => [
   // It sends a newcomer all keys in one message, and 1,000 of them are more than a channel takes.
   { name: 'y-webrtc', scripts: { keys: 'y-webrtc.ts', list: 'y-webrtc-list.ts', text: 'y-webrtc-text.ts' }, keys: 500 },
   { name: 'y-websocket', scripts: { 'long-list': 'y-websocket-list.ts' }, keys: 1000 },
+  { name: 'pouchdb', scripts: { 'long-list': 'pouchdb-list.ts' }, keys: 1000, isLocal: true },
   { name: '1.0.0', scripts: tabringScripts, release: 'tabring-1.0.0', keys: 1000 },
-  tabringIn('tabring', resolve(here, '../..')),
+  tabringIn('tabring', thisCheckout),
+  { name: 'tabring-yjs', scripts: { 'long-list': 'tabring-yjs-list.ts' }, checkout: thisCheckout, keys: 1000 },
   ...(beside === undefined ? [] : [tabringIn('beside', resolve(beside))]),
 ];
-
-/** The files of a store's pages, by their paths. Each page is bundled by itself, so that it loads only what it uses. */
-async function filesOf({ name, scripts, checkout, release }: Store): Promise<[string, Uint8Array][]> {
-  const built = (file: string): string => join(checkout ?? '', 'lib/src', file);
-  const library: Plugin = {
-    name: 'library',
-    setup({ onResolve, onLoad }) {
-      const place = release ? { path: release, namespace: 'release' } : { path: built('index.js') };
-      onResolve({ filter: /\/src\/index\.ts$/ }, () => place);
-      onResolve({ filter: /\/src\/yjs\/index\.ts$/ }, () => ({ path: built('yjs/index.js') }));
-      onLoad({ filter: /./, namespace: 'release' }, async ({ path }) => ({ contents: await recorded(path) }));
-    },
-  };
-  const files: [string, Uint8Array][] = [];
-  for (const [page, script] of Object.entries(scripts)) {
-    const { outputFiles } = await build({
-      entryPoints: { main: join(here, script), ...(checkout && { 'clock-worker': built('browser/clock-worker.js') }) },
-      plugins: [library],
-      outdir: `/${name}/${page}`,
-      write: false,
-      bundle: true,
-      splitting: true,
-      format: 'esm',
-      minify: true,
-    });
-    for (const { path, contents } of outputFiles) files.push([path, contents]);
-  }
-  return files;
-}
 
 /** Those that `only` names, or all if it names none. */
 function chosen<T>(all: readonly T[], nameOf: (item: T) => string, only: readonly string[] = []): readonly T[] {
@@ -120,22 +75,21 @@ const takesPart = ({ name, scripts }: Store, { page, without = [] }: Work): bool
 export async function contest(folder: string, options: ContestOptions): Promise<Contest> {
   const { only, beside, times, isBuilt, measured } = options;
   const stores = chosen(storesOf(beside), ({ name }) => name, only);
-  for (const { checkout } of stores)
-    if (checkout && !isBuilt) execFileSync(process.execPath, ['scripts/build-lib.mjs'], { cwd: checkout });
-  using pages = await servePages(new Map((await Promise.all(stores.map(filesOf))).flat()));
+  using pages = await servePages(await filesOf(stores, isBuilt));
   using topics = await serveTopics();
   using documents = await serveDocuments();
   const origin = `http://127.0.0.1:${pages.port}`;
   const signaling = await startServer({ origins: [origin] });
   const results: Contest = {};
   try {
-    const all = Object.entries({ ...works, ...listWorks, ...openingWorks, ...loadWorks, ...textWorks });
+    const all = Object.entries({ ...works, ...listWorks, ...openingWorks, ...textWorks });
     for (const [, work] of chosen(all, ([name]) => name, only)) {
       const round = stores.filter((store) => takesPart(store, work));
-      for (const { name, checkout, release, keys } of Array.from({ length: times ?? work.times }, () => round).flat()) {
+      for (const store of Array.from({ length: times ?? work.times }, () => round).flat()) {
+        const { name, checkout, release, keys, isLocal = false } = store;
         await using devices = new Devices(folder, `${origin}/${name}/${work.page}/`);
         const ofPeer = name === 'y-websocket' ? documents : topics;
-        const rows = await work.run({ devices, port: (checkout || release ? signaling : ofPeer).port, keys });
+        const rows = await work.run({ devices, port: (checkout || release ? signaling : ofPeer).port, keys, isLocal });
         for (const [title, figure] of Object.entries(rows)) {
           results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), figure] };
           measured(`${name}: ${title}: ${cellOf(figure)}`);

@@ -27,6 +27,12 @@ export class Devices implements AsyncDisposable {
     visit: Visit,
     side = 0,
   ): Promise<{ readonly page: Page; readonly arrival: A }> {
+    const page = await this.blank(side);
+    return { page, arrival: await this.load<A>(page, visit) };
+  }
+
+  /** An empty tab. */
+  async blank(side = 0): Promise<Page> {
     const profile = await mkdtemp(join(this.#folder, 'profile-'));
     // Browsers of one machine find each other also where multicast does not work.
     const context = await chromium.launchPersistentContext(profile, launchOptionsWithout('WebRtcHideLocalIpsWithMdns'));
@@ -34,8 +40,7 @@ export class Devices implements AsyncDisposable {
     // The compiler adds calls of this function to code that is sent to a page.
     await context.addInitScript('globalThis.__name = (value) => value');
     await context.addInitScript(watchLinks, side);
-    const page = context.pages()[0] ?? (await context.newPage());
-    return { page, arrival: await this.load<A>(page, visit) };
+    return context.pages()[0] ?? (await context.newPage());
   }
 
   /** Loads the measured page in a tab that shows another one. */

@@ -1,6 +1,7 @@
 /** The works of the contest on a list of items. Each is done once by one store, and gives the figures of its rows. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
+import { meterCpu } from '../cpu-time.ts';
 import { quantiles } from '../figures.ts';
 import type { Arrival } from './contender.ts';
 import { type Entrant, newRoom, type Rows, type Work } from './works.ts';
@@ -127,26 +128,33 @@ async function add({ devices, port }: Entrant): Promise<Rows> {
 }
 
 /** A lone tab adds a long list at once, adds single items, and reloads. Then a new tab gets the list, which y-webrtc cannot send. */
-async function longList({ devices, port }: Entrant): Promise<Rows> {
+async function longList({ devices, port, isLocal }: Entrant): Promise<Rows> {
   const room = newRoom(port);
   const count = 20_000;
+  const of = `${count.toLocaleString('en')} items`;
+  const arrive = async (page: Page, title: string): Promise<Rows> => {
+    await sleep(restMs);
+    const usedMs = await meterCpu(page);
+    const arrival = await devices.load(page, { ...room, keys: count }, 0);
+    await sleep(restMs);
+    return { [`${of}: ${title}, ms`]: msOf(arrival), [`${of}: ${title}, CPU ms`]: await usedMs() };
+  };
   const { page } = await devices.open(room);
+  await sleep(restMs);
+  const usedMs = await meterCpu(page);
   const { loop, all, task } = await page.evaluate((count) => todos.fillAtOnce(count), count);
   await sleep(2 * restMs);
-  const editMs = await additionMs(page, count, true);
-  await page.goto('about:blank');
-  const returned = await devices.load(page, { ...room, keys: count });
-  await sleep(2 * restMs);
-  const { arrival } = await devices.open({ ...room, keys: count });
-  const of = `${count.toLocaleString('en')} items`;
-  return {
+  const adding = {
     [`${of}: adding them at once, ms`]: all,
+    [`${of}: adding them at once, CPU ms`]: await usedMs(),
     [`${of}: the caller's loop, ms`]: loop,
     [`${of}: the longest task without that loop, ms`]: task,
-    [`${of}: one addition and a look at the list, ms`]: editMs,
-    [`${of}: a returning tab shows them, ms`]: msOf(returned),
-    [`${of}: a new tab has them, ms`]: msOf(arrival),
+    [`${of}: one addition and a look at the list, ms`]: await additionMs(page, count, true),
   };
+  await page.goto('about:blank');
+  const returning = await arrive(page, 'a returning tab shows them');
+  if (isLocal) return { ...adding, ...returning };
+  return { ...adding, ...returning, ...(await arrive(await devices.blank(), 'a new tab has them')) };
 }
 
 /** tabring-visit.ts does the work. */

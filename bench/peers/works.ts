@@ -12,6 +12,8 @@ export interface Entrant {
   readonly port: number;
   /** A tab that joins finds so many keys. */
   readonly keys: number;
+  /** The store has no network, so no new tab gets its data. */
+  readonly isLocal: boolean;
 }
 
 /** Infinite for something that never happened. */
@@ -19,7 +21,7 @@ export type Rows = Readonly<Record<string, number>>;
 
 export interface Work {
   /** The kind of page that a store needs for it. */
-  readonly page: 'keys' | 'list' | 'long-list' | 'load' | 'visit' | 'text';
+  readonly page: 'keys' | 'list' | 'long-list' | 'visit' | 'text';
   readonly run: (entrant: Entrant) => Promise<Rows>;
   /** How often each store does the work. */
   readonly times: number;

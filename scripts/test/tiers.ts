@@ -18,7 +18,7 @@ const specs = (folder: string, ...names: string[]): string[] => names.map((name)
 export const entries: Readonly<Record<Tier, readonly string[]>> = {
   // Quick, and in need of nothing but npm's packages.
   short: [
-    ...['src/', 'web/', 'scripts/test/', 'tests/repository/'],
+    ...['src/', 'web/', 'bench/load/', 'scripts/test/', 'tests/repository/'],
     ...['sim/checkers/', 'sim/lessons/', 'sim/load/', 'sim/transcripts/', 'sim/world/'],
     ...tests('sim/scenarios', 'gets', 'puts'),
     ...tests('src/browser/indexeddb', 'storage'),
@@ -104,9 +104,8 @@ export function tierOf(file: string): Tier {
   return longest.tier;
 }
 
-/** Generated folders, benchmarks that Playwright drives, and applications whose own tests run inside the tests of the package. */
-const notSearched =
-  /(^|\/)node_modules$|^(\..*|dist|lib|site|test-results|bench\/.*\.spec\.ts|examples|tests\/package\/app)$/;
+/** Generated folders, and applications whose own tests run inside the tests of the package. */
+const notSearched = /(^|\/)node_modules$|^(\..*|dist|lib|site|test-results|examples|tests\/package\/app)$/;
 
 function filesBelow(folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {

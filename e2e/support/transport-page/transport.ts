@@ -27,13 +27,8 @@ function started(): Station {
   return station;
 }
 
-/** The first byte of a message is a request to its receiver. */
-const echo = 1;
+/** A receiver rejects a message that begins with this byte. */
 const malformed = 2;
-
-function quantile(sorted: readonly number[], q: number): number {
-  return Number((sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * q))] ?? 0).toFixed(2));
-}
 
 const harnessOfPage = {
   /** With `turn`, links can only go through that relay. 'signaling': the relay that the signaling server names. */
@@ -47,10 +42,7 @@ const harnessOfPage = {
     const own = typeof turn === 'object' ? { iceServers } : {};
     const ice = turn && ({ ...own, iceTransportPolicy: 'relay' } as const);
     station = new Station(new LinkTransport({ signaling, room, token: () => `the token of ${id}`, ...ice }), id);
-    station.onMessage = (from, bytes) => {
-      if (bytes[0] === echo) station?.transport.send(from, bytes.slice().fill(0, 0, 1), 'control');
-      return bytes[0] !== malformed;
-    };
+    station.onMessage = (_, bytes) => bytes[0] !== malformed;
     station.transport.dial(dial);
   },
   askedForServers: () => askedForServers,
@@ -119,63 +111,6 @@ const harnessOfPage = {
     const bytes = long[0]?.bytes ?? new Uint8Array();
     const longIsWhole = bytes.length === longBytes && bytes.every((byte, at) => at === 0 || byte === at % 251);
     return { inOrder, longIsWhole };
-  },
-
-  /** Milliseconds of round trips of 300 bytes, one at a time. */
-  async roundTrips(peer: string, count: number): Promise<{ p50: number; p99: number }> {
-    const { transport } = started();
-    const before = started().onMessage;
-    const times: number[] = [];
-    for (let i = 0; i < count; i++) {
-      const sentAt = performance.now();
-      await new Promise<void>((resolve) => {
-        started().onMessage = () => {
-          times.push(performance.now() - sentAt);
-          resolve();
-          return true;
-        };
-        transport.send(peer, new Uint8Array(300).with(0, echo), 'control');
-      });
-    }
-    started().onMessage = before;
-    times.sort((a, b) => a - b);
-    return { p50: quantile(times, 0.5), p99: quantile(times, 0.99) };
-  },
-
-  /** Echoes per second with this many under way, sent `perTurn` at a time. */
-  async echoesPerSecond(peer: string, count: number, window: number): Promise<number> {
-    const { transport } = started();
-    const before = started().onMessage;
-    const message = new Uint8Array(300).with(0, echo);
-    const startAt = performance.now();
-    let sent = 0;
-    let back = 0;
-    await new Promise<void>((resolve) => {
-      const feed = () => {
-        for (; sent < count && sent - back < window; sent++) transport.send(peer, message, 'control');
-      };
-      started().onMessage = () => {
-        back++;
-        if (back === count) resolve();
-        else feed();
-        return true;
-      };
-      feed();
-    });
-    started().onMessage = before;
-    return Math.round((count * 1000) / (performance.now() - startAt));
-  },
-
-  /** Megabytes per second of this many messages of 1 MiB, from the first to the answer to the last. */
-  async bulkPerSecond(peer: string, count: number): Promise<number> {
-    const { transport, received } = started();
-    const before = received.length;
-    const startAt = performance.now();
-    for (let i = 1; i <= count; i++) {
-      transport.send(peer, new Uint8Array(1_048_576).with(0, i === count ? echo : 100), 'bulk');
-    }
-    await until('the echo', () => received.length > before);
-    return Number(((count * 1.048576 * 1000) / (performance.now() - startAt)).toFixed(1));
   },
 
   /** Milliseconds from `start` until so many links were open. */
