@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { dotName } from '../../src/core/ids.ts';
 import { statesIn } from '../../src/core/pacing/contents.ts';
-import { openCollection } from '../../src/index.ts';
+import { holdPrefix, openCollection } from '../../src/index.ts';
 import type { Page } from './page.ts';
-import { sleep } from './platform/clock.ts';
+import { clock, sleep } from './platform/clock.ts';
 import { until } from './sleep-stories.ts';
 import { kept, type Story, unkept } from './story.ts';
 import type { World } from './world.ts';
@@ -69,6 +69,37 @@ export const importStories: Readonly<Record<string, Story>> = {
       items,
     );
   }),
+
+  '[OVR-1] an edit passes an import on its way to the keeper': kept(async (world) => {
+    const page = await world.open(await world.found(world.addDevice(slow)));
+    const other = (await page.tab.do(() => openCollection(page.store, 'other/'))) ?? assert.fail('the tab has ended');
+    const imported = addAll(page);
+    await sleep(7000);
+    const began = clock.now;
+    await page.tab.do(() => other.set('late', {}));
+    assert.ok(clock.now - began < 4000, `the receipt took ${clock.now - began} ms`);
+    assert.ok(page.state.unsynced > items / 3, 'the import is over already');
+    await imported;
+  }),
+
+  '[AE-11] [SYNC-13] a trickle of bulk puts is no import, so a device that arrives becomes current': unkept(
+    async (world) => {
+      const page = await world.open(await world.found());
+      async function* trickle() {
+        for (let at = 0; at < 100; at++) {
+          yield [`log/${at}`, at] as const;
+          await new Promise((resolve) => setTimeout(resolve, 200));
+        }
+      }
+      const written = page.tab.do(async () => {
+        await holdPrefix(page.store, 'log/');
+        for await (const outcome of page.store.putMany(trickle())) assert.equal(outcome.status, 'fulfilled');
+      });
+      const other = await world.open(world.addDevice());
+      await until('both are current', 12_000, () => [page, other].every(({ state }) => state.freshness === 'current'));
+      await written;
+    },
+  ),
 
   '[AE-11] a new device gets a long list once from the only device that has it': unkept(async (world) => {
     const page = await world.open(await world.found(world.addDevice(slow)));

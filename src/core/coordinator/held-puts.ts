@@ -27,6 +27,9 @@ import type { Receipts } from './receipts.ts';
 /** When a key's pending puts reach either limit, further ones wait and are merged. A slow connection could not carry them all ([PUT-19]). */
 const WINDOW = { puts: 4, bytes: SHORT_BYTES };
 
+/** Bulk puts count as an import if this many keys await their owners. A trickle of them gives repair little to send twice. */
+const IMPORT_KEYS = 32;
+
 interface Parts {
   readonly env: Needs<'out' | 'holds' | 'storing'>;
   readonly replica: Pick<Replica, 'state'>;
@@ -89,7 +92,7 @@ export class HeldPuts {
     if (request.isLocal) return this.#putLocally(client, request);
     const saved = this.#keys.get(request.key)?.waiting.get(client);
     if (saved === undefined && !this.#isHeld(request)) return this.#sendToOwners(client, request, pace);
-    if (saved || pace.isBulk) this.#parts.importing.progressed();
+    if (saved || (pace.isBulk && this.#keys.size >= IMPORT_KEYS)) this.#parts.importing.progressed();
     const put = saved ?? this.#commit(client, request);
     const open = this.#open(request.key);
     open.waiting.delete(client);

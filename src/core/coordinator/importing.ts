@@ -27,7 +27,7 @@ export class Importing {
     return this.#env.now < Math.min(this.#endsAt, this.#beganAt + LONGEST_MS);
   }
 
-  /** Called when a held put begins or ends its wait for admission control, and for each held put of a bulk request. */
+  /** Called when a held put begins or ends its wait for admission control, and for each of many held puts in bulk. */
   progressed(): void {
     const { now, times } = this.#env;
     if (now >= this.#endsAt) this.#beganAt = now;
