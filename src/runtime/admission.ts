@@ -1,6 +1,7 @@
 /**
  * Decides which requests may begin ([OVR-1]). A bounded number, with bounded bytes, is under way. The others wait in
- * the order in which they came, up to a bound of bytes. The invariant: while a request waits, no later one begins.
+ * the order in which they came, up to a bound of bytes. The invariant: while a request waits, no later one begins,
+ * unless that has entered as urgent.
  */
 import { OverloadedError } from '../api/errors.ts';
 
@@ -40,6 +41,8 @@ export class Admission {
   readonly #bounds: AdmissionBounds;
   /** A Set keeps the order of insertion, and can drop any item. */
   readonly #waiting = new Set<Waiting>();
+  /** Those of them that begin first. */
+  readonly #urgent = new Set<Waiting>();
   #waitingBytes = 0;
   #underWay = 0;
   #bytes = 0;
@@ -69,8 +72,10 @@ export class Admission {
   }
 
   /** Calls `begin`, at once or in its turn. Returns a function that drops the request; it returns false if the request has begun. */
-  enter(bytes: number, begin: () => void): () => boolean {
-    return this.#enter({ bytes, stays: true, begin });
+  enter(bytes: number, begin: () => void, isUrgent = false): () => boolean {
+    const request = { bytes, stays: true, begin };
+    if (isUrgent) this.#urgent.add(request);
+    return this.#enter(request);
   }
 
   /** Calls `begin` in its turn, when a request could begin. */
@@ -98,6 +103,7 @@ export class Admission {
   /** Drops the requests that wait, and forgets those under way. */
   close(): void {
     this.#waiting.clear();
+    this.#urgent.clear();
     this.#waitingBytes = 0;
     this.#underWay = 0;
   }
@@ -116,7 +122,7 @@ export class Admission {
   }
 
   #next(): void {
-    for (const request of this.#waiting) {
+    for (const request of this.#inOrder()) {
       if (!this.#hasRoom(request.bytes)) return;
       this.#remove(request);
       if (request.stays) {
@@ -127,7 +133,13 @@ export class Admission {
     }
   }
 
+  *#inOrder(): Iterable<Waiting> {
+    yield* this.#urgent;
+    yield* this.#waiting;
+  }
+
   #remove(request: Waiting): boolean {
+    this.#urgent.delete(request);
     if (!this.#waiting.delete(request)) return false;
     this.#waitingBytes -= request.bytes;
     return true;

@@ -297,7 +297,7 @@ export class Driver {
     const save = isHeld
       ? (client: number) => this.request({ kind: 'save', client, put: request }, undefined, undefined, isBulk)
       : undefined;
-    return this.requests.ask(request, send, signal, mayWait, save);
+    return this.requests.ask(request, send, signal, { mayWait, isBulk }, save);
   }
 
   /**

@@ -67,6 +67,8 @@ export class PendingRequests {
   });
   readonly #closed: AbortSignal;
   #next = 1;
+  /** The id of the last request that was one of many. */
+  #lastBulk = 0;
 
   constructor(now: () => number, closed: AbortSignal) {
     this.#now = now;
@@ -91,7 +93,7 @@ export class PendingRequests {
     request: ClientRequest,
     send: (id: number) => void,
     signal: AbortSignal | undefined,
-    mayWait: boolean,
+    { mayWait, isBulk }: { readonly mayWait: boolean; readonly isBulk: boolean },
     save?: (id: number) => Promise<unknown>,
   ): Promise<ClientReply> {
     this.#closed.throwIfAborted();
@@ -124,7 +126,15 @@ export class PendingRequests {
     };
     if (bytes === undefined) begin();
     else giveUp = admission.enter(bytes, begin);
-    if (save) dropSave = this.#saveIfWaiting(id, save);
+    if (isBulk) this.#lastBulk = id;
+    // A user's edit must not wait minutes behind an import. A delete stays behind it: it may belong to a move ([COLL-33]).
+    const mayPass = !isBulk && request.kind === 'put' && !request.deleted;
+    const saveAndPass = (commit: NonNullable<typeof save>): Promise<unknown> => {
+      const saved = commit(id);
+      if (mayPass && this.#isWaiting(this.#lastBulk) && giveUp()) giveUp = admission.enter(bytes ?? 0, begin, true);
+      return saved;
+    };
+    if (save) dropSave = this.#saveIfWaiting(id, () => saveAndPass(save));
     try {
       return await answer;
     } finally {
@@ -132,15 +142,20 @@ export class PendingRequests {
     }
   }
 
+  #isWaiting(id: number): boolean {
+    const pending = this.#pending.get(id);
+    return pending !== undefined && pending.begunAt === undefined;
+  }
+
   /** Returns a function that drops the commit, unless it has begun. */
-  #saveIfWaiting(id: number, save: (id: number) => Promise<unknown>): () => boolean {
+  #saveIfWaiting(id: number, save: () => Promise<unknown>): () => boolean {
     const pending = this.#pending.get(id);
     if (pending?.bytes === undefined || pending.begunAt !== undefined) return () => false;
     const { bytes } = pending;
     const leave = (): void => this.#ownDisk.leave(bytes);
     return this.#ownDisk.enter(bytes, () => {
       pending.isSaved = true;
-      save(id).then(leave, leave);
+      save().then(leave, leave);
     });
   }
 
