@@ -67,7 +67,7 @@ export class PendingRequests {
   });
   readonly #closed: AbortSignal;
   #next = 1;
-  /** The id of the last request that was one of many. */
+  /** The id of the last put that was one of many. */
   #lastBulk = 0;
 
   constructor(now: () => number, closed: AbortSignal) {
@@ -126,7 +126,7 @@ export class PendingRequests {
     };
     if (bytes === undefined) begin();
     else giveUp = admission.enter(bytes, begin);
-    if (isBulk) this.#lastBulk = id;
+    if (isBulk && kind === 'put') this.#lastBulk = id;
     // A user's edit must not wait minutes behind an import. A delete stays behind it: it may belong to a move ([COLL-33]).
     const mayPass = !isBulk && request.kind === 'put' && !request.deleted;
     const saveAndPass = (commit: NonNullable<typeof save>): Promise<unknown> => {
