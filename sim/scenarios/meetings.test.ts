@@ -1,12 +1,13 @@
 /** Groups without a keeper: phones that meet with photos, and holders at rest. */
 import { expect, test } from 'vitest';
+import { defaultTimes } from '../../src/core/config.ts';
 import { allFiles, chunkKey } from '../../src/core/ring/file-keys.ts';
 import { sizeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { InternetConnection } from '../world/internet-connection.ts';
 import { longValuesIn } from '../world/long-values.ts';
 import { lengthOnWire } from '../world/wire.ts';
-import { Cluster } from './cluster.ts';
+import { Cluster, must } from './cluster.ts';
 import { holder, PrefixWatcher, trafficOf, valuesIn } from './prefix.fixture.ts';
 
 const chunkBytes = 200_000;
@@ -72,6 +73,24 @@ test('[NET-23] the traffic of a holder at rest grows neither with its peers nor 
   const few = bytesOf(4, 2);
   expect(bytesOf(10, 2)).toBeLessThan(1.3 * few);
   expect(bytesOf(4, 10)).toBeLessThan(1.3 * few);
+});
+
+test('[NET-23] [AE-6] an owner that loses a value in a mesh at rest soon counts for a quorum again', () => {
+  const cluster = new Cluster(8, { replication: { n: 5, r: 2, w: 4 }, limits: { cacheBytes: 0 } });
+  for (const host of cluster.hosts) holder(cluster, host);
+  const { context } = cluster.put(cluster.host(0), 'plain', 'tea');
+  const owner = must(cluster.owners('plain').at(-1), 'an owner');
+  // The last value stays in memory, from where the owner would write it again.
+  cluster.put(owner, 'todo/a', 'milk');
+  cluster.wait(30_000);
+  cluster.world.damage(
+    owner,
+    'rotten',
+    context.live.map(({ dot }) => dot),
+  );
+  cluster.until(() => cluster.mark('value-lost') > 0, 'the loss to be found', 120_000);
+  cluster.wait(defaultTimes.syncInterval + 2000);
+  expect(cluster.get(owner, 'plain', 5).quorum).toBe('met');
 });
 
 test('[NET-23] a mesh at rest passes a write on at once, and all notice a silent node', () => {
