@@ -68,7 +68,7 @@ export const puts: readonly Mutant[] = [
   {
     name: 'a put leaves out its own writer if the clocks of others are ahead',
     file: 'version/seen.ts',
-    find: ' || actor === writer',
+    find: ' || writers.includes(actor)',
     replace: ' || actor === undefined',
   },
   {

@@ -1,9 +1,9 @@
 /** Keys with more writers than they remember: which writers go, and that all owners agree on them ([VER-5]). */
 import { expect, test } from 'vitest';
 import { covers, dateOf, type Seen, type Sighting, seenOf } from '../../src/core/version/seen.ts';
-import type { Version } from '../../src/core/version/state.ts';
+import { type Version, writeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
-import { Cluster } from './cluster.ts';
+import { Cluster, must } from './cluster.ts';
 
 const hours = 3600;
 const setup = { limits: { writersMax: 12 }, times: { outAfter: 0 } };
@@ -70,6 +70,27 @@ test('[VER-22] [VER-9] a write is dated after the writers in its context, so own
   const { context } = cluster.put(outsider, 'cart', 'apple', { ...cluster.get(outsider, 'cart'), w: 3 });
   expect(dateOf(context.seen, cluster.view(outsider).self.actor)).toBeGreaterThan(12 * hours);
   expect(cluster.sends('refused', since)).toEqual([]);
+});
+
+test('[VER-9] a put that has waited names its own writer, although its node has taken a new name since', () => {
+  const cluster = new Cluster(2, { limits: { writersTold: 2 } });
+  const host = cluster.host(0);
+  const context = { seen: writers(8, hours), live: [] };
+  const version = { dot: ['formername', 1], size: 1, time: 1, value: Uint8Array.of(1) } as const;
+  const write = writeOf(context, version.dot, version, 0);
+  const request = {
+    kind: 'put',
+    key: 'cart',
+    value: version.value,
+    deleted: false,
+    w: 0,
+    time: 1,
+    context,
+    write,
+  } as const;
+  const { sends } = must(host.core, 'a node').step(host.localNow, { type: 'request', id: 9000, request });
+  const stores = sends.flatMap(({ message }) => (message.type === 'store' ? [message] : []));
+  expect(stores.map(({ seen, all }) => [covers(seen, version.dot), all !== undefined])).toEqual([[true, true]]);
 });
 
 test('[VER-5] [AE-1] owners whose dates differ end with the same writers, and then send nothing', () => {

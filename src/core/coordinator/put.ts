@@ -121,8 +121,9 @@ export class Puts implements CallOwner {
     const write = this.begin(client, request);
     // A write with a long value keeps its whole clock. If it were shortened, an owner might ask for the write again, and get the value twice.
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
-    const writer = request.dot?.[0] ?? this.#writer.actor;
-    const news = isLong ? write : { ...write, ...newsOf(write.seen, env.limits.writersTold, writer) };
+    // A held put has its dot from its own commit, and the node may have taken a new name since.
+    const writers = [request.dot?.[0] ?? this.#writer.actor, ...write.live.map(({ dot }) => dot[0])];
+    const news = isLong ? write : { ...write, ...newsOf(write.seen, env.limits.writersTold, writers) };
     const put: Put = {
       id,
       client,

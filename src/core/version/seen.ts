@@ -143,11 +143,15 @@ export const digestOf = (seen: Seen): string => digest(JSON.stringify(seen));
 
 /**
  * Shortens a clock for a receiver that most likely has its older entries ([VER-9]). It keeps the `most` newest entries, any others with the same date
- * as the last of those, and the entry of `writer`. If it leaves entries out, `all` is the digest of the full clock, by which the receiver checks its
+ * as the last of those, and the entries of `writers`. If it leaves entries out, `all` is the digest of the full clock, by which the receiver checks its
  * own.
  */
-export function newsOf(seen: Seen, most: number, writer?: Actor): { readonly seen: Seen; readonly all?: string } {
+export function newsOf(
+  seen: Seen,
+  most: number,
+  writers: readonly Actor[] = [],
+): { readonly seen: Seen; readonly all?: string } {
   const times = seen.map(([, at]) => at).sort((a, b) => b - a);
-  const newest = seen.filter(([actor, at]) => at >= (times[most - 1] ?? 0) || actor === writer);
+  const newest = seen.filter(([actor, at]) => at >= (times[most - 1] ?? 0) || writers.includes(actor));
   return newest.length < seen.length ? { seen: newest, all: digestOf(seen) } : { seen };
 }
