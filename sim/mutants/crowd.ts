@@ -71,7 +71,7 @@ const changes: readonly Change[] = [
   {
     name: 'in a crowd, calls are lost with their gateway',
     file: 'relay/relay.ts',
-    find: 'isOpen && this.#env.reach.isReadable(send.to)',
+    find: 'this.#env.reach.isReadable(send.to)',
     replace: 'false',
   },
   {

@@ -17,6 +17,7 @@ import type { Gateways } from '../crowd/gateways.ts';
 import type { NodeId } from '../ids.ts';
 import type { Detector } from '../membership/detector.ts';
 import { isRelayed, isVisitorMessage, type Relayed } from '../message.ts';
+import { lengthOf } from '../pacing/contents.ts';
 import type { Send } from '../ready.ts';
 import { isAnswer } from '../step/calls.ts';
 import type { RelayedLinks } from './relayed-links.ts';
@@ -105,8 +106,19 @@ export class Relay {
       // A link whose only relay is suspected has no other way.
       if (isOpen && this.#detector.via(send.to) === via) continue;
       this.#open.delete(name);
-      if (isOpen && this.#env.reach.isReadable(send.to)) this.#env.out.send(send.to, send.message);
+      if (!isOpen || this.#isLongCopyUnderWay(id, via, send)) continue;
+      if (this.#env.reach.isReadable(send.to)) this.#env.out.send(send.to, send.message);
     }
+  }
+
+  /**
+   * A relay that a direct link has replaced most likely still delivers a long background copy. If it does not, repair finds the key again,
+   * and can then offer it by name ([NET-18]).
+   */
+  #isLongCopyUnderWay(id: number, via: NodeId, { to, message }: Send): boolean {
+    const { calls, reach, limits } = this.#env;
+    const isReplaced = reach.isDirect(to) && reach.isUsable(via);
+    return isReplaced && calls.purpose(id) === 'copy' && lengthOf(message) > limits.frameBytes;
   }
 
   tick(): void {
