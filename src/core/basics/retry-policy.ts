@@ -24,5 +24,5 @@ export const wakingRetryDelay = (retries: number): number =>
 /** The delay before another attempt at a link that a node can do without. Each attempt costs a phone hundreds of packets. */
 export const linkRetryDelay = (retries: number): number => wakingRetryDelay(retries);
 
-/** The least delay if the server has refused a tab. No event reports a login, but one gets less likely the longer the user is idle. */
+/** The least delay if the server has refused a tab. The tab must poll to notice that the user has logged in, which an idle user seldom does. */
 export const loginRetryDelay = (idleMs: number): number => Math.min(firstWakeMs, idleMs / 10);

@@ -3,7 +3,7 @@
  * node runs fewer rounds of anti-entropy, and puts off other work that no client waits for.
  */
 
-/** In ms: how long the node counts as busy after a request that may wait. An overloaded page stalls for over a second while its load goes on. */
+/** In ms: how long the node counts as busy after each sign of load. It outlasts the stalls of an overloaded tab, which take over a second. */
 const BUSY_MS = 3000;
 
 /** Under load, writes under way make most trees differ, so a comparison costs much and finds little ([AE-4]). */
@@ -13,7 +13,7 @@ export class BusyTime {
   until = Number.NEGATIVE_INFINITY;
   #intervals = 0;
 
-  /** A request that may wait has come. */
+  /** A request has come from a client with many requests under way, here or at a peer (batcher.ts). */
   extend(now: number): void {
     this.until = now + BUSY_MS;
   }

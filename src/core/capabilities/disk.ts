@@ -19,7 +19,7 @@ export class Disk {
     this.#calls = calls;
   }
 
-  /** Asks storage for a part of a key. If another storage is opened meanwhile, that one answers. */
+  /** Asks storage for a key's entry or some of its values. If a lost database is replaced meanwhile, the new one answers. */
   read(asked: Omit<Read, 'id'>, then: (found: Found) => void): void {
     const id = this.#calls.nextId();
     this.#reads.set(id, then);

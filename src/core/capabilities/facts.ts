@@ -15,6 +15,6 @@ export interface Facts {
   readonly ring: Ring;
   /** Timeouts and intervals: those of the ring's settings ([CFG-1]), and the node's own where the ring sets none. */
   readonly times: Times;
-  /** Whether this node is leaving: then it does not wait for dead peers to take over its data ([XFER-3]). */
+  /** Whether this node is leaving: it hands its data to the owners within reach ([XFER-3]). */
   readonly leaves: boolean;
 }

@@ -185,19 +185,19 @@ export const fanoutOf = (env: Needs<'placement' | 'reach'>, key: string, refuser
 
 /**
  * The nodes that a get or watch asks, including the old owners of a moving partition ([GET-9]). If no other node is
- * within reach, this node asks itself: even if it owns no partition, it has the writes that it made while alone
- * ([PUT-13]). It also asks itself if it stores all keys of the prefix.
+ * within reach, this node reads its own replica: even if it owns no partition, it has the writes that it made while alone
+ * ([PUT-13]). It also does so if it stores all keys of the prefix.
  */
 export function readersOf(env: Needs<'placement' | 'reach' | 'inventory' | 'holds'>, key: string): Fanout {
   const partition = env.placement.partitionOf(key);
   const fanout = new Fanout(env.placement.preference(partition), (node) => env.reach.isUsable(node));
   if (fanout.targets.length === 0 && !env.leaves) fanout.add({ node: env.self, primary: false, hintFor: [] });
-  // A *visitor* (a node that owns no partition) is in no preference list. It asks itself if it may have a write that it keeps for absent owners.
-  const isKeeper = !env.ring.members.has(env.self) && env.inventory.partitionsOutsideTrees().includes(partition);
+  // A *visitor* (a node that owns no partition) is in no preference list. It reads its own replica too, if that may have a write for absent owners.
+  const mayHaveWrites = !env.ring.members.has(env.self) && env.inventory.partitionsOutsideTrees().includes(partition);
   // A node that *holds* the key has a local copy of it. But a visitor in a crowd does not keep that copy up to date, so
   // it may have values that were deleted long ago. It relies on its *home*, the member that watches keys for it.
   const isHolder = env.holds.covers(key) && env.reach.home === undefined;
-  const former = [...env.inventory.nonOwnersWith(partition), ...(isKeeper || isHolder ? [env.self] : [])];
+  const former = [...env.inventory.nonOwnersWith(partition), ...(mayHaveWrites || isHolder ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;
 }

@@ -3,8 +3,8 @@
  * so the hub does their failure detection and gossip (P§4.8): it tells each tab which other tabs it reaches, and the last `status` message of
  * each ([GROUP-2]).
  *
- * The invariant: all that the hub knows comes with the tabs' `status`, which also confirms the list. So a hub that wakes without its memory
- * builds the same list again, and need not send it.
+ * The invariant: all that the hub knows comes with the tabs' `status`, which also has the checksum of the list of tabs that the sender has got. So a
+ * hub that wakes without its memory builds the same list again, and need not send it.
  * Scenarios: sim/scenarios/groups.test.ts.
  */
 

@@ -7,9 +7,9 @@
  *                                                                    └──one has heard of it────────▶ the time begins again
  *
  * The invariants:
- * - A node asks only if it was running all that time, or has missed the other node at its roll calls.
+ * - A node asks only if it was running all that time, or has missed the other node at its *roll calls*, which add up absences over page loads.
  * - A node of which a reachable member has heard is neither out nor removed.
- * - A single member declares no node out, since it may be the one that is cut off.
+ * - A single member declares no silent node out, since it may be the one that is cut off. It trusts only a goodbye.
  *
  * In a quiet room with regulars (tabs that come back after breaks), absence is normal ([MEM-33]). Roll calls find the nodes that are gone
  * (attendance.ts), and the same vote removes them.
@@ -174,8 +174,8 @@ export class OutVoting {
   }
 
   /**
-   * Whether an absent member need not go out of a quiet room. That holds if it is on probation, and so comes after the tabs that stay in each
-   * preference list, or if a reachable kept node has all data.
+   * Whether an absent member need not go out of a quiet room. That holds if it is new (on *probation*), and so last in each preference list
+   * anyway, or if a reachable kept node has all data.
    */
   #keepsPlace(node: NodeId): boolean {
     const { ring } = this.#env;

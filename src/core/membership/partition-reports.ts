@@ -78,10 +78,10 @@ export class PartitionReports {
     }
   }
 
-  /** The link to a node has closed. `isKept` is false for a visitor: there are too many to keep their reports. */
-  lost(node: NodeId, isKept: boolean): void {
+  /** The link to a node has closed. `keepsReport` is false for a visitor: there are too many of them. */
+  lost(node: NodeId, keepsReport: boolean): void {
     this.#latest.delete(node);
-    if (!isKept) this.#confirmed.delete(node);
+    if (!keepsReport) this.#confirmed.delete(node);
   }
 
   mayHave(node: NodeId, partition: Partition): boolean {

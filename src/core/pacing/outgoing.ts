@@ -86,7 +86,7 @@ export class Outgoing implements CallOwner {
   readonly #queues = new Map<NodeId, CopyQueue>();
   /** By id. */
   readonly #underWay = new Map<number, Part>();
-  /** Whether a queue has got a copy or room in this step. */
+  /** Whether a queue has got a new copy or free capacity in this step. */
   #hasChanged = false;
 
   constructor(parts: Parts) {
@@ -108,7 +108,7 @@ export class Outgoing implements CallOwner {
     return this.#queues.get(to)?.has(key, reason) === true;
   }
 
-  /** Starts the copies that fit. Runs at the end of each step, so that all copies of the step are queued and leave in the order of their rank. */
+  /** Starts the copies that fit. Runs at the end of each step, so that all copies of the step are queued, and the short ones leave first. */
   stepped(): void {
     if (!this.#hasChanged) return;
     this.#hasChanged = false;

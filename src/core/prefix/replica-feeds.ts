@@ -224,9 +224,7 @@ export class ReplicaFeeds implements Feeds {
     return way === 'heir' || (!isFromSource(way) && !entry?.heldOnly);
   }
 
-  /**
-   * A disk write has been committed. Watchers are not told of keys in which it has only changed dates, or forgotten writes, or that it has dropped.
-   */
+  /** A disk write has been committed. Watchers hear of new writes. They do not hear of changed dates, forgotten writes or dropped keys. */
   stored(changes: readonly StoredChange[]): void {
     for (const sums of this.#sums.values()) for (const change of changes) sums.stored(change);
     for (const index of this.#indexes.values()) {

@@ -3,7 +3,7 @@
  * while all tabs are closed ([KEEP-1]). A *keeper* is a kept node that a server runs.
  *
  * A member is marked as kept by a prefix of its zone's name. So the membership history needs no new kind of event, and nodes of earlier
- * protocols store it, pass it on, and compute the same table.
+ * protocols store it, pass it on, and compute the same preference lists.
  */
 import type { NodeId } from '../ids.ts';
 import type { Ring } from './fold.ts';

@@ -163,6 +163,7 @@ export class Unsynced implements Serials {
 
   // Writes of this device
 
+  /** A state is about to be merged into the replica. Counts the key if the state has new writes of this device, and returns the entry's serial. */
   arriving(key: string, state: KeyState, origin: Origin): number | undefined {
     if (!this.isOn) return undefined;
     const { seen } = state;
@@ -181,7 +182,7 @@ export class Unsynced implements Serials {
   }
 
   /**
-   * The writes in an arriving state that the entry had already moved to the reaped set, and that now return to it. They count as unsynced, since
+   * The writes that this replica had forgotten (moved to the reaped set), and that an arriving state brings back. They count as unsynced, since
    * they may be this device's own, and a new keeper may lack them.
    */
   #forgottenIn(key: string, { seen, live }: KeyState, origin: Origin): Seen {
@@ -225,9 +226,9 @@ export class Unsynced implements Serials {
   }
 
   /**
-   * Counts the key as unsynced: a tab of this device has these writes, and no witness is known to. This node need not store the key. Unless that
-   * tab has only copied the writes (`isCopy`), this clears `copyOf`. Otherwise the tab in `copyOf`, which may have got the writes from another
-   * device, could wrongly confirm them.
+   * Counts the key as unsynced: a tab of this device has these writes, and no witness is known to. This node need not store the key.
+   * `isCopy`: that tab has only copied the writes. If it has made them, the key is no mere copy any longer, and `copyOf` is cleared: the tab named
+   * there may have got the writes from another device, and would wrongly confirm them.
    */
   add(key: string, seen: Seen, isCopy = false): UnsyncedKey {
     const unsynced = this.#grow(key, seen, undefined);
@@ -323,7 +324,7 @@ export class Unsynced implements Serials {
   }
 
   /**
-   * Whether this node makes sure that `node` gets every unsynced key. That is true only of the keeper: of several other devices, any one is enough.
+   * Whether every unsynced key waits for a confirmation from `node`. That is true only of the keeper: of several other devices, any one is enough.
    */
   isConfirmedBy(node: NodeId): boolean {
     const { devices } = this.#parts;
