@@ -169,6 +169,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       patch: (id, fields, arraysBefore) => this.#edit(id, () => inspectorPatchOf(fields, arraysBefore)),
       delete: this.delete,
       beforeRead: (prefix) => this.#driver.beforeRead(prefix),
+      beforeWrite: (key) => this.#driver.beforeWrite(key),
       beforeDelete: () => {
         this.#order.sendReady();
         return this.#pending.size > 0;

@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { StorageError } from '../api/errors.ts';
+import { utf8Of } from '../core/basics/utf8.ts';
 import { ring, within } from '../store/store.fixture.ts';
 import type { CollectionOptions } from './api.ts';
 import { type Todo, tea, todosOf } from './collection.fixture.ts';
@@ -167,4 +168,22 @@ test('[COLL-33] [COLL-3] deletes in a loop make no put for each edit, and those 
   const edits = [...ids.map((id) => archive.set(id, tea)), store.bytes.delete('yjs/note/1', { context })];
   expect(put).not.toHaveBeenCalled();
   await within(Promise.all(edits));
+});
+
+test.each([
+  ['that is stored', '1', 0],
+  ['that is stored, in a later task', '1', 1],
+  ['that does not exist, in a later task', '2', 1],
+])('[COLL-33] a waiting delete and a later plain put of an item %s leave only the new value', async (_, id, ms) => {
+  const { store, list, archive, written } = await listAndArchive(['1']);
+  const coffee = { title: 'Coffee' };
+  void archive.set('paused', tea);
+  await Promise.resolve();
+  const edits: Promise<unknown>[] = [archive.patch('paused', { likes: 1 }), list.delete(id)];
+  if (ms > 0) await vi.advanceTimersByTimeAsync(ms);
+  edits.push(store.bytes.put(`list/${id}`, utf8Of(JSON.stringify(coffee))));
+  await within(Promise.all(edits));
+  await vi.advanceTimersByTimeAsync(1000);
+  expect([list.get(id), list.conflicts(id)]).toEqual([coffee, {}]);
+  expect(written.lastIndexOf('archive/paused')).toBeLessThan(written.lastIndexOf(`list/${id}`));
 });

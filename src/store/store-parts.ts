@@ -123,6 +123,9 @@ export class StoreParts {
         globalThis.navigator?.onLine !== false,
       holds: (key) => this.node.env.holds.covers(key),
       beforeRead: (key) => this.beforeRead(key),
+      beforeWrite: (key) => {
+        for (const collection of this.attachments.collections()) collection.beforeWrite?.(key);
+      },
       copying: (fetchesChunk) => {
         this.driver.startNow();
         return fetchesChunk ? this.otherTabs?.borrowing : this.otherTabs?.copying;

@@ -168,6 +168,14 @@ export class CollectionModel<Ticket> {
     this.#show(id);
   }
 
+  /** Whether these versions are news to a delete that waits for earlier writes. If it left after them, it would merge them with the deleted ones. */
+  meetsEarlyDelete(key: string, versions: KeyVersions): boolean {
+    const id = key.slice(this.#prefix.length);
+    if (!this.hasWaitingDelete(id) || !this.#isEarly(id)) return false;
+    const known = this.#stored.get(id);
+    return known !== undefined && !isSameJson(storedItemOf(key, versions).dots, known.dots);
+  }
+
   /** A put that was due before other versions arrived is concurrent with them, so it is made without them ([COLL-6], [COLL-8]). */
   #leaveBacklogBefore(id: string, { dots }: StoredItem): void {
     const dueAt = this.#backlog.dueAt(id);
@@ -265,6 +273,10 @@ export class CollectionModel<Ticket> {
 
   hasQueuedDelete(id: string): boolean {
     return this.#queuedDelete(id) !== undefined;
+  }
+
+  hasWaitingDelete(id: string): boolean {
+    return this.#backlog.dueAt(id) !== undefined && this.hasQueuedDelete(id);
   }
 
   /** Whether a delete may be waiting for the writes of other collections. */

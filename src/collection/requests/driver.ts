@@ -140,12 +140,22 @@ export class CollectionDriver {
     this.#send(true);
   }
 
-  /** Flushes if the backlog has a key with this prefix. A read waits for no schema, so the deletes that it must see wait for none either. */
+  /** Flushes if the backlog has a key with this prefix. */
   beforeRead(prefix: string): void {
     const overlaps = this.#prefix.startsWith(prefix) || prefix.startsWith(this.#prefix);
-    if (!overlaps || !this.model.hasBacklog(prefix.slice(this.#prefix.length))) return;
+    if (overlaps) this.#flushIf(() => this.model.hasBacklog(prefix.slice(this.#prefix.length)));
+  }
+
+  /** Flushes if a delete of the key waits, so that it removes what it would have removed without the wait. */
+  beforeWrite(key: string): void {
+    if (key.startsWith(this.#prefix)) this.#flushIf(() => this.model.hasWaitingDelete(key.slice(this.#prefix.length)));
+  }
+
+  /** A plain request waits for no schema, so the deletes before it wait for none either. */
+  #flushIf(isWaiting: () => boolean): void {
+    if (!isWaiting()) return;
     this.flush();
-    if (!this.model.hasBacklog(prefix.slice(this.#prefix.length))) return;
+    if (!isWaiting()) return;
     this.#order.giveWay();
     this.flush();
   }
@@ -164,7 +174,10 @@ export class CollectionDriver {
     try {
       for await (const { changes, status } of this.#bytes.watchPrefix(this.#prefix, { signal, hold: true })) {
         if (signal.aborted) return;
-        for (const [key, versions] of changes) this.model.watched(key, versions);
+        for (const [key, versions] of changes) {
+          if (this.model.meetsEarlyDelete(key, versions)) this.beforeWrite(key);
+          this.model.watched(key, versions);
+        }
         this.#setStatus(status);
         // Edits may have waited for the commit of the put before them.
         if (this.model.pending > 0) this.#sendSoon();

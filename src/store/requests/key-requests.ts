@@ -43,6 +43,7 @@ interface Parts {
   expectsKeeper(): boolean;
   holds(key: string): boolean;
   beforeRead(key: string): void;
+  beforeWrite(key: string): void;
   /** Set while the node takes keys from the database of a frozen tab ([ID-11]). `fetchesChunk`: the get may bring a second copy ([ID-13]). */
   copying(fetchesChunk?: boolean): Promise<unknown> | undefined;
 }
@@ -58,11 +59,14 @@ export class KeyRequests {
   readonly #expectsKeeper: Parts['expectsKeeper'];
   readonly #holds: Parts['holds'];
   readonly #beforeRead: Parts['beforeRead'];
+  readonly #beforeWrite: Parts['beforeWrite'];
   /** Set while requests wait for the link to the keeper. */
   #linking: Promise<void> | undefined;
 
-  constructor({ driver, cipher, times, unsynced, isReadOnly, copying, expectsKeeper, holds, beforeRead }: Parts) {
-    this.#beforeRead = beforeRead;
+  constructor(parts: Parts) {
+    const { driver, cipher, times, unsynced, isReadOnly, copying, expectsKeeper, holds } = parts;
+    this.#beforeRead = parts.beforeRead;
+    this.#beforeWrite = parts.beforeWrite;
     this.#expectsKeeper = expectsKeeper;
     this.#holds = holds;
     this.#copying = copying;
@@ -133,6 +137,7 @@ export class KeyRequests {
     copied?: CopiedWrite,
   ): Promise<Receipt> {
     if (this.#isReadOnly) throw new TypeError(readOnly);
+    this.#beforeWrite(key);
     const request = {
       kind: 'put',
       key,
