@@ -73,3 +73,16 @@ test('[REQ-3] a request ends even if every step is late', () => {
   for (let i = 0; i < 100 && replies.length === 0; i++) replies.push(...step({ type: 'wake' }, 6000).replies);
   expect(replies.map(({ id }) => id)).toEqual([7]);
 });
+
+test('[REQ-3] a late timer that waits for the end of a bulk does not shorten the deadlines of requests', () => {
+  const { step } = start(1);
+  const id = storeIn(step(put('k')));
+  const bulk = Array.from({ length: 200 }, (_, at) => ({ ...put(`bulk${at}`), id: 2 + at, isBulk: true }));
+  for (const [at, input] of bulk.entries()) step({ ...input, isFollowed: true }, at === 0 ? 600 : 0);
+  expect(step({ type: 'wake' }).replies).toEqual([]);
+
+  const stored: Message = { type: 'stored', id, strict: true };
+  step({ type: 'message', from: self, message: stored });
+  const { replies } = step({ type: 'message', from: peer, message: stored });
+  expect(replies).toMatchObject([{ id: 1, reply: { outcome: { ok: true, quorum: 'met' } } }]);
+});

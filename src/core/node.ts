@@ -59,7 +59,8 @@ export class RingNode {
     const { env, pacing } = this.#parts;
     const { out, timers } = env;
     const stalledMs = now - env.now;
-    const lateMs = now - timers.next;
+    // The steps of a bulk leave due timers to the last of them. A timer's lateness up to the previous step has been counted.
+    const lateMs = now - Math.max(timers.next, env.now);
     env.now = now;
     env.slices.refill();
     if (lateMs > LATE_MS) this.#reactions.late(Math.min(lateMs + LATE_MS, stalledMs - LATE_MS));
