@@ -27,7 +27,7 @@ function start(seed: number): { step: (input: Input, ms?: number) => Ready } {
   return { step };
 }
 
-function put(key: string): Input {
+function put(key: string): Extract<Input, { type: 'request' }> {
   const request = {
     kind: 'put',
     key,
