@@ -20,6 +20,9 @@ async function openCrowd(cluster: Cluster): Promise<Tab[]> {
   await openDetails(page);
   await page.getByText('The two links').click();
   const url = await page.getByLabel('For you only').inputValue();
+  // The open details lie over the shop's buttons.
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('class')).toBeHidden();
   await cluster.open(4, { url: page.url() });
   await cluster.agreed();
   const visitors = await cluster.open(3, { url });
