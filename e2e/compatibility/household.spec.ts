@@ -4,6 +4,7 @@ import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type TabRing, test } from '../../src/testing/playwright.ts';
 import {
   beforeOverwriteRecords,
+  beforeQuickRequests,
   beforeTextVersions,
   type Deployment,
   lastRelease,
@@ -168,6 +169,7 @@ for (const earlier of [
   ofProtocol12,
   beforeOverwriteRecords,
   beforeTextVersions,
+  beforeQuickRequests,
   lastRelease,
 ] as const)
   test(`[NET-5] tabs of ${earlier} and of this build share a kept room, before and after the server’s upgrade`, {

@@ -1,8 +1,9 @@
-/** Everything that 1.3.0 to 1.6.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
+/** Everything that 1.3.0 to 1.7.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
 import { expect, type Page } from '@playwright/test';
 import type { TabRing } from '../../src/testing/playwright.ts';
 import {
   beforeOverwriteRecords,
+  beforeQuickRequests,
   beforeTextVersions,
   lastRelease,
   ofProtocol12,
@@ -83,7 +84,13 @@ async function expectShutOut(ring: TabRing, site: Site, { formerInvitations }: T
   }
 }
 
-for (const build of [ofProtocol12, beforeOverwriteRecords, beforeTextVersions, lastRelease] as const) {
+for (const build of [
+  ofProtocol12,
+  beforeOverwriteRecords,
+  beforeTextVersions,
+  beforeQuickRequests,
+  lastRelease,
+] as const) {
   test(`[STO-4] [INV-2] each profile of ${build} opens whole by itself`, async ({ ring, deployment }) => {
     await using server = await deployment.serve('this');
     const { at, laptop, phone } = recordedDays(build, 'node', server.url);

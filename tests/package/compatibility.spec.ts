@@ -50,6 +50,7 @@ for (const build of [
   'tabring-1.4.0',
   'tabring-1.5.0',
   'tabring-1.6.0',
+  'tabring-1.7.0',
 ]) {
   test(`a program written against ${build} still compiles`, async () => {
     const installed = join(project(), 'node_modules/tabring');
@@ -66,7 +67,7 @@ test('programs of earlier builds compile and run', async () => {
   const folder = join(project(), 'earlier');
   const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
   await run(folder, process.execPath, compiler, '--outDir', 'compiled');
-  for (const build of ['12d161e', '4fdff1c', '336c95d3', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0'])
+  for (const build of ['12d161e', '4fdff1c', '336c95d3', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'])
     expect(await run(folder, process.execPath, `compiled/of-${build}.js`), build).toBe('as before\n');
 });
 

@@ -18,7 +18,9 @@ export const ofProtocol12 = 'tabring-1.3.0';
 export const beforeOverwriteRecords = 'tabring-1.4.0';
 /** The last release whose Yjs documents have no `minVersion`. */
 export const beforeTextVersions = 'tabring-1.5.0';
-export const lastRelease = 'tabring-1.6.0';
+/** The last release whose requests wait for silent tabs. */
+export const beforeQuickRequests = 'tabring-1.6.0';
+export const lastRelease = 'tabring-1.7.0';
 
 const withCommand = [
   ofProtocol9,
@@ -26,6 +28,7 @@ const withCommand = [
   ofProtocol12,
   beforeOverwriteRecords,
   beforeTextVersions,
+  beforeQuickRequests,
   lastRelease,
 ] as const;
 
@@ -60,6 +63,7 @@ export async function prepareDeployment(node: string): Promise<Deployment> {
     [ofProtocol12]: await recorded(ofProtocol12),
     [beforeOverwriteRecords]: await recorded(beforeOverwriteRecords),
     [beforeTextVersions]: await recorded(beforeTextVersions),
+    [beforeQuickRequests]: await recorded(beforeQuickRequests),
     [lastRelease]: await recorded(lastRelease),
     this: await bundleLibrary(root, [withFilesAndYjs]),
   } satisfies Record<PageBuild, string>);

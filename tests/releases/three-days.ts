@@ -1,8 +1,14 @@
-/** The recordings of 1.3.0 to 1.6.0, which record-three-days.ts makes. README.md describes their content. */
+/** The recordings of 1.3.0 to 1.7.0, which record-three-days.ts makes. README.md describes their content. */
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import type { EarlierDay } from '../../src/index.ts';
-import type { beforeOverwriteRecords, beforeTextVersions, lastRelease, ofProtocol12 } from './deployment.ts';
+import type {
+  beforeOverwriteRecords,
+  beforeQuickRequests,
+  beforeTextVersions,
+  lastRelease,
+  ofProtocol12,
+} from './deployment.ts';
 import { type Family, type Profile, parseAt } from './family.ts';
 import type { Household } from './household.ts';
 import type { Shown } from './household-page.ts';
@@ -31,6 +37,7 @@ export type Release =
   | typeof ofProtocol12
   | typeof beforeOverwriteRecords
   | typeof beforeTextVersions
+  | typeof beforeQuickRequests
   | typeof lastRelease;
 
 export const fileOf = (build: Release, name: HostName | 'list'): URL =>

@@ -1,4 +1,4 @@
-/** A Yjs document with a `minVersion`, in a page of household-page.ts. The rooms of 1.6.0 have it. */
+/** A Yjs document with a `minVersion`, in a page of household-page.ts. The rooms from 1.6.0 on have it. */
 import type { Page } from '@playwright/test';
 import type * as Y from 'yjs';
 import type * as YjsEntry from '../../src/yjs/index.ts';
