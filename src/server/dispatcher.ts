@@ -37,6 +37,19 @@ export interface ClientSocket {
   end(reason: 'busy' | 'replaced' | 'taken', code: number, text: string): void;
 }
 
+const ignore = (): void => undefined;
+
+/** The base of a stand-in for a client that has no socket here. It drops all messages. */
+export const deaf: ClientSocket = {
+  open: true,
+  sendText: ignore,
+  relay: ignore,
+  joined: ignore,
+  cut: ignore,
+  end: ignore,
+  probe: async () => true,
+};
+
 export interface DispatcherHost<Socket> {
   /** In ms. */
   now(): number;

@@ -8,7 +8,7 @@ import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import type { ClientMessage } from '../wire/signaling/client-messages.ts';
-import { closeCodes } from '../wire/signaling/protocol.ts';
+import { closeCodes, joinAgain, serverStops } from '../wire/signaling/protocol.ts';
 import type { Accounts, RefusalStatus } from './accounts.ts';
 import { AddressLimiter } from './address-limiter.ts';
 import { mayEnter, otherRoom, type SocketAccount } from './admit.ts';
@@ -130,7 +130,7 @@ export class Signaling {
       hasClients: (room) => this.#rooms.socketsIn(room).some((socket) => socket instanceof Connection),
       disconnect: (room) => {
         for (const socket of this.#rooms.socketsIn(room))
-          if (socket instanceof Connection) socket.close(1001, 'join again');
+          if (socket instanceof Connection) socket.close(1001, joinAgain);
       },
     };
   }
@@ -242,7 +242,7 @@ export class Signaling {
   close(): void {
     this.#closing = true;
     this.#links?.close();
-    for (const connection of this.#connections.keys()) connection.close(1001, 'the server stops');
+    for (const connection of this.#connections.keys()) connection.close(1001, serverStops);
   }
 
   #closed(connection: Connection, address: string): void {

@@ -2,8 +2,8 @@
 import * as product from '../../src/keeper/cloudflare/index.ts';
 import type { KeeperState } from '../../src/keeper/cloudflare/platform.ts';
 
-/** With `ALARM_MS`, each alarm comes that soon. With 0, it is lost. */
-const deployed: { ALARM_MS?: number } = {};
+/** With `ALARM_MS`, each alarm comes that soon. With 0, it is lost. With `LOGIN`, a socket needs `?user` in its URL. */
+const deployed: { ALARM_MS?: number; LOGIN?: boolean } = {};
 
 export class SignalingRooms extends product.SignalingRooms {
   constructor(state: KeeperState, environment: product.KeeperEnvironment) {
@@ -25,6 +25,7 @@ export default {
   async fetch(request: Request, given: product.KeeperEnvironment): Promise<Response> {
     const environment = { ...given, ...deployed };
     if (request.method === 'PUT') return Response.json(Object.assign(deployed, await request.json()));
+    if (deployed.LOGIN && !new URL(request.url).searchParams.has('user')) return new Response(null, { status: 403 });
     if (request.headers.has('Upgrade')) return product.default.fetch(request, environment);
     const rooms = [];
     for await (const room of product.keeperOf(environment).rooms()) rooms.push(room);

@@ -27,7 +27,9 @@ export class SignalingRooms {
   }
 
   async fetch(request: Request): Promise<Response> {
-    return isUpgrade(request) ? this.#object.fetch(request) : answerCall(request, { label: () => this.#object.keeper });
+    if (isUpgrade(request)) return this.#object.fetch(request);
+    const keeper = this.#object.keeperForCall();
+    return answerCall(request, { label: () => keeper });
   }
 
   webSocketMessage(socket: HibernatingSocket, data: string | ArrayBuffer): void {
@@ -76,7 +78,8 @@ export class KeptRooms {
   }
 
   webSocketClose(socket: BinarySocket): void {
-    this.#room.links.linkOf(socket)?.close();
+    const isWaking = this.#roomObject === undefined;
+    this.#room.links.socketEnded(socket, isWaking);
   }
 
   webSocketError(socket: BinarySocket): void {

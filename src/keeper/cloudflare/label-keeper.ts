@@ -10,7 +10,7 @@ import type { Connection } from '../../server/cloudflare/connection.ts';
 import type { LabelKeeperPort, LabelSignaling } from '../../server/cloudflare/keeper-port.ts';
 import type { KeeperMessage } from '../../server/dispatcher.ts';
 import type { KeepRequest } from '../../wire/signaling/client-messages.ts';
-import type { KeepAnswer, KeeperWelcome } from '../../wire/signaling/protocol.ts';
+import { joinAgain, type KeepAnswer, type KeeperWelcome } from '../../wire/signaling/protocol.ts';
 import { Directory } from '../directory.ts';
 import type { StagedBackup } from '../operator-calls.ts';
 import { afterVisit, ownedBy } from '../ownership.ts';
@@ -143,7 +143,7 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
   }
 
   #rejoin(name: string): void {
-    for (const client of this.#signaling.clientsIn(name)) client.close(1001, 'join again');
+    for (const client of this.#signaling.clientsIn(name)) client.close(1001, joinAgain);
   }
 
   // For other objects, and the Worker
@@ -184,6 +184,6 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
 
   async disconnect(owner: string): Promise<void> {
     for (const client of this.#signaling.clients())
-      if (client.attachment.account?.owner === owner) client.close(1001, 'join again');
+      if (client.attachment.account?.owner === owner) client.close(1001, joinAgain);
   }
 }

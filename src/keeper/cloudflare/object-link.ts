@@ -1,6 +1,6 @@
 /**
  * The socket of one link in a room's object. The invariant: its attachment has a session only while no node uses that, so no
- * eviction can make a node repeat a nonce ([EDGE-8]).
+ * eviction can make a node repeat a nonce ([EDGE-8]). After a deployment, the link waits without a socket until its tab resumes it ([EDGE-26]).
  */
 
 import type { Stamp } from '../../server/cloudflare/deployment.ts';
@@ -27,20 +27,22 @@ export interface LinkAttachment extends Stamp {
 }
 
 interface Handlers extends Pick<IncomingLink, 'claim'> {
-  ended(): void;
+  ended(socket: BinarySocket | undefined): void;
 }
 
 export class ObjectLink implements IncomingLink {
-  readonly attachment: LinkAttachment;
+  attachment: LinkAttachment;
   readonly protocol: string;
   readonly first: Promise<Uint8Array | undefined>;
   readonly claim: IncomingLink['claim'];
-  readonly #socket: BinarySocket;
+  #socket: BinarySocket | undefined;
+  /** The frames that wait for a socket. The node's send window bounds them. */
+  readonly #unsent: (Uint8Array | string)[] = [];
   readonly #handlers: Handlers;
   readonly #inbox = new LinkInbox();
   #isOpen = true;
 
-  constructor(socket: BinarySocket, attachment: LinkAttachment, helloMs: number, handlers: Handlers) {
+  constructor(socket: BinarySocket | undefined, attachment: LinkAttachment, helloMs: number, handlers: Handlers) {
     this.attachment = attachment;
     this.protocol = attachment.protocol;
     this.claim = handlers.claim;
@@ -60,6 +62,14 @@ export class ObjectLink implements IncomingLink {
     this.#attach(session);
   }
 
+  /** `admission`: the fields of the attachment that the Worker has decided anew. */
+  resume(socket: BinarySocket, admission: Omit<LinkAttachment, 'claim' | 'session'>): void {
+    this.#socket = socket;
+    this.attachment = { ...this.attachment, ...admission };
+    this.#attach(this.attachment.session);
+    for (const data of this.#unsent.splice(0)) this.send(data);
+  }
+
   receive(data: string | ArrayBuffer): void {
     if (typeof data === 'string' || data.byteLength > linkMessageBytes || this.#inbox.size >= heldMax)
       return this.close();
@@ -71,7 +81,9 @@ export class ObjectLink implements IncomingLink {
 
   send(data: Uint8Array | string): void {
     try {
-      if (this.#isOpen) this.#socket.send(data);
+      if (!this.#isOpen) return;
+      if (this.#socket === undefined) this.#unsent.push(data);
+      else this.#socket.send(data);
     } catch {
       // The socket has broken, and the runtime is about to report that.
     }
@@ -84,14 +96,14 @@ export class ObjectLink implements IncomingLink {
   close(): void {
     if (!this.#isOpen) return;
     this.#isOpen = false;
-    endSocket(this.#socket);
-    this.#handlers.ended();
+    if (this.#socket !== undefined) endSocket(this.#socket);
+    this.#handlers.ended(this.#socket);
     // Later, since the caller may be the listener.
     queueMicrotask(() => this.#inbox.end());
   }
 
   #attach(session: string | undefined): void {
     this.attachment.session = session;
-    if (this.#isOpen) this.#socket.serializeAttachment(this.attachment);
+    if (this.#isOpen) this.#socket?.serializeAttachment(this.attachment);
   }
 }

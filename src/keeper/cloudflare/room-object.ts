@@ -157,10 +157,12 @@ export class RoomObject implements RoomCalls {
   /** Takes an upgrade that asks for a link. */
   async upgrade(request: Request): Promise<Response> {
     const caller = callerOf(request);
-    const { room: name = '', protocol = '' } = linkRequestIn(request.headers.get('Sec-WebSocket-Protocol') ?? '') ?? {};
+    const asked = linkRequestIn(request.headers.get('Sec-WebSocket-Protocol') ?? '');
+    const { room: name = '', protocol = '', resumes = false } = asked ?? {};
     if (isTrialRoom(name)) return this.#trial(caller, name, protocol) ?? new Response(null, { status: declined.busy });
     const room = this.#roomFor(caller, name);
     if (room === undefined) return new Response(null, { status: declined.outdated });
+    if (resumes) return this.links.resume(caller, protocol) ?? new Response(null, { status: declined.busy });
     await this.#wake(room);
     const isOpen = this.#roomFor(caller, name) === room && room.isAwake && this.#signaling.hasNode(name);
     const [link, response] = (isOpen && this.links.accept(caller, protocol)) || [];

@@ -4,26 +4,14 @@ import { SecretGate } from '../../room/secret/gate.ts';
 import { keysOf } from '../../room/secret/keys.ts';
 import { openGate } from '../../room/secret/open-gate.ts';
 import type { LabelSignaling } from '../../server/cloudflare/keeper-port.ts';
-import type { ClientSocket } from '../../server/dispatcher.ts';
+import { type ClientSocket, deaf } from '../../server/dispatcher.ts';
 import type { LabelRoom } from './label-rooms.ts';
 
+/** It is deaf, since tabs link to a keeper without signals. */
 interface Seat extends ClientSocket {
   readonly name: string;
   readonly node: string;
 }
-
-const ignore = (): void => undefined;
-
-/** Tabs link to a keeper without signals. */
-const deaf: ClientSocket = {
-  open: true,
-  sendText: ignore,
-  relay: ignore,
-  joined: ignore,
-  cut: ignore,
-  end: ignore,
-  probe: async () => true,
-};
 
 export class Seats {
   readonly #signaling: LabelSignaling;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { closeCodes, heartbeat } from '../../wire/signaling/protocol.ts';
+import { closeCodes, heartbeat, joinAgain, serverStops } from '../../wire/signaling/protocol.ts';
 import { stepsMax } from '../links/negotiation-steps.ts';
 import { SignalingClient } from './client.ts';
 import { ServerAddress } from './server-address.ts';
@@ -262,6 +262,75 @@ describe('[SIG-1] the signaling client', () => {
     await vi.advanceTimersByTimeAsync(60_000);
     expect(events.joined).not.toHaveBeenCalled();
     expect(FakeSocket.all).toHaveLength(1);
+  });
+});
+
+test('[EDGE-25] a tab that has to join again repeats its last signals, and sends those of the meantime', async () => {
+  const { signaling, socket } = opened();
+  signaling.send(peer.id, step('', 'old'));
+  await vi.advanceTimersByTimeAsync(2000);
+  signaling.send(peer.id, step('', 'dropped'));
+  socket.ends(1001, joinAgain);
+  signaling.send(peer.id, step('', 'meantime'));
+  await vi.advanceTimersByTimeAsync(200);
+  last().opens();
+  last().says(welcome);
+  expect(last().sent.flatMap(({ payload }) => payload?.attempt ?? [])).toEqual(['dropped', 'meantime']);
+});
+
+test('[SIG-46] a tab tries twice a second for a while after its server has stopped, and then as usual', async () => {
+  const { socket } = opened();
+  socket.ends(1001, serverStops);
+  /** The server refuses each socket. Returns their number. */
+  const triesIn = async (ms: number): Promise<number> => {
+    const before = FakeSocket.all.length;
+    for (let passed = 0; passed < ms; passed += 10) {
+      await vi.advanceTimersByTimeAsync(10);
+      if (last().readyState === 0) last().ends();
+    }
+    return FakeSocket.all.length - before;
+  };
+  expect(await triesIn(10_000)).toBeGreaterThanOrEqual(19);
+  expect(await triesIn(30_000)).toBeLessThanOrEqual(9);
+});
+
+describe('[EDGE-26] a question about the kept room', () => {
+  const request = { app: '', room: 'room' };
+  const kept = { ...welcome, keeper: { isKept: true, hasRoom: true } };
+
+  /** The server closes the socket instead of answering. One question is sent before that, and one after it. */
+  async function dismissed() {
+    const { signaling, socket } = opened();
+    socket.says(kept);
+    const before = signaling.keeper.ask(request);
+    socket.ends(1001, joinAgain);
+    const answers = Promise.all([before, signaling.keeper.ask(request)]);
+    await vi.advanceTimersByTimeAsync(200);
+    return { signaling, answers };
+  }
+
+  test('is repeated on the next socket', async () => {
+    const { answers } = await dismissed();
+    last().opens();
+    last().says(kept);
+    await vi.advanceTimersByTimeAsync(0);
+    for (const sent of last().sent.slice(1)) last().says({ ...sent, type: 'keep-answer', overflows: 7 });
+    expect(await answers).toMatchObject([{ overflows: 7 }, { overflows: 7 }]);
+  });
+
+  test('does not make the server keep a room that it has deleted meanwhile', async () => {
+    const { answers } = await dismissed();
+    last().opens();
+    last().says({ ...welcome, keeper: { isKept: false, hasRoom: false } });
+    expect(await answers).toEqual([undefined, undefined]);
+    expect(last().sent).toMatchObject([{ type: 'join' }]);
+  });
+
+  test.each(['fails', 'is stopped'])('has no answer if the next socket %s', async (end) => {
+    const { signaling, answers } = await dismissed();
+    if (end === 'fails') last().ends();
+    else signaling.stop();
+    expect(await answers).toEqual([undefined, undefined]);
   });
 });
 

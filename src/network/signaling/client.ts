@@ -17,7 +17,13 @@ import { loginRetryDelay } from '../../core/basics/retry-policy.ts';
 import { KeeperRequests } from '../../room/revocation/keeper-requests.ts';
 import { serverClock } from '../../room/revocation/server-clock.ts';
 import type { ClientMessage } from '../../wire/signaling/client-messages.ts';
-import { type PeerName, parseServerMessage, type Signal } from '../../wire/signaling/protocol.ts';
+import {
+  joinAgain,
+  type PeerName,
+  parseServerMessage,
+  type Signal,
+  serverStops,
+} from '../../wire/signaling/protocol.ts';
 import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
 import { stepsMax } from '../links/negotiation-steps.ts';
 import { onForbidden } from './content-security-policy.ts';
@@ -62,6 +68,8 @@ const hurriedShare = 1 / 30;
 const hurriedMs = 500;
 /** After a link was lost, a socket that does not open is given up after this many of these delays. */
 const hurriedOpening = 4;
+/** In ms. So long after the server has stopped, the delay is at most `hurriedMs`: until its tabs are back, a new one finds their room empty ([SIG-46]). */
+const restartMs = 10_000;
 /** `WebSocket.OPEN`: extensions put another WebSocket in place of the browser's, and may forget its constants. */
 export const openState = 1;
 /** In ms. A tab that was opened while the server of its room was away finds the others after this time at the latest. */
@@ -77,6 +85,8 @@ const perSecond = 16;
 const steadyMs = 5000;
 /** Signals that may wait for the rate limit. */
 const waitingMax = 512;
+/** In ms. A server that asks for a new join may have dropped the signals of this long before. Peers ignore one that comes twice. */
+const doubtedMs = 2000;
 /** Waiting signals of one attempt are merged up to this length. */
 const mergedBytes = 32_768;
 /** A refusal may pass, as when a tab of a full room closes. It is final only after this number of refusals, over this many ms. */
@@ -111,10 +121,15 @@ export class SignalingClient {
   #drainTimer: ReturnType<typeof setTimeout> | undefined;
   #wakeTimer: ReturnType<typeof setTimeout> | undefined;
   #waiting: Outgoing[] = [];
+  /** The signals of the last `doubtedMs`. */
+  #recent: { readonly at: number; readonly message: Outgoing }[] = [];
+  /** Set from `joinAgain` until the next socket is welcomed, or has failed: the signals for that socket ([EDGE-25]). */
+  #toRepeat: Outgoing[] | undefined;
   #failures = 0;
   #welcomedAt = 0;
   /** When a link was lost. */
   #linkLostAt = Number.NEGATIVE_INFINITY;
+  #serverStoppedAt = Number.NEGATIVE_INFINITY;
   /** Why the signaling server refuses this tab, or the browser blocks it. Undefined while it is merely away. */
   #trouble: SignalingError | undefined;
   #serverTrouble: ServerTrouble | undefined;
@@ -207,6 +222,8 @@ export class SignalingClient {
   send(to: string, payload: Signal): void {
     if (this.#state !== 'open') return;
     const message: Outgoing = { type: 'signal', to, payload };
+    if (this.#toRepeat) return void this.#toRepeat.push(message);
+    this.#recent = [...this.#stillRecent, { at: performance.now(), message }];
     if (this.#waiting.length === 0 && this.#bucket.take(performance.now())) return transmit(this.#socket, message);
     // Signals that wait for an earlier attempt with the same peer are useless.
     this.#waiting = this.#waiting.filter((other) => other.to !== to || other.payload.attempt === payload.attempt);
@@ -218,11 +235,15 @@ export class SignalingClient {
     this.#drainTimer ??= setTimeout(() => this.#drainWaiting(), this.#bucket.wait(performance.now()));
   }
 
+  get #stillRecent() {
+    return this.#recent.filter(({ at }) => performance.now() - at < doubtedMs);
+  }
+
   /** The network has changed: an open socket is likely dead, and a new one is being tried on the old network. */
   redial(): void {
     if (this.#state === 'closed') return;
     this.#failures = 0;
-    this.#closeSockets();
+    this.#closeSockets(this.#state === 'open');
     this.#setState('connecting');
     this.#connect(this.#events.otherUse?.());
   }
@@ -304,6 +325,7 @@ export class SignalingClient {
     });
     socket.addEventListener('close', ({ code, reason }) => {
       const isPresent = socket === this.#socket;
+      if (isPresent && reason === joinAgain) this.#toRepeat = this.#stillRecent.map(({ message }) => message);
       // The server closes the old socket when the new one has joined.
       if (isPresent && this.#next) this.#socket = undefined;
       // An earlier Worker chooses no subprotocol, and the browser then fails the socket.
@@ -337,7 +359,7 @@ export class SignalingClient {
 
   #adopt(socket: WebSocket): void {
     this.#socket?.close();
-    this.keeper.lost();
+    this.keeper.lost(true);
     this.#socket = socket;
     this.#next = undefined;
     this.#renewLater();
@@ -350,6 +372,9 @@ export class SignalingClient {
     this.#heartbeat.start();
     if (this.#isMember !== this.#joinedAsMember) this.#sendAtOnce({ type: 'ping', isMember: this.#isMember });
     if (this.#state !== 'open') this.#setState('open');
+    const signals = this.#toRepeat ?? [];
+    this.#toRepeat = undefined;
+    for (const { to, payload } of signals) this.send(to, payload);
   }
 
   #renewLater(): void {
@@ -397,8 +422,10 @@ export class SignalingClient {
     // Only a connection that has lasted resets the backoff: a server may close each socket right after its welcome.
     if (welcomed && performance.now() - this.#welcomedAt > steadyMs) this.#failures = 0;
     const isFirst = welcomed && this.#failures === 0;
-    this.#closeSockets();
-    const usualMs = Math.min(this.#hurriedDelayMs, backoff(retryMs, this.#failures));
+    this.#closeSockets(isFirst);
+    if (isFirst && failure.kind === 'closed' && failure.text === serverStops) this.#serverStoppedAt = performance.now();
+    const mostMs = performance.now() - this.#serverStoppedAt < restartMs ? hurriedMs : this.#hurriedDelayMs;
+    const usualMs = Math.min(mostMs, backoff(retryMs, this.#failures));
     const leastMs = this.#address.isRefusedByHook && this.#refusals.count > 0 ? hookRetryMs : 0;
     const delay = Math.max(leastMs, withJitter(Math.max(usualMs, this.#refusedDelayMs)));
     this.#failures = Math.min(this.#failures + 1, 10);
@@ -435,10 +462,11 @@ export class SignalingClient {
 
   #setState(state: 'open' | 'connecting' | 'closed'): void {
     this.#state = state;
+    if (state !== 'open') this.#toRepeat = undefined;
     this.#events.changed();
   }
 
-  #closeSockets(): void {
+  #closeSockets(isRejoining = false): void {
     this.#addressing?.abort();
     this.#addressing = undefined;
     clearTimeout(this.#timer);
@@ -447,7 +475,7 @@ export class SignalingClient {
     this.#drainTimer = undefined;
     this.#waiting = [];
     this.#heartbeat.stop();
-    this.keeper.lost();
+    this.keeper.lost(isRejoining);
     this.#socket?.close();
     this.#next?.close();
     this.#socket = undefined;

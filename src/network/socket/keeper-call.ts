@@ -1,13 +1,23 @@
-/** One attempt of a tab to open a socket link, from the request until the keeper's hello is there. */
+/** One attempt of a tab to open a socket link, from the request until the keeper's hello is there. From then on, it is that link's socket. */
 import type { NodeId } from '../../core/ids.ts';
 import { createSecret } from '../../room/secret/keys.ts';
-import { type LinkSocket, protocolsOf, type SocketListener } from '../../wire/signaling/link-request.ts';
-import { heartbeat } from '../../wire/signaling/protocol.ts';
+import {
+  type LinkSocket,
+  protocolsOf,
+  resumeProtocol,
+  type SocketListener,
+} from '../../wire/signaling/link-request.ts';
+import { closeCodes, heartbeat } from '../../wire/signaling/protocol.ts';
 import { openState } from '../signaling/client.ts';
 import type { ServerAddress } from '../signaling/server-address.ts';
 
 /** In ms. The keeper may have to open the room first. */
 const callMs = 8000;
+
+export interface Server {
+  readonly address: ServerAddress;
+  readonly natives: Pick<typeof globalThis, 'WebSocket'>;
+}
 
 interface CallEvents {
   /** The keeper's first message is there. Until the socket has another listener, its end is still reported as `failed`. */
@@ -23,6 +33,8 @@ export class KeeperCall {
   readonly #cancelled = new AbortController();
   /** Undefined after `cancel`. */
   #listener: SocketListener | undefined;
+  /** The frames that were sent since the keeper's last one. The send window bounds them. */
+  #unanswered: Uint8Array[] = [];
 
   constructor(room: string, node: NodeId | undefined, events: CallEvents) {
     this.protocols = protocolsOf({ room, nonce: createSecret(), node });
@@ -35,50 +47,90 @@ export class KeeperCall {
   }
 
   /** Calls on a socket of its own. */
-  dial(address: ServerAddress, natives: Pick<typeof globalThis, 'WebSocket'>): void {
+  dial(server: Server): void {
+    this.#connect(
+      server,
+      this.protocols,
+      (socket) => this.waitOn(socket, server),
+      () => this.#fail(),
+    );
+  }
+
+  #connect(
+    { address, natives }: Server,
+    protocols: string[],
+    use: (socket: WebSocket) => void,
+    fail: () => void,
+  ): void {
     address.next(this.#cancelled.signal, (url) => {
-      if (url === undefined) return this.#fail();
+      if (url === undefined) return fail();
       try {
-        this.waitOn(new natives.WebSocket(url, this.protocols));
+        use(new natives.WebSocket(url, protocols));
       } catch {
         // The browser forbids this address. The signaling client says why.
-        this.#fail();
+        fail();
       }
     });
   }
 
-  /** Waits for the keeper on a socket that has asked for `protocols`. */
-  waitOn(socket: WebSocket): void {
-    this.#socket = socket;
+  /** Waits for the keeper on a socket that has asked for `protocols`. Without a `server`, the link ends with that socket. */
+  waitOn(socket: WebSocket, server?: Server): void {
     this.#timer = setTimeout(() => this.#fail(), callMs);
-    this.#listener = { message: (hello) => this.#answered(socket, hello), closed: () => this.#fail() };
-    socket.binaryType = 'arraybuffer';
-    socket.addEventListener('open', () => {
-      if (!this.isAccepted(socket)) this.#fail();
-    });
-    socket.addEventListener('message', ({ data }) => {
-      if (data === heartbeat.pong) this.#listener?.pong?.();
-      else this.#listener?.message(typeof data === 'string' ? new Uint8Array() : new Uint8Array(data));
-    });
-    socket.addEventListener('close', () => this.#listener?.closed());
+    this.#listener = { message: (hello) => this.#answered(socket.protocol, hello), closed: () => this.#fail() };
+    this.#listenTo(socket, server);
   }
 
-  #answered(socket: WebSocket, hello: Uint8Array): void {
+  #listenTo(socket: WebSocket, server: Server | undefined): void {
+    this.#socket = socket;
+    socket.binaryType = 'arraybuffer';
+    socket.addEventListener('open', () => {
+      if (!this.isAccepted(socket)) this.#listener?.closed();
+    });
+    socket.addEventListener('message', ({ data }) => {
+      if (data === heartbeat.pong) return this.#listener?.pong?.();
+      this.#unanswered = [];
+      this.#listener?.message(typeof data === 'string' ? new Uint8Array() : new Uint8Array(data));
+    });
+    socket.addEventListener('close', ({ code }) => {
+      if (code === closeCodes.resume && server && this.#listener) this.#resume(server);
+      else this.#listener?.closed();
+    });
+  }
+
+  /** The link goes on with a new socket, and its node notices only a delay ([EDGE-26]). */
+  #resume(server: Server): void {
+    const fail = (): void => this.#listener?.closed();
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(fail, callMs);
+    const use = (socket: WebSocket): void => {
+      this.#listenTo(socket, server);
+      socket.addEventListener('open', () => {
+        clearTimeout(this.#timer);
+        for (const frame of this.#unanswered) this.#transmit(frame);
+      });
+    };
+    this.#connect(server, [...this.protocols, resumeProtocol], use, fail);
+  }
+
+  #answered(protocol: string, hello: Uint8Array): void {
     clearTimeout(this.#timer);
     const linkSocket: LinkSocket = {
-      protocol: socket.protocol,
+      protocol,
       listen: (listener) => {
         this.#listener = listener;
       },
       send: (bytes) => {
-        if (socket.readyState === openState) socket.send(bytes as Uint8Array<ArrayBuffer>);
+        this.#unanswered.push(bytes);
+        this.#transmit(bytes);
       },
-      ping: () => {
-        if (socket.readyState === openState) socket.send(heartbeat.ping);
-      },
+      ping: () => this.#transmit(heartbeat.ping),
       close: () => this.cancel(),
     };
     this.#events.answered(linkSocket, hello);
+  }
+
+  #transmit(data: Uint8Array | string): void {
+    if (this.#socket?.readyState === openState) this.#socket.send(data as Uint8Array<ArrayBuffer> | string);
   }
 
   cancel(): void {

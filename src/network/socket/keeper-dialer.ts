@@ -16,7 +16,7 @@ import type { RendezvousOptions } from '../rendezvous.ts';
 import type { OtherUse } from '../signaling/client.ts';
 import type { ServerAddress } from '../signaling/server-address.ts';
 import { HelloExchange } from './hello.ts';
-import { KeeperCall } from './keeper-call.ts';
+import { KeeperCall, type Server } from './keeper-call.ts';
 import { SocketConnection } from './socket-connection.ts';
 
 /** The tab's node. */
@@ -65,7 +65,7 @@ export class KeeperDialer {
       takes: (socket) => {
         if (!call.isAccepted(socket)) return false;
         this.#calls.set(undefined, call);
-        call.waitOn(socket);
+        call.waitOn(socket, this.#server);
         return true;
       },
     };
@@ -73,11 +73,16 @@ export class KeeperDialer {
 
   /** Ends with `callEnded` of the node's link, after `adopt` if it has succeeded. */
   call(node: NodeId): void {
-    const address = this.#address();
-    if (this.#calls.has(node) || address === undefined) return;
+    const server = this.#server;
+    if (this.#calls.has(node) || server === undefined) return;
     const call = this.#newCall(node);
     this.#calls.set(node, call);
-    call.dial(address, this.#options.natives ?? globalThis);
+    call.dial(server);
+  }
+
+  get #server(): Server | undefined {
+    const address = this.#address();
+    return address && { address, natives: this.#options.natives ?? globalThis };
   }
 
   /** The network has changed, so calls on the old one would only wait for their timeout. */

@@ -1,4 +1,4 @@
-/** A tab's requests to the keeper of its signaling server ([KEEP-4]). The invariant: each request ends, at the latest with its socket. */
+/** A tab's requests to the keeper of its signaling server ([KEEP-4]). The invariant: each request ends, at the latest with the socket after its own. */
 import type { KeeperState } from '../../api/ports.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { ClientMessage, KeeperQuestion, KeepRequest } from '../../wire/signaling/client-messages.ts';
@@ -29,6 +29,8 @@ export class KeeperRequests {
   #lastId = 0;
   /** Whether there is a socket, and its server has a keeper. */
   #mayAsk = false;
+  /** Set from the loss of a socket until the next one is welcomed, or has failed. It has the questions that wait for that. */
+  #rejoining: (() => void)[] | undefined;
 
   constructor(send: (message: ClientMessage) => void) {
     this.#send = send;
@@ -44,6 +46,7 @@ export class KeeperRequests {
     this.#mayAsk = keeper !== undefined;
     if (keeper === undefined) this.state = 'none';
     else this.state = keeper.isKept ? 'kept' : 'offered';
+    this.#endRejoining();
   }
 
   /** The keeper's node is in the room. */
@@ -56,15 +59,25 @@ export class KeeperRequests {
 
   /** Asks the keeper to keep the room. The request has the secret, so it goes to no keeper that is known to have that ([SEC-24]). */
   async ask(request: KeepRequest): Promise<KeepAnswer | undefined> {
-    const answer = await this.#request((id) =>
-      this.hasRoom ? { type: 'ask-keeper', id } : { type: 'keep', id, ...request },
-    );
+    const answer = await (this.hasRoom
+      ? this.#askAboutRoom()
+      : this.#request((id) => ({ type: 'keep', id, ...request })));
     if (answer?.refusal === 'unkept') {
       this.welcomed({ isKept: false, hasRoom: false, keepsDays: this.keepsSnapshots, isGuest: this.isGuest });
       return undefined;
     }
     if (answer !== undefined && answer.refusal === undefined) this.kept();
     return answer;
+  }
+
+  /** A server may close the socket instead of answering, as after a deployment ([EDGE-23]). The question changes nothing, so the next socket repeats it. */
+  async #askAboutRoom(): Promise<KeepAnswer | undefined> {
+    const ask = () => this.#request((id) => ({ type: 'ask-keeper', id }));
+    const answer = await ask();
+    if (answer !== undefined) return answer;
+    const rejoining = this.#rejoining;
+    if (rejoining) await new Promise<void>((resolve) => rejoining.push(resolve));
+    return this.hasRoom ? ask() : undefined;
   }
 
   /**
@@ -108,12 +121,19 @@ export class KeeperRequests {
     this.#waiting.delete(id);
   }
 
-  /** The socket has ended, or was replaced. A room that was kept most likely still is. */
-  lost(): void {
+  /** The socket has ended, or was replaced. A room that was kept most likely still is. `isRejoining`: the next socket is expected at once. */
+  lost(isRejoining = false): void {
+    if (isRejoining) this.#rejoining ??= [];
+    else this.#endRejoining();
     this.#mayAsk = false;
     this.hasRefusedSecret = false;
     if (this.state !== 'kept') this.state = 'unknown';
     for (const resolve of this.#waiting.values()) resolve(undefined);
     this.#waiting.clear();
+  }
+
+  #endRejoining(): void {
+    for (const resolve of this.#rejoining ?? []) resolve();
+    this.#rejoining = undefined;
   }
 }

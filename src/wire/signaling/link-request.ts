@@ -4,6 +4,7 @@
  *
  *   tabring                  signaling. It comes first, since an earlier server chooses the first one
  *   tabring-link.REQUEST     a link. REQUEST is JSON in base64url
+ *   tabring-resume           in addition to both: the socket is to continue the link that has made this request ([EDGE-26])
  */
 import { jsonBytes } from '../../core/basics/utf8.ts';
 import { fromBase64Url, toBase64Url } from '../base64-url.ts';
@@ -12,6 +13,8 @@ import * as v from '../validation/valibot.ts';
 import { id, signalingProtocol } from './protocol.ts';
 
 const prefix = 'tabring-link.';
+
+export const resumeProtocol = 'tabring-resume';
 
 const linkRequest = v.object({
   /** The room's name at the server. */
@@ -29,13 +32,19 @@ export const protocolsOf = (request: LinkRequest): [signaling: string, link: str
   prefix + toBase64Url(jsonBytes(request)),
 ];
 
-/** The request in the header `Sec-WebSocket-Protocol`, with the subprotocol that accepts it. */
-export function linkRequestIn(header = ''): (LinkRequest & { readonly protocol: string }) | undefined {
+interface AskedLink extends LinkRequest {
+  /** The subprotocol that accepts the request. */
+  readonly protocol: string;
+  readonly resumes: boolean;
+}
+
+/** The request in the header `Sec-WebSocket-Protocol`. */
+export function linkRequestIn(header = ''): AskedLink | undefined {
   const protocols = header.split(',').map((each) => each.trim());
   const protocol = protocols.find((each) => each.startsWith(prefix));
   if (protocol === undefined) return undefined;
   const request = parseJson(linkRequest, new TextDecoder().decode(fromBase64Url(protocol.slice(prefix.length))));
-  return request && { ...request, protocol };
+  return request && { ...request, protocol, resumes: protocols.includes(resumeProtocol) };
 }
 
 /** The WebSocket of a link, at either end. No method throws if it has closed. */

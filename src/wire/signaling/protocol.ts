@@ -13,9 +13,17 @@ export const closeCodes = {
   replaced: 4001,
   /** Another page is here as the same node, and answers; or the node belongs to another page, which has just left ([SIG-4]). */
   taken: 4002,
+  /** Of a sleeping link: the keeper has handled no frame since its own last one, and waits for the tab on a new socket ([EDGE-26]). */
+  resume: 4003,
   /** Of the standard: the room is full, or the server is. */
   busy: 1013,
 } as const;
+
+/** The text with which a server closes a socket whose tab is to come back at once. It may not have handled the last messages ([EDGE-23]). */
+export const joinAgain = 'join again';
+
+/** The text with which a server that shuts down closes its sockets. It is most likely being restarted ([SIG-46]). */
+export const serverStops = 'the server stops';
 
 /** A tab's heartbeat and its answer, as exact texts: Cloudflare's runtime answers only a text that it knows ([EDGE-3]). */
 export const heartbeat = { ping: '{"type":"ping"}', pong: '{"type":"pong"}' } as const;
