@@ -161,6 +161,8 @@ test.describe('without a keeper', () => {
     await expect(ring.slow(100, [ada], [cleo])).rejects.toThrow(/tab 3 has opened its store before.*ring.reload/);
     await ring.reload(cleo);
     await ring.cut([ada], [ben, cleo]);
+    await expect(ring.heal([ben, cleo])).rejects.toThrow('would heal nothing');
+    await expect(ring.heal(Object(ada))).rejects.toThrow('takes a list of tabs for each side');
     await ring.slow(100, [ada], [cleo]);
     await ring.heal();
     expect(notes()).toEqual(['no message was delayed by slow 100 ms tab 1 | tab 3']);

@@ -1,53 +1,106 @@
-/** The guide's search for merge bugs, on a page with and without one. */
-import { readFile } from 'node:fs/promises';
-import { type Browser, type BrowserContext, expect } from '@playwright/test';
-import * as fc from 'fast-check';
-import { type OpenOptions, type RingTab, TabRing, tabOf } from '../../src/testing/playwright.ts';
-import { figure, test } from '../support/fixtures.ts';
+/** The steps of a search in real tabs, on a page with and without a merge bug. */
+import { expect } from '@playwright/test';
+import { json } from '../../src/index.ts';
+import { TabRing, tabOf } from '../../src/testing/playwright.ts';
+import { type Calls, type Step, search } from '../../src/testing/search/index.ts';
+import { test as base } from '../support/fixtures.ts';
+import { mergingList } from '../support/merging-list.ts';
 
-const itemsOf = ({ page }: RingTab) => page.getByRole('listitem');
-
-async function add({ page }: RingTab, title: string): Promise<void> {
-  await page.getByLabel('New item').fill(title);
-  await page.keyboard.press('Enter');
-}
-
-/** Runs the body of the guide's test. Returns its error, its output, and the attachments that the fixture would add. */
-async function search(browser: Browser, url: string) {
-  class Ring extends TabRing {
-    override openIn(context: BrowserContext, options?: OpenOptions): Promise<RingTab> {
-      return super.openIn(context, { url, ...options });
-    }
-  }
-  const example = await readFile(new URL('../../tests/package/app/search.txt', import.meta.url), 'utf8');
-  const output: string[] = [];
-  const scope = { test, expect, fc, add, itemsOf, console: { log: (line: string) => output.push(line) } };
-  const body = new Function(...Object.keys(scope), `return (${example.slice(example.indexOf('async ({ ring })'))}`);
-  const ring = new Ring(browser, tabOf);
-  fc.configureGlobal({ seed: 1 });
-  const failure = await body(...Object.values(scope))({ ring }).catch((error: unknown) => error);
-  const report = new Map<string, string>();
-  await ring.attachReport({ attach: async (name, options) => void report.set(name, String(options?.body)) });
-  await ring.close();
-  return { failure, output, report };
-}
+const test = base.extend<{ ring: TabRing }>({
+  ring: async ({ browser }, use) => {
+    const ring = new TabRing(browser, tabOf);
+    await use(ring);
+    await ring.close();
+  },
+});
 
 test.describe.configure({ mode: 'parallel' });
 
-test("the guide's search finds a planted merge bug", { tag: '@all' }, async ({ browser, server }) => {
-  const { failure, report } = await search(browser, `${server.url}/merging.html?bug`);
-  expect(failure?.message).toMatch(/seed: 1,.*Counterexample: .*"(cut|offline)"/s);
-  // The bug hides an item either at once, or after the heal.
-  expect(failure.cause.message).toMatch(/to(Have|Contain)Text.*"item \d"/s);
-  expect(report.get('tabring-faults')).toMatch(/(cut|offline) tab [12]/);
-  figure(failure.message);
-});
-
-test("the guide's search passes with a correct merge, and says how much it tried", { tag: '@all' }, async ({
-  browser,
+test('[FIX-12] [FIX-13] the steps that a search has found fail in real tabs, and the timeline marks the merge', async ({
+  ring,
   server,
 }) => {
-  const { failure, output } = await search(browser, `${server.url}/merging.html`);
-  expect(failure).toBeUndefined();
-  expect(output.at(-1)).toContain(`${output.length} of 20 sequences passed`);
+  const { replay } = await search({
+    store: { codec: json<string[]>() },
+    open: (store) => store,
+    actions: { add: (store, { id }) => store.update('list', ([first = []]) => [...first, `item ${id}`]) },
+    read: async (store) => (await store.get('list')).values.flat().sort(),
+    check: mergingList.check,
+  }).catch((error) => error);
+  await ring.open(1, { url: `${server.url}/merging.html?bug` });
+  const timeline =
+    /cut tab 1 \| tab 2.*tab 1 writes "list": \["item \d+"\].*heal.*merges "list".*\n +! +DROPPED "item/s;
+  await expect(ring.play({ ...mergingList, ...replay })).rejects.toThrow(
+    new RegExp(`is lost.*${timeline.source}`, 's'),
+  );
+
+  await ring.close();
+  const report = new Map<string, string>();
+  await ring.attachReport({ attach: async (name, options) => void report.set(name, String(options?.body)) });
+  expect(report.get('tabring-timeline')).toMatch(timeline);
 });
+
+test('[FIX-12] the timeline has a write that a page makes as soon as its store is open', async ({ ring, server }) => {
+  const writeAtOnce = () =>
+    Object.defineProperty(globalThis, 'tabring', {
+      configurable: true,
+      set(value) {
+        Object.defineProperty(globalThis, 'tabring', { value });
+        void value.put('first', ['tea']);
+      },
+    });
+  const [ada] = await ring.open(1, { url: `${server.url}/merging.html`, scripts: [writeAtOnce] });
+  await ada.store.evaluate((store) => store.delete('first'));
+  const timeline = async () => {
+    const report: unknown[] = [];
+    await ring.attachReport({ attach: async (_, options) => void report.push(options?.body) });
+    return report[0];
+  };
+  await expect.poll(timeline).toMatch(/tab 1 writes "first": \["tea"\].*tab 1 deletes "first"/s);
+});
+
+test('[FIX-13] each kind of step runs in real tabs', { tag: '@all' }, async ({ ring, server }) => {
+  test.slow();
+  const add = (tab: number, id: number, more = {}): Step => ({ action: 'add', tab, id, ...more });
+  const steps: Step[] = [
+    { fault: 'clock', tab: 2, ms: 86_400_000 },
+    {
+      fault: 'cut',
+      groups: [
+        [1, 2],
+        [2, 3],
+      ],
+      nextMs: 0,
+    },
+    ...[add(1, 1, { nextMs: 0 }), add(1, 2, { nextMs: 0 }), add(3, 3)],
+    { fault: 'stall', tab: 3, ms: 2000, nextMs: 0 },
+    { fault: 'cutOneWay', groups: [[1], [2, 3]], nextMs: 0 },
+    add(3, 4, { nextMs: 0 }),
+    { fault: 'reload', tab: 2, nextMs: 0 },
+    { fault: 'heal' },
+    { fault: 'slow', groups: [[1], [2, 3]], ms: 200, nextMs: 0 },
+    add(1, 5),
+    { fault: 'crash', tab: 1 },
+    add(1, 6),
+  ];
+  let told: Calls | undefined;
+  const check: typeof mergingList.check = (items, calls) => {
+    told = calls;
+    return mergingList.check(items, calls);
+  };
+  const [first] = await ring.open(1, { url: `${server.url}/merging.html` });
+  const { page } = first;
+  await ring.play({ ...mergingList, check, steps });
+  expect(told?.acknowledged.map(({ id }) => id).sort()).toEqual([1, 2, 3, 4, 5, 6]);
+  expect(first.page).not.toBe(page);
+  const times = await Promise.all(ring.tabs.map(({ page }) => page.evaluate(() => Date.now())));
+  expect(times.map((time) => Math.abs(Math.round((time - Date.now()) / 86_400_000))).sort()).toEqual([0, 0, 1]);
+});
+
+for (const seed of Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, at) => at + 1))
+  test(`[FIX-13] the steps of seed ${seed} pass with a correct merge`, { tag: '@all' }, async ({ ring, server }) => {
+    test.slow();
+    await ring.open(1, { url: `${server.url}/merging.html` });
+    await ring.play({ ...mergingList, seed });
+    expect(ring.tabs).toHaveLength(3);
+  });

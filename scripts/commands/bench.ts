@@ -7,6 +7,7 @@ await runSubcommand('bench', {
   load: ['bench/load/main.ts', 'the highest rate that meets the service level for two minutes, beside bare tabs'],
   failures: ['bench/failures/main.ts', 'the latency of requests while tabs fall silent, or the ring is cut'],
   rest: ['bench/rest.ts', 'the CPU time of an idle ring'],
+  search: ['bench/search.ts', 'the histories a minute of the search for merge bugs, beside real tabs'],
   hall: ['bench/hall.ts', 'a room of 60 real tabs'],
   keeper: ['bench/keeper.ts', 'a keeper with many rooms'],
   'keeper-cost': ['bench/keeper-cost/main.ts', 'what a server pays for each room, beside Hocuspocus'],

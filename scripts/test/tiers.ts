@@ -41,7 +41,16 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...tests('src/room/revocation', 'rotating-transport'),
     ...tests('tests/repository', 'browsers', 'walls', 'workflow'),
     // Unit tests that take some seconds each.
-    ...['sim/', 'src/files/', 'src/backup/', 'src/yjs/', 'web/helpers/', 'web/picture/', 'web/replay/'],
+    ...[
+      'sim/',
+      'src/files/',
+      'src/backup/',
+      'src/testing/search/',
+      'src/yjs/',
+      'web/helpers/',
+      'web/picture/',
+      'web/replay/',
+    ],
     ...tests('sim/world', 'absurd'),
     ...tests('src/collection', 'call-order.property'),
     ...tests('src/collection/item', 'item.property', 'page-loads'),
@@ -55,11 +64,11 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...specs('e2e', 'cuts', 'partition'),
     ...specs('e2e/network', 'signaling', 'without-udp'),
     ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'sides', 'split'),
-    ...specs('e2e/page', 'twelve-tabs'),
+    ...specs('e2e/page', 'merge', 'twelve-tabs'),
     // The packed package.
     ...specs('tests/package', 'accounts'),
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),
-    ...specs('tests/package', 'outdated-text', 'restore-conflict'),
+    ...specs('tests/package', 'other-pages', 'outdated-text', 'restore-conflict', 'search'),
     ...specs('tests/package', 'inspector-edits', 'inspector-history'),
   ],
 

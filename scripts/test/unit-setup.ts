@@ -17,6 +17,10 @@ vi.waitUntil = (check, bound) => waitUntil(check, patient(bound));
 // From version 21 on, Node.js reports the system's locale here, and the page formats numbers and times by it.
 if (globalThis.navigator) Object.defineProperty(navigator, 'languages', { value: ['en-US'], configurable: true });
 
+// Newer versions have web storage, which all tests of a process would share.
+if (!globalThis.document)
+  for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
+
 // The next file may run in the same process.
 afterAll(() => {
   Object.assign(vi, { waitFor, waitUntil });

@@ -14,12 +14,14 @@ import {
 import type { NodeId, Store } from '../api/api.ts';
 import { withTimeout } from '../async/timeout.ts';
 import type { SyncState } from '../store/sync/api.ts';
+import type { HistoryOptions, Model } from './search/api.ts';
 import { crash, hasCrashed, isGone, unlessGone } from './tabs/crash.ts';
 import {
   actionOf,
   checkFault,
   checkGroups,
   type Groups,
+  groupsOfHeal,
   hasGroups,
   keeper,
   obstacleIn,
@@ -28,6 +30,7 @@ import {
   withKeeper,
 } from './tabs/groups.ts';
 import { roomMismatch } from './tabs/open-stores.ts';
+import { play } from './tabs/play.ts';
 import { nodeNotesOf, syncStateOf, unsyncedKeysOf } from './tabs/readings.ts';
 import { RingFaults } from './tabs/ring-faults.ts';
 import { RingLog } from './tabs/ring-log.ts';
@@ -96,7 +99,7 @@ export class TabRing<T extends RingTab = RingTab> {
   #log = new RingLog<T>();
   /** The log of the tabs that `close` has ended last. */
   #closedLog: RingLog<T> | undefined;
-  #faults = new RingFaults(this.#log.writes);
+  #faults = new RingFaults(this.#log);
 
   /** `tabOf` is called with each page that has loaded its address. */
   constructor(browser: Browser, tabOf: (page: Page) => Promise<T>) {
@@ -209,7 +212,7 @@ export class TabRing<T extends RingTab = RingTab> {
       );
       this.#log.add('crash', [tab]);
       await crash(page, () => this.forget(tab));
-      await page.close();
+      await withTimeout(answerMs, page.close(), () => undefined);
       const answers = Promise.allSettled(neighbours.map((other) => other.page.evaluate('0')));
       await withTimeout(answerMs, answers, () => []);
       const victim = neighbours.find((other) => hasCrashed(other.page));
@@ -355,8 +358,7 @@ export class TabRing<T extends RingTab = RingTab> {
   /** Ends all faults. This form comes last, since TypeScript takes the last one for a callback. */
   heal(): Promise<void>;
   async heal(...given: readonly (readonly RingNode[])[]): Promise<void> {
-    // As a callback, as in `then(ring.heal)`, the method gets arguments that are no groups. A fault has at least two.
-    const groups = given.length > 1 && Array.isArray(given[0]) ? given : [];
+    const groups = groupsOfHeal(given);
     return this.#step('heal', groups, async () => {
       const some = groups.length > 0 ? await this.#faultsWith(groups) : undefined;
       const leak = await this.#checkFaults(some);
@@ -388,11 +390,20 @@ export class TabRing<T extends RingTab = RingTab> {
   }
 
   /**
-   * Attaches the sequence of faults, the concurrent writes and each tab's sync state to the report. The fixture `ring` does so if its test
+   * Plays the steps that `search` has printed, or those that a seed chooses. It then heals, waits until all tabs agree, and checks. It opens
+   * the tabs that are missing, with the URL of the first. Stalls and crashes need Chromium.
+   */
+  async play<State>(options: Model<T, State> & HistoryOptions): Promise<void> {
+    return step('ring.play', () => play(this, this.#log, options));
+  }
+
+  /**
+   * Attaches a timeline, the faults, the concurrent writes and each tab's sync state to the report. The fixture `ring` does so if its test
    * fails. If tabs were opened after `close`, it covers only those.
    */
   async attachReport(info: Pick<TestInfo, 'attach'>): Promise<void> {
     const log = this.#log.tabs.length > 0 ? this.#log : (this.#closedLog ?? this.#log);
+    await info.attach('tabring-timeline', { body: log.timeline(), contentType: 'text/plain' });
     await info.attach('tabring-faults', { body: log.text, contentType: 'text/plain' });
     await info.attach('tabring-concurrent-writes', { body: log.textOfWrites, contentType: 'text/plain' });
     const states = await Promise.all(log.tabs.map(async (tab) => [log.nameOf(tab), await this.#stateOf(tab)]));
@@ -407,7 +418,7 @@ export class TabRing<T extends RingTab = RingTab> {
       this.tabs = [];
       if (this.#log.tabs.length > 0) this.#closedLog = this.#log;
       this.#log = new RingLog();
-      this.#faults = new RingFaults(this.#log.writes);
+      this.#faults = new RingFaults(this.#log);
       await Promise.all([...this.#contexts].map((context) => context.close()));
       if (leak) throw leak;
     });

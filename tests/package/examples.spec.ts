@@ -66,6 +66,9 @@ function listen() {
 /** A busy machine makes Vite's bundler remark on its own speed. */
 const withoutTimings = (warnings: string): string => warnings.replace(/^.*\[\w+_TIMINGS\][\s\S]*/m, '').trim();
 
+/** The list also has a search. */
+const passedIn = (template: string): string => (template === 'list' ? '2 passed' : '1 passed');
+
 const invitation = /#\/r\/~\w+\?check=\w+&s=sealed\.[\w-]+$/;
 
 async function start(folder: string) {
@@ -129,7 +132,7 @@ for (const template of Object.keys(templates))
         'npm',
         'test',
       );
-      expect(stdout).toContain('1 passed');
+      expect(stdout).toContain(passedIn(template));
     });
 
     await test.step('npm run build, and npm start below a path with a strict security policy', async () => {
@@ -183,7 +186,7 @@ for (const template of Object.keys(templates)) {
     init,
   }) => {
     const folder = await init(template);
-    expect((await testProject(folder)).stdout).toContain('1 passed');
+    expect((await testProject(folder)).stdout).toContain(passedIn(template));
     expect(await readdir(join(folder, 'node_modules/.vite-tests/tabring-rooms/rooms'))).not.toEqual([]);
   });
 
@@ -203,6 +206,12 @@ test("[FIX-9] [FIX-10] [FIX-11] the guide's network faults pass with the list", 
   const faults = await readFile(join(root, 'tests/package/app/faults.txt'), 'utf8');
   const { stdout } = await testChanged(await init('list'), (source) => source.replace(/^test\(.*/ms, faults));
   expect(stdout).toContain('2 passed');
+});
+
+test("[FIX-13] the guide's steps pass in real tabs of the list", async ({ init }) => {
+  const play = await readFile(join(root, 'tests/package/app/play.txt'), 'utf8');
+  const { stdout } = await testChanged(await init('list'), (source) => source.replace(/^test\(.*/ms, () => play));
+  expect(stdout).toContain('1 passed');
 });
 
 test('[SEC-3] the address of the list invites to its room, even after the secret was replaced', async ({

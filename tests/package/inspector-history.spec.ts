@@ -22,7 +22,7 @@ const add = ({ store }: RingTab, items: readonly string[], kept = '') =>
     { items, kept },
   );
 
-test('[INSP-14] [INSP-15] [INSP-16] the history names the write that dropped a value, and the device that deleted an item', async ({
+test('[INSP-14] [INSP-15] [INSP-16] [INSP-17] the history names the write that dropped a value, and the device that deleted an item', async ({
   ring,
 }) => {
   await using served = await serveFolder(await bundled('inspector-of-tasks.js'));
@@ -55,6 +55,12 @@ test('[INSP-14] [INSP-15] [INSP-16] the history names the write that dropped a v
     .click();
   await expect(page.getByText('It is deleted.', { exact: true })).toBeVisible();
   await expect(versions.last()).toHaveAccessibleName(/^D2 deleted by Ben current .* It replaced D1\.$/);
+
+  await press('Back to the list');
+  await expect(page.getByTestId('lossy-merges').getByRole('listitem')).toHaveText([/list\s+"<img src=x.*by Ben/s]);
+  await page.getByTestId('lossy-merges').getByRole('button').click();
+  await expect(versions.last()).toBeFocused();
+  await expect(page.getByTestId('version-details')).toBeInViewport();
 
   await press('Back to the list');
   await press('All keys');

@@ -2,19 +2,27 @@ import { unsafeUniformIntDistribution, xoroshiro128plus } from 'pure-rand';
 import { expect, test, vi } from 'vitest';
 import { type Dot, dotName } from '../../src/core/ids.ts';
 import { covers, type Seen } from '../../src/core/version/seen.ts';
-import { addWinsMap, createEditor, createSealedSecret, openCollection, type Store } from '../../src/index.ts';
+import { countOf, minus } from '../../src/history/clocks.ts';
+import type { GraphNode, VersionNode } from '../../src/history/graph.ts';
+import { historyLimits, isDelete } from '../../src/history/key-history.ts';
+import { parentsOf } from '../../src/history/story.ts';
+import {
+  type AddWinsMap,
+  addWinsMap,
+  createEditor,
+  createSealedSecret,
+  openCollection,
+  type Store,
+} from '../../src/index.ts';
 import { internalsOf } from '../../src/store/internals.ts';
 import { seenIn } from '../../src/store/requests/answers.ts';
 import { heal, idOf, isolate, nobody, ring, until, within } from '../../src/store/store.fixture.ts';
 import { isDeletedEverywhere } from '../ring/held-versions.ts';
-import { countOf, minus } from './clocks.ts';
-import type { GraphNode, VersionNode } from './graph.ts';
 import { Histories } from './histories.ts';
 import { edgesText, labelOf, Writers } from './history-words.ts';
-import { historyLimits, isDelete } from './key-history.ts';
 import { rowsOf } from './lanes.ts';
+import { LossyMerges } from './lossy-merges.ts';
 import { StoredStory } from './stored-story.ts';
-import { parentsOf } from './story.ts';
 
 const versionsIn = (nodes: readonly GraphNode[]) => nodes.filter((node) => node.kind === 'version');
 
@@ -36,12 +44,16 @@ function inspect(store: Store<string[]>, all: readonly Store<string[]>[], signal
       const changes = [
         ...added.map(({ text }) => `+${text}`),
         ...dropped.flatMap(({ of, parts }) => parts.map(({ text }) => `−${text}@${labelOf(of)}`)),
+        ...dropped.flatMap(({ of, doubtful }) => doubtful.map(({ text }) => `−?${text}@${labelOf(of)}`)),
       ];
       const writer = `${isDelete(node.version) ? 'deleted by ' : ''}${writers.of(node.version).name}`;
       return `${[labelOf(node), writer, ...changes].join(' ')}: ${edgesText(node)}`;
     });
   };
-  return { histories, story, rows };
+  const merges = new LossyMerges();
+  const listed = () =>
+    merges.of(histories).map(({ key, lost, isCertain }) => `${key}: ${isCertain ? '' : 'maybe '}${lost.join(', ')}`);
+  return { histories, story, rows, listed };
 }
 
 const settle = () => vi.advanceTimersByTimeAsync(500);
@@ -182,6 +194,104 @@ test('[INSP-15] an offline edit of an item branches off where its device was cut
   expect(shown.changesOf(offline)).toMatchObject({ added: [{ text: 'title: "green"' }], isOwn: true });
 });
 
+/** Replaces all cuts. Nodes talk if they share a group. */
+function split(opened: readonly Store<string[]>[], ...groups: (readonly Store<string[]>[])[]): void {
+  heal(opened);
+  for (const store of opened) {
+    const apart = opened.filter((other) => !groups.some((group) => group.includes(store) && group.includes(other)));
+    store.faults.cut(apart.filter((other) => other !== store).map(idOf));
+  }
+}
+
+const sync = () => vi.advanceTimersByTimeAsync(25_000);
+
+test.each(['before', 'after'])(
+  '[INSP-15] a version that comes by sync is not blamed, and excuses no merge, if it was written %s its rivals',
+  async (order) => {
+    const { opened, a, b, c } = await ring(3);
+    const { rows, story, listed } = inspect(b, opened);
+    const add = (store: Store<string[]>, item: string) =>
+      within(store.update('list', (all) => [...(all.find((one) => one.includes('tea')) ?? all[0] ?? []), item]));
+    await add(a, 'bread');
+    split(opened, [a], [b, c]);
+    if (order === 'before') await add(a, 'tea');
+    for (const item of ['milk', 'eggs']) await add(b, item);
+    if (order === 'after') await add(a, 'tea');
+    split(opened, [a, c], [b]);
+    await sync();
+    split(opened, [a], [b, c]);
+    await sync();
+    await add(c, 'rum');
+    expect(rows('list').slice(3)).toEqual([
+      'D4 a +"tea": It may have replaced D2.',
+      'D5 c +"rum" −"eggs"@D3 −?"milk"@D3: It replaced D3 and D4.',
+    ]);
+    const shown = story('list');
+    const found = versionsIn(shown.nodes).filter((node) => shown.mentions(node, 'milk'));
+    expect(found.map(labelOf)).toEqual(['D2', 'D5']);
+    expect(listed()).toEqual(['list: "eggs"']);
+  },
+);
+
+test('[INSP-17] each tab lists the merges that dropped data, and no counter, set or intended removal', async () => {
+  const { opened, a, b } = await ring(3);
+  const inspectors = opened.map((store) => inspect(store, opened));
+  const [ann = nobody(), ben = nobody()] = await within(
+    Promise.all([a, b].map((store) => openCollection(store, 'card/'))),
+  );
+  const cards = ['votes', 'tags', 'title', 'apart'];
+  const cart = (store: Store<string[]>, edit: (cart: AddWinsMap, tag: string) => AddWinsMap) =>
+    store.update('cart', (all) => Object(edit(addWinsMap.addWins(all.map(Object)), createEditor()())));
+  const all = (...edits: Promise<unknown>[]) => within(Promise.all(edits));
+
+  await all(...cards.map((id) => ann.set(id, { title: 'Tea', votes: 0 })), ann.add('tags', 'tags', 'old'));
+  await all(...['first', 'removal', 'own-removal'].map((key) => a.put(key, ['tea', 'rum'])));
+  await all(cart(a, (cart, tag) => addWinsMap.add(cart, 'egg', 1, tag)));
+  await sync();
+  isolate(opened, a);
+  for (const [store, list, name] of [
+    [a, ann, 'ann'],
+    [b, ben, 'ben'],
+  ] as const) {
+    await all(list.increment('votes', 'votes', name === 'ann' ? 2 : 5), list.add('tags', 'tags', name));
+    await all(
+      list.patch('title', { title: name }),
+      list.patch('apart', name === 'ann' ? { title: name } : { votes: 1 }),
+    );
+    await all(...['first', 'own-removal'].map((key) => store.update(key, () => ['tea', 'rum', name])));
+    await all(cart(store, (cart, tag) => addWinsMap.add(cart, name, 1, tag)));
+  }
+  await all(
+    a.update('removal', () => ['tea']),
+    b.update('removal', () => ['tea', 'rum', 'milk']),
+  );
+  heal(opened);
+  await sync();
+  await all(...cards.map((id) => ben.patch(id, { done: true })), ben.remove('tags', 'tags', 'ann'));
+  await all(
+    b.update('removal', () => ['tea', 'milk']),
+    b.update('own-removal', () => ['tea', 'ann', 'ben']),
+  );
+  await all(cart(b, (cart) => addWinsMap.remove(cart, 'ann')));
+  await settle();
+  await all(b.update('first', () => ['tea', 'rum', 'ben']));
+  await settle();
+  for (const { listed } of inspectors) expect(listed()).toEqual(['first: "ann"', 'card/title: title: "ann"']);
+});
+
+test('[INSP-17] a tab that has missed earlier writes is sure only of the loss of its own data', async () => {
+  const { opened, a, b } = await ring(2);
+  for (const value of [['tea', 'rum'], ['tea']]) await within(a.update('list', () => value));
+  const inspectors = opened.map((store) => inspect(store, opened));
+  isolate(opened, a);
+  await within(Promise.all([a.update('list', () => ['tea', 'milk']), b.update('list', () => ['tea', 'eggs'])]));
+  heal(opened);
+  await sync();
+  await within(b.update('list', () => ['tea', 'eggs']));
+  await settle();
+  expect(inspectors.flatMap(({ listed }) => listed())).toEqual(['list: "milk"', 'list: maybe "milk"']);
+});
+
 interface Write {
   readonly dot: Dot;
   readonly context: Seen;
@@ -270,6 +380,82 @@ test.each(seeds)(
       }
     }
     expect(checked).toBeGreaterThan(20);
+  },
+);
+
+/** Each write adds a new element, and may remove one. Its merge keeps all siblings or one. Cuts change in stages, so tabs miss versions. */
+async function randomEdits(seed: number, opened: readonly Store<string[]>[]): Promise<Write[]> {
+  const random = xoroshiro128plus(seed);
+  const below = (end: number) => unsafeUniformIntDistribution(0, end - 1, random);
+  const writes: Write[] = [];
+  for (let step = 0; step < 40; step++) {
+    if (below(3) === 0) {
+      const sides = opened.map(() => below(3));
+      split(opened, ...[0, 1, 2].map((side) => opened.filter((_, at) => sides[at] === side)));
+      await vi.advanceTimersByTimeAsync(below(15_000));
+    }
+    const store = opened[below(opened.length)] ?? nobody();
+    const { values, context } = await within(store.get('list'));
+    const merged = below(2) === 0 ? [...new Set(values.flat())] : (values[below(values.length || 1)] ?? []);
+    const value = [...merged.toSpliced(below(3 * merged.length + 1), 1), `${step}`];
+    const receipt = await within(store.put('list', value, { context }));
+    const used = seenIn(context, 'list').seen;
+    const [[actor, , [seq = 0]] = nobody()] = minus(seenIn(receipt.context, 'list').seen, used);
+    writes.push({ dot: [actor, seq], context: used, value });
+  }
+  heal(opened);
+  await sync();
+  return writes;
+}
+
+/** The elements of its parents that a write lacks. `own`: no other branch had seen it without keeping it. `removed`: one has removed it. */
+function dropsOf(write: Write, writes: readonly Write[]) {
+  const latestOf = (some: readonly Write[]) =>
+    some.filter(({ dot }) => !some.some((other) => covers(other.context, dot)));
+  const sees = (later: Write) => (earlier: Write) => covers(later.context, earlier.dot);
+  const parents = latestOf(writes.filter(sees(write)));
+  const has = (element: string) => (each: Write) => each.value?.includes(element);
+  const drops = parents.flatMap((parent) =>
+    (parent.value ?? [])
+      .filter((element) => !has(element)(write))
+      .map((element) => {
+        const lacking = parents.filter((other) => !has(element)(other));
+        const forks = lacking.map((other) => latestOf(writes.filter(sees(parent)).filter(sees(other))));
+        return {
+          text: `"${element}"`,
+          isOwn: !forks.flat().some(has(element)),
+          isRemoved: forks.some((bases) => bases.length > 0 && bases.every(has(element))),
+        };
+      }),
+  );
+  return {
+    own: drops.filter(({ isOwn }) => isOwn).map(({ text }) => text),
+    unexcused: drops.filter(({ isRemoved }) => !isRemoved).map(({ text }) => text),
+  };
+}
+
+test.each(seeds)(
+  '[INSP-15] seed %i: with heals in stages, a row blames a write only for what it dropped, and hides none of that',
+  async (seed) => {
+    const { opened } = await ring(4);
+    const inspectors = opened.map((store) => inspect(store, opened));
+    const writes = await randomEdits(seed, opened);
+    const counts = { dropped: 0, missed: 0 };
+    for (const { story } of inspectors) {
+      const shown = story('list');
+      counts.missed += writes.length - shown.history.versions.length;
+      for (const node of versionsIn(shown.nodes)) {
+        const changes = shown.changesOf(node);
+        if (!changes?.isOwn) continue;
+        const { own, unexcused } = dropsOf(writes.find(({ dot }) => dotName(dot) === nameOf(node)) ?? nobody(), writes);
+        const blamed = changes.dropped.flatMap(({ parts }) => parts.map(({ text }) => text));
+        const doubtful = changes.dropped.flatMap(({ doubtful }) => doubtful.map(({ text }) => text));
+        expect(unexcused, `blamed: ${labelOf(node)}`).toEqual(expect.arrayContaining(blamed));
+        expect([...blamed, ...doubtful], `excused: ${labelOf(node)}`).toEqual(expect.arrayContaining(own));
+        counts.dropped += blamed.length;
+      }
+    }
+    expect(Math.min(counts.dropped, counts.missed)).toBeGreaterThan(0);
   },
 );
 

@@ -12,9 +12,9 @@ import type { Message } from '../../src/core/message.ts';
 import type { Input, Notice, Ready } from '../../src/core/ready.ts';
 import type { Write } from '../../src/core/storage.ts';
 import { type KeyState, versionAt, wholeOf } from '../../src/core/version/state.ts';
+import { historyLimits, KeyHistory, type Sighted } from '../../src/history/key-history.ts';
 import { internalsOf } from '../../src/store/internals.ts';
 import type { StepPort } from '../../src/store/monitoring/step-port.ts';
-import { historyLimits, KeyHistory, type Sighted } from './key-history.ts';
 import { RecentHistories } from './recent-histories.ts';
 
 /** The keys of documents and files are written once, and would crowd out all others. */
@@ -81,9 +81,14 @@ export class Histories {
     return this.#recent.get(key);
   }
 
-  /** The keys that this tab has seen change and that are now deleted, the latest first. */
+  /** The keys that this tab has seen change, the latest first. */
+  changed(): string[] {
+    return this.#recent.changed();
+  }
+
+  /** Those that are now deleted. */
   deleted(prefix: string): string[] {
-    return this.#recent.changed().filter((key) => key.startsWith(prefix) && this.get(key)?.isDeleted);
+    return this.changed().filter((key) => key.startsWith(prefix) && this.get(key)?.isDeleted);
   }
 
   /** Undefined if the value cannot be decrypted. */

@@ -37,6 +37,7 @@ export const historyStyles = css`
   .part { padding-inline: 5px; border-radius: 5px; box-shadow: inset 0 0 0 1px var(--line); }
   .part:is(.added, .dropped) { box-shadow: none; }
   .part.added { background: var(--accent-soft); }
+  .part.doubtful { box-shadow: none; outline: 1px dashed var(--line-strong); outline-offset: -1px; color: var(--ink-soft); }
   .part.dropped { background: var(--bad-soft); color: var(--bad); }
 
   .details { display: grid; grid-template-columns: minmax(0, 1fr); gap: 6px; padding: 2px 8px 10px; }

@@ -5,17 +5,17 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import { withDot } from '../../src/history/clocks.ts';
+import { lacking, type Part } from '../../src/history/contents.ts';
+import type { GraphNode, VersionNode } from '../../src/history/graph.ts';
+import { isDelete } from '../../src/history/key-history.ts';
+import type { Story } from '../../src/history/story.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import { count, shortened, timeOfDay } from '../words/words.ts';
-import { withDot } from './clocks.ts';
-import type { Part } from './contents.ts';
-import type { GraphNode, VersionNode } from './graph.ts';
 import { historyStyles } from './history-styles.ts';
 import { edgesText, gapText, labelOf, type Naming, Writers } from './history-words.ts';
-import { isDelete } from './key-history.ts';
 import { type Row, rowsOf } from './lanes.ts';
 import { Rail } from './rail.ts';
-import type { Story } from './story.ts';
 
 /** How many rows "Show earlier" adds. */
 const moreRows = 50;
@@ -31,6 +31,7 @@ class HistoryView extends LitElement {
     naming: { attribute: false },
     rows: { attribute: false },
     isBrief: { attribute: false },
+    pickedAtFirst: { attribute: false },
     added: { state: true },
     picked: { state: true },
     sought: { state: true },
@@ -42,6 +43,8 @@ class HistoryView extends LitElement {
   declare rows: number;
   /** For short values: rows show the whole value and no time, and there is no search. */
   declare isBrief: boolean;
+  /** The number of the version whose details are open when the view gets a history. */
+  declare pickedAtFirst: number | undefined;
   declare added: number;
   /** The number of a version. */
   declare picked: number | undefined;
@@ -59,8 +62,12 @@ class HistoryView extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (!changed.has('story') || changed.get('story')?.history === this.story.history) return;
     this.added = 0;
-    this.picked = undefined;
+    this.picked = this.pickedAtFirst;
     this.sought = '';
+  }
+
+  protected override firstUpdated(): void {
+    this.renderRoot.querySelector<HTMLElement>('[data-picked] button')?.focus();
   }
 
   readonly #type = ({ target }: Event): void => {
@@ -169,22 +176,23 @@ class HistoryView extends LitElement {
     const { added = [], dropped: lost = [] } = changes?.isOwn && node.edges.length > 0 ? changes : {};
     // The new value of a field says enough, unless it has won over a concurrent one.
     const isChanged = ({ name }: Part) => name !== undefined && added.some((part) => part.name === name);
-    const dropped = unique(lost.flatMap(({ parts }) => parts)).filter(
-      (part) => (node.edges.length > 1 && !this.isBrief) || !isChanged(part),
-    );
+    const isShown = (part: Part) => (node.edges.length > 1 && !this.isBrief) || !isChanged(part);
+    const dropped = unique(lost.flatMap(({ parts }) => parts)).filter(isShown);
+    const doubtful = lacking(unique(lost.flatMap(({ doubtful }) => doubtful)), dropped).filter(isShown);
     const whole = html`<bdi class="value mono">${shortened(content.text, 2 * inRow.length)}</bdi>`;
-    if (this.isBrief ? content.parts.length + dropped.length === 0 : added.length + dropped.length === 0) return whole;
+    if ((this.isBrief ? content.parts : added).length + dropped.length + doubtful.length === 0) return whole;
     const shown = this.isBrief
       ? content.parts.map(
           (part) =>
             html`<bdi class="part ${added.includes(part) ? 'added' : ''}">${shortened(part.text, inRow.length)}</bdi> `,
         )
       : this.#parts('added', added, inRow);
-    return html`<span class="parts">${shown}${this.#parts('dropped', dropped, inRow)}</span>`;
+    return html`<span class="parts">${shown}${this.#parts('dropped', dropped, inRow)}${this.#parts('doubtful', doubtful, inRow)}</span>`;
   }
 
-  #parts(kind: 'added' | 'dropped', parts: readonly Part[], most: typeof inRow) {
-    const [sign, word] = kind === 'added' ? ['+', msg('added')] : ['−', msg('dropped')];
+  #parts(kind: 'added' | 'dropped' | 'doubtful', parts: readonly Part[], most: typeof inRow) {
+    const sign = { added: '+', dropped: '−', doubtful: '−?' }[kind];
+    const word = { added: msg('added'), dropped: msg('dropped'), doubtful: msg('may have dropped') }[kind];
     const further = parts.length - most.parts;
     return html`${parts
       .slice(0, most.parts)
@@ -202,14 +210,15 @@ class HistoryView extends LitElement {
     return html`<div class="details" data-testid="version-details">
       <p>${edgesText(node)} ${changes && !changes.isOwn ? msg('Other writes may have made the changes below.') : ''}
         ${changes && changes.added.length + changes.dropped.length === 0 ? msg('It added and dropped nothing.') : ''}
+        ${changes?.dropped.some(({ doubtful }) => doubtful.length > 0) ? msg('This tab cannot tell whether another write had removed the parts with a question mark.') : ''}
         ${version.deletedBy?.[1] && writers.of(version).slot === undefined ? msg('This tab did not see the delete itself, and the clock does not say which of these writers made it.') : ''}</p>
       <dl>
         ${changes?.added.length ? fact(msg('Added'), this.#parts('added', changes.added, inDetails)) : nothing}
-        ${changes?.dropped.map(({ of, parts }) =>
-          fact(
-            msg(str`Dropped from ${labelOf(of)} (${writers.of(of.version).name})`),
+        ${changes?.dropped.map(({ of, parts, doubtful }) =>
+          fact(msg(str`Dropped from ${labelOf(of)} (${writers.of(of.version).name})`), [
             this.#parts('dropped', parts, inDetails),
-          ),
+            this.#parts('doubtful', doubtful, inDetails),
+          ]),
         )}
         ${content && !this.isBrief ? fact(msg('Value'), html`<bdi class="value mono">${shortened(content.text, inDetails.length)}</bdi>`) : nothing}
         ${clock.length <= clockLength ? nothing : fact(msg('Clock'), html`<span class="clock">${clock}</span>`)}

@@ -2,13 +2,13 @@
 import { msg, str } from '@lit/localize';
 import type { Actor, NodeId } from '../../src/core/ids.ts';
 import type { Seen } from '../../src/core/version/seen.ts';
+import { countOf, runsOf } from '../../src/history/clocks.ts';
+import type { GapNode, VersionNode } from '../../src/history/graph.ts';
+import type { KeyHistory, SeenVersion } from '../../src/history/key-history.ts';
+import { parentsOf } from '../../src/history/story.ts';
 import type { NodeName } from '../words/animals.ts';
 import { forLanguage } from '../words/language.ts';
 import { count, listed } from '../words/words.ts';
-import { countOf, runsOf } from './clocks.ts';
-import type { GapNode, VersionNode } from './graph.ts';
-import type { KeyHistory, SeenVersion } from './key-history.ts';
-import { parentsOf } from './story.ts';
 
 /** How a page names the nodes behind the writers of a clock. */
 export interface Naming {

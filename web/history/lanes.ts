@@ -2,7 +2,7 @@
  * Lays a graph out with one node a row, the oldest on top. Each edge has a lane of its own from its older node down to its newer one.
  * Invariant: no edge runs through a node that is not one of its ends.
  */
-import type { Edge, GraphNode } from './graph.ts';
+import type { Edge, GraphNode } from '../../src/history/graph.ts';
 
 export interface Line {
   readonly lane: number;

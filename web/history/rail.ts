@@ -1,7 +1,7 @@
 /** Draws the part of the graph beside one row. The row may have any height. */
 import { html, nothing, svg } from 'lit';
-import type { GraphNode } from './graph.ts';
-import { isDelete } from './key-history.ts';
+import type { GraphNode } from '../../src/history/graph.ts';
+import { isDelete } from '../../src/history/key-history.ts';
 import type { Line, Row } from './lanes.ts';
 
 /** In px. `center`: from the top of a row to its node. */

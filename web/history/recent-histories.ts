@@ -1,5 +1,5 @@
 /** Keeps the histories that have changed last. Invariant: reading many keys pushes out no history that has several versions. */
-import type { KeyHistory } from './key-history.ts';
+import type { KeyHistory } from '../../src/history/key-history.ts';
 
 /** In bytes of memory, roughly. */
 const limits = { changed: 32_000_000, single: 8_000_000 };

@@ -9,6 +9,7 @@ import type { Store } from '../../src/index.ts';
 import { selfOf } from '../../src/store/internals.ts';
 import type { Choice, Chooser, Inspected } from '../ring/inspected.ts';
 import { panelNamed } from '../ring/view.ts';
+import { keepTyping } from '../room-parts/keep-typing.ts';
 import type { Announcement, Announcer } from '../shell/announce.ts';
 import '../shell/announce.ts';
 import { FocusKeeper } from '../shell/focus-keeper.ts';
@@ -92,7 +93,7 @@ class Frame extends LitElement {
     if (this.demo) return;
     new FocusKeeper(this, () => this.renderRoot.querySelector('section'));
     this.addEventListener('announce', this.#announce);
-    for (const type of ['keydown', 'keyup', 'keypress', 'input']) this.addEventListener(type, keepTyping);
+    keepTyping(this, 'bubble');
   }
 
   #follow(): void {
@@ -138,12 +139,5 @@ const view = ({ session, choice, chooser }: Demo) =>
   html`<tb-ring-view .session=${session} .choice=${choice} .chooser=${chooser}></tb-ring-view>`;
 
 const notice = (text: string) => html`<p class="empty soft" role="status">${text}</p>`;
-
-/** The page cannot see that a field has the focus, and would take typed letters for its shortcuts. */
-function keepTyping(event: Event): void {
-  const isLeaving = event instanceof KeyboardEvent && ['Tab', 'Escape'].includes(event.key);
-  const [target] = event.composedPath();
-  if (!isLeaving && target instanceof Element && target.matches('input, select, textarea')) event.stopPropagation();
-}
 
 customElements.define('tb-frame', Frame);

@@ -157,6 +157,17 @@ test('a split in which the cart stays the same is not offered, and neither is an
   expect(recording()).toBeUndefined();
 });
 
+test('a message that the cut has dropped is not shown as delivered at the heal', async () => {
+  const tabs = await shopped();
+  // The same cart again is no step, but it is sent to the other side.
+  const { values, context } = await tabs.here.store.get('cart', { r: 1 });
+  await tabs.here.store.put('cart', values[0], { context, w: 1 });
+  tabs.heal();
+  await story(tabs);
+  const recording = tabs.recording();
+  expect(recording && viewOfStep(recording, wholeStory.length - 2).flights).toEqual([]);
+});
+
 test('a split with more changes than fit still ends with its merge, in a link that can be read', async () => {
   const tabs = await shopped();
   const { here, noted, heal, recording, page } = tabs;

@@ -5,7 +5,7 @@
  * It listens to the store itself, because a hidden page takes no views while the user shops in another tab.
  */
 import { type AddWinsMap, addWinsMap, type NodeId, type Store } from '../../src/index.ts';
-import { editorsOf } from '../shop/merge-view.ts';
+import { editorsOf, includes } from '../shop/added-by.ts';
 import type { CutState } from '../state/cut-control.ts';
 import { sideIn, untilHealedS } from '../state/network-partition.ts';
 import type { Cut, Group, RoomModel } from '../state/room-model.ts';
@@ -144,6 +144,9 @@ export class SplitRecorder {
     const isUnseen = this.#isReturning;
     this.#isReturning = false;
     log.phase = 'meeting';
+    // The cut has dropped these, but the next step would show them with the network whole.
+    for (const [way, [, to]] of this.#messages)
+      if (log.tabs.some(({ id, isFar }) => id === to && isFar)) this.#messages.delete(way);
     this.#note(log, { kind: 'healed', ...(isUnseen && { isUnseen }) });
     this.#endMeetingIn(log, meetingMs);
     if (isUnseen) this.#takeVersions(log, true);
@@ -249,9 +252,6 @@ export class SplitRecorder {
 }
 
 const carriesCart: ReadonlySet<string> = new Set(['store', 'changed']);
-
-const includes = (cart: AddWinsMap, other: AddWinsMap): boolean =>
-  JSON.stringify(merge(cart, other)) === JSON.stringify(cart);
 
 /** Whether the cut of an earlier page has ended. A split has ended only once a tab of its other side answers. */
 function hasEnded({ command, tabs }: SplitLog, model: RoomModel): boolean {

@@ -7,9 +7,15 @@ import { base } from '../theme/shared.ts';
 import type { Inspected } from './inspected.ts';
 
 class HistoryPanel extends LitElement {
-  static override properties = { session: { attribute: false }, keyName: { attribute: false } };
+  static override properties = {
+    session: { attribute: false },
+    keyName: { attribute: false },
+    version: { attribute: false },
+  };
   declare session: Inspected;
   declare keyName: string;
+  /** The number of the version to show first. */
+  declare version: number | undefined;
   readonly #story = new StoredStory();
 
   static override styles = [
@@ -33,7 +39,7 @@ class HistoryPanel extends LitElement {
     if (!story) return nothing;
     return html`<section>
       <h2>${msg('History')} <span>· ${msg('as this tab has seen it, oldest first')}</span></h2>
-      <tb-history .story=${story} .naming=${session.model}></tb-history>
+      <tb-history .story=${story} .naming=${session.model} .pickedAtFirst=${this.version}></tb-history>
     </section>`;
   }
 }

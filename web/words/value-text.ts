@@ -4,6 +4,7 @@
  */
 import { msg } from '@lit/localize';
 import { readFields } from '../../src/collection/item/item-format.ts';
+import { isItem } from '../../src/history/contents.ts';
 import { addWinsMap } from '../../src/index.ts';
 import { clipped } from './graphemes.ts';
 
@@ -77,8 +78,6 @@ function jsonIn(text: string): object | undefined {
     return undefined;
   }
 }
-
-export const isItem = (value: unknown): value is object => Array.isArray(Object(value)[metadataName]?.seen);
 
 const fieldsOf = (item: object): object =>
   Object.fromEntries(Object.entries(item).filter(([name]) => name !== metadataName));

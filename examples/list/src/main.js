@@ -1,4 +1,5 @@
 import { openCollection, openStore, pageInvitation } from 'tabring';
+import { actionsOf } from './actions.js';
 import { showList } from './view.js';
 
 if (!import.meta.env?.DEV) navigator.serviceWorker?.register('offline.js').catch(console.warn);
@@ -10,13 +11,7 @@ Object.assign(document.querySelector('tabring-badge'), { store, options });
 Object.assign(document.querySelector('tabring-room-menu'), { store, options });
 
 const list = await openCollection(store, 'list/');
-
-const actions = {
-  add: (title) => list.set(list.newId(), { title, done: false }),
-  check: (id, done) => list.patch(id, { done }),
-  remove: (id) => list.delete(id),
-  undo: () => list.undo(),
-};
+const actions = actionsOf(list);
 list.subscribe((snapshot) => showList(snapshot, actions)); // now, and after each change in any tab
 
 globalThis.tabring = store; // for the browser's console, and for the tests

@@ -1,5 +1,9 @@
 /** Pages that end without a goodbye ([FIX-11]). Playwright calls a crashed page open, although no call into it works. */
 import type { Page } from '@playwright/test';
+import { withTimeout } from '../../async/timeout.ts';
+
+/** In ms. How long each way to end a renderer may take. */
+const deathMs = 5000;
 
 const states = new WeakMap<Page, 'alive' | 'crashed'>();
 
@@ -31,7 +35,10 @@ export function unlessGone<R>(page: Page, call: Promise<R>): Promise<R | undefin
   });
 }
 
-/** Kills the page's renderer, so no handler of the page runs. Calls `before` once that is certain, and resolves when the browser has reported it. */
+/**
+ * Kills the page's renderer, so no handler of the page runs. Calls `before` once that is certain. Resolves when the browser has reported the
+ * crash, or the page no longer answers: some systems never report it.
+ */
 export async function crash(page: Page, before: () => void): Promise<void> {
   const session = await page
     .context()
@@ -40,8 +47,14 @@ export async function crash(page: Page, before: () => void): Promise<void> {
       throw new Error('ring.crash needs Chromium: skip this test in other browsers', { cause });
     });
   before();
-  const crashed = page.waitForEvent('crash');
-  // The renderer never answers.
+  const crashed = new Promise<boolean>((resolve) => page.once('crash', () => resolve(true)));
+  // The renderer never answers. This URL ends it without a core dump, but needs its main thread.
+  session.send('Page.navigate', { url: 'chrome://kill' }).catch(() => undefined);
+  if (await withTimeout(deathMs, crashed, () => false)) return;
   session.send('Page.crash').catch(() => undefined);
-  await crashed;
+  if (await withTimeout(deathMs, crashed, () => false)) return;
+  const answered = page.evaluate('true').catch(() => false);
+  if (await withTimeout(deathMs, answered, () => false))
+    throw new Error('ring.crash: the browser has not ended the page');
+  states.set(page, 'crashed');
 }

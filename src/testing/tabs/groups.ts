@@ -59,6 +59,14 @@ export function hasGroups(fault: PathFault, groups: Groups): boolean {
   return covers(own, given) && covers(given, own);
 }
 
+/** No groups stand for all faults. As a callback, as in `then(ring.heal)` or `forEach(ring.heal)`, the method gets other arguments. */
+export function groupsOfHeal(given: Groups): Groups {
+  const [first, second]: readonly unknown[] = given;
+  const isNode = (node: unknown) => isTab(node) || /^(keeper|[a-z2-7]{12})$/.test(Object(node).id);
+  if (given.length > 1 && Array.isArray(first)) return given;
+  return typeof second !== 'number' && [first].flat(2).some(isNode) ? given : [];
+}
+
 export function checkGroups(method: Method | 'heal', groups: Groups): void {
   const isGroup = (group: unknown) => Array.isArray(group) && group.every((node) => typeof node?.id === 'string');
   if (!groups.every(isGroup) || (method === 'cutOneWay' && groups.length !== 2))

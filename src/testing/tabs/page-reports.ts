@@ -1,11 +1,13 @@
 /** Finds the stores of a page, and reports on them to the fixture. Playwright sends the source of each function, so none uses an import. */
 import type { NodeId } from '../../api/api.ts';
 import type { FaultPort, FlowEvent, SiblingEvent } from '../../api/fault-port.ts';
+import { followWrites, type OwnWrite } from '../timeline/own-writes.ts';
 
 /** `notes`: the entries of sessionStorage by which the tab finds the node again. */
 export type Report =
   | ((FlowEvent | SiblingEvent) & { readonly node: NodeId })
   | { readonly kind: 'opened'; readonly node: NodeId; readonly notes: readonly (readonly [string, string])[] }
+  | { readonly kind: 'own-write'; readonly node: NodeId; readonly write: OwnWrite; readonly isLast: boolean }
   | { readonly kind: 'kept'; readonly node: NodeId }
   | { readonly kind: 'delayed'; readonly fault: number }
   | { readonly kind: 'service-worker'; readonly isControlled: boolean };
@@ -27,10 +29,13 @@ export interface Reporter {
 /** The name of the function by which a page calls the fixture. */
 export const binding = '__tabringReport';
 
-/** An expression for the document's one reporter. */
-export const reporterScript = `(${reporterOf})('${binding}')`;
+/** A store reports no more writes than this, so that a test with many does not slow down. */
+export const mostOwnWrites = 500;
 
-function reporterOf(binding: string): Reporter {
+/** An expression for the document's one reporter. */
+export const reporterScript = `(${reporterOf})('${binding}', ${followWrites}, ${mostOwnWrites})`;
+
+function reporterOf(binding: string, follow: typeof followWrites, mostWrites: number): Reporter {
   const key = Symbol.for('tabring.reporter');
   const installed: Reporter | undefined = Reflect.get(globalThis, key);
   if (installed) return installed;
@@ -58,10 +63,25 @@ function reporterOf(binding: string): Reporter {
     flush: async () => Reflect.get(globalThis, binding)(`[${waiting.splice(0)}]`),
   };
 
+  /** The port has no store until that is open. `openStore` then listens to `closed`, just before the page can write. */
+  function reportWrites(port: PagePort, closed: AbortSignal): void {
+    let writes = 0;
+    closed.addEventListener = (...listening: Parameters<AbortSignal['addEventListener']>) => {
+      const store = port.store?.();
+      if (store && Reflect.deleteProperty(closed, 'addEventListener'))
+        follow(Object(store), (write) => {
+          reporter.report({ kind: 'own-write', node: port.self?.() ?? '', write, isLast: ++writes === mostWrites });
+          return writes < mostWrites;
+        });
+      EventTarget.prototype.addEventListener.apply(closed, listening);
+    };
+  }
+
   addEventListener('tabring-fault-port', (event) => {
     const port = (event as CustomEvent<PagePort>).detail;
     reporter.ports.add(port);
     port.closed?.addEventListener('abort', () => reporter.ports.delete(port));
+    if (port.closed) reportWrites(port, port.closed);
     port.observeSiblings?.((event) => reporter.report({ ...event, node: port.self?.() ?? '' }));
     // Another tab may have had the node since this page last opened it.
     reporter.sent.clear();

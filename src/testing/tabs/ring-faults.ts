@@ -1,7 +1,6 @@
 /** The faults of a test. They belong to devices and pages, which report each node that they open ([FIX-2]). */
 import type { BrowserContext, Page } from '@playwright/test';
 import type { NodeId } from '../../api/api.ts';
-import type { ConcurrentWrites } from './concurrent-writes.ts';
 import { CutCheck, type NameOf, type Verdict } from './cut-check.ts';
 import { Device } from './device.ts';
 import { type PathFault, type RingNode, withKeeper } from './groups.ts';
@@ -11,6 +10,10 @@ import { unlisted } from './steps.ts';
 import { isTab } from './tab.ts';
 
 type Opened = Omit<Extract<Report, { kind: 'opened' }>, 'kind'>;
+
+interface Log {
+  take(page: Page, report: Report): void;
+}
 
 interface PresentFault {
   readonly fault: PathFault;
@@ -29,10 +32,10 @@ export class RingFaults {
   /** Undefined while there is no cut. */
   #check: CutCheck | undefined;
   #newDevicesLackServer = false;
-  readonly #writes: ConcurrentWrites<Page>;
+  readonly #log: Log;
 
-  constructor(writes: ConcurrentWrites<Page>) {
-    this.#writes = writes;
+  constructor(log: Log) {
+    this.#log = log;
   }
 
   get paths(): PathFault[] {
@@ -128,7 +131,7 @@ export class RingFaults {
   }
 
   #take(page: Page, report: Report): void {
-    this.#writes.take(page, report);
+    this.#log.take(page, report);
     this.#check?.take(report);
     if (report.kind === 'delayed') for (const each of this.#present) each.hasDelayed ||= each.id === report.fault;
     if (report.kind === 'opened') this.#place(page, report);

@@ -1,14 +1,19 @@
-/** The sequence of a test's faults, its concurrent writes, and the names that messages give to its tabs ([FIX-4]). */
+/** The sequence of a test's faults and writes, and the names that messages give to its tabs ([FIX-4]). */
 import type { Page } from '@playwright/test';
+import { timelineOf } from '../timeline/timeline.ts';
 import { ConcurrentWrites } from './concurrent-writes.ts';
 import type { Groups, RingNode } from './groups.ts';
+import { mostOwnWrites, type Report } from './page-reports.ts';
 import type { RingTab } from './tab.ts';
 
 export class RingLog<T extends RingTab> {
   /** All tabs that were ever open. Messages number them in this order. */
   tabs: T[] = [];
-  readonly writes = new ConcurrentWrites<Page>();
+  readonly #writes = new ConcurrentWrites<Page>();
   readonly #entries: { readonly ms: number; readonly action: string; readonly groups: Groups }[] = [];
+  /** An action's text is complete only when it has ended. */
+  readonly #actions: { readonly ms: number; readonly action: { readonly text: string } }[] = [];
+  readonly #ownWrites: ({ readonly ms: number; readonly page: Page } & Extract<Report, { kind: 'own-write' }>)[] = [];
   readonly #startedAt = performance.now();
 
   get text(): string {
@@ -19,15 +24,43 @@ export class RingLog<T extends RingTab> {
 
   get textOfWrites(): string {
     const devices = [...new Set(this.tabs.map(({ page }) => page.context()))];
-    return this.writes.text((page, id) => {
+    return this.#writes.text((page, id) => {
       const tab = this.nameOf(this.tabs.find((each) => each.page === page) ?? { id });
       const device = 1 + devices.indexOf(page.context());
       return device > 0 ? `${tab} (device ${device})` : tab;
     });
   }
 
+  /** `state`: as for `timelineOf`. */
+  timeline(state?: unknown): string {
+    const writes = this.#ownWrites.flatMap(({ ms, page, node: id, write, isLast }) => {
+      const tab = this.nameOf(this.tabs.find((each) => each.page === page) ?? { id });
+      const end = isLast ? [{ ms, text: `the later writes of ${tab} are left out, after ${mostOwnWrites}` }] : [];
+      return [{ ms, tab, write }, ...end];
+    });
+    const happenings = [
+      ...this.#entries.map(({ ms, action, groups }) => ({ ms, text: this.describe(action, groups) })),
+      ...this.#actions.map(({ ms, action: { text } }) => ({ ms, text })),
+      ...writes,
+    ].sort((one, other) => one.ms - other.ms);
+    return timelineOf(happenings, state);
+  }
+
+  take(page: Page, report: Report): void {
+    this.#writes.take(page, report);
+    if (report.kind === 'own-write') this.#ownWrites.push({ ...report, ms: this.#now, page });
+  }
+
+  addAction(action: { readonly text: string }): void {
+    this.#actions.push({ ms: this.#now, action });
+  }
+
+  get #now(): number {
+    return performance.now() - this.#startedAt;
+  }
+
   add(action: string, ...groups: Groups): void {
-    this.#entries.push({ ms: performance.now() - this.#startedAt, action, groups: groups.map((group) => [...group]) });
+    this.#entries.push({ ms: this.#now, action, groups: groups.map((group) => [...group]) });
   }
 
   /** A step has its title before its arguments are checked, so the groups may be anything. */

@@ -17,3 +17,13 @@ export const dataStyles = [
     .tag.bad { background: var(--bad-soft); color: var(--bad); }
   `,
 ];
+
+/** For the short lists below a table, whose rows lead to histories. */
+export const keyListStyles = css`
+  :host { display: contents; }
+  h2 { padding: 0 4px 2px; color: var(--ink-soft); font-size: 0.8125rem; }
+  li button { display: flex; flex-wrap: wrap; justify-content: start; gap: 0 8px; inline-size: 100%; border: 0; background: none; font-weight: 400; text-align: start; }
+  li button.compact { padding: 2px 4px; }
+  bdi { min-inline-size: 0; overflow: clip; overflow-wrap: anywhere; }
+  .by { margin-inline-start: auto; }
+`;

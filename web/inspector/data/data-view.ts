@@ -23,6 +23,8 @@ import './deleted-list.ts';
 import './fields.ts';
 import './holders.ts';
 import './item-editor.ts';
+import './merge-list.ts';
+import type { ChosenMerge } from './merge-list.ts';
 import { whyUnsynced } from './reasons.ts';
 import type { Row, Source } from './source.ts';
 import type { DataTable } from './table.ts';
@@ -69,6 +71,8 @@ class DataPanel extends LitElement {
   declare deletedKey: string | undefined;
   /** The focus follows the user into a row and back to it. A view that a reload has restored leaves the focus to the page. */
   #isFocusDue = false;
+  /** Set while the user looks at a key that was chosen in the list of merges. */
+  #merge: ChosenMerge | undefined;
   readonly #catalog = new Catalog(this);
   readonly #sorted = memoized((rows: readonly Row[], sortBy: string, isDescending: boolean) =>
     sorted(rows, { sortBy, isDescending }),
@@ -123,8 +127,10 @@ class DataPanel extends LitElement {
     this.#table?.toTop();
   }
 
-  #choose(key: string): void {
-    this.#isFocusDue = true;
+  #choose(key: string, merge?: ChosenMerge): void {
+    this.#merge = merge;
+    // The history focuses the merge.
+    this.#isFocusDue = !merge;
     this.dispatchEvent(new CustomEvent('choose-key', { detail: key }));
   }
 
@@ -153,6 +159,7 @@ class DataPanel extends LitElement {
     if (keyName) return keyed(keyName, this.#details(keyName, table, source));
     return html`${tables.length > 0 ? this.#tables(tables, table) : nothing}
       ${table && source ? this.#rows(table, source) : html`${this.#summary()}<tb-key .session=${session} @choose-key=${this.#chosen}></tb-key>`}
+      <tb-merges .session=${session} @choose-merge=${({ detail }: CustomEvent<ChosenMerge>) => this.#choose(detail.key, detail)}></tb-merges>
       <tb-deleted .session=${session} .keyPrefix=${table?.prefix ?? ''} @choose-key=${this.#chosen}></tb-deleted>`;
   }
 
@@ -212,7 +219,7 @@ class DataPanel extends LitElement {
       ${row?.problem ? html`<p class="notice bad"><strong>The application does not see this.</strong> ${sentenceOf(row.problem)}</p>` : nothing}
       ${source ? this.#content(key, source, row) : nothing}
       ${table?.noun === 'file' ? nothing : html`<tb-holders .session=${session} .keyName=${key} @copies=${this.#heard}></tb-holders>`}
-      <tb-key-history .session=${session} .keyName=${key}></tb-key-history>
+      <tb-key-history .session=${session} .keyName=${key} .version=${this.#merge?.key === key ? this.#merge.version : undefined}></tb-key-history>
       ${placement ? html`<h3>Versions and replicas</h3><tb-key .hasNoField=${true} .session=${session} .keyName=${key} .placement=${placement} .met=${this.met} @meet=${meet}></tb-key>` : nothing}`;
   }
 

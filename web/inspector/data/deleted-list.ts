@@ -1,11 +1,11 @@
 /** The keys that this tab has seen being deleted. They have no row, so this list leads to their histories ([INSP-16]). */
-import { css, html, LitElement, nothing } from 'lit';
+import { html, LitElement, nothing } from 'lit';
+import { isDelete } from '../../../src/history/key-history.ts';
 import { Writers } from '../../history/history-words.ts';
-import { isDelete } from '../../history/key-history.ts';
 import { StoredStory } from '../../history/stored-story.ts';
 import type { Inspected } from '../../ring/inspected.ts';
 import { shortened } from '../../words/words.ts';
-import { dataStyles } from './data-styles.ts';
+import { dataStyles, keyListStyles } from './data-styles.ts';
 
 const firstRows = 3;
 const moreRows = 50;
@@ -20,17 +20,7 @@ class DeletedList extends LitElement {
   declare keyPrefix: string;
   declare rows: number;
 
-  static override styles = [
-    dataStyles,
-    css`
-      :host { display: contents; }
-      h2 { padding: 0 4px 2px; color: var(--ink-soft); font-size: 0.8125rem; }
-      li button { display: flex; flex-wrap: wrap; justify-content: start; gap: 0 8px; inline-size: 100%; border: 0; background: none; font-weight: 400; text-align: start; }
-      li button.compact { padding: 2px 4px; }
-      bdi { min-inline-size: 0; overflow: clip; overflow-wrap: anywhere; }
-      .by { margin-inline-start: auto; }
-    `,
-  ];
+  static override styles = [dataStyles, keyListStyles];
 
   constructor() {
     super();

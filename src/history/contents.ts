@@ -1,8 +1,7 @@
 /** Splits values into parts that can be compared: the fields of an object, the elements of a list, the lines of a cart. */
-import { hasSeen, seenStampsOf } from '../../src/collection/item/item.ts';
-import { readItem } from '../../src/collection/item/item-format.ts';
-import { addWinsMap } from '../../src/index.ts';
-import { decoded, isItem, mergedItem, valueText } from '../words/value-text.ts';
+import { hasSeen, seenStampsOf } from '../collection/item/item.ts';
+import { readFields, readItem } from '../collection/item/item-format.ts';
+import * as addWinsMap from '../reconcile/add-wins-map.ts';
 
 export interface Part {
   /** The field or the cart's item that it sets. Undefined for an element, which no other part takes the place of. */
@@ -10,6 +9,8 @@ export interface Part {
   readonly text: string;
   /** Set for a counter, and for a quantity in a cart. A merge adds up their concurrent changes, and chooses no winner. */
   readonly isSum?: true;
+  /** Set for a field with a number. */
+  readonly isNumber?: true;
 }
 
 export interface Content {
@@ -21,18 +22,21 @@ export interface Content {
 }
 
 const deepest = 4;
-/** In characters. No recorded value is longer, unless a codec expands it. */
-const longest = 100_000;
 
-/** `itemName`: the name of an item of a cart. */
-export function contentOf(given: unknown, itemName = (item: string) => item): Content {
-  // Under a text codec, an item is its JSON.
-  const bytes = typeof given === 'string' && given.includes('"$tabring":') ? new TextEncoder().encode(given) : given;
-  const value = bytes instanceof Uint8Array ? decoded(bytes) : bytes;
+/** How values are shown. */
+export interface Wording {
+  textOf(value: unknown): string;
+  /** The name of an item of a cart. */
+  itemName?(item: string): string;
+}
+
+/** `value`: as its codec or `JSON.parse` gives it. */
+export function contentOf(value: unknown, { textOf, itemName = (item) => item }: Wording): Content {
   if (!addWinsMap.isAddWinsMap(value)) {
     const counters = itemOf(value)?.counters;
     const marked = (part: Part): Part => (counters?.has(part.name ?? '') ? { ...part, isSum: true } : part);
-    return { value, text: textOf(value), parts: partsOf(mergedItem([value]) ?? value, '', 0).map(marked) };
+    const fields = (isItem(value) && readFields([JSON.stringify(value)])) || value;
+    return { value, text: textOf(fields), parts: partsOf(fields, '', 0, textOf).map(marked) };
   }
   const parts = addWinsMap
     .entries(value)
@@ -40,19 +44,21 @@ export function contentOf(given: unknown, itemName = (item: string) => item): Co
   return { value, parts, text: parts.map(({ text }) => text).join(', ') || textOf(value) };
 }
 
-const itemOf = (value: unknown) => (isItem(value) ? readItem([JSON.stringify(value)]) : undefined);
+/** Whether the value has the metadata of a collection's item ([COLL-10]). */
+export const isItem = (value: unknown): value is object => Array.isArray(Object(value).$tabring?.seen);
 
-const textOf = (value: unknown): string => valueText(value, longest).text;
+export const itemOf = (value: unknown) => (isItem(value) ? readItem([JSON.stringify(value)]) : undefined);
 
 const isRecord = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && [Object.prototype, null].includes(Object.getPrototypeOf(value));
 
-function partsOf(value: unknown, path: string, depth: number): Part[] {
+function partsOf(value: unknown, path: string, depth: number, textOf: Wording['textOf']): Part[] {
   const label = path && `${path}: `;
   if (Array.isArray(value) || value instanceof Set) return [...value].map((each) => ({ text: label + textOf(each) }));
   const fields = isRecord(value) && depth < deepest ? Object.entries(value) : [];
-  if (fields.length === 0) return [{ name: path, text: label + textOf(value) }];
-  return fields.flatMap(([name, member]) => partsOf(member, path ? `${path}.${name}` : name, depth + 1));
+  if (fields.length === 0)
+    return [{ name: path, text: label + textOf(value), ...(typeof value === 'number' && { isNumber: true }) }];
+  return fields.flatMap(([name, member]) => partsOf(member, path ? `${path}.${name}` : name, depth + 1, textOf));
 }
 
 /** The parts of `some` that `others` lack. A part that is there twice counts twice. */
@@ -64,6 +70,27 @@ export function lacking(some: readonly Part[], others: readonly Part[]): Part[] 
     counts.set(text, left - 1);
     return left <= 0;
   });
+}
+
+/** The parts that each of the lists has. */
+export const inAll = ([first = [], ...others]: readonly (readonly Part[])[]): readonly Part[] =>
+  others.reduce((left, parts) => lacking(left, lacking(left, parts)), first);
+
+/** The parts that any of the lists has. */
+export function inAny(lists: readonly (readonly Part[])[]): readonly Part[] {
+  const all: Part[] = [];
+  const counts = new Map<string, number>();
+  for (const parts of lists) {
+    const own = new Map<string, number>();
+    for (const part of parts) {
+      const count = (own.get(part.text) ?? 0) + 1;
+      own.set(part.text, count);
+      if (count <= (counts.get(part.text) ?? 0)) continue;
+      counts.set(part.text, count);
+      all.push(part);
+    }
+  }
+  return all;
 }
 
 /** Items and carts have clocks of their own, which tell whether one has all edits of another. Undefined for other values. */

@@ -2,10 +2,11 @@
  * A key's history as the graph of the paper's Figure 3 ([INSP-15]). An edge leads from a version to the latest ones that its writer had seen.
  * If the writer had also seen writes that this tab has missed, the edges lead through a gap.
  *
- * Invariant: an edge is certain only if the context was recorded, or if no other known write can have replaced its target.
+ * Invariant: an edge is certain only if the context was recorded, or if no other known write can have replaced its target. An uncertain edge
+ * leads to the latest version that the writer can have seen.
  */
-import { covers, joinSeen, type Seen, without } from '../../src/core/version/seen.ts';
-import { versionAt } from '../../src/core/version/state.ts';
+import { covers, joinSeen, type Seen, without } from '../core/version/seen.ts';
+import { versionAt } from '../core/version/state.ts';
 import { minus, withDot } from './clocks.ts';
 import type { KeyHistory, SeenVersion } from './key-history.ts';
 
@@ -18,8 +19,10 @@ export interface VersionNode {
   readonly kind: 'version';
   readonly version: SeenVersion;
   readonly edges: readonly Edge[];
-  /** The writes that its edges lead to, directly or not, and its own. */
+  /** The writes that its writer can have seen, and its own. */
   readonly clock: Seen;
+  /** The part of `clock` that is proven, by contexts or by the clocks within values. */
+  readonly proven: Seen;
   /** Whether its clock is known to be the writer's. */
   readonly isCertain: boolean;
   readonly isCurrent: boolean;
@@ -53,12 +56,16 @@ export function graphOf(history: KeyHistory, continues: Continues): GraphNode[] 
       gaps.set(name, gap);
       edges = [{ to: gap, isCertain }];
     }
-    const clock = parents.reduce((all, { to }) => joinSeen(all, to.clock), withDot(missed, version.dot));
+    const exact = version.hasContext ? withDot(version.past, version.dot) : undefined;
+    const isProven = (parent: Parent) =>
+      (parent.isCertain && missed.length === 0) || continues(version, parent.to.version);
     const node: VersionNode = {
       kind: 'version',
       version,
       edges,
-      clock: version.hasContext ? withDot(version.past, version.dot) : clock,
+      clock: exact ?? parents.reduce((all, { to }) => joinSeen(all, to.clock), withDot(missed, version.dot)),
+      proven:
+        exact ?? parents.filter(isProven).reduce((all, { to }) => joinSeen(all, to.proven), withDot([], version.dot)),
       isCertain,
       isCurrent: version.deletedBy ? isLastDelete(version, history) : versionAt(state.live, version.dot) !== undefined,
     };
@@ -98,7 +105,7 @@ function parentsOf(version: SeenVersion, earlier: readonly VersionNode[], rivalP
     // A delete is never live, so a replica's state does not show whether another write has seen it.
     const isDoubtful = !version.hasContext && (deletedBy !== undefined || covers(contested, dot));
     hasDoubt ||= isDoubtful;
-    if (isDoubtful && !(continues(version, node.version) ?? isNotBefore(version, node.version))) {
+    if (isDoubtful && continues(version, node.version) === false) {
       missed = without(missed, [dot]);
       contested = joinSeen(contested, past);
     } else {
@@ -109,7 +116,3 @@ function parentsOf(version: SeenVersion, earlier: readonly VersionNode[], rivalP
   // A missed write may be a concurrent delete.
   return { parents, missed, isCertain: version.hasContext || (!hasDoubt && missed.length === 0) };
 }
-
-/** Wall times order nothing in the store. Here they only choose among uncertain edges. */
-const isNotBefore = ({ time: later }: SeenVersion, { time: earlier }: SeenVersion): boolean =>
-  later === undefined || earlier === undefined || later >= earlier;

@@ -1,6 +1,6 @@
 /** Operations on vector clocks that only a history needs. */
-import type { Dot } from '../../src/core/ids.ts';
-import { joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../../src/core/version/seen.ts';
+import type { Dot } from '../core/ids.ts';
+import { joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../core/version/seen.ts';
 
 export const withDot = (seen: Seen, dot: Dot): Seen => joinSeen(seen, seenOf([dot], 0));
 
@@ -24,6 +24,8 @@ export const minus = (a: Seen, b: Seen): Seen =>
     });
     return left.length > 0 ? [[actor, at, left]] : [];
   });
+
+export const inBoth = (a: Seen, b: Seen): Seen => minus(a, minus(a, b));
 
 export const countOf = (seen: Seen): number =>
   seen.flatMap(([, , spans]) => runsOf(spans)).reduce((sum, [first, last]) => sum + last - first + 1, 0);

@@ -1,0 +1,6 @@
+export const actionsOf = (list) => ({
+  add: (title) => list.set(list.newId(), { title, done: false }),
+  check: (id, done) => list.patch(id, { done }),
+  remove: (id) => list.delete(id),
+  undo: () => list.undo(),
+});

@@ -1,0 +1,62 @@
+/** Gives a history the process to itself, and finds out what it has asked of the real world ([SEARCH-5]). */
+import { MessageChannel } from 'node:worker_threads';
+
+const errorEvents = ['uncaughtException', 'unhandledRejection'] as const;
+
+/** By the names of Node's resources. Standard output is no I/O here, so that a test can log. */
+const services = {
+  'the file system': /^FSReq/,
+  'the network': /^(Connect|GetAddrInfo|GetNameInfo|TCP|UDP)/,
+  'a child process': /^Process/,
+};
+
+export interface Traces {
+  /** The errors that no code has caught. */
+  readonly uncaught: unknown[];
+  /** The real services on which work has begun. */
+  readonly io: string[];
+  readonly hasRealTimer: boolean;
+}
+
+/**
+ * Runs `body` in a task of its own. It must end within the ticks and microtasks of that task, so all new resources and uncaught errors are
+ * its own. Test runners fake timers, and so the task is a message.
+ */
+export async function isolated(body: () => Promise<void>): Promise<Traces> {
+  const { port1, port2 } = new MessageChannel();
+  const messages = ['begin', 'end'].map(
+    (name) => new Promise<void>((resolve) => port1.on('message', (told) => told === name && resolve())),
+  );
+  for (const name of ['begin', 'end']) port2.postMessage(name);
+
+  await messages[0];
+  const uncaught: unknown[] = [];
+  const restore = takeErrors((error) => uncaught.push(error));
+  const before = process.getActiveResourcesInfo();
+  try {
+    await body();
+    const after = process.getActiveResourcesInfo();
+    const count = (names: string[], pattern: RegExp) => names.filter((name) => pattern.test(name)).length;
+    const hasGrown = (pattern: RegExp) => count(after, pattern) > count(before, pattern);
+    const io = Object.entries(services).flatMap(([service, pattern]) => (hasGrown(pattern) ? service : []));
+    return { uncaught, io, hasRealTimer: hasGrown(/^(Timeout|Immediate)$/) };
+  } finally {
+    // Node.js reports unhandled rejections between the two messages.
+    await messages[1];
+    restore();
+    port1.close();
+  }
+}
+
+/** Returns the function that gives the events back to the test runner. */
+function takeErrors(take: (error: unknown) => void): () => void {
+  const emitter: NodeJS.EventEmitter = process;
+  const earlier = errorEvents.map((name) => [name, emitter.rawListeners(name)] as const);
+  for (const name of errorEvents) emitter.removeAllListeners(name).on(name, take);
+  return () => {
+    for (const [name, listeners] of earlier) {
+      emitter.off(name, take);
+      for (const listener of listeners) emitter.on(name, listener as () => void);
+    }
+  };
+}

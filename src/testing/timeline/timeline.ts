@@ -1,0 +1,159 @@
+/**
+ * The faults, writes and merges of a test in one text, which marks each merge that dropped data ([FIX-12]). The writers report their contexts,
+ * so its histories are exact where the inspector's are uncertain.
+ */
+import { isHidden } from '../../api/room-keys.ts';
+import { tombstone } from '../../collection/item/markers.ts';
+import { dotName } from '../../core/ids.ts';
+import { contentOf, isItem, type Part } from '../../history/contents.ts';
+import type { VersionNode } from '../../history/graph.ts';
+import { isDelete, KeyHistory } from '../../history/key-history.ts';
+import { conflictsAmong, type Loss, lossesOf, rivalNumbersOf } from '../../history/losses.ts';
+import { parentsOf, Story } from '../../history/story.ts';
+import type { OwnWrite } from './own-writes.ts';
+
+/** `ms`: since the test began. */
+export type Happening = { readonly ms: number } & ({ readonly text: string } | Written);
+
+interface Written {
+  readonly ms: number;
+  readonly tab: string;
+  readonly write: OwnWrite;
+}
+
+/** How many parts of a write are shown, and how many characters of each. */
+const most = { parts: 6, length: 100 };
+
+const shortened = (text: string): string => (text.length > most.length ? `${text.slice(0, most.length)}…` : text);
+const secondsOf = (ms: number): string => `${(ms / 1000).toFixed(2)} s`;
+const lineOf = (start: string, text: string): string => `${start.padStart(9)}  ${text}`;
+const placeOf = ({ room, key }: OwnWrite): string => `${room} ${key}`;
+/** The strings of a JSON text that are no names of fields, with their quotes. */
+const stringsIn = (text: string): string[] =>
+  (text.match(/"(?:[^"\\]|\\.)*":?/g) ?? []).filter((string) => !string.endsWith(':'));
+const textOf = (value: unknown): string => JSON.stringify(value);
+
+/** `happenings`: in the order of their times. `state`: what the application reads in the end, if that is known. */
+export function timelineOf(happenings: readonly Happening[], state?: unknown): string {
+  const shown = happenings.filter((each) => 'text' in each || !isHidden(each.write.key));
+  const keys = new Map<string, KeyLines>();
+  for (const each of shown) {
+    if ('text' in each) continue;
+    const lines = keys.get(placeOf(each.write)) ?? new KeyLines(each.write.key);
+    keys.set(placeOf(each.write), lines);
+    lines.add(each);
+  }
+  const lines = shown.flatMap((each) =>
+    'text' in each ? lineOf(secondsOf(each.ms), each.text) : (keys.get(placeOf(each.write))?.of(each) ?? []),
+  );
+  return [...lines, ...[...keys.values()].flatMap((key) => key.unmerged(jsonOfState(state)))].join('\n');
+}
+
+/** Empty if the state is no tree. */
+function jsonOfState(state: unknown): string {
+  try {
+    return (
+      JSON.stringify(state, (_, value) => (value instanceof Set || value instanceof Map ? [...value] : value)) ?? ''
+    );
+  } catch {
+    return '';
+  }
+}
+
+class KeyLines {
+  readonly #key: string;
+  readonly #writes = new Map<string, Written>();
+  readonly #story = new Story(new KeyHistory((stored) => new TextDecoder().decode(stored) === tombstone), (stored) =>
+    contentOf(JSON.parse(new TextDecoder().decode(stored)), { textOf }),
+  );
+  #nodes: ReadonlyMap<string, VersionNode> | undefined;
+
+  constructor(key: string) {
+    this.#key = JSON.stringify(key);
+  }
+
+  add(written: Written): void {
+    const { dot, context, isDelete, json } = written.write;
+    const value = json === undefined ? undefined : new TextEncoder().encode(json);
+    this.#writes.set(dotName(dot), written);
+    this.#story.history.write({ dot, value }, context, isDelete);
+  }
+
+  /** Call it when all writes are added. */
+  get #versions(): ReadonlyMap<string, VersionNode> {
+    this.#nodes ??= new Map(
+      this.#story.nodes.flatMap((node) => (node.kind === 'version' ? [[dotName(node.version.dot), node]] : [])),
+    );
+    return this.#nodes;
+  }
+
+  of({ ms, tab, write }: Written): string[] {
+    const node = this.#versions.get(dotName(write.dot));
+    if (!node) return [];
+    if (isDelete(node.version)) return [lineOf(secondsOf(ms), `  ${tab} deletes ${this.#key}`)];
+    const merged = node.edges.length > 1 ? parentsOf(node).map(this.#nameOf).join(' and ') : undefined;
+    const text = `  ${tab} ${merged ? 'merges' : 'writes'} ${this.#key}${this.#changesOf(node)}`;
+    return [
+      lineOf(secondsOf(ms), merged ? `${text}, replacing ${merged}` : text),
+      ...lossesOf(this.#story, node).map(this.#markOf),
+    ];
+  }
+
+  /** Each reader merges these versions itself, so a loss needs no write. */
+  unmerged(read: string): string[] {
+    const replaced = new Set(this.#story.nodes.flatMap(parentsOf));
+    const siblings = [...this.#versions.values()].filter((node) => !replaced.has(node) && !isDelete(node.version));
+    const contents = siblings.map(({ version }) => this.#story.contentOf(version));
+    const conflicts = conflictsAmong(this.#story, siblings);
+    const areItems = contents.every((content) => isItem(content?.value));
+    if (siblings.length < 2 || (areItems && conflicts.length === 0)) return [];
+    const merger = areItems ? 'The collection merges them' : 'Your code merges them when it reads the key';
+    return [
+      lineOf('end', `${this.#key} has ${siblings.length} concurrent versions. ${merger}:`),
+      ...siblings.map((node, at) => lineOf('', `  ${this.#nameOf(node)}: ${shortened(contents[at]?.text ?? '?')}`)),
+      ...(areItems ? conflicts : this.#lossesOfRead(siblings, read)).map(this.#markOf),
+    ];
+  }
+
+  /** A read may transform values. So it has dropped a sibling's new strings only if it has all those of another. */
+  #lossesOfRead(siblings: readonly VersionNode[], read: string): Loss[] {
+    const sides = siblings.map((of) => {
+      const others = siblings.filter((other) => other !== of);
+      const added = this.#story.newIn(of, others).filter(({ text }) => stringsIn(text).length > 0);
+      const unread = added.filter(({ text }) => !stringsIn(text).every((string) => read.includes(string)));
+      return { of, unread, isRead: added.length > 0 && unread.length === 0, others };
+    });
+    return sides.flatMap(({ of, unread, others }): Loss[] =>
+      sides.some(({ isRead }) => isRead)
+        ? unread.map(({ text }) => ({ of, text, kind: 'dropped' }))
+        : rivalNumbersOf(this.#story, of, others).map(({ text }) => ({ of, text, kind: 'rival' })),
+    );
+  }
+
+  readonly #nameOf = ({ version }: VersionNode): string => {
+    const { tab = 'unknown', ms = 0 } = this.#writes.get(dotName(version.dot)) ?? {};
+    return `${tab}'s write at ${secondsOf(ms)}`;
+  };
+
+  readonly #markOf = ({ of, text, kind }: Loss): string => {
+    const loss = `${shortened(text)} of ${this.#nameOf(of)}`;
+    if (kind === 'dropped') return lineOf('!', `    DROPPED ${loss}`);
+    const reason = kind === 'rival' ? ': a concurrent write has changed that number too' : '';
+    return lineOf('?', `    MAY HAVE DROPPED ${loss}${reason}`);
+  };
+
+  /** The whole value, if there is nothing to compare it with. */
+  #changesOf(node: VersionNode): string {
+    const content = this.#story.contentOf(node.version);
+    const changes = node.edges.length === 1 ? this.#story.changesOf(node) : undefined;
+    if (!changes?.isOwn) return content ? `: ${shortened(content.text)}` : '';
+    const isChanged = ({ name }: Part) => name !== undefined && changes.added.some((part) => part.name === name);
+    const removed = changes.dropped.flatMap(({ parts }) => parts).filter((part) => !isChanged(part));
+    const parts = [
+      ...changes.added.map(({ text }) => `+${shortened(text)}`),
+      ...removed.map(({ text }) => `-${shortened(text)}`),
+    ];
+    const rest = parts.length > most.parts ? [`and ${parts.length - most.parts} more`] : [];
+    return `: ${[...parts.slice(0, most.parts), ...rest].join(', ') || 'no change'}`;
+  }
+}
