@@ -51,7 +51,7 @@ async function play(page: Page): Promise<void> {
   await press('Add Lemons');
   await read('two versions');
   await press('Heal the network');
-  await read('merged', 2 * readingMs);
+  await read('merged', 4 * readingMs);
 }
 
 /** The browser sends a frame whenever it has painted one. */
@@ -78,7 +78,7 @@ async function writeGif(frames: readonly Frame[], endMs: number): Promise<number
   const delay = frames.map(({ atMs }, at) => Math.round((frames[at + 1]?.atMs ?? endMs) - atMs));
   const pictures = await Promise.all(frames.map(({ png }) => sharp(png).resize(gifWidth).toBuffer()));
   const { size } = await sharp(pictures, { join: { animated: true } })
-    .gif({ delay, dither: 0, interFrameMaxError: 4 })
+    .gif({ delay, dither: 0, interFrameMaxError: 1 })
     .toFile(target);
   return size;
 }

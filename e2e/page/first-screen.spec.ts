@@ -9,7 +9,7 @@ const reaches = (page: Page, moment: string) =>
   expect(page.getByTestId('stage')).toHaveAttribute('data-moment', moment);
 
 /** Asserts that the parts of the screen are in view, in both sizes and languages. Returns where they are. */
-async function places(page: Page): Promise<unknown[]> {
+async function places(page: Page, drawing = page.locator('tb-picture')): Promise<unknown[]> {
   const found = [];
   const lines = page.getByTestId('cart').locator('.line');
   const steady = [
@@ -31,7 +31,7 @@ async function places(page: Page): Promise<unknown[]> {
     ]) {
       await page.setViewportSize(viewport);
       await page.evaluate(() => scrollTo(0, 0));
-      for (const part of [page.getByRole('heading', { level: 1 }), page.locator('tb-picture'), ...steady])
+      for (const part of [page.getByRole('heading', { level: 1 }), drawing, ...steady])
         await expect(part, `${language} ${viewport.width}`).toBeInViewport({ ratio: 0.99 });
       for (const part of steady)
         found.push(await part.evaluate((each) => Math.round(each.getBoundingClientRect().top)));
@@ -52,6 +52,7 @@ test('a lone visitor cuts and heals a simulated ring on one screen, where nothin
   await expect(page.getByTestId('line-loaf')).toContainText('added by Helper 2');
   await add(page, 'Honey');
   await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
+  await expect(page.getByTestId('moment')).toContainText('Now cut the network');
   const before = await places(page);
 
   await expect(mainButton(page)).toHaveText('Cut the network');
@@ -74,12 +75,25 @@ test('a lone visitor cuts and heals a simulated ring on one screen, where nothin
   await expect(page.getByTestId('line-eggs')).toContainText(/merged · 1 added by Helper \d/);
   await expect(page.getByTestId('line-pear')).toHaveAttribute('data-merged');
   await expect(page.getByTestId('line-honey')).not.toHaveAttribute('data-merged');
-  expect(await places(page)).toEqual(before);
-  await page.getByText('See how the cart was merged').click();
+  const notice = page.getByTestId('merge-notice');
+  expect(await places(page, notice)).toEqual(before);
+  await expect(page.getByTestId('merge-before').getByRole('listitem')).toHaveText(['1 × Honey', '1 × Sourdough']);
+  await expect(page.getByTestId('merge-side')).toContainText([/Side A \(yours\).*Pears/s, /Side B.*Eggs/s]);
+  await expect(notice).toContainText('Pears: Side A added 1, so the cart has 1.');
+  await expect(page.getByTestId('moment').getByRole('link')).toHaveText(['the ring', 'the lessons']);
+  await page.getByRole('button', { name: 'Full history' }).click();
   const added = page.locator('.part.added', { hasText: '1 × Eggs' });
   await expect(page.getByTestId('history').getByRole('button').filter({ has: added })).toContainText(
     /D\d+\s+Helper \d/,
   );
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Show the ring again' }).press('Enter');
+  await expect(page.locator('tb-picture')).toBeVisible();
+  await expect(mainButton(page)).toBeFocused();
+  await page.getByRole('button', { name: 'See how the cart was merged' }).press('Enter');
+  await expect(notice.getByRole('heading', { level: 2 })).toBeFocused();
+  await add(page, 'Milk');
+  await expect(notice).toBeHidden();
 });
 
 test('with real tabs, the other side shows the cart as it was last seen, and none after a reload', async ({
@@ -103,6 +117,8 @@ test('with real tabs, the other side shows the cart as it was last seen, and non
   await mainButton(page).click();
   for (const each of [page, other])
     for (const item of ['lemon', 'eggs']) await expect(each.getByTestId(`line-${item}`)).toBeVisible();
+  await expect(page.getByTestId('merge-before')).toContainText(/Before the cut\s+1 × Honey/);
+  await expect(other.getByTestId('merge-before')).toContainText('not seen by this tab');
 });
 
 test('alarms open from the status line, over the page, and close with Escape', async ({ page, server }) => {

@@ -136,6 +136,21 @@ test('each lesson is gone through by keyboard, to its end and back, its question
   }
 });
 
+test('the five versions of the lesson on siblings are in view, also on a phone', async ({ page, server }) => {
+  await page.goto(`${server.url}/#/learn/siblings?step=7`);
+  const versions = page.getByTestId('history').getByRole('listitem');
+  await expect(versions).toHaveCount(5);
+  for (const [width, height] of [
+    [1280, 760],
+    [360, 640],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    for (const version of await versions.all()) await expect(version).toBeInViewport({ ratio: 0.99 });
+  }
+  const [last, controls] = [await versions.last().boundingBox(), await page.locator('.controls').boundingBox()];
+  expect((last?.y ?? 0) + (last?.height ?? Number.NaN)).toBeLessThanOrEqual(controls?.y ?? 0);
+});
+
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
 const open = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name }).press('Enter');

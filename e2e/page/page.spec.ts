@@ -164,15 +164,14 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { 
   await expect(mine.getByTestId('receipt')).toContainText('Saved here only');
   await heal(theirs);
   for (const page of [mine, theirs]) {
-    await expect(page.getByTestId('merge-notice')).toContainText(
-      'This cart was changed in two places while disconnected',
-    );
+    await expect(page.getByTestId('merge-side')).toContainText([/Side A.*Honey/s, /Side B.*Lemons/s]);
+    await expect(page.getByTestId('merge-before').getByRole('listitem')).toHaveText(['2 × Sourdough']);
     for (const [item, quantity] of Object.entries({ loaf: '2', honey: '1', lemon: '1' }))
       await expect(line(page, item).getByRole('spinbutton')).toHaveValue(quantity);
     await expect(page.getByTestId('total')).toHaveText('€18.70');
     for (const item of ['honey', 'lemon']) await expect(line(page, item)).toHaveAttribute('data-merged');
     // The page names the tab that wrote each half.
-    await page.getByText('See how').click();
+    await page.getByRole('button', { name: 'Full history' }).click();
     for (const [editor, own] of [
       [mine, 'Lemons'],
       [theirs, 'Honey'],
@@ -181,6 +180,7 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { 
       const half = page.getByTestId('history').getByRole('listitem').filter({ has: added });
       await expect(half.locator('.head')).toContainText(await nameOf(editor));
     }
+    await page.keyboard.press('Escape');
     await expect(page.getByTestId('health')).toContainText(/^2 tabs connected/);
   }
   await mine.getByRole('button', { name: 'Remove Sourdough' }).click();
@@ -201,11 +201,11 @@ test('a merge says what each tab has changed: one removed the honey, the other a
   await theirs.getByRole('button', { name: 'One Honey more' }).click();
   await expect(theirs.getByTestId('receipt')).toContainText('Saved here only');
   await heal(mine);
-  await mine.getByText('See how').click();
-  const result = mine.getByTestId('merge-notice').locator('.result').getByRole('listitem');
-  await expect(result).toContainText('1 × Honey');
-  await expect(result).toContainText('1 removed in');
-  await expect(result).toContainText(`1 added by ${await nameOf(theirs)}`);
+  await expect(mine.getByTestId('merge-result').getByRole('listitem')).toHaveText(['1 × Honey']);
+  await expect(mine.getByTestId('merge-notice').getByTestId('merge-reasons')).toHaveText(
+    'Honey: Side A removed this and Side B added 1; a removal takes only what its side has seen, so the cart has 1.',
+  );
+  await expect(line(mine, 'honey')).toContainText(`1 added by ${await nameOf(theirs)}, removed on Side A`);
 });
 
 test('[MAP-1] everything that is pressed and typed in two tabs counts once, linked or apart', { tag: '@ci' }, async ({

@@ -37,7 +37,7 @@ test('[CUT-3] the tab strip shows the sides, and each device opens a window on t
   await expect(one.getByTestId('line-eggs')).toBeHidden();
   await press(one, 'Heal the network');
   for (const page of pages) {
-    await expect(page.getByTestId('side-here').getByRole('listitem')).toHaveCount(2);
+    await expect(page.getByTestId('cart').locator('.line')).toHaveCount(2);
     await expect.poll(() => sideOf(page)).toBeUndefined();
   }
 });

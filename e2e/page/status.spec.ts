@@ -349,7 +349,7 @@ for (const name of scenes) {
     const open = async (): Promise<void> => {
       await page.goto('about:blank');
       await page.goto(address);
-      await expect(page.locator('tb-app main')).toContainText(/./);
+      await expect(page.locator(`tb-gallery[data-shown="${name}"]`)).toBeAttached();
       await expect(page.getByRole('button', { name: /^Theme/ })).toBeVisible();
     };
     await open();
@@ -369,7 +369,7 @@ for (const name of scenes) {
       tried.add(next);
       const label = next;
       // Skips controls whose kind is tested already, and those that change all labels or lead to another page.
-      if (/^(Add |Open another tab|DE|More about|cart\/|notes|profile|menu|counter)/.test(label)) continue;
+      if (/^(Add |Open another tab|Replay|DE|More about|cart\/|notes|profile|menu|counter)/.test(label)) continue;
       // Keeps the element itself, since its label may change meanwhile.
       const [control] = await pressable
         .and(page.getByLabel(label, { exact: true }).or(page.getByText(label, { exact: true })))

@@ -50,7 +50,7 @@ test('[MEM-37] twelve tabs each own a share, and each click counts once through 
     await hide(front, true);
     front = await cluster.openIn(first.page.context());
     const { length } = cluster.tabs;
-    const moved = length <= 3 ? 'a copy of all the data' : /\d+% of the data moves to it/;
+    const moved = length <= 3 ? 'a copy of all the data' : /a copy of \d+% of the data/;
     await expect(front.page.getByTestId('moment')).toContainText(moved);
     if (length === 8) expect((await colorsIn(front)).toSorted()).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   }

@@ -41,7 +41,10 @@ export const repair: Lesson = {
     for (const key of neighbours) cluster.put(a, key, 'tea', { w: 3 });
     cluster.put(a, 'cart', 'pear', { w: 3 });
     cluster.wait(20);
-    step('Each owner sums up the keys of a partition in a tree of hashes. Equal roots mean equal data.', down('root'));
+    step(
+      'Each owner hashes its keys in a tree, where each parent is a hash of its children. Equal roots mean equal data.',
+      down('root'),
+    );
     putWithout(c, 'plum');
     const { now } = cluster.world;
     step(

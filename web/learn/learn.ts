@@ -53,6 +53,7 @@ export class Learn extends LitElement {
       .list h2 { color: var(--accent); }
       header { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 8px 24px; }
       header h1 { font-size: 1.5rem; }
+      @media (max-width: 480px) { header { row-gap: 0; } header h1 { font-size: 1.125rem; } }
       nav { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 44px); }
       nav a { display: grid; place-items: center; block-size: 44px; border-radius: 22px; color: var(--ink-soft); text-decoration: none; font-weight: 600; }
       nav a:hover { background: var(--sunken); }

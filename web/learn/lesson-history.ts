@@ -1,10 +1,10 @@
 /** The history of a lesson's key, for the view that the inspector uses too. A lesson knows the context of every put. */
 import type { LessonWrite } from '../../sim/lessons/recording.ts';
-import { withDot } from '../history/clocks.ts';
-import type { Content } from '../history/contents.ts';
+import { withDot } from '../../src/history/clocks.ts';
+import type { Content } from '../../src/history/contents.ts';
+import { KeyHistory } from '../../src/history/key-history.ts';
+import { Story } from '../../src/history/story.ts';
 import type { Naming } from '../history/history-words.ts';
-import { KeyHistory } from '../history/key-history.ts';
-import { Story } from '../history/story.ts';
 import { translateNames } from './story-words.ts';
 import { slotOf } from './view.ts';
 

@@ -4,7 +4,7 @@ import { css } from 'lit';
 export const lessonStyles = css`
   .lesson { display: grid; grid-template: 'picture told' auto 'store told' auto '. told' 1fr / minmax(0, 1fr) minmax(0, 1fr); gap: 16px 32px; }
   .picture { grid-area: picture; block-size: clamp(320px, calc(100vh - 380px), 560px); padding: 12px; }
-  .picture[data-trees] { block-size: auto; min-block-size: clamp(320px, calc(100vh - 380px), 560px); }
+  .picture[data-grows] { block-size: auto; min-block-size: clamp(320px, calc(100vh - 380px), 560px); }
   tb-history { font-size: 1rem; }
   .store { grid-area: store; }
   .told { grid-area: told; display: grid; gap: 16px; align-content: start; }
@@ -30,15 +30,18 @@ export const lessonStyles = css`
     .told { display: contents; }
     /* The picture, its sentence and Next are in view together. */
     .picture { order: -2; block-size: clamp(200px, calc(100vh - 540px), 320px); padding: 4px; }
-    .picture[data-trees] { min-block-size: clamp(200px, calc(100vh - 540px), 320px); }
+    .picture[data-grows] { min-block-size: clamp(200px, calc(100vh - 540px), 320px); }
     tb-picture { min-block-size: 0; }
-    .sentence, tb-question, .history { order: -1; }
+    .sentence, tb-question { order: -1; }
     .sentence { min-block-size: 5.6em; font-size: 1.25rem; }
     .controls { position: sticky; inset-block-end: 0; z-index: 2; order: 1; padding-block: 8px; background: var(--paper, Canvas); border-block-start: 1px solid var(--line); }
   }
   /* On a low screen the sentence needs the room more than the slider. */
   @media (max-width: 900px) and (max-height: 700px) { .controls > :not(tb-steps) { display: none; } }
   @media (max-width: 480px) {
+    /* All five versions are in view above the controls. */
+    .history h2 { position: absolute; clip-path: inset(50%); }
+    tb-history { font-size: 0.8125rem; line-height: 1.2; }
     .controls button { padding-inline: 12px; }
     .said li { grid-template-columns: 3.2em minmax(0, 1fr); row-gap: 0; }
     .said li > :last-child { grid-column: 2; }

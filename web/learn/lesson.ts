@@ -1,6 +1,6 @@
 /**
- * A lesson: for each step a sentence, the ring or two Merkle trees, the disks and the messages; at its end a question, and the content of this element.
- * The reader plays it, or steps through it in both directions. Invariant: it is a recording, so a step looks the same from either
+ * A lesson: for each step a sentence, a drawing (the ring, a key's versions or two Merkle trees), the disks and the messages; at its end a
+ * question, and the content of this element. The reader plays it, or steps through it in both directions. Invariant: it is a recording, so a step looks the same from either
  * direction.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
@@ -140,8 +140,9 @@ export class LessonPage extends LitElement {
     const step = this.#shown(recording);
     const isAsked = this.step === lastOf(recording);
     const isOpen = isAsked && !this.isSolved;
+    const drawing = step.trees ? treePair(step.trees) : historyOf(step);
     return html`<div class="lesson">
-      <div class="picture card" ?data-trees=${step.trees}>${step.trees ? treePair(step.trees) : this.#picture(lesson, recording, isOpen)}</div>
+      <div class="picture card" ?data-grows=${drawing}>${drawing ?? this.#picture(lesson, recording, isOpen)}</div>
       ${isOpen ? nothing : this.#disks(step)}
       <div class="told">
         ${
@@ -150,7 +151,6 @@ export class LessonPage extends LitElement {
             : html`<p class="sentence" aria-live="polite" data-testid="sentence">${marked(translate(step.text))}</p>`
         }
         ${this.#controls(lastOf(recording))}
-        ${historyOf(step)}
         ${techniqueOf(lesson.paper)}
         ${isAsked ? html`<slot></slot>` : nothing}
         ${isOpen ? nothing : this.#said(step)}
@@ -218,7 +218,7 @@ export class LessonPage extends LitElement {
 }
 
 function historyOf({ writes }: LessonStep) {
-  if (!writes) return nothing;
+  if (!writes) return undefined;
   const story = guard([writes, shownLanguage()], () => storyOf(writes));
   return html`<section class="history"><h2>${msg('The versions of the cart')}</h2>
     <tb-history .story=${story} .naming=${lessonNaming} .isBrief=${true}></tb-history></section>`;

@@ -83,6 +83,7 @@ msg("This tab has left the room");
 msg("Cut off with one other tab");
 msg("Cut off from everybody");
 msg("Two versions were merged");
+msg("Three versions were merged, and this tab has not seen how they began");
 msg("Saving");
 msg("A write that may have been applied");
 msg("The disk is full");
@@ -210,7 +211,7 @@ msg("Bee was away and missed the delete. When it returns, the other tabs tell it
 msg("How is a lost copy found?");
 msg("Owners compare a short hash and look closer only where it differs.");
 msg("Anti-entropy with Merkle trees");
-msg("Each owner sums up the keys of a partition in a tree of hashes. Equal roots mean equal data.");
+msg("Each owner hashes its keys in a tree, where each parent is a hash of its children. Equal roots mean equal data.");
 msg("We put a plum at Ant, and the copy for Cat is lost. Cat cannot know that, but its root is now different.");
 msg("Soon Bee and Cat compare their roots. These differ, so they compare the branches below. Only one of those differs.");
 msg("Equal branches need no further look. Below the branch that differs, one leaf differs.");

@@ -75,11 +75,15 @@ export function flightAt(point: Point, { flights, now, seating }: Omit<Sketch, '
 
 const partOf = ({ sentAt, arrivesAt }: Flight, now: number): number => (now - sentAt) / (arrivesAt - sentAt);
 
+const halfWay = 0.5;
+
+/** The part of its path that a message travels. Only a message that is known to have arrived reaches its receiver. */
+const endOf = ({ isLost, isUnknown }: Flight): number => (isLost || isUnknown ? halfWay : 1);
+
 /** Undefined if the picture lacks one of the two nodes. */
 function placeOf(flight: Flight, now: number, seating: Seating): Point | undefined {
   const path = pathOf(flight, seating);
-  const gone = partOf(flight, now);
-  return path && along(path, flight.isLost || flight.isUnknown ? Math.min(gone, 0.5) : gone);
+  return path && along(path, Math.min(partOf(flight, now), endOf(flight)));
 }
 
 function drawDot(canvas: CanvasRenderingContext2D, flight: Flight, { now, seating, inks }: Sketch, isNamed: boolean) {
@@ -87,59 +91,77 @@ function drawDot(canvas: CanvasRenderingContext2D, flight: Flight, { now, seatin
   if (!place) return;
   const { x, y } = place;
   const gone = partOf(flight, now);
-  const isGone = flight.isLost === true && gone > 0.5;
+  const isGone = flight.isLost === true && gone > halfWay;
   const sort = sortOf(flight.kind);
   const radius = radii[sort];
   const color = isGone ? inks.bad : sort === 'talk' ? inks.soft : sort === 'data' ? inks.accent : inks.ink;
   canvas.beginPath();
   canvas.strokeStyle = color;
   canvas.lineWidth = 2.5;
-  if (isGone) {
-    canvas.moveTo(x - radius, y - radius);
-    canvas.lineTo(x + radius, y + radius);
-    canvas.moveTo(x + radius, y - radius);
-    canvas.lineTo(x - radius, y + radius);
-  } else {
+  if (isGone) cross(canvas, place, radius);
+  else {
     canvas.arc(x, y, radius, 0, 2 * Math.PI);
     canvas.fillStyle = sort === 'answer' ? inks.paper : color;
     canvas.fill();
   }
   canvas.stroke();
   if (!isNamed || sort === 'talk') return;
+  const { label = flight.kind } = flight;
+  const said = isGone ? msg(str`${label}: lost`) : `${label}${flight.isUnknown && gone > halfWay ? ' ?' : ''}`;
+  write(canvas, said, { x, y: y - radius - 6 }, color, inks);
+}
+
+function cross(canvas: CanvasRenderingContext2D, { x, y }: Point, radius: number): void {
+  canvas.moveTo(x - radius, y - radius);
+  canvas.lineTo(x + radius, y + radius);
+  canvas.moveTo(x + radius, y - radius);
+  canvas.lineTo(x - radius, y + radius);
+}
+
+function write(canvas: CanvasRenderingContext2D, text: string, { x, y }: Point, color: string, inks: Inks): void {
   canvas.font = '600 11px system-ui, sans-serif';
   canvas.textAlign = 'center';
   canvas.strokeStyle = inks.paper;
   canvas.lineWidth = 4;
   canvas.lineJoin = 'round';
-  const { label = flight.kind } = flight;
-  const said = isGone ? msg(str`${label}: lost`) : `${label}${flight.isUnknown && gone > 0.5 ? ' ?' : ''}`;
-  canvas.strokeText(said, x, y - radius - 6);
+  canvas.strokeText(text, x, y);
   canvas.fillStyle = color;
-  canvas.fillText(said, x, y - radius - 6);
+  canvas.fillText(text, x, y);
 }
 
-/** Draws one line for all messages on the same path; more messages make it thicker. */
+/** Draws one line for all messages with the same path and the same fate; more messages make it thicker. */
 function drawLines(canvas: CanvasRenderingContext2D, flights: readonly Flight[], { seating, inks }: Sketch): void {
   const ways = new Map<string, Flight[]>();
   for (const flight of flights) {
-    const way = `${flight.from} ${flight.to}`;
+    const way = [flight.from, flight.to, flight.isLost === true, flight.isUnknown === true].join();
     ways.set(way, [...(ways.get(way) ?? []), flight]);
   }
   for (const [first, ...more] of ways.values()) {
     const path = first && pathOf(first, seating);
-    if (!path) continue;
-    canvas.beginPath();
-    canvas.moveTo(path.from.x, path.from.y);
-    canvas.quadraticCurveTo(path.bend.x, path.bend.y, path.to.x, path.to.y);
-    canvas.strokeStyle = inks.accent;
-    canvas.lineWidth = Math.min(8, 2 + Math.log2(more.length + 1));
-    canvas.stroke();
-    const head = along(path, 0.96);
-    canvas.beginPath();
-    canvas.arc(head.x, head.y, canvas.lineWidth + 2, 0, 2 * Math.PI);
-    canvas.fillStyle = inks.accent;
-    canvas.fill();
+    if (path) drawLine(canvas, first, path, Math.min(8, 2 + Math.log2(more.length + 1)), inks);
   }
+}
+
+/** The line ends where the message's dot would: with a dot at its receiver, or half way with a cross or a question mark. */
+function drawLine(canvas: CanvasRenderingContext2D, flight: Flight, path: Path, width: number, inks: Inks): void {
+  const part = endOf(flight);
+  const end = along(path, part);
+  const { from, bend } = path;
+  const color = flight.isLost ? inks.bad : inks.accent;
+  canvas.beginPath();
+  canvas.moveTo(from.x, from.y);
+  canvas.quadraticCurveTo(from.x + (bend.x - from.x) * part, from.y + (bend.y - from.y) * part, end.x, end.y);
+  if (flight.isLost) cross(canvas, end, radii.data);
+  canvas.strokeStyle = color;
+  canvas.lineWidth = width;
+  canvas.stroke();
+  if (flight.isLost) return;
+  if (flight.isUnknown) return write(canvas, '?', { x: end.x, y: end.y + 4 }, color, inks);
+  const head = along(path, 0.96);
+  canvas.beginPath();
+  canvas.arc(head.x, head.y, width + 2, 0, 2 * Math.PI);
+  canvas.fillStyle = color;
+  canvas.fill();
 }
 
 /** How close to the centre the path between neighbours comes, and how far apart its two directions are. */
@@ -163,15 +185,15 @@ function pathOf({ from, to }: Flight, { seats, disc, orbit, cuts }: Seating): Pa
   const aside = (down / length) * bow;
   const up = (-across / length) * bow;
   const edgeOf = ({ angle, shift }: Seat): Point => pointAt(angle, orbit - disc, shift);
-  const halfWay = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
+  const middle = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
   const path = { from: edgeOf(start), to: edgeOf(end) };
-  if (cuts.length === 0) return { ...path, bend: { x: halfWay.x * depth + aside, y: halfWay.y * depth + up } };
+  if (cuts.length === 0) return { ...path, bend: { x: middle.x * depth + aside, y: middle.y * depth + up } };
   // Within a side the path stays near its nodes, so that it keeps clear of the cut.
   if (start.shift.x === end.shift.x && start.shift.y === end.shift.y)
-    return { ...path, bend: { x: halfWay.x * 0.7 + aside / 2, y: halfWay.y * 0.7 + up / 2 } };
+    return { ...path, bend: { x: middle.x * 0.7 + aside / 2, y: middle.y * 0.7 + up / 2 } };
   // A lost message ends half way, so the middle of the path lies on the cut.
   const x = cuts.length === 1 ? (cuts[0]?.from.x ?? 0) : 0;
-  const y = cuts.length === 1 ? halfWay.y * 0.7 + up / 2 : 0;
+  const y = cuts.length === 1 ? middle.y * 0.7 + up / 2 : 0;
   return { ...path, bend: { x: 2 * x - (path.from.x + path.to.x) / 2, y: 2 * y - (path.from.y + path.to.y) / 2 } };
 }
 

@@ -13,6 +13,7 @@ export const statusStyles = css`
   .note, ::slotted([slot='note']) { color: var(--ink-soft); }
   .note::before, ::slotted([slot='note'])::before { content: '· '; }
   .dot { flex: none; inline-size: 10px; block-size: 10px; border-radius: 50%; background: var(--accent); }
+  [data-level='connecting'] .dot { background: none; border: 2px solid var(--accent); }
   [data-level='degraded'] .dot { background: var(--warn); border-radius: 2px; rotate: 45deg; }
   [data-level='bad'] .dot { background: var(--bad); border-radius: 0; }
   .alarms { display: flex; align-items: center; gap: 4px; flex: none; padding: 1px 10px; border-radius: 999px; background: var(--warn-soft); font-size: 0.8125rem; font-weight: 600; }

@@ -37,3 +37,24 @@ export function quantityOf(cart: AddWinsMap, item: string, node?: NodeId): numbe
   const shares = sharesOf(cart, item).filter(([tag]) => node === undefined || nodeOfEditor(tag) === node);
   return addWinsMap.entries({ entries: [[item, shares]], seen: cart.seen })[0]?.quantity ?? 0;
 }
+
+/** Whether the cart has all changes of the other one. */
+export const includes = (cart: AddWinsMap, other: AddWinsMap): boolean =>
+  JSON.stringify(addWinsMap.merge(cart, other)) === JSON.stringify(cart);
+
+/** The nodes with edits that another cart lacks. */
+export function editorsOf(cart: AddWinsMap, carts: readonly AddWinsMap[]): NodeId[] {
+  const text = ({ seen }: AddWinsMap, editor: string) => JSON.stringify(seen.find(([other]) => other === editor));
+  const news = cart.seen.filter(([editor]) =>
+    carts.some((other) => text(addWinsMap.merge(other, cart), editor) !== text(other, editor)),
+  );
+  return [...new Set(news.map(([editor]) => nodeOfEditor(editor)))];
+}
+
+/** Whether the cart has a quantity of the item that was set, and that the other cart has not seen. */
+export function hasSetQuantity(cart: AddWinsMap, other: AddWinsMap, item: string): boolean {
+  const known = new Set(sharesOf(other, item).map(([tag]) => tag));
+  return sharesOf(addWinsMap.merge(cart, other), item).some(
+    ([tag, share]) => typeof share === 'object' && 'typed' in share && !known.has(tag),
+  );
+}

@@ -9,6 +9,8 @@ interface Basket {
   readonly title: string;
   /** Undefined if this tab cannot know them. */
   readonly lines: readonly Line[] | undefined;
+  /** Whether this tab is still asking for them. */
+  readonly isAsked?: boolean;
   /** The items that stand out. */
   readonly news: ReadonlySet<string>;
 }
@@ -23,14 +25,14 @@ export const baskets = (here: Basket, there: Basket | undefined, isOnRight = fal
     <div class="basket there" data-testid="side-there">${there ? content(there) : nothing}</div>
   </div>`;
 
-function content({ title, lines, news }: Basket): TemplateResult {
+function content({ title, lines, isAsked, news }: Basket): TemplateResult {
   // If the pictures overlap, the last ones are on top.
   const shown = lines?.toSorted((one, other) => Number(news.has(one.item)) - Number(news.has(other.item))) ?? [];
   return html`<p class="title">${title}</p>
     ${
       shown.length > 0
         ? html`<ul aria-label=${title}>${shown.slice(-mostShown).map((line) => thumbnail(line, news.has(line.item)))}</ul>`
-        : html`<p class="none">${lines ? msg('empty') : msg('not known here')}</p>`
+        : html`<p class="none">${lines ? msg('empty') : isAsked ? msg('loading…') : msg('not known here')}</p>`
     }`;
 }
 

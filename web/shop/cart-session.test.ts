@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { WatchedKey } from '../../src/bindings/watched-key.ts';
 import { addWinsMap, ClosedError, DecodeError, OverloadedError, type Receipt } from '../../src/index.ts';
 import { FixtureStore, type Scene } from '../fixtures/fixture-store.ts';
-import { CartSession } from './cart-session.ts';
+import { CartSession, currentMerge } from './cart-session.ts';
 
 const { add, emptyMap, setQuantity } = addWinsMap;
 const key = 'cart/main';
@@ -61,6 +61,16 @@ describe('a cart', () => {
     expect(cart.state.cut?.isEdited).toBeUndefined();
     cart.add('honey');
     expect(cart.state.cut).toMatchObject({ before: undefined, isEdited: true });
+  });
+
+  test('is not known to be empty until enough of its owners have said so', () => {
+    const cart = new CartSession(new FixtureStore({ members: three }), 'main', () => undefined);
+    const nothing = { values: [], error: undefined };
+    const known = ([undefined, 'under', 'met', 'under'] as const).map((quorum) => {
+      cart.hear({ ...nothing, state: quorum ? 'ready' : 'loading', quorum });
+      return cart.state.isKnown;
+    });
+    expect(known).toEqual([false, false, true, true]);
   });
 
   test('shows an edit at once, also while nothing can be written', async () => {
@@ -362,12 +372,39 @@ describe('versions edited apart', () => {
       { item: 'lemon', quantity: 5 },
     ]);
     expect(cart.state.merged?.sides.map(({ lines }) => lines.length)).toEqual([2, 1]);
-    expect(cart.state.merged?.result.map(({ item, changes }) => [item, changes])).toEqual([
-      ['honey', [{ side: 0, more: 1, additions: [{ node: 'b', quantity: 1 }] }]],
-      ['lemon', [{ side: 1, more: 3, additions: undefined }]],
+    expect(cart.state.merged?.result.map(({ item, acts }) => [item, acts])).toEqual([
+      ['honey', [{ side: 0, kind: 'added', amount: 1, additions: [{ node: 'b', quantity: 1 }] }]],
+      ['lemon', [{ side: 1, kind: 'set', amount: 5 }]],
     ]);
-    // Both sides have seen the edits of the first editor, so each has only its own.
-    expect(cart.state.merged?.sides.map(({ editors }) => editors)).toEqual([['b'], ['c']]);
+    expect(cart.state).toMatchObject({ merged: { before: undefined }, showsMerge: false });
+  });
+
+  test('are explained by themselves after a cut, until this tab edits the cart', async () => {
+    const { cart, store } = await openCart({ values: { [key]: [lemons] }, far: { [key]: values[key][0] } });
+    store.faults.cut(['fixturebbbbb']);
+    cart.remove('lemon');
+    await settled();
+    store.faults.heal();
+    await settled();
+    const before = [{ item: 'lemon', quantity: 2 }];
+    expect(cart.state).toMatchObject({ merged: { before, isFromCut: true }, showsMerge: true });
+    cart.add('pear');
+    expect(cart.state).toMatchObject({ merged: { before }, showsMerge: false });
+    expect(currentMerge(cart.state)).toBeUndefined();
+    store.faults.cut(['fixturebbbbb']);
+    expect(cart.state.merged).toBeUndefined();
+  });
+
+  test('are explained also if a save has merged them before the watch has shown them', async () => {
+    const { cart, store } = await openCart({ values: { [key]: [lemons] } });
+    store.faults.cut(['fixturebbbbb']);
+    vi.spyOn(store, 'update').mockImplementationOnce((_, change) => {
+      store.faults.heal();
+      return store.put(key, change(values[key].slice(0, 1)));
+    });
+    cart.add('pear');
+    await settled();
+    expect(cart.state).toMatchObject({ merged: { isFromCut: true }, showsMerge: true });
   });
 
   test.each([

@@ -26,7 +26,8 @@ import { isExtra } from '../state/extra-copy.ts';
 import { crowdSize } from '../state/reachability.ts';
 import { outlastSlowDisk } from '../state/slow-disk.ts';
 import { addersOf } from './added-by.ts';
-import { type MergeView, mergeView } from './merge-view.ts';
+import { Meeting, type Split } from './meeting.ts';
+import { linesOf, type MergeView, mergeView } from './merge-view.ts';
 import { type AskedReplica, everywhere, type Saved } from './receipt-chips.ts';
 
 const { add, emptyMap, entries, isAddWinsMap, merge, remove, setQuantity } = addWinsMap;
@@ -44,11 +45,15 @@ export interface CartState {
   readonly adders: ReadonlyMap<string, readonly NodeId[]>;
   /** Whether the store has answered yet. */
   readonly read: boolean;
+  /** Whether a version of the cart was found, or enough of its owners have said that there is none. */
+  readonly isKnown: boolean;
   readonly save: Save;
   /** How many edits may not have reached all owners of the cart. */
   readonly waiting: number;
-  /** `apart`: shortly before, this tab could not reach some other tabs. */
-  readonly merged: (MergeView & { readonly apart: boolean }) | undefined;
+  /** The last merge since the last cut began. */
+  readonly merged: MergeView | undefined;
+  /** Whether the page explains that merge. It does so by itself after tabs were apart, until this tab edits the cart. */
+  readonly showsMerge: boolean;
   /** The present cut of this tab, or the last one until this tab edits the cart again. */
   readonly cut: CartCut | undefined;
   /** How many versions under this key are not carts; they are left out. */
@@ -88,9 +93,11 @@ export class CartSession {
     lines: [],
     adders: new Map(),
     read: false,
+    isKnown: false,
     save: { state: 'none' },
     waiting: 0,
     merged: undefined,
+    showsMerge: false,
     cut: undefined,
     foreign: 0,
     removed: undefined,
@@ -104,6 +111,8 @@ export class CartSession {
   readonly #closing = new AbortController();
   /** Makes a name for the next edit, which no other session of any tab uses. */
   readonly #tag: () => string;
+  readonly #split: () => Split | undefined;
+  readonly #meeting = new Meeting();
   #local: AddWinsMap = emptyMap();
   /** The cart of the last save that has a receipt. */
   #written: AddWinsMap = emptyMap();
@@ -117,13 +126,24 @@ export class CartSession {
   #writeBack: ReturnType<typeof setTimeout> | undefined;
   #inspection: ReturnType<typeof setTimeout> | undefined;
 
-  /** `editor`: the node that the edits are credited to. */
-  constructor(store: Store<unknown>, cart: string, changed: () => void, editor = store.view().self.id) {
+  /** `editor`: the node that the edits are credited to. `split`: the sides of the room, while it is split. */
+  constructor(
+    store: Store<unknown>,
+    cart: string,
+    changed: () => void,
+    editor = store.view().self.id,
+    split: () => Split | undefined = () => undefined,
+  ) {
     this.key = cartKey(cart);
     this.#store = store;
     this.#changed = changed;
     this.#tag = createEditor(editor);
-    if (cutPeers(store.view()).length > 0) this.state = { ...this.state, cut: { before: undefined, isOver: false } };
+    this.#split = split;
+    if (cutPeers(store.view()).length > 0) {
+      this.state = { ...this.state, cut: { before: undefined, isOver: false } };
+      this.#meeting.part({ isCut: true, split: split() });
+      this.#apartUntil = Number.POSITIVE_INFINITY;
+    }
     store.addEventListener('membership', this.#notice);
     document.addEventListener('visibilitychange', this.#inspectSoon);
   }
@@ -157,8 +177,8 @@ export class CartSession {
     void this.#save();
   }
 
-  dismissMerge(): void {
-    this.#set({ merged: undefined });
+  showMerge(showsMerge: boolean): void {
+    this.#set({ showsMerge });
   }
 
   /** After a cut, asks the replicas whether they agree with this tab. Call it with each view. */
@@ -183,24 +203,27 @@ export class CartSession {
   #edit(cart: AddWinsMap): void {
     this.isEdited = true;
     this.#local = cart;
+    this.#meeting.had(cart);
     this.#unsaved += 1;
     const cut = this.state.cut?.isOver === false ? ({ ...this.state.cut, isEdited: true } as const) : undefined;
-    this.#set({ lines: entries(cart), adders: addersOf(cart), heard: [], cut });
+    this.#set({ lines: entries(cart), adders: addersOf(cart), heard: [], cut, showsMerge: false });
     void this.#save();
   }
 
   /** Takes the store's versions of the cart, which may be the same as before. */
-  hear({ state, values, error }: KeyValues<unknown>): void {
+  hear({ state, values, error, quorum }: KeyValues<unknown>): void {
     const news = error ?? values;
-    if (state === 'loading' || news === this.#heard) return;
+    const isKnown = this.state.isKnown || values.length > 0 || quorum === 'met';
+    if (state === 'loading' || (news === this.#heard && isKnown === this.state.isKnown)) return;
     this.#heard = news;
     if (state === 'failed' && !(error instanceof DecodeError)) return this.#set({ save: failure(error) });
     // At least one version could not be decoded.
     const unreadable = state === 'failed' ? 1 : 0;
     const carts = values.filter(isAddWinsMap);
     this.#siblings = values.length;
-    const merged = mergeView(carts) ?? this.#meeting(carts);
+    const merged = this.#mergeOf(carts);
     this.#local = carts.reduce(merge, this.#local);
+    this.#meeting.had(this.#local);
     const lines = entries(this.#local);
     const heard = this.state.read ? changedLines(this.state.lines, lines) : [];
     this.#set({
@@ -208,21 +231,24 @@ export class CartSession {
       adders: addersOf(this.#local),
       ...(heard.length > 0 ? { heard } : {}),
       read: true,
+      isKnown,
       foreign: values.length - carts.length + unreadable,
-      merged: merged ? { ...merged, apart: performance.now() < this.#apartUntil } : this.state.merged,
+      ...merged,
     });
     this.#planWriteBack();
     this.#inspectSoon();
   }
 
-  /**
-   * After a cut, the store may never show the two versions side by side: this tab's last save may still be under way
-   * when the other side's version arrives.
-   */
-  #meeting(carts: readonly AddWinsMap[]): MergeView | undefined {
-    const { cut, merged } = this.state;
-    if (!cut?.isOver || merged) return undefined;
-    return mergeView([this.#local, carts.reduce(merge, emptyMap())]);
+  /** Undefined if the versions bring no merge that is news. Clicks at the same time do not replace the explanation that the user is reading. */
+  #mergeOf(carts: readonly AddWinsMap[]): Pick<CartState, 'merged' | 'showsMerge'> | undefined {
+    if (performance.now() >= this.#apartUntil) this.#meeting.part(undefined);
+    const split = this.#split();
+    const crosses = ({ peer, state }: NodeView['links'][number]) =>
+      state === 'open' && split?.sideOf(peer) !== split?.own;
+    if (split && this.state.cut?.isOver === false) this.#meeting.learn(split);
+    const met = this.#meeting.hear(this.#local, carts, split !== undefined && !this.#store.view().links.some(crosses));
+    const merged = met && (met.apart || !this.state.showsMerge) ? mergeView(met) : undefined;
+    return merged && { merged, showsMerge: merged.apart };
   }
 
   #planWriteBack(): void {
@@ -275,7 +301,13 @@ export class CartSession {
 
   /** Replaces all versions, also those that are not carts. */
   async #write(): Promise<Receipt> {
-    const merged = (siblings: readonly unknown[]) => siblings.filter(isAddWinsMap).reduce(merge, this.#local);
+    const merged = (siblings: readonly unknown[]): AddWinsMap => {
+      const carts = siblings.filter(isAddWinsMap);
+      // A save that is under way at a heal may replace the other side's version before the watch shows it.
+      const found = this.#mergeOf(carts);
+      if (found?.merged?.apart) this.#set(found);
+      return carts.reduce(merge, this.#local);
+    };
     try {
       return await this.#store.update(this.key, merged);
     } catch (error) {
@@ -300,6 +332,10 @@ export class CartSession {
   readonly #notice = (): void => {
     const view = this.#store.view();
     const isApart = hasSilentMember(view) || cutPeers(view).length > 0;
+    const { cut } = this.state;
+    // For some seconds after a heal, the other side may count as silent.
+    const isHealing = cut !== undefined && !cut.isSynced && performance.now() < this.#apartUntil;
+    if (isApart && this.#apartUntil !== Number.POSITIVE_INFINITY && !isHealing) this.#meeting.part({ isCut: false });
     this.#noticeCut(view);
     if (isApart) this.#apartUntil = Number.POSITIVE_INFINITY;
     else if (this.#apartUntil === Number.POSITIVE_INFINITY) this.#apartUntil = performance.now() + meetingMs;
@@ -311,10 +347,14 @@ export class CartSession {
     const peers = cutPeers(view);
     const wasCut = cut !== undefined && !cut.isOver;
     if (peers.length === 0 && wasCut) this.#set({ cut: { ...cut, isOver: true } });
+    const split = wasCut ? this.#split() : undefined;
+    if (split) this.#meeting.learn(split);
     if (peers.length === 0 || wasCut) return;
     // A page that was loaded during the cut has never heard the other side.
     const hasMet = view.members.some(({ id, heardMsAgo }) => peers.includes(id) && heardMsAgo !== undefined);
-    this.#set({ cut: { before: read && hasMet ? this.#local : undefined, isOver: false }, merged: undefined });
+    const before = read && hasMet ? this.#local : undefined;
+    this.#meeting.part({ isCut: true, before, split: this.#split() });
+    this.#set({ cut: { before, isOver: false }, merged: undefined, showsMerge: false });
   }
 
   readonly #inspectSoon = (): void => this.#inspectLater(inspectMs.first);
@@ -392,6 +432,10 @@ const hasSilentMember = ({ members, heirOf }: NodeView): boolean =>
 
 const cutPeers = ({ links }: NodeView): NodeId[] =>
   links.filter(({ state }) => state === 'cut').map(({ peer }) => peer);
+
+/** The last merge, while the cart has exactly its lines. */
+export const currentMerge = ({ merged, lines }: CartState): MergeView | undefined =>
+  merged && changedLines(linesOf(merged), lines).length === 0 ? merged : undefined;
 
 /** The lines that differ, with their present quantities. */
 export function changedLines(before: readonly Line[], after: readonly Line[]): Line[] {

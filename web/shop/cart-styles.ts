@@ -29,12 +29,16 @@ export const cartStyles = css`
   .notice { padding: 8px 12px; font-size: 0.875rem; }
   .sum { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 8px; padding-block-start: 10px; border-block-start: 1px solid var(--line); }
   .sum strong:last-child { margin-inline-start: auto; }
+  button.explain { justify-self: start; margin-inline: -10px; text-align: start; }
+  /* In a wider window, the reasons stand below the diamond. */
+  .reasons { display: none; padding-block-start: 8px; }
   .watch { justify-self: start; padding-block: 2px; font-size: 0.875rem; }
   .empty { display: grid; justify-items: center; gap: 12px; padding-block: 20px; text-align: center; color: var(--ink-soft); }
   .empty svg { inline-size: 66px; block-size: 54px; color: var(--line-strong); }
   @media (max-width: 820px) {
     .card { gap: 4px; padding: 2px 12px 12px; }
     h2 { font-size: 1rem; }
+    .reasons { display: grid; }
     .line { grid-template-columns: 32px minmax(0, 1fr) auto auto; column-gap: 0; min-block-size: 48px; padding-inline-end: 0; }
     .empty { padding-block: 8px; font-size: 0.875rem; }
     .empty svg { display: none; }

@@ -1,4 +1,4 @@
-/** The cart: its lines, the receipt of the last change, and the notice of a merge. */
+/** The cart: its lines, the receipt of the last change, and the marks of a merge. The event `explain` asks for its explanation. */
 
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
@@ -11,10 +11,11 @@ import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
 import type { Names } from '../words/animals.ts';
 import { count, listed, price } from '../words/words.ts';
-import { type CartSession, type CartState, type Line, mostOfOne } from './cart-session.ts';
+import { type CartSession, type CartState, currentMerge, type Line, mostOfOne } from './cart-session.ts';
 import { cartStyles } from './cart-styles.ts';
-import { briefChanges, type MergeNotice } from './merge-notice.ts';
+import { reasonStyles, reasons } from './merge-diamond.ts';
 import { itemCount, mergedLines } from './merge-view.ts';
+import { briefChanges, mergeNews } from './merge-words.ts';
 import { picture, pictureStyles } from './pictures.ts';
 import { productOf } from './products.ts';
 import { failedSave, receiptText } from './receipt.ts';
@@ -26,7 +27,6 @@ export class Cart extends LitElement {
     cart: { attribute: false },
     state: { attribute: false },
     names: { attribute: false },
-    session: { attribute: false },
     room: {},
     earlier: { attribute: false },
     typing: { state: true },
@@ -35,8 +35,6 @@ export class Cart extends LitElement {
   declare cart: CartSession | undefined;
   declare state: CartState | undefined;
   declare names: Names | undefined;
-  /** For the notice of a merge. */
-  declare session: MergeNotice['session'];
   declare room: string;
   /** The address of the cart that the visitor has used before. It takes the place of the receipt until there is one. */
   declare earlier: string | undefined;
@@ -46,7 +44,7 @@ export class Cart extends LitElement {
   declare problem: (() => string) | undefined;
   #told = '';
 
-  static override styles = [base, controls, pictureStyles, cartStyles];
+  static override styles = [base, controls, pictureStyles, reasonStyles, cartStyles];
 
   constructor() {
     super();
@@ -114,6 +112,7 @@ export class Cart extends LitElement {
     const receipt = receiptText(state.save, this.names);
     if (receipt !== this.#told && receipt !== '') announce(this, `${receipt}.`, 'receipt');
     this.#told = receipt;
+    if (state.merged && changed.get('state')?.merged !== state.merged) announce(this, mergeNews(state.merged), 'merge');
     if (state.heard.length > 0 && changed.get('state')?.heard !== state.heard) {
       announce(this, heardText(state.heard), 'others');
       this.#highlight(state.heard);
@@ -142,7 +141,7 @@ export class Cart extends LitElement {
     const { cart, state, names } = this;
     if (!cart || !state || !names) return nothing;
     const { lines, save, merged } = state;
-    const marks = mergedLines(merged);
+    const marks = mergedLines(currentMerge(state));
     const gone = state.heard.filter(
       ({ item, quantity }) => quantity === 0 && !lines.some((line) => line.item === item),
     );
@@ -161,7 +160,7 @@ export class Cart extends LitElement {
             ({ item }) => item,
             (line) => {
               const mark = marks.get(line.item);
-              return this.#line(line, merged && mark && briefChanges(mark, merged.sides, names));
+              return this.#line(line, mark && briefChanges(mark, names));
             },
           )}
         </ul>
@@ -174,17 +173,21 @@ export class Cart extends LitElement {
         ${gone.length > 0 ? html`<p class="notice" data-testid="gone">${heardText(gone)}</p>` : nothing}
         ${state.foreign > 0 ? html`<p class="notice warn">${msg(str`Part of this cart cannot be read and is left out: ${count(state.foreign, 'version')}.`)}</p>` : nothing}
         ${sumOf(lines)}
-        ${merged ? html`<tb-merge-notice .merged=${merged} .session=${this.session} .keyName=${cart.key} @dismiss=${() => cart.dismissMerge()}></tb-merge-notice>` : nothing}
+        ${merged && state.showsMerge ? reasons(merged) : nothing}
+        ${merged ? html`<button class="plain compact explain" @click=${() => this.dispatchEvent(new Event('explain'))}>${msg('See how the cart was merged')}</button>` : nothing}
         ${save.state === 'none' ? nothing : html`<a class="watch" href=${ring}>${msg('Watch this change on the ring')}</a>`}
       </section>`;
   }
 
-  #empty({ read }: CartState) {
+  #empty({ read, isKnown }: CartState) {
+    const unknown = read
+      ? msg('No tab within reach has this cart so far. You can add to it anyway.')
+      : msg('Asking the other tabs what is in your cart…');
     return html`<div class="empty">
       <svg viewBox="0 0 88 72" fill="none" stroke="currentColor" stroke-width="3" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">
         <path d="M10 32h68l-8 32H18zM24 32L38 8M64 32L50 8M32 42v12M44 42v12M56 42v12"/>
       </svg>
-      <p>${read ? msg('Your cart is empty. Anything you add appears in every tab in this room.') : msg('Asking the other tabs what is in your cart…')}</p>
+      <p>${isKnown ? msg('Your cart is empty. Anything you add appears in every tab in this room.') : unknown}</p>
     </div>`;
   }
 

@@ -1,72 +1,102 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type AddWinsMap, addWinsMap } from '../../src/index.ts';
 import { nameMembers } from '../words/animals.ts';
-import { briefChanges, changesText } from './merge-notice.ts';
 import { mergeView } from './merge-view.ts';
+import { briefChanges, reasonsOf } from './merge-words.ts';
 
-const { add, emptyMap, remove } = addWinsMap;
+const { add, emptyMap, remove, setQuantity } = addWinsMap;
 const five = add(emptyMap(), 'lemon', 5, 'a.1#1');
 
-test('a side that never had an item has not removed it', () => {
-  const carts = [add(five, 'honey', 1, 'b.1#1'), remove(five, 'lemon'), add(emptyMap(), 'pear', 1, 'd.1#1')];
-  expect(mergeView(carts)?.removed).toEqual([{ item: 'lemon', by: [1] }]);
+const viewOf = (before: AddWinsMap | undefined, ...carts: AddWinsMap[]) =>
+  mergeView({ sides: carts.map((cart) => ({ cart, isOwn: false })), before, isFromCut: true, apart: true });
+
+function said(before: AddWinsMap | undefined, ...carts: AddWinsMap[]): string[] {
+  const view = viewOf(before, ...carts);
+  return view ? reasonsOf(view).map(({ items, sentence }) => `${items.join(' ')}: ${sentence}`) : [];
+}
+
+type Edit = (node: string) => AddWinsMap;
+const more =
+  (quantity: number): Edit =>
+  (node) =>
+    add(five, 'lemon', quantity, `${node}.1#1`);
+const set =
+  (quantity: number): Edit =>
+  (node) =>
+    setQuantity(five, 'lemon', quantity, `${node}.1#1`);
+const removed: Edit = () => remove(five, 'lemon');
+const renewed: Edit = (node) => add(remove(five, 'lemon'), 'lemon', 5, `${node}.1#1`);
+const sidesOf = (edits: readonly Edit[]) => edits.map((edit, at) => edit(`node${at}`));
+const seen = 'a removal takes only what its side has seen';
+
+describe('the sentence of a line that had 5', () => {
+  test.each([
+    [[more(1), more(2)], 'Side A added 1 and Side B added 2; every change counts, so the cart has 8 instead of 5.'],
+    [[more(1), more(-1)], 'Side A added 1 and Side B took 1 out; every change counts, so the cart has 5.'],
+    [[more(-4), more(-3)], 'Side A took 4 out and Side B took 3 out; every change counts, so the cart has none.'],
+    [[removed, more(1)], `Side A removed this and Side B added 1; ${seen}, so the cart has 1.`],
+    [[removed, more(-1)], 'Side A removed this and Side B took 1 out, so the cart has none.'],
+    [[removed, set(2)], `Side A removed this and Side B set the quantity to 2; ${seen}, so the cart has 2.`],
+    [[removed, renewed], `Side A removed this and Side B removed all, then added 5; ${seen}, so the cart has 5.`],
+    [
+      [set(2), set(3)],
+      'Side A set the quantity to 2 and Side B set the quantity to 3; the larger number holds, so the cart has 3.',
+    ],
+    [[set(2), more(1)], 'Side A set the quantity to 2 and Side B added 1; every change counts, so the cart has 3.'],
+    [
+      [more(1), removed, more(2)],
+      `Side A added 1, Side B removed this, and Side C added 2; ${seen}, so the cart has 3.`,
+    ],
+  ])('tells what each side did, and which rule decided: %#', (edits, sentence) => {
+    expect(said(five, ...sidesOf(edits))).toEqual([`lemon: ${sentence}`]);
+  });
+
+  test.each([
+    [[more(1), more(2)], 'Side A added 1 and Side B added 2; every change counts, so the cart has 8.'],
+    [[more(-4), more(-3)], 'Side A took some out and Side B took some out; every change counts, so the cart has none.'],
+    [[removed, more(1)], `Side A removed this and Side B added 1; ${seen}, so the cart has 1.`],
+  ])('claims no earlier quantity if this tab has not seen it, %#', (edits, sentence) => {
+    expect(said(undefined, ...sidesOf(edits))).toEqual([`lemon: ${sentence}`]);
+  });
+
+  test('names no rule that does not lead to its quantity', () => {
+    const [line] = viewOf(five, add(set(2)('b'), 'lemon', 3, 'b.1#2'), set(3)('c'))?.result ?? [];
+    expect(line).toMatchObject({ quantity: 6, rule: undefined });
+  });
 });
 
-test('if each side took some and none took all, no side has removed the item', () => {
-  const carts = [add(five, 'lemon', -4, 'b.1#1'), add(five, 'lemon', -3, 'c.1#1')];
-  expect(mergeView(carts)).toMatchObject({ result: [], removed: [{ item: 'lemon', by: [] }] });
-});
-
-test('if one side removes an item and the other adds one, the result says what each has changed', () => {
-  const one = add(emptyMap(), 'honey', 1, 'a.1#1');
-  expect(mergeView([remove(one, 'honey'), add(one, 'honey', 1, 'b.1#1')])?.result).toEqual([
-    {
-      item: 'honey',
-      quantity: 1,
-      changes: [
-        { side: 0, more: -1, additions: undefined },
-        { side: 1, more: 1, additions: [{ node: 'b', quantity: 1 }] },
-      ],
-    },
+test('lines with one story share a sentence, and contested lines come first', () => {
+  const before = add(add(five, 'loaf', 1, 'a.1#2'), 'fish', 2, 'a.1#3');
+  const one = add(add(remove(before, 'lemon'), 'milk', 1, 'b.1#1'), 'pear', 1, 'b.1#2');
+  expect(said(before, one, add(before, 'lemon', 1, 'c.1#1'))).toEqual([
+    `lemon: Side A removed this and Side B added 1; ${seen}, so the cart has 1.`,
+    'milk pear: Side A added 1, so the cart has 1 of each.',
+    'fish loaf: No side changed these.',
   ]);
 });
 
-test('if both sides add the same item, the merge shows both additions', () => {
-  const { result } = mergeView([add(five, 'lemon', 1, 'b.1#1'), add(five, 'lemon', 1, 'c.1#1')]) ?? {};
-  expect(result).toMatchObject([{ item: 'lemon', quantity: 7, changes: [{ more: 1 }, { more: 1 }] }]);
-  expect(mergeView([remove(five, 'lemon'), remove(five, 'lemon')])).toBeUndefined();
+test('a line that all sides have removed is explained, too', () => {
+  const gone = remove(five, 'lemon');
+  expect(said(five, add(gone, 'milk', 1, 'b.1#1'), add(gone, 'pear', 1, 'c.1#1'))[0]).toBe(
+    'lemon: Side A removed this and Side B removed this, so the cart has none.',
+  );
 });
 
-test('a line of the cart gives the sums of more than two changes', () => {
+test('a side that never had an item has not removed it', () => {
+  const carts = [add(five, 'honey', 1, 'b.1#1'), remove(five, 'lemon'), add(emptyMap(), 'pear', 1, 'd.1#1')];
+  expect(said(undefined, ...carts)).toContain('lemon: Side B removed this, so the cart has none.');
+});
+
+test('sides that look like their merge need no explanation', () => {
+  expect(viewOf(five, set(2)('b'), set(2)('c'))).toBeUndefined();
+});
+
+test('a line of the cart credits an addition to its tab, and a removal only to its side', () => {
   const addedBy = (...nodes: string[]) => nodes.reduce((cart, node) => add(cart, 'lemon', 1, `${node}.1#1`), five);
-  const said = (...carts: AddWinsMap[]) => {
-    const { result = [], sides = [] } = mergeView(carts) ?? {};
-    return result.map((line) => briefChanges(line, sides, (id) => ({ ...nameMembers([])(id), name: id })));
-  };
-  expect(said(addedBy('b'), addedBy('c'))).toEqual(['1 added by b, 1 added by c']);
-  expect(said(addedBy('b', 'c'), addedBy('d', 'e'))).toEqual(['4 added by 4 tabs']);
-  expect(said(addedBy('b', 'c'), add(five, 'lemon', -1, 'd.1#1'))).toEqual(['2 added by 2 tabs, 1 removed']);
-});
-
-test('a version that continues another one was not edited apart from it', () => {
-  const more = add(five, 'honey', 1, 'b.1#1');
-  expect(mergeView([five, more])).toBeUndefined();
-  expect(mergeView([remove(five, 'lemon'), five])).toBeUndefined();
-  const other = add(five, 'pear', 1, 'c.1#1');
-  expect(mergeView([five, more, other])?.sides.map(({ editors }) => editors)).toEqual([['b'], ['c']]);
-});
-
-test('an addition is credited to its tab, and a removal only to its version', () => {
-  const names = nameMembers([]);
-  const [b, c] = ['b', 'c'].map((node) => names(node).name);
-  const said = (cart: AddWinsMap, item: string) => {
-    const { result = [], sides = [] } = mergeView([cart, add(five, 'pear', 1, 'd.1#1')]) ?? {};
-    return result.filter((line) => line.item === item).flatMap((line) => changesText(line, sides, names));
-  };
-  const both = add(add(five, 'honey', 1, 'b.1#1'), 'milk', 1, 'c.1#1');
-  expect(said(both, 'honey')).toEqual([`1 added by ${b}`]);
-  expect(said(add(both, 'honey', 2, 'c.1#2'), 'honey')).toEqual([`1 added by ${b}`, `2 added by ${c}`]);
-  expect(said(add(both, 'lemon', -1, 'c.1#2'), 'lemon')).toEqual([`1 removed in ${b} and ${c}’s version`]);
-  const replaced = add(remove(five, 'lemon'), 'lemon', 7, 'b.1#1');
-  expect(said(replaced, 'lemon')).toEqual([`2 more in ${b}’s version`]);
+  const brief = (...carts: AddWinsMap[]) =>
+    viewOf(five, ...carts)?.result.map((line) => briefChanges(line, (id) => ({ ...nameMembers([])(id), name: id })));
+  expect(brief(addedBy('b'), addedBy('c'))).toEqual(['1 added by b, 1 added by c']);
+  expect(brief(addedBy('b', 'c'), addedBy('d', 'e'))).toEqual(['4 added by 4 tabs']);
+  expect(brief(addedBy('b', 'c'), more(-1)('d'))).toEqual(['2 added by 2 tabs, changed on Side B']);
+  expect(brief(removed('b'), addedBy('c'))).toEqual(['1 added by c, removed on Side A']);
 });

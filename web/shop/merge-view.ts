@@ -1,96 +1,114 @@
 /**
- * Versions of a cart that were edited apart, side by side, and the merged cart. Invariant: the result lists exactly the lines of
- * the merged cart, with the changes by each side. If a side has an item that the result lacks, another side that had seen the item
- * took it away.
+ * The sides of a merge as lines, and for each line what the sides did and which rule decided. Invariant: the quantities are those of the
+ * real merge, and a rule is named only if it leads to them.
  */
-import { type AddWinsMap, addWinsMap, type NodeId } from '../../src/index.ts';
-import { type Addition, additionsTo, nodeOfEditor, quantityOf } from './added-by.ts';
+import { type AddWinsMap, addWinsMap } from '../../src/index.ts';
+import { type Addition, additionsTo, hasSetQuantity, quantityOf } from './added-by.ts';
+import type { Met } from './meeting.ts';
 
-const { emptyMap, entries, merge } = addWinsMap;
+const { addWins, entries, merge, remove } = addWinsMap;
 
-export interface MergeLine {
-  readonly item: string;
-  readonly quantity: number;
-  /** Empty if no side has changed the item. */
-  readonly changes: readonly MergeChange[];
+type Line = Readonly<ReturnType<typeof entries>[number]>;
+
+export interface MergeView extends Pick<Met, 'isFromCut' | 'apart'> {
+  /** Undefined if this tab has not seen the cart that the sides began with. */
+  readonly before: readonly Line[] | undefined;
+  readonly sides: readonly { readonly lines: readonly Line[]; readonly isOwn: boolean }[];
+  /** Each item of any of the carts. One that the merged cart lacks has the quantity 0. */
+  readonly result: readonly MergeLine[];
 }
 
-interface MergeChange {
+export interface MergeLine extends Line {
+  /** The quantity that the sides began with; undefined if it is not known. */
+  readonly was: number | undefined;
+  /** The changes of the sides that have made one. */
+  readonly acts: readonly Act[];
+  /**
+   * `same`: no side has changed the line. `sum`: all changes count. `removal`: a removal has not taken what another side added.
+   * `largest`: of the quantities that were set, the largest holds. Undefined if the acts need no rule, or none explains them.
+   */
+  readonly rule: 'same' | 'sum' | 'removal' | 'largest' | undefined;
+}
+
+export interface Act {
   /** The number of the side. */
   readonly side: number;
-  /** How many more, or fewer, there are because of this side. */
-  readonly more: number;
-  /** The tabs of the side that have added them; undefined if the side has also taken some away. */
-  readonly additions: readonly Addition[] | undefined;
+  /** `renewed`: the side has removed the item, and added it again. */
+  readonly kind: 'added' | 'took' | 'removed' | 'renewed' | 'set';
+  /** How many it has added or taken; for `renewed` and `set`, how many it then had. Undefined if that is not known. */
+  readonly amount: number | undefined;
+  /** For `added`, the tabs that have done it, unless the side has also taken some away. */
+  readonly additions?: readonly Addition[] | undefined;
 }
 
-export interface MergeSide {
-  /** The nodes whose edits only this side has; none if this side has only taken something away. */
-  readonly editors: readonly NodeId[];
-  readonly lines: readonly { readonly item: string; readonly quantity: number }[];
-}
-
-export interface MergeView {
-  readonly sides: readonly MergeSide[];
-  readonly result: readonly MergeLine[];
-  /** Items that are gone, and the sides that took them away. No side is named if each removed only a part. */
-  readonly removed: readonly { readonly item: string; readonly by: readonly number[] }[];
-  readonly items: number;
-}
-
-/** Undefined if no two versions were edited apart, or if they and their merge all have the same lines. */
-export function mergeView(versions: readonly AddWinsMap[]): MergeView | undefined {
-  const carts = versions.filter((cart) => !versions.some((other) => isOlder(cart, other)));
-  const sides = carts.map((cart) => ({ editors: editorsOf(cart, carts), lines: entries(cart) }));
-  const [first, ...rest] = carts;
-  if (!first) return undefined;
-  const merged = rest.reduce(merge, first);
+/** Undefined if the sides and their merge all have the same lines. */
+export function mergeView({ sides, before, isFromCut, apart }: Met): MergeView | undefined {
+  const carts = sides.map(({ cart }) => cart);
+  const merged = addWins(carts);
   // Two sides that have each added one egg look alike, but their merge has both eggs.
   if (new Set([merged, ...carts].map((cart) => JSON.stringify(entries(cart)))).size < 2) return undefined;
-  const without = carts.map((_, side) => carts.toSpliced(side, 1).reduce(merge, emptyMap()));
-  const result = entries(merged).map(({ item, quantity }) => {
-    const changes = without.map((others, side) => ({
-      side,
-      more: quantity - quantityOf(others, item),
-      additions: additionsTo(others, merged, item),
-    }));
-    return { item, quantity, changes: changes.filter(({ more }) => more !== 0) };
+  const items = new Set([merged, ...carts, ...(before ? [before] : [])].flatMap(entries).map(({ item }) => item));
+  const others = carts.map((_, side) => addWins(carts.toSpliced(side, 1)));
+  const result = [...items].map((item): MergeLine => {
+    const acts = carts.flatMap((cart, side) => {
+      const act = before ? actSince(before, cart, item) : actBeside(others[side] ?? cart, cart, item);
+      return act ? { side, ...act } : [];
+    });
+    const line = { item, quantity: quantityOf(merged, item), was: before && quantityOf(before, item), acts };
+    const isSame = acts.length === 0 && carts.every((cart) => quantityOf(cart, item) === line.quantity);
+    return { ...line, rule: isSame ? 'same' : ruleOf(line) };
   });
-  const gone = new Set(sides.flatMap(({ lines }) => lines.map(({ item }) => item)));
-  for (const { item } of result) gone.delete(item);
-  const removed = [...gone].map((item) => {
-    const having = carts.filter((cart) => has(cart, item));
-    const lacking = carts.filter((cart) => !has(cart, item));
-    // A side that never had the item has not taken it away.
-    const takers = lacking.filter((taker) => having.some((cart) => !has(merge(cart, taker), item)));
-    return { item, by: takers.map((taker) => carts.indexOf(taker)) };
-  });
-  return { sides, result, removed, items: itemCount(result) };
+  return {
+    before: before && entries(before),
+    sides: sides.map(({ cart, isOwn }) => ({ lines: entries(cart), isOwn })),
+    result,
+    isFromCut,
+    apart,
+  };
 }
 
-/**
- * Whether the other version continues this one. A tab that is cut off cannot read the version that it continues, so both exist, but
- * only one was edited.
- */
-const isOlder = (cart: AddWinsMap, other: AddWinsMap): boolean => {
-  const merged = JSON.stringify(merge(cart, other));
-  return merged === JSON.stringify(other) && merged !== JSON.stringify(cart);
-};
-
-const has = (cart: AddWinsMap, item: string): boolean => quantityOf(cart, item) > 0;
-
-/** The nodes with edits that another cart lacks. */
-export function editorsOf(cart: AddWinsMap, carts: readonly AddWinsMap[]): NodeId[] {
-  const text = ({ seen }: AddWinsMap, editor: string) => JSON.stringify(seen.find(([other]) => other === editor));
-  const news = cart.seen.filter(([editor]) =>
-    carts.some((other) => text(merge(other, cart), editor) !== text(other, editor)),
-  );
-  return [...new Set(news.map(([editor]) => nodeOfEditor(editor)))];
+/** What leads from the earlier cart to a side's. */
+function actSince(before: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act, 'side'> | undefined {
+  const [was, is] = [quantityOf(before, item), quantityOf(cart, item)];
+  if (is === 0) return was > 0 ? { kind: 'removed', amount: was } : undefined;
+  if (hasSetQuantity(cart, before, item)) return { kind: 'set', amount: is };
+  if (was > 0 && quantityOf(merge(cart, remove(before, item)), item) === is) return { kind: 'renewed', amount: is };
+  if (is > was) return { kind: 'added', amount: is - was, additions: additionsTo(before, cart, item) };
+  return is < was ? { kind: 'took', amount: was - is } : undefined;
 }
 
-/** The lines that a side has changed, by their items. */
+/** Without the earlier cart: what a side's cart changes in the merge of the other sides. A change that all sides have made is not seen. */
+function actBeside(others: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act, 'side'> | undefined {
+  const merged = merge(others, cart);
+  const [own, left] = [quantityOf(cart, item), quantityOf(merged, item)];
+  const more = left - quantityOf(others, item);
+  if (own === 0) return more < 0 ? { kind: 'removed', amount: undefined } : undefined;
+  if (hasSetQuantity(cart, others, item)) return { kind: 'set', amount: own };
+  if (more > 0) return { kind: 'added', amount: more, additions: additionsTo(others, merged, item) };
+  // A quantity stops at 0, so the side may have taken more than the others had left.
+  return more < 0 ? { kind: 'took', amount: left > 0 ? -more : undefined } : undefined;
+}
+
+function ruleOf({ acts, was, quantity }: Omit<MergeLine, 'rule'>): MergeLine['rule'] {
+  if (acts.length < 2) return undefined;
+  const amounts = (...kinds: Act['kind'][]) =>
+    acts.flatMap(({ kind, amount = 0 }) => (kinds.includes(kind) ? amount : []));
+  const sum = (...kinds: Act['kind'][]): number => amounts(...kinds).reduce((total, amount) => total + amount, 0);
+  const set = amounts('set');
+  const hasRemoval = amounts('removed', 'renewed').length > 0;
+  if (hasRemoval && (quantity === 0 || amounts('added', 'set', 'renewed').length === 0)) return undefined;
+  const start = set.length > 0 || hasRemoval ? Math.max(0, ...set) : was;
+  if (start !== undefined && quantity !== Math.max(0, start + sum('added', 'renewed') - sum('took'))) return undefined;
+  if (set.length > 1) return 'largest';
+  return hasRemoval ? 'removal' : 'sum';
+}
+
+/** The lines of the merged cart. */
+export const linesOf = ({ result }: MergeView): readonly MergeLine[] => result.filter(({ quantity }) => quantity > 0);
+
+/** The lines of the merged cart that a side has changed, by their items. */
 export const mergedLines = (view: MergeView | undefined): ReadonlyMap<string, MergeLine> =>
-  new Map(view?.result.filter(({ changes }) => changes.length > 0).map((line) => [line.item, line]));
+  new Map(view && linesOf(view).flatMap((line) => (line.acts.length > 0 ? [[line.item, line]] : [])));
 
 export const itemCount = (lines: readonly { quantity: number }[]): number =>
   lines.reduce((sum, { quantity }) => sum + quantity, 0);

@@ -1,5 +1,6 @@
 /** The story of the ring and of a cut, one sentence at a time. Invariant: each moment follows from the room and the carts, not from a script. */
 import { msg, str } from '@lit/localize';
+import { html, type TemplateResult } from 'lit';
 import type { Newcomer, RoomModel } from '../state/room-model.ts';
 import { share } from '../words/words.ts';
 
@@ -7,6 +8,8 @@ export type Moment =
   | 'stopped'
   | 'alone'
   | 'unanswered'
+  | 'connecting'
+  | 'empty'
   | 'together'
   | 'joined'
   | 'visitors'
@@ -19,8 +22,10 @@ export type Moment =
   | 'merged';
 
 export interface Standing {
-  /** `stopped`: this tab is paused, or has left. `unanswered`: other tabs should be there, and none answers. */
-  readonly company: 'stopped' | 'alone' | 'unanswered' | 'together' | 'cut';
+  /** `stopped`: this tab is paused, or has left. `unanswered`: other tabs should be there, and none answers. `connecting`: none answers yet. */
+  readonly company: 'stopped' | 'alone' | 'unanswered' | 'connecting' | 'together' | 'cut';
+  /** Whether the cart is known to have no line. */
+  readonly isEmpty: boolean;
   readonly hasNewcomer: boolean;
   readonly hasVisitors: boolean;
   /** Whether each side of a cut is known to have changed the cart. */
@@ -38,35 +43,49 @@ export function momentOf(standing: Standing): Moment {
     if (isChangedHere) return isChangedThere ? 'two versions' : 'changed here';
     return isChangedThere ? 'changed there' : 'cut';
   }
-  if (company !== 'together') return company;
+  if (company !== 'together' && company !== 'connecting') return company;
   if (isMerged) return 'merged';
   if (afterCut) return afterCut;
+  if (company === 'connecting') return company;
   if (hasNewcomer) return 'joined';
-  return hasVisitors ? 'visitors' : 'together';
+  if (hasVisitors) return 'visitors';
+  return standing.isEmpty ? 'empty' : 'together';
 }
 
-export const sentences: Readonly<Record<Moment, (model: RoomModel) => string>> = {
+/** The addresses of the pages to which a sentence may lead. */
+export interface Onward {
+  readonly ring: string;
+  readonly lessons: string;
+}
+
+export const sentences: Readonly<Record<Moment, (model: RoomModel, onward: Onward) => string | TemplateResult>> = {
   stopped: () => msg('This tab is not part of the ring right now.'),
   alone: () => msg('This tab stores the cart alone. Open another tab, or add four simulated ones.'),
   unanswered: () => msg('You can keep shopping: the other tabs get your changes when they are back.'),
-  together: () => msg('These tabs store one cart, without a server. Add something, then cut the network.'),
+  connecting: () => msg('This tab is connecting to the others. You can keep shopping meanwhile.'),
+  empty: () => msg('These tabs store one cart, without a server. Add something, then cut the network.'),
+  together: () => msg('These tabs store one cart, without a server. Now cut the network, and keep shopping.'),
   joined: ({ newcomer }) => (newcomer ? joined(newcomer) : ''),
   visitors: ({ you }) =>
     you.role === 'visitor'
       ? msg('This tab is a visitor: it reads and writes, but owns no share.')
       : msg('The squares are visitors: they read and write, but own no share.'),
   cut: () => msg('No message crosses the cut. You can keep shopping: both sides still save changes.'),
-  'changed here': () => msg('This side has changed the cart. The other side will see it when the network heals.'),
-  'changed there': () => msg('The other side keeps shopping, but your cart cannot see it. Add something, too.'),
+  'changed here': ({ cut }) =>
+    cut?.mayHeal
+      ? msg('This side has changed the cart. Shop on the other side too, then heal the network.')
+      : msg('This side has changed the cart. The other side will see it when the network heals.'),
+  'changed there': () => msg('The other side keeps shopping, but your cart cannot see it. Change yours, too.'),
   'two versions': () => msg('Both sides have changed the cart, so it has two versions. Now heal the network.'),
   healed: () => msg('The network is back, and the tabs are syncing what they missed.'),
-  synced: () => msg('The network is back, and the tabs have the same cart again.'),
-  merged: () => msg('The two carts are one again, with the changes from both sides. Nothing was lost.'),
+  synced: () => msg('The tabs have the same cart again. Next, cut once more and shop on both sides.'),
+  merged: (_, { ring, lessons }) =>
+    msg(html`One cart again. Next, explore <a href=${ring}>the ring</a> or take <a href=${lessons}>the lessons</a>.`),
 };
 
-function joined({ tab: { isYou, name }, share: part, hasAll }: Newcomer): string {
+function joined({ tab: { isYou, name }, share: part }: Newcomer): string {
   const who = isYou ? msg('This tab') : name;
-  return hasAll
+  return part === 1
     ? msg(str`${who} has joined the ring, and gets a copy of all the data.`)
-    : msg(str`${who} has joined the ring, and ${share(Math.round(100 * part) / 100)} of the data moves to it.`);
+    : msg(str`${who} has joined the ring, and gets a copy of ${share(Math.round(100 * part) / 100)} of the data.`);
 }

@@ -1,6 +1,6 @@
 /**
  * The layout of the first screen. Invariant: the ring, its button and the first lines of the cart are in view without scrolling. The
- * ring's card takes the height that the window has left, and never follows its content.
+ * ring's card takes the height that the window has left, and grows only for the explanation of a large merge.
  */
 import { css } from 'lit';
 

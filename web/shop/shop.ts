@@ -4,6 +4,7 @@ import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { KeyController } from '../../src/bindings/lit.ts';
 import { announce } from '../shell/announce.ts';
+import { shownSide } from '../state/network-partition.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
@@ -11,10 +12,12 @@ import { price } from '../words/words.ts';
 import './cart.ts';
 import { CartSession, cartKey, type Line, mostOfOne } from './cart-session.ts';
 import { HelperShopping } from './helper-shopping.ts';
+import type { Split } from './meeting.ts';
 import { picture, pictureStyles } from './pictures.ts';
 import { type Product, products } from './products.ts';
 import { shopStyles } from './shop-styles.ts';
 import './stage.ts';
+import type { Stage } from './stage.ts';
 
 export class Shop extends LitElement {
   static override styles = [base, controls, pictureStyles, shopStyles];
@@ -52,14 +55,23 @@ export class Shop extends LitElement {
     if (changed.has('session')) void this.#cart?.compare();
   }
 
-  #open({ store, real, helpers }: OpenSession): void {
+  #open({ store, real, helpers, cutControl }: OpenSession): void {
     this.#close();
     const changed = (): void => {
       this.#shopping?.follow();
       if (this.#isUsed) this.dispatchEvent(new Event('cart-used'));
       this.requestUpdate();
     };
-    this.#cart = new CartSession(store, this.cart, changed, real.view().self.id);
+    // Among helpers, a twin stands for the real node, which still gets the credit for the edits.
+    const [self, editor] = [store.view().self.id, real.view().self.id];
+    // A hidden page gets no new sessions, and its cart still has to learn the sides.
+    const sides = (): Split | undefined => {
+      const { split } = cutControl.state(store.view());
+      if (!split) return undefined;
+      const sideOf = (node: string): number => shownSide(split, node === editor ? self : node, helpers && self);
+      return { own: sideOf(self), sideOf };
+    };
+    this.#cart = new CartSession(store, this.cart, changed, editor, sides);
     this.#shopping = helpers && new HelperShopping(helpers, this.#cart, changed);
   }
 
@@ -82,11 +94,17 @@ export class Shop extends LitElement {
     announce(this, msg(str`Added ${product.name}. ${line?.quantity ?? 1} in the cart.`));
   }
 
+  readonly #explain = async (): Promise<void> => {
+    this.#cart?.showMerge(true);
+    await this.updateComplete;
+    await this.renderRoot.querySelector<Stage>('tb-stage')?.focusMerge();
+  };
+
   protected override render() {
     const { session } = this;
     const cart = this.#cart;
     if (!session || !cart) return nothing;
-    const stage = html`<tb-stage .session=${session} .cart=${cart.state} .farLines=${this.#shopping?.farLines} .helpersPut=${this.#shopping?.lastPut}></tb-stage>`;
+    const stage = html`<tb-stage .session=${session} .cart=${cart.state} .keyName=${cart.key} .farLines=${this.#shopping?.farLines} .helpersPut=${this.#shopping?.lastPut} @dismiss=${() => cart.showMerge(false)}></tb-stage>`;
     return html`
       <h1>${msg('Tabring turns browser tabs into one database, like Amazon’s Dynamo.')}</h1>
       <div class="screen">
@@ -101,7 +119,7 @@ export class Shop extends LitElement {
             )}
           </ul>
         </section>
-        <tb-cart .cart=${cart} .state=${cart.state} .names=${session.names} .session=${session} .room=${session.room} .earlier=${this.#isUsed ? undefined : this.earlier}></tb-cart>
+        <tb-cart .cart=${cart} .state=${cart.state} .names=${session.names} .room=${session.room} .earlier=${this.#isUsed ? undefined : this.earlier} @explain=${this.#explain}></tb-cart>
       </div>`;
   }
 

@@ -76,7 +76,7 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
     'This page is running out of storage. Free up space on this device, or leave rooms that you no longer need.',
   ),
   'storage-evictable': msg(
-    'The browser has not promised to keep this page’s data and may delete all of it when space runs low. Bookmark or install the page, then ask the browser again. Keep the room open in another browser, too.',
+    'The browser has not promised to keep this page’s data and may delete all of it when space runs low. Install the page, then ask the browser again. Keep the room open in another browser, too.',
   ),
   'storage-cleared': msg(
     'This tab’s data was deleted in this browser. The tab continues with an empty database and recovers what other tabs have. Data that was only in this browser may be missing, so check for it.',

@@ -8,11 +8,12 @@ import type { NodeView } from '../../src/index.ts';
 import { count } from '../words/words.ts';
 import { alarmTitle } from './alarm-words.ts';
 import { hasLeft, isPresent, type Reach } from './reachability.ts';
-import { type Cut, closedOf, groupOf, type RoomModel } from './room-model.ts';
+import { type Cut, closedOf, groupOf, isEmpty, type RoomModel } from './room-model.ts';
 import { closedText, counted, named, untilText } from './room-words.ts';
 
 export interface Health {
-  readonly level: 'good' | 'degraded' | 'bad';
+  /** `connecting`: nothing is wrong, but some tabs do not answer yet. */
+  readonly level: 'good' | 'connecting' | 'degraded' | 'bad';
   /** The cut; without one, how many tabs are connected, and the most urgent trouble. */
   readonly sentence: string;
   /** The facts that the sentence leaves out, except for alarms. */
@@ -42,15 +43,19 @@ export function health(model: RoomModel): Health {
   const { takers, needed } = writable(model);
   const isComplete = view.hints.held === 0 && takers >= needed;
   // Hints and missing copies are to be expected until another tab takes a closed one over.
-  const isWell = !cut && troubles.length + view.alarms.length === 0 && (isComplete || closedOf(model).count > 0);
+  const isCalm = !cut && troubles.length + view.alarms.length === 0;
+  const isWell = isCalm && (isComplete || closedOf(model).count > 0);
+  const awaited = connectingText(model);
   const writes =
     takers >= needed ? msg('changes are saved') : msg(str`changes are saved on ${takers} of ${needed} tabs for now`);
-  const level = isWell ? 'good' : 'degraded';
+  const level = isCalm && awaited ? 'connecting' : isWell ? 'good' : 'degraded';
   const rest = [...((isWell && isComplete) || view.alarms.some(isSlowDisk) ? [] : [writes]), ...background(model)];
   if (isSplitting) return { level, sentence: msg('The room splits in two halves…'), more: [...troubles, ...rest] };
   if (cut) return { level, sentence: cutOff(cut), more: [...ownSide(cut), ...troubles, ...rest] };
   const faults = troubles.length > 0 ? troubles : view.alarms.map(alarmTitle).slice(0, 1);
-  const [urgent, ...others] = faults.concat(closedText(model) ?? []);
+  if (level === 'connecting' && model.reached.tabs.length === 1)
+    return { level, sentence: msg(str`Connecting to ${named(model.connecting, 2)}…`), more: rest };
+  const [urgent, ...others] = faults.concat(awaited ?? [], closedText(model) ?? []);
   const sentence = urgent === undefined ? connected(model) : `${connected(model)} · ${urgent}`;
   return { level, sentence, more: [...others, ...rest] };
 }
@@ -76,11 +81,14 @@ function writable({ view, reached }: RoomModel): { readonly takers: number; read
 }
 
 function connected(model: RoomModel): string {
-  const { reached, missing } = model;
-  const silent = missing.count - closedOf(model).count;
+  const { reached, missing, connecting } = model;
+  const silent = missing.count - closedOf(model).count - groupOf(connecting.tabs).count;
   if (silent > 0) return msg(str`${reached.count} of ${reached.count + silent} tabs connected`);
   return reached.count === 1 && reached.tabs.length === 1 ? msg('Only you') : msg(str`${counted(reached)} connected`);
 }
+
+const connectingText = ({ connecting }: RoomModel): string | undefined =>
+  isEmpty(connecting) ? undefined : msg(str`connecting to ${named(connecting, 2)}…`);
 
 /** If this tab can end the cut, a button says so. */
 function cutOff({ there, end }: Cut): string {
@@ -96,9 +104,9 @@ const ownSide = ({ here, isLate }: Cut): string[] => [
 ];
 
 /** The most urgent first. */
-function troublesOf({ tabs, view }: RoomModel): string[] {
+function troublesOf({ tabs, view, connecting }: RoomModel): string[] {
   const said = (reach: Reach, sentence: (who: string, amount: number) => string): string[] => {
-    const those = tabs.filter(({ state }) => state === reach);
+    const those = tabs.filter((tab) => tab.state === reach && !connecting.tabs.includes(tab));
     return those.length > 0 ? [sentence(named(groupOf(those), 2), those.length)] : [];
   };
   return [

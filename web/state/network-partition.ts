@@ -110,7 +110,8 @@ export function sideOf([first, second]: SplitCommand['halves'], node: NodeId): 0
 /** A new node chooses its side by beginning its id with one of these. No message could tell both sides of its choice. */
 export const sideMarks = ['sidea', 'sideb'] as const;
 
-export const sideLetter = (side: number): string => (side === 0 ? 'A' : 'B');
+/** A split has two sides. A merge may have more, and after Z they have numbers. */
+export const sideLetter = (side: number): string => (side < 26 ? String.fromCharCode(65 + side) : String(side + 1));
 
 /** Undefined unless the halves name the node, or the node has chosen a side. */
 function knownSide(halves: SplitCommand['halves'], node: NodeId): number | undefined {
@@ -132,6 +133,10 @@ export function halvesWith(split: SplitCommand, nodes: readonly NodeId[]): Split
 
 export const areApart = (split: SplitCommand, one: NodeId, other: NodeId): boolean =>
   sideIn(split, one) !== sideIn(split, other);
+
+/** The side of a node as the page names it. With helpers there is one window, whose node `onlyWindow` is on side A. */
+export const shownSide = (split: SplitCommand, node: NodeId, onlyWindow: NodeId | undefined): number =>
+  onlyWindow === undefined ? sideIn(split, node) : Number(areApart(split, onlyWindow, node));
 
 /** A split without a time limit still ends after this many seconds in a teacher's room. A device that joins later ignores an older one. */
 export const untilHealedS = 600;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { FixtureStore } from '../fixtures/fixture-store.ts';
 import { Newcomers } from './newcomers.ts';
+import { roomModel } from './room-model.ts';
 
 const viewOf = (size: number, isNew = false) =>
   new FixtureStore({ members: Array.from({ length: size }, () => ({ status: 'up' })), isNew }).view();
@@ -25,4 +26,9 @@ test('if two rings meet, no member is the newcomer', () => {
   const newcomers = new Newcomers();
   newcomers.note(viewOf(1, true), 0);
   expect(newcomers.note(viewOf(4, true), 1000)).toBeUndefined();
+});
+
+test('a new tab is told the part of the keys that it stores, whatever the size of the ring', () => {
+  const shares = [2, 3, 4, 12].map((size) => roomModel(viewOf(size), { newcomer: 'fixturebbbbb' }).newcomer?.share);
+  expect(shares).toEqual([1, 1, 3 / 4, 3 / 12].map((share) => expect.closeTo(share, 1)));
 });

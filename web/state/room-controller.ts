@@ -18,6 +18,7 @@ import {
 import { Histories } from '../history/histories.ts';
 import type { Names } from '../words/animals.ts';
 import { isClassRoom } from './class-rooms.ts';
+import { Connecting, withoutExpectedAlarm } from './connecting.ts';
 import { CutControl, type CutState } from './cut-control.ts';
 import { EventLog } from './event-log.ts';
 import { Newcomers } from './newcomers.ts';
@@ -112,6 +113,7 @@ export class RoomController implements ReactiveController {
   #takenAt = 0;
   #splitNote: SplitNote | undefined;
   #newcomers = new Newcomers();
+  #connecting = new Connecting();
   /** Whether `#timer` is set for the end of the least gap. */
   #isViewDue = false;
   /** Ids of the outages that this page has followed. */
@@ -236,6 +238,7 @@ export class RoomController implements ReactiveController {
   #attach({ room, real, people, classroom }: Entered, helpers?: Helpers): void {
     if (this.session.state === 'open') this.session.cutControl.release();
     this.#detach();
+    this.#connecting = new Connecting();
     const store = helpers?.store ?? real;
     const teacher = helpers ? undefined : classroom;
     const authority = teacher ?? { mayCommand: true, configure: store.configure.bind(store) };
@@ -286,8 +289,10 @@ export class RoomController implements ReactiveController {
 
   #look(open: Attached): Look {
     const { store, cutControl, people, helpers, outages, eventLog } = open;
-    const view = store.view();
+    const taken = store.view();
     this.#takenAt = performance.now();
+    const connecting = this.#connecting.note(taken, this.#takenAt);
+    const view = withoutExpectedAlarm(taken, connecting);
     people.note(view);
     const cuts = cutControl.state(view);
     const model = roomModel(view, {
@@ -297,6 +302,7 @@ export class RoomController implements ReactiveController {
       simulated: helpers?.nodes,
       realSelf: helpers && open.real.view().self.id,
       newcomer: helpers ? undefined : this.#newcomers.note(view, this.#takenAt),
+      connecting,
       outage: outages.latest,
       writerOf: (actor) => people.writerOf(actor) ?? eventLog.writers.get(actor) ?? helperWith(actor, helpers),
       now: this.#takenAt,

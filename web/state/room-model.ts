@@ -7,7 +7,7 @@
 import type { NodeId, NodeView } from '../../src/index.ts';
 import type { Names } from '../words/animals.ts';
 import { type CutState, linkCuts } from './cut-control.ts';
-import { sideIn } from './network-partition.ts';
+import { shownSide } from './network-partition.ts';
 import type { OutageKind, OutageState } from './outages.ts';
 import { isOpen, isReached, type Tab, type TabFacts, tabsOf } from './room-tabs.ts';
 
@@ -24,6 +24,8 @@ export interface RoomModel {
   readonly reached: Group;
   /** The tabs that should answer and do not: silent ones, and closed members that still own data. None is behind a cut of this tab. */
   readonly missing: Group;
+  /** The tabs to which a link is being made, so their silence is no trouble yet. Those that it can name are among `missing`. */
+  readonly connecting: Group;
   /** The open tabs that own nothing. */
   readonly visitors: Group;
   /** The member that has just joined, if it stores any data. */
@@ -48,10 +50,8 @@ export interface Group {
 
 export interface Newcomer {
   readonly tab: Tab;
-  /** Its part of all replicas, from 0 to 1. That much of the data has moved to it. */
+  /** The part of all partitions of which it stores a replica, from 0 to 1. It is 1 in a ring of at most N members. */
   readonly share: number;
-  /** Whether it stores every key, as each member does in a ring of at most N. */
-  readonly hasAll: boolean;
 }
 
 export interface Cut {
@@ -102,7 +102,7 @@ export function roomModel(given: NodeView, facts: RoomFacts = {}): RoomModel {
   // While the sides part, the members still count visitors that are on the other side.
   const unnamed = isCut && cuts.beginning?.isComplete && facts.company ? 0 : unnamedVisitors(view, tabs);
   const onSide = (side: Tab['side']) => tabs.filter((tab) => tab.side === side);
-  const sideOf = (node: NodeId) => cuts.split && sideIn(cuts.split, node);
+  const sideOf = (node: NodeId) => cuts.split && shownSide(cuts.split, node, facts.simulated && you.id);
   const cut: Cut = {
     isSplit: cuts.split !== undefined,
     side: sideOf(you.id),
@@ -121,6 +121,7 @@ export function roomModel(given: NodeView, facts: RoomFacts = {}): RoomModel {
     open: groupOf(tabs.filter(isOpen), unnamed, isWhole),
     reached: groupOf(tabs.filter(isReached), unnamed),
     missing: groupOf(tabs.filter(isMissing)),
+    connecting: connectingOf(facts.connecting, tabs, view),
     visitors: groupOf(
       tabs.filter((tab) => tab.role === 'visitor' && isOpen(tab)),
       unnamed,
@@ -158,6 +159,8 @@ export const groupOf = (tabs: readonly Tab[], unnamed = 0, isExact = true): Grou
   isExact,
 });
 
+export const isEmpty = ({ tabs, count }: Group): boolean => tabs.length + count === 0;
+
 /** The missing tabs that have said goodbye. Their user has closed them, so nothing is wrong. */
 export const closedOf = ({ missing }: RoomModel): Group =>
   groupOf(missing.tabs.filter(({ state }) => state === 'closed'));
@@ -165,14 +168,24 @@ export const closedOf = ({ missing }: RoomModel): Group =>
 const isMissing = ({ state, side }: Tab): boolean =>
   side !== 'there' && state !== 'reached' && state !== 'out' && state !== 'left';
 
+/** A tab that has only just opened has a link, and is neither a member nor a visitor yet. */
+function connectingOf(nodes: ReadonlySet<NodeId> | undefined, tabs: readonly Tab[], { links }: NodeView): Group {
+  const unnamed = links.filter(
+    ({ peer, state }) => nodes?.has(peer) && state !== 'closed' && !tabs.some(({ id }) => id === peer),
+  );
+  return groupOf(
+    tabs.filter((tab) => nodes?.has(tab.id) && isMissing(tab) && tab.state !== 'closed'),
+    unnamed.length,
+  );
+}
+
 function newcomerOf(node: NodeId | undefined, tabs: readonly Tab[], { ring }: NodeView): Newcomer | undefined {
   const tab = tabs.find(({ id }) => id === node);
   if (!tab || !isReached(tab)) return undefined;
-  const replicas = ring.primaries.flat();
-  const own = replicas.filter((id) => id === node).length;
+  const own = ring.primaries.filter((replicas) => replicas.includes(tab.id)).length;
   // A member on probation has no replicas yet.
   if (own === 0) return undefined;
-  return { tab, share: own / replicas.length, hasAll: own === ring.primaries.length };
+  return { tab, share: own / ring.primaries.length };
 }
 
 /** In a crowd, the members count their visitors. This tab may know fewer of them by name. */

@@ -41,6 +41,7 @@ export function sceneNodes(model: RoomModel, { marksHidden = false } = {}): read
     isKept: tab.role === 'kept',
     visitors: isDrawnWhole ? 0 : servedBy(tab),
     ...noteOf(tab),
+    ...(model.connecting.tabs.includes(tab) && { state: 'up', note: msg('connecting…') }),
   }));
 }
 
@@ -55,9 +56,8 @@ export function sceneLinks(model: RoomModel): readonly SceneLink[] {
 export const isInTwo = ({ cut }: RoomModel): boolean =>
   cut !== undefined && (cut.isSplit || cut.here.tabs.length === 1);
 
-/** Each window draws side A on the left and side B on the right. With helpers there is one window, whose side is the left one. */
-export const isOnRight = ({ cut, tabs }: RoomModel): boolean =>
-  cut?.side === 1 && !tabs.some(({ role }) => role === 'simulated');
+/** Each window draws side A on the left and side B on the right. */
+export const isOnRight = ({ cut }: RoomModel): boolean => cut?.side === 1;
 
 /** 0 is the left side. A closed tab is drawn on the side to which it would return. */
 function drawnSide({ id, side }: Tab, model: RoomModel): number {

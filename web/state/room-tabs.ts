@@ -33,6 +33,8 @@ export interface Company {
 export interface TabFacts {
   readonly cuts: CutState;
   readonly company?: Company | undefined;
+  /** The peers to which a link is being made. */
+  readonly connecting?: ReadonlySet<NodeId> | undefined;
   /** The names that people have typed. */
   readonly typed?: ReadonlyMap<NodeId, string> | undefined;
   /** If set, a tab has the name and the colour of its device. */
@@ -81,7 +83,7 @@ export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readon
   };
   const stateOf = (id: NodeId): Reach => {
     const member = members.get(id);
-    if (member && !isVisitor(id)) return memberState(member, view, cuts, far.has(id));
+    if (member && !isVisitor(id)) return memberState(member, view, facts, far.has(id));
     if (far.has(id)) return 'cut';
     return hasFallenSilent(id, view, company) ? 'suspect' : 'reached';
   };
@@ -143,10 +145,12 @@ function visitorsOf(view: NodeView, far: ReadonlySet<NodeId>, { cuts, company }:
   return [...new Set([view.self.id, ...near, ...far])].toSorted();
 }
 
-function memberState(member: Member, view: NodeView, cuts: CutState, isFar: boolean): Reach {
+function memberState(member: Member, view: NodeView, { cuts, connecting }: TabFacts, isFar: boolean): Reach {
   const reach = reachOf(member, view, cuts);
   // For a moment after a split, the last messages from the other side look like a link that works one way.
   if (isFar) return reach === 'one-way' && !cuts.split ? reach : 'cut';
+  // So does a link that is being made, until its first round trip.
+  if (reach === 'one-way' && connecting?.has(member.id)) return 'suspect';
   if (reach !== 'cut') return reach;
   return member.closed ? 'closed' : 'away';
 }

@@ -36,7 +36,7 @@
       - listitem "1 × Sourdough"
       - listitem "1 × Pears"
       - listitem "1 × Radishes"
-    - paragraph: These tabs store one cart, without a server. Add something, then cut the network.
+    - paragraph: These tabs store one cart, without a server. Now cut the network, and keep shopping.
     - button "Cut the network"
   - region "The corner shop":
     - heading "The corner shop" [level=2]

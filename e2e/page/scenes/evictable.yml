@@ -41,7 +41,7 @@
     - paragraph: This page uses 1.1 GB of the 1.1 GB that this browser allows.
     - paragraph: "While no tab of this page is open, the browser may delete all of this data: if space runs low, or if you have not used the page for a long time."
     - button "Ask the browser to keep it"
-    - paragraph: The browser declined. It may agree later, once you have used this page more.
+    - paragraph: The browser declined. It may agree once you have installed this page.
 - contentinfo:
   - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.
-- status: The browser declined. It may agree later, once you have used this page more.
+- status: The browser declined. It may agree once you have installed this page.

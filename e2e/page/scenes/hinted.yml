@@ -37,7 +37,7 @@
       - listitem "1 × Honey"
       - listitem "2 × Lemons"
       - listitem "1 × Sourdough"
-    - paragraph: These tabs store one cart, without a server. Add something, then cut the network.
+    - paragraph: These tabs store one cart, without a server. Now cut the network, and keep shopping.
     - button "Cut the network"
   - region "The corner shop":
     - heading "The corner shop" [level=2]

@@ -11,7 +11,7 @@
 - region "The room":
   - textbox "Your name":
     - /placeholder: Loon 32
-  - group: 4 tabs connected
+  - group: 2 tabs connected
   - link "Open another tab":
     - /url: /#/r/gallery/cart/main
   - button "Copy link"
@@ -19,22 +19,61 @@
 - main:
   - heading "Tabring turns browser tabs into one database, like Amazon’s Dynamo." [level=1]
   - region "The ring":
-    - 'img "The ring: 256 partitions, owned by Loon 32, Dove 84, Tapir 41, and Koala 83."'
-    - paragraph: Each tab owns a share of the data
-    - group "Tabs":
-      - img "Loon 32, up, you"
-      - img "Dove 84, up"
-      - img "Tapir 41, up"
-      - img "Koala 83, up"
-    - paragraph: The shared cart
-    - list "The shared cart":
-      - listitem "1 × Coffee"
-      - listitem "2 × Lemons"
-      - listitem "1 × Sourdough"
-      - listitem "2 × Basil"
-      - listitem "2 × Honey"
-      - listitem "1 × Pears"
-    - paragraph: These tabs store one cart, without a server. Add something, then cut the network.
+    - region "How the cart was merged":
+      - heading "How the cart was merged" [level=2]
+      - button "Full history"
+      - button "Show the ring again"
+      - heading "Before the cut" [level=3]
+      - list:
+        - listitem "1 × Coffee"
+        - listitem "1 × Honey"
+        - listitem "2 × Lemons"
+        - listitem "1 × Sourdough"
+      - paragraph: network cut
+      - heading "Side A (yours)" [level=3]
+      - list:
+        - listitem "1 × Basil"
+        - listitem "1 × Coffee"
+        - listitem "Honey removed"
+        - listitem "2 × Lemons"
+        - listitem "1 × Sourdough"
+      - heading "Side B" [level=3]
+      - list:
+        - listitem "1 × Coffee"
+        - listitem "3 × Honey"
+        - listitem "2 × Lemons"
+        - listitem "1 × Sourdough"
+        - listitem "1 × Pears"
+      - paragraph: reconnected
+      - heading "Merged" [level=3]
+      - list:
+        - listitem "1 × Basil"
+        - listitem "1 × Coffee"
+        - listitem "2 × Honey"
+        - listitem "2 × Lemons"
+        - listitem "1 × Sourdough"
+        - listitem "1 × Pears"
+      - list:
+        - listitem:
+          - strong: "Honey:"
+          - text: Side A removed this and Side B added 2; a removal takes only what its side has seen, so the cart has 2.
+        - listitem:
+          - strong: "Basil:"
+          - text: Side A added 1, so the cart has 1.
+        - listitem:
+          - strong: "Pears:"
+          - text: Side B added 1, so the cart has 1.
+        - listitem:
+          - strong: "Coffee, Lemons, and Sourdough:"
+          - text: No side changed these.
+    - paragraph:
+      - text: One cart again. Next, explore
+      - link "the ring":
+        - /url: "#/r/gallery/ring?key=cart%2Fmain"
+      - text: or take
+      - link "the lessons":
+        - /url: "#/learn"
+      - text: .
     - button "Cut the network"
   - region "The corner shop":
     - heading "The corner shop" [level=2]
@@ -78,15 +117,15 @@
   - region "Your cart":
     - heading "Your cart" [level=2]
     - group:
-      - strong: Saving…
+      - strong: Saved on 2 tabs
     - list:
       - listitem:
         - text: Basil
         - strong: merged
-        - text: · 2 added by Loon 32
+        - text: · 1 added by Loon 32
         - group "Basil":
           - button "One Basil less"
-          - spinbutton "Quantity of Basil": "2"
+          - spinbutton "Quantity of Basil": "1"
           - button "One Basil more"
         - button "Remove Basil"
       - listitem:
@@ -99,7 +138,7 @@
       - listitem:
         - text: Honey
         - strong: merged
-        - text: · 2 added by Dove 84, 1 removed in Loon 32’s version
+        - text: · 2 added by Dove 84, removed on Side A
         - group "Honey":
           - button "One Honey less"
           - spinbutton "Quantity of Honey": "2"
@@ -130,29 +169,11 @@
         - button "Remove Pears"
     - paragraph:
       - strong: Total
-      - text: 9 items
-      - strong: €40.30
-    - group:
-      - text: See how the cart was merged
-      - paragraph: "This cart was changed in two places at the same time. The changes are now combined: 9 items."
-      - list "History, oldest first":
-        - listitem:
-          - button "D1 Loon 32 [Loon 32, 1] 1 × Coffee 1 × Honey 2 × Lemons 1 × Sourdough It replaced no version."
-        - listitem:
-          - button "D2 Loon 32 current [Loon 32, 2] 2 × Basil 1 × Coffee 2 × Lemons 1 × Sourdough dropped 1 × Honey It replaced D1."
-        - listitem:
-          - button "D3 Dove 84 current [Dove 84, 1] [Loon 32, 1] 1 × Coffee 3 × Honey 2 × Lemons 1 × Sourdough 1 × Pears It replaced D1."
-      - heading "Merged" [level=3]
-      - list:
-        - listitem: 2 × Basil 2 added by Loon 32
-        - listitem: 1 × Coffee
-        - listitem: 2 × Honey 2 added by Dove 84, 1 removed in Loon 32’s version
-        - listitem: 2 × Lemons
-        - listitem: 1 × Sourdough
-        - listitem: 1 × Pears 1 added by Dove 84
-      - button "Got it"
+      - text: 8 items
+      - strong: €37.80
+    - button "See how the cart was merged"
     - link "Watch this change on the ring":
       - /url: "#/r/gallery/ring?key=cart%2Fmain&own="
 - contentinfo:
   - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.
-- status: "This cart was changed in two places at the same time. The changes are now combined: 9 items."
+- status: "Added Basil. 1 in the cart. This cart was changed in two places while disconnected. The changes are now combined: 8 items. In another tab: 2 Honey; 1 Pears. 2 tabs connected. Saved on 2 tabs."

@@ -100,4 +100,4 @@
       - button "Show the other 2"
 - contentinfo:
   - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.
-- status: "This cart was changed in two places at the same time. The changes are now combined: 9 items."
+- status: "This cart was changed in two places independently. The changes are now combined: 9 items."

@@ -40,7 +40,7 @@
       - listitem "1 × Honey"
       - listitem "2 × Lemons"
       - listitem "1 × Sourdough"
-    - paragraph: This tab has joined the ring, and 9% of the data moves to it.
+    - paragraph: This tab has joined the ring, and gets a copy of 26% of the data.
     - button "Cut the network"
   - region "The corner shop":
     - heading "The corner shop" [level=2]

@@ -48,7 +48,7 @@
       - listitem "1 × Honig"
       - listitem "2 × Zitronen"
       - listitem "1 × Brot"
-    - paragraph: Diese Tabs speichern einen Warenkorb, ohne Server. Leg etwas hinein und unterbrich das Netz.
+    - paragraph: Diese Tabs speichern einen Warenkorb, ohne Server. Unterbrich nun das Netz und kauf weiter ein.
     - button "Das Netz unterbrechen"
   - region "Der Laden um die Ecke":
     - heading "Der Laden um die Ecke" [level=2]

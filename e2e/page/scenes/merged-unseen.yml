@@ -1,0 +1,177 @@
+- banner:
+  - button "Skip to the content"
+  - text: Tabring Room gallery
+  - navigation "Pages":
+    - link "Shop":
+      - /url: "#/r/gallery/cart/main"
+    - link "Ring":
+      - /url: "#/r/gallery/ring?key=cart%2Fmain"
+  - button "DE, Deutsch": DE
+  - 'button "Theme: auto"'
+- region "The room":
+  - textbox "Your name":
+    - /placeholder: Loon 32
+  - group: 4 tabs connected
+  - link "Open another tab":
+    - /url: /#/r/gallery/cart/main
+  - button "Copy link"
+  - button "More about this link": …
+- main:
+  - heading "Tabring turns browser tabs into one database, like Amazon’s Dynamo." [level=1]
+  - region "The ring":
+    - region "How the cart was merged":
+      - heading "How the cart was merged" [level=2]
+      - button "Full history"
+      - button "Show the ring again"
+      - heading "Before" [level=3]
+      - paragraph: not seen by this tab
+      - heading "Side A" [level=3]
+      - list:
+        - listitem "2 × Basil"
+        - listitem "1 × Coffee"
+        - listitem "Honey removed"
+        - listitem "2 × Lemons"
+        - listitem "1 × Sourdough"
+      - heading "Side B" [level=3]
+      - list:
+        - listitem "1 × Coffee"
+        - listitem "3 × Honey"
+        - listitem "2 × Lemons"
+        - listitem "1 × Sourdough"
+        - listitem "1 × Pears"
+      - heading "Side C" [level=3]
+      - list:
+        - listitem "1 × Coffee"
+        - listitem "1 × Honey"
+        - listitem "1 × Lemons"
+        - listitem "1 × Sourdough"
+      - heading "Merged" [level=3]
+      - list:
+        - listitem "2 × Basil"
+        - listitem "1 × Coffee"
+        - listitem "2 × Honey"
+        - listitem "1 × Lemons"
+        - listitem "1 × Sourdough"
+        - listitem "1 × Pears"
+      - list:
+        - listitem:
+          - strong: "Honey:"
+          - text: Side A removed this and Side B added 2; a removal takes only what its side has seen, so the cart has 2.
+        - listitem:
+          - strong: "Basil:"
+          - text: Side A added 2, so the cart has 2.
+        - listitem:
+          - strong: "Pears:"
+          - text: Side B added 1, so the cart has 1.
+        - listitem:
+          - strong: "Lemons:"
+          - text: Side C took 1 out, so the cart has 1.
+        - listitem:
+          - strong: "Coffee and Sourdough:"
+          - text: No side changed these.
+    - paragraph: These tabs store one cart, without a server. Now cut the network, and keep shopping.
+    - button "Cut the network"
+  - region "The corner shop":
+    - heading "The corner shop" [level=2]
+    - list:
+      - listitem:
+        - button "Add Sourdough": Sourdough
+        - text: €4.80
+      - listitem:
+        - button "Add Lemons": Lemons
+        - text: €2.20
+      - listitem:
+        - button "Add Honey": Honey
+        - text: €6.90
+      - listitem:
+        - button "Add Comté": Comté
+        - text: €7.60
+      - listitem:
+        - button "Add Eggs": Eggs
+        - text: €3.10
+      - listitem:
+        - button "Add Radishes": Radishes
+        - text: €1.80
+      - listitem:
+        - button "Add Coffee": Coffee
+        - text: €9.40
+      - listitem:
+        - button "Add Olive oil": Olive oil
+        - text: €11.50
+      - listitem:
+        - button "Add Basil": Basil
+        - text: €2.50
+      - listitem:
+        - button "Add Milk": Milk
+        - text: €1.60
+      - listitem:
+        - button "Add Pears": Pears
+        - text: €2.90
+      - listitem:
+        - button "Add Sardines": Sardines
+        - text: €3.70
+  - region "Your cart":
+    - heading "Your cart" [level=2]
+    - group:
+      - strong: Saving…
+    - list:
+      - listitem:
+        - text: Basil
+        - strong: merged
+        - text: · 2 added by Loon 32
+        - group "Basil":
+          - button "One Basil less"
+          - spinbutton "Quantity of Basil": "2"
+          - button "One Basil more"
+        - button "Remove Basil"
+      - listitem:
+        - text: Coffee €9.40
+        - group "Coffee":
+          - button "One Coffee less"
+          - spinbutton "Quantity of Coffee": "1"
+          - button "One Coffee more"
+        - button "Remove Coffee"
+      - listitem:
+        - text: Honey
+        - strong: merged
+        - text: · 2 added by Dove 84, removed on Side A
+        - group "Honey":
+          - button "One Honey less"
+          - spinbutton "Quantity of Honey": "2"
+          - button "One Honey more"
+        - button "Remove Honey"
+      - listitem:
+        - text: Lemons
+        - strong: merged
+        - text: · changed on Side C
+        - group "Lemons":
+          - button "One Lemons less"
+          - spinbutton "Quantity of Lemons": "1"
+          - button "One Lemons more"
+        - button "Remove Lemons"
+      - listitem:
+        - text: Sourdough €4.80
+        - group "Sourdough":
+          - button "One Sourdough less"
+          - spinbutton "Quantity of Sourdough": "1"
+          - button "One Sourdough more"
+        - button "Remove Sourdough"
+      - listitem:
+        - text: Pears
+        - strong: merged
+        - text: · 1 added by Dove 84
+        - group "Pears":
+          - button "One Pears less"
+          - spinbutton "Quantity of Pears": "1"
+          - button "One Pears more"
+        - button "Remove Pears"
+    - paragraph:
+      - strong: Total
+      - text: 8 items
+      - strong: €38.10
+    - button "See how the cart was merged"
+    - link "Watch this change on the ring":
+      - /url: "#/r/gallery/ring?key=cart%2Fmain&own="
+- contentinfo:
+  - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.
+- status: "This cart was changed in 3 places independently. The changes are now combined: 8 items."
