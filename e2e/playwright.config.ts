@@ -1,12 +1,12 @@
 /**
  * Real tabs in a real Chromium. Two tests run at a time: with more, tabs starve on two cores.
  *
- * Each test is in exactly one project, whose name begins with its tier (scripts/test/tiers.ts).
+ * Each test is in one project, whose name begins with its tier (scripts/test/tiers.ts). Those of disks also run with SQLite.
  */
 import { defineConfig } from '@playwright/test';
 import { browserTestsOf, retried, type Tier } from '../scripts/test/tiers.ts';
 import { patienceMs } from './support/cluster.ts';
-import { launchOptions, lightLaunchOptions } from './support/launch.ts';
+import { inSqlite, launchOptions, lightLaunchOptions } from './support/launch.ts';
 
 /** These tests need both cores, so the runner starts their project by itself. */
 const alone = /@alone\b/;
@@ -30,10 +30,24 @@ function projectsOf(tier: Tier) {
   ];
 }
 
+const withSqlite = {
+  name: 'all-tabs-sqlite',
+  testMatch: ['**/e2e/faults/{disks,power-cut,processes}.spec.ts', '**/e2e/store/crash.spec.ts'],
+  // These only slow a tab down.
+  grepInvert: /stands still|\[MEM-4\]/,
+  workers: 1,
+  use: { ...still, launchOptions: { ...lightLaunchOptions, args: [...lightLaunchOptions.args, inSqlite] } },
+};
+
 export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.ts',
-  projects: [{ name: 'short', grep: browserTestsOf('short', 'e2e') }, ...projectsOf('ci'), ...projectsOf('all')],
+  projects: [
+    { name: 'short', grep: browserTestsOf('short', 'e2e') },
+    ...projectsOf('ci'),
+    ...projectsOf('all'),
+    withSqlite,
+  ],
   snapshotPathTemplate: '{testDir}/page/scenes/{arg}{ext}',
   // Git keeps each version of a picture for ever. So only `--update-snapshots` writes one, even if it is missing.
   updateSnapshots: 'none',

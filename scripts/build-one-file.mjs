@@ -50,8 +50,6 @@ const workerFromBlob = {
         const code = ${JSON.stringify(outputFiles[0]?.text)};
         let address;
         export function startWorker() {
-          const named = document.querySelector('meta[name="tabring-clock"]');
-          if (named) return new Worker(named.content, { type: 'module' });
           address ??= URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
           return new Worker(address);
         }`;

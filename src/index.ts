@@ -106,8 +106,8 @@ export {
   type Invitation,
   InvitationError,
   type InvitationOptions,
-  readInvitation,
 } from './room/invitations/invitation.ts';
+export { readInvitation } from './room/invitations/loaded-invitation.ts';
 export { goToLogin } from './room/invitations/login.ts';
 export { type PageInvitationOptions, pageInvitation, pageLink } from './room/invitations/page-invitation.ts';
 export type { LiveName } from './room/names/api.ts';

@@ -485,8 +485,11 @@ test('the README and the guide show exactly the examples that tests run', () => 
     'faults.txt',
     'import-map.html',
     'node.mjs',
+    'play.txt',
     'policy.txt',
-    'search.txt',
+    'search-in-node.js',
+    'search-in-vitest.js',
+    'search-report.txt',
     'sim.mjs',
     'two-phones.txt',
   ];

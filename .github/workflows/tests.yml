@@ -22,6 +22,10 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04, macos-15, windows-2022]
+        node: ['20']
+        include:
+          - os: ubuntu-24.04
+            node: current
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     steps:
@@ -30,7 +34,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
       - run: npm test
       - name: npm start serves the demo
         shell: bash
@@ -40,7 +44,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: short-results-${{ matrix.os }}
+          name: short-results-${{ matrix.os }}-${{ matrix.node }}
           path: test-results
           retention-days: 7
 

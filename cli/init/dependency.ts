@@ -25,6 +25,8 @@ export async function dependencyOn(root: string, project: string): Promise<Depen
   return { spec: `file:${packed.name}`, packed };
 }
 
+export const isGitUrl = (spec: string): boolean => /^git|\.git(#|$)/.test(spec);
+
 /**
  * The entry for `allowScripts` in package.json; undefined if none is needed. Without it, npm 11 warns of Tabring's `prepare` script at each
  * install. That script builds a copy from git. A packed copy is built already, and npm knows it by its absolute path.
@@ -33,7 +35,7 @@ export function scriptPolicyFor(spec: string, project: string): Record<string, b
   const isFile = spec.startsWith('file:');
   if (/\.(tgz|tar\.gz)$/.test(spec))
     return { [isFile ? `file:${resolve(project, spec.slice('file:'.length))}` : spec]: false };
-  return /^git|\.git(#|$)/.test(spec) ? { [spec.replace(/#.*/, '')]: true } : undefined;
+  return isGitUrl(spec) ? { [spec.replace(/#.*/, '')]: true } : undefined;
 }
 
 /** Undefined if npm has no record of the source, as for a clone, a global installation or another package manager. */

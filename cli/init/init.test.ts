@@ -106,7 +106,7 @@ test('[INIT-1] the package.json of "npm init" and "npm install" keeps what the u
     type: 'module',
     scripts: expect.objectContaining({ lint: 'biome', dev: 'vite', test: 'playwright test' }),
   });
-  expect(Object.keys(devDependencies)).toEqual(['@playwright/test']);
+  expect(Object.keys(devDependencies)).toEqual(['@playwright/test', '@sinonjs/fake-timers', 'fast-check']);
 });
 
 test.for<[what: string, files: Record<string, unknown>, links: Record<string, string>, message: RegExp]>([
@@ -154,6 +154,15 @@ test.for<[declared: string | undefined, record: { resolved?: string }, spec: str
   [undefined, { resolved: 'git+file:///clone#abc' }, 'git+file:///clone#abc'],
 ])('[INIT-2] a copy declared as %s and installed as %j gives %s', async ([declared, record, spec]) => {
   expect(await dependencyOn(await install(declared, record), join(folder, 'a/b'))).toEqual({ spec });
+});
+
+test.for([
+  ['git+file:///clone', true],
+  ['^1.2.0', false],
+] as const)('[INIT-2] a project that depends on %s allows git in its .npmrc: %s', async ([spec, isAllowed]) => {
+  await createProject(await install(spec, {}), 'list', join(folder, 'app'));
+  const settings = await readFile(join(folder, 'app/.npmrc'), 'utf8').catch(() => '');
+  expect(settings).toBe(isAllowed ? 'allow-git=root\n' : '');
 });
 
 test('the project lets npm run the build of Tabring only for a copy from git', () => {

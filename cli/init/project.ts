@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { fileError } from '../../src/node/output.ts';
 import { replaceFile } from '../replace-file.ts';
 import { addCloudflare } from './cloudflare.ts';
-import { dependencyOn, scriptPolicyFor } from './dependency.ts';
+import { dependencyOn, isGitUrl, scriptPolicyFor } from './dependency.ts';
 import { createFiles, hasCode, obstaclesIn, realFolder } from './folder.ts';
 import { type Manifest, mergeManifests, packageNameOf, readManifest, versionIn } from './manifest.ts';
 import { managerFiles, type PackageManager } from './package-manager.ts';
@@ -41,6 +41,9 @@ export async function createProject(
   manifest.dependencies = { ...manifest.dependencies, tabring: spec };
   const policy = manager === 'npm' && scriptPolicyFor(spec, folder);
   if (policy) manifest.allowScripts = { ...manifest.allowScripts, ...policy };
+  // Without this, npm 12 installs nothing from git.
+  if (manager === 'npm' && isGitUrl(spec) && !existsSync(join(folder, '.npmrc')))
+    files.set('.npmrc', Buffer.from('allow-git=root\n'));
   let finish = async (): Promise<void> => undefined;
   if (own === undefined) {
     files.set('package.json', Buffer.from(textOf(manifest)));

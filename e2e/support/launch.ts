@@ -37,6 +37,9 @@ export const launchOptionsWithout = (...features: readonly string[]) => ({
   ],
 });
 
+/** Chromium then keeps IndexedDB in SQLite, as Firefox and Safari do, and not in LevelDB. */
+export const inSqlite = '--enable-features=IdbSqliteBackingStore';
+
 export const launchOptions = launchOptionsWithout();
 
 /** For the long tests, which open more than a thousand tabs: the headless shell, if it is installed. */

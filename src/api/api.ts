@@ -306,7 +306,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   readonly faults: FaultInjection;
   /**
    * Asks the browser not to delete this page's data when space runs short, and resolves with its answer ([STO-5]). Firefox asks the
-   * user, so call it when a button is pressed, not at load. Other browsers decide by how the page is used, and may agree later. A
+   * user, so call it when a button is pressed, not at load. Chromium decides by how the page is used, Safari by whether it is installed. A
    * refusal raises the alarm `storage-evictable`. Resolves with false, without an alarm, if no browser can be asked, as over plain http.
    */
   persist(): Promise<boolean>;

@@ -20,7 +20,7 @@ export function iceServersIn(given: unknown): RTCIceServer[] | undefined {
  * creates no connection at all: a store opens without one ([NET-31]).
  */
 export function iceRefusal(iceServers: RTCIceServer[]): string | undefined {
-  if (iceServers.length === 0 || globalThis.RTCPeerConnection === undefined) return undefined;
+  if (iceServers.length === 0 || !globalThis.RTCPeerConnection) return undefined;
   const error = errorOfCreating({ iceServers });
   // An UnknownError is Chromium's limit on connections, which may have ended before the second attempt.
   if (error === undefined || error.name === 'UnknownError' || errorOfCreating({}) !== undefined) return undefined;

@@ -1,13 +1,13 @@
 /**
  * The clock of a page ([MEM-18]). While the page is visible, its own timers ring. While it is hidden, they are slow, and a
  * worker rings. There may be no worker: a bundler may not have copied it, or Trusted Types may have a default policy that
- * refuses its address. A worker that never starts reports nothing. So until it has rung once, the page's own timers ring
- * as well, and after that they ring when it is late. The invariant: the timer that runs is due no later than the alarm.
+ * refuses its address. So until a worker has rung once, the page's own timers ring as well, and
+ * after that they ring when it is late. The invariant: the timer that runs is due no later than the alarm.
  */
 import type { ClockPort } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
 import { timerClock } from '../runtime/timer-clock.ts';
-import { startWorker } from './start-worker.ts';
+import { startClockWorker } from './find-worker.ts';
 
 /** Starts a timer that replaces any other, and calls `ring` when it is due. */
 interface Timer {
@@ -44,7 +44,7 @@ export class WorkerClock implements ClockPort {
   }
 
   /** A worker is costly to start, so it comes with the node, after the page's first paint. */
-  addWorker(start: () => WorkerLike = startWorker): void {
+  addWorker(start: () => WorkerLike = startClockWorker): void {
     this.#timer.stop();
     try {
       this.#timer = workerTimer(

@@ -39,7 +39,7 @@ const replaced: Eviction = {
 };
 
 export function evict(message: v.InferOutput<typeof notice>): void {
-  if (typeof BroadcastChannel === 'undefined') return;
+  if (!globalThis.BroadcastChannel) return;
   const channel = new BroadcastChannel(channelName);
   channel.postMessage(message);
   channel.close();
@@ -59,7 +59,7 @@ interface Evictions extends Required<Pick<StoreHost, 'evicted'> & Pick<Orphans, 
 
 /** Listens for the store that has this database. `here`: its room, with the present prefix first. */
 export function awaitEviction(database: string, here: () => RoomHere): Evictions {
-  const channel = typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel(channelName);
+  const channel = globalThis.BroadcastChannel ? new BroadcastChannel(channelName) : undefined;
   let hurry = (): void => undefined;
   let end = (_: Eviction): void => undefined;
   let closed = (): void => undefined;

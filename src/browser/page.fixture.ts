@@ -48,8 +48,6 @@ class FakeWorker extends EventTarget {
   constructor() {
     super();
     edges.workers++;
-    // Without a worker, the page's own timers are the clock ([MEM-18]).
-    setTimeout(() => this.dispatchEvent(new Event('error')));
   }
   postMessage(): void {}
   terminate(): void {

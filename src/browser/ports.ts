@@ -111,8 +111,8 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Brows
       ? {
           painted: paints() ? painted : undefined,
           isHistoryFree: () => isHistoryFree(namespace, node),
-          orphans: { ...orphansOf(room, transport), onHurry, loans: storage, copiedNodes },
-          ...(room.revoked && { setAside: setAsideNodesOf(room) }),
+          orphans: { ...orphansOf(room, transport, own), onHurry, loans: storage, copiedNodes },
+          ...(room.revoked && { setAside: setAsideNodesOf(room, own) }),
         }
       : {};
   const claim = claimOf(lost);
@@ -122,7 +122,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Brows
     room.note?.();
   };
   // Missing if the page is not served securely.
-  const bucket = globalThis.navigator?.storage;
+  const bucket = globalThis.navigator?.storage ?? undefined;
   return {
     ...others,
     ports,
@@ -138,6 +138,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Brows
     bucket,
     copies,
     readPacked: (prefix) => own.readPacked(prefix),
+    damage: own.damage,
     remember: rememberAgain,
     release,
     starts,
@@ -218,7 +219,7 @@ function claimOf(lost: Promise<void>): NodeClaim {
 const closedHere = new Set<NodeId>();
 
 /** The nodes of a replaced link count as closed here: no reload is about to open them. */
-function orphansOf(room: Room, transport: TransportPort): Orphans {
+function orphansOf(room: Room, transport: TransportPort, own: IdbStorage): Orphans {
   const tried = new Set<NodeId>();
   return {
     free: async () => {
@@ -243,7 +244,7 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
       const inherited = await inherit(room.namespace, node);
       if (inherited === undefined) return undefined;
       const { database, release, lost } = inherited;
-      return { storage: new IdbStorage(database, holdAgain), release, lost, isCopied: isCopied(database) };
+      return { storage: new IdbStorage(database, holdAgain, own), release, lost, isCopied: isCopied(database) };
     },
   };
 }

@@ -1,12 +1,14 @@
 /** The databases of a room's revoked secrets, for the part of a store that sifts them ([SEC-22]). No node runs on one of them again. */
-import type { SetAsideNodes } from '../runtime/host.ts';
+import type { NodeData, SetAsideNodes } from '../runtime/host.ts';
 import { metAt, noteWriter, writersOf } from './identity/contact-notes.ts';
 import { browserApis, freeDatabases, hold, nodesAmong } from './identity/identity.ts';
 import { removeDatabase } from './indexeddb/contents.ts';
+import { Damage } from './indexeddb/damage.ts';
 import { peek } from './indexeddb/peek.ts';
+import type { IdbStorage } from './indexeddb/storage.ts';
 import type { Room } from './room.ts';
 
-export function setAsideNodesOf(room: Room): SetAsideNodes {
+export function setAsideNodesOf(room: Room, own: IdbStorage): SetAsideNodes {
   const revoked = (): readonly string[] => room.revoked ?? [];
   /** So many of the prefixes have no database any more. */
   let drained = 0;
@@ -23,10 +25,14 @@ export function setAsideNodesOf(room: Room): SetAsideNodes {
       const lock = await hold(browserApis.locks, name, { ifAvailable: true });
       try {
         let isDrained = false;
-        await peek(name, async (data) => {
+        const damage = new Damage();
+        const use = async (data: NodeData): Promise<void> => {
           isDrained = await take(data);
-        });
-        if (isDrained && lock !== undefined) await removeDatabase(name);
+        };
+        await peek(name, use, damage);
+        if (!isDrained || lock === undefined) return;
+        await own.takeOverDamage(name, damage);
+        await removeDatabase(name);
       } finally {
         lock?.release();
       }

@@ -11,6 +11,12 @@ import { soundHistory } from '../wire/valid-history.ts';
 /** Called with the number of records that are left out, each time that there are any. */
 type Lost = (records: number) => void;
 
+/** The damage that a storage has found by its checksums since its opening, also in values and notes ([STO-43]). */
+export interface FoundDamage {
+  readonly count: number;
+  onFound(listener: () => void): void;
+}
+
 /** Entries that are checked in one task. */
 const atOnce = 500;
 

@@ -9,7 +9,7 @@ import { isSlowDisk, slowDiskMessage } from '../api/slow-disk.ts';
 import { backoff } from '../core/basics/backoff.ts';
 import { diskTimeoutMs, type Found, type Read, type StoredEntries, type WriteBatch } from '../core/storage.ts';
 import type { DriverAlarms } from './alarms.ts';
-import { soundEntries, soundStored } from './damaged-records.ts';
+import { type FoundDamage, soundEntries, soundStored } from './damaged-records.ts';
 import type { Deadlines } from './deadlines.ts';
 import { DiskLoading, type ReadPacked } from './disk-loading.ts';
 import { DiskReads } from './disk-reads.ts';
@@ -27,6 +27,7 @@ export interface DiskHandlers {
   cleared(): void;
   isKeeper?(): boolean;
   readonly readPacked?: ReadPacked | undefined;
+  readonly damage?: FoundDamage | undefined;
 }
 
 /** The backoff between attempts to open again. The first attempt is made at once. */
@@ -83,6 +84,7 @@ export class DriverDisk {
     this.#deadlines = deadlines;
     this.#alarms = alarms;
     this.#handlers = handlers;
+    handlers.damage?.onFound(() => this.#leftOut(0));
     this.#reads = new DiskReads(storage, deadlines, {
       read: (id, found) => handlers.read(id, found),
       failed: (error, isLasting) => {
@@ -205,6 +207,7 @@ export class DriverDisk {
     this.#loading = undefined;
     this.#deferred = undefined;
     const { stored, unsound } = await soundStored(found, this.#leftOut);
+    this.#leftOut(0);
     if (unsound > 0) {
       this.#alarms.raise(
         'history-mended',
@@ -222,7 +225,9 @@ export class DriverDisk {
 
   readonly #leftOut = (records: number): void => {
     this.#damaged += records;
-    this.#alarms.raise('records-lost', `${this.#damaged} ${damaged}`);
+    // Both count an entry with a wrong checksum.
+    const count = Math.max(this.#damaged, this.#handlers.damage?.count ?? 0);
+    if (count > 0 && !this.#isClosed()) this.#alarms.raise('records-lost', `${count} ${damaged}`);
   };
 
   /** Until the node starts, only lists are read. */

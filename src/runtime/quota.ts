@@ -119,6 +119,6 @@ export class Quota {
 
 const evictable =
   'The browser has not agreed to keep what this page stores, and may delete all of it at once when space runs short: ' +
-  'bookmark or install the page and ask again, and keep the room open in another browser, too.';
+  'install the page and ask again, and keep the room open in another browser, too.';
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;

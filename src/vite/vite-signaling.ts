@@ -82,12 +82,19 @@ function introduce(
   const isAllowedHost = (name: string): boolean => allows(allowedHosts, name);
   const options = { ...optionsFromEnvironment(process.env), isAllowedHost };
   const signaling = startKept?.(options) ?? new Service(options).signaling;
+  const warnOfTaken = (): void =>
+    vite.config.logger?.warnOnce(`[tabring] The application takes all WebSockets of its server. ${advice}`);
+  // Nuxt passes each WebSocket on to its own server, except those at Vite's base.
+  const moveToBase = (request: IncomingMessage): void => {
+    if (isFromTab(request, vite)) request.url = vite.config.base + request.url?.replace(/^[^?]*/, '');
+  };
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     // An earlier listener has answered, or reads from the socket.
     const isTaken = !socket.writable || socket.listenerCount('data') > 0;
     if (isFromTab(request, vite)) {
-      if (isTaken)
-        vite.config.logger?.warnOnce(`[tabring] The application takes all WebSockets of its server. ${advice}`);
+      // A proxy answers later, by piping its server's bytes into the socket.
+      socket.once('pipe', warnOfTaken);
+      if (isTaken) warnOfTaken();
       else signaling.upgrade(request, socket, head);
     } else if (server.listenerCount('upgrade') === 1) {
       // Without this listener, Node would have treated the request as an ordinary one.
@@ -98,10 +105,12 @@ function introduce(
     }
   };
   const stop = (): void => {
+    server.off('upgrade', moveToBase);
     server.off('upgrade', onUpgrade);
     server.off('close', stop);
     signaling.close();
   };
+  if (vite.config.plugins?.some(({ name }) => name.startsWith('nuxt:'))) server.prependListener('upgrade', moveToBase);
   server.on('upgrade', onUpgrade);
   server.on('close', stop);
   return stop;

@@ -22,6 +22,7 @@ export interface ViteServer {
   readonly middlewares?: { use(handler: (request: object, response: unknown, next: () => void) => void): unknown };
   readonly config: KeeperConfig & {
     readonly base: string;
+    readonly plugins?: readonly { readonly name: string }[];
     readonly server?: {
       readonly allowedHosts?: AllowedHosts;
       readonly middlewareMode?: unknown;

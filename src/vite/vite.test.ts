@@ -5,6 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer as createHttpServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
 import { createLogger, createServer, type InlineConfig, preview } from 'vite';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { TestClient } from '../server/test-client.ts';
@@ -152,4 +153,29 @@ test('a module that opens a store runs where import.meta.hot has no data, as in 
   const data = {};
   await run({ data });
   expect(data).toEqual({ opensStores: true });
+});
+
+test.each([
+  ['nuxt:config', false],
+  ['another-framework', true],
+])('[APP-29] %s passes WebSockets outside of the base on to its own server; warned: %s', async (name, isWarned) => {
+  const { http, url } = await listening();
+  let passedOn = 0;
+  http.on('upgrade', (request, socket) => {
+    if (request.url?.startsWith('/_assets/')) return;
+    passedOn += 1;
+    setImmediate(() => new PassThrough().pipe(socket));
+  });
+  const warnOnce = vi.fn();
+  const vite = await createServer({
+    ...options(),
+    base: '/_assets/',
+    plugins: [{ name }, tabring()],
+    customLogger: { ...createLogger('silent'), warnOnce },
+    server: { middlewareMode: { server: http }, ws: false },
+  });
+  onTestFinished(() => vite.close());
+  await expectWelcome(url, 'aaaaaaaaaaaa');
+  expect(passedOn).toBe(Number(isWarned));
+  expect(warnOnce.mock.calls).toEqual(isWarned ? [[expect.stringContaining('tabring serve')]] : []);
 });

@@ -107,8 +107,8 @@ test('a list of 336c95d3 runs unchanged', async ({ page }) => {
   await expect(page.getByRole('status')).toHaveText('Saved on this device');
 });
 
-for (const version of ['1.2.0', '1.4.0', '1.5.0', '1.6.0'])
-  test(`a board of ${version} runs unchanged`, { tag: ['1.2.0', '1.6.0'].includes(version) ? '@ci' : '@all' }, async ({
+for (const version of ['1.2.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'])
+  test(`a board of ${version} runs unchanged`, { tag: ['1.2.0', '1.7.0'].includes(version) ? '@ci' : '@all' }, async ({
     page,
   }) => {
     await using server = await serveFolder(await buildEarlier('board', version));

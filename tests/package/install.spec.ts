@@ -1,10 +1,11 @@
 /** The package as npm installs it in an empty project: from a repository, and from the packed file. */
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
-import { basename, join, resolve } from 'node:path';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
-import { emptyFolder, run } from './empty.ts';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { emptyFolder, run, runWith } from './empty.ts';
 import { project, root, tarball } from './pack.ts';
 
 const test = base.extend<{ empty: string }>({
@@ -44,10 +45,10 @@ async function committed(): Promise<string> {
   return `git+file://${repository}`;
 }
 
-/** The npm of this major version; undefined if it is not available. */
+/** The folder with the command of npm in this major version; undefined if it is not available. */
 async function npmOf(version: string): Promise<string | undefined> {
   const folder = join(project(), 'npm', version);
-  const npm = join(folder, 'node_modules/npm/bin/npm-cli.js');
+  const npm = join(folder, 'node_modules/.bin');
   if (existsSync(npm)) return npm;
   await mkdir(folder, { recursive: true });
   const installed = run(folder, 'npm', 'install', '--prefer-offline', '--prefix', folder, `npm@${version}`);
@@ -60,18 +61,38 @@ async function npmOf(version: string): Promise<string | undefined> {
 const imports = `Promise.all(['tabring', 'tabring/testing', 'tabring/sim'].map((name) => import(name)))
   .then(([{ openStore }, { MemoryHub }, { simulate }]) => console.log(openStore.name, MemoryHub.name, simulate.name))`;
 
-/** 10 comes with Node 20 and 22, 11 with Node 24. */
-for (const version of ['10', '11'])
-  for (const [source, specOf] of Object.entries({ 'a git repository': committed, 'the packed file': tarball })) {
+/** The guide's block of commands for each source, with this repository in place of the clone. */
+const sources = {
+  // The set-up has run the first command, `npm pack`.
+  'the packed file': async ([packed = '']: string[]) => ({
+    spec: tarball(),
+    commands: packed.replace(/^npm pack .*/, '').replace(/\.\/tabring-.*\.tgz/, tarball()),
+  }),
+  async 'a git repository'([, fromGit = '']: string[]) {
+    const spec = await committed();
+    return { spec, commands: fromGit.replace('git+file:///path/to/clone', spec) };
+  },
+};
+
+/** 10 comes with Node 20 and 22, 11 with Node 24. 12 does not run on Node 20. */
+for (const version of ['10', '11', '12'])
+  for (const [source, commandsOf] of Object.entries(sources)) {
     test(`[INIT-2] npm ${version} installs the package from ${source}, and a new project names that`, async ({
       empty,
     }) => {
       // For a repository, npm installs all that the build needs, which takes minutes on busy cores.
       test.setTimeout(560_000);
+      const node = version === '12' ? findNewerNode() : process.execPath;
+      if (node === undefined) return skip(withoutNewerNode);
       const npm = await npmOf(version);
       if (npm === undefined) return skip(`npm ${version} is not to be had here`);
-      const spec = await specOf();
-      await run(empty, process.execPath, npm, 'install', '--prefer-offline', spec);
+      const guide = await readFile(join(root, 'docs/guide/install.md'), 'utf8');
+      const { spec, commands } = await commandsOf(guide.match(/(?<=```sh\n)[^`]+/g) ?? []);
+      const PATH = [npm, dirname(node), process.env.PATH].join(delimiter);
+      const shell = (cwd: string, script: string) =>
+        runWith({ PATH, npm_config_prefer_offline: 'true' }, cwd, 'sh', '-ec', script);
+      expect((await shell(empty, 'npm --version')).stdout).toMatch(new RegExp(`^${version}\\.`));
+      await shell(empty, commands);
       expect(await run(empty, process.execPath, '--eval', imports)).toBe('openStore MemoryHub simulate\n');
 
       await run(empty, 'node_modules/.bin/tabring', 'init', 'app');
@@ -79,5 +100,6 @@ for (const version of ['10', '11'])
       const file = /^file:(.*)/.exec(tabring)?.[1];
       if (file === undefined) expect(tabring).toBe(spec);
       else expect(await realpath(resolve(empty, 'app', file))).toBe(await realpath(spec));
+      if (version === '12') await shell(join(empty, 'app'), 'npm install --package-lock-only --ignore-scripts');
     });
   }

@@ -2,7 +2,7 @@
  * Pages made by each bundler, and one without a bundler. Two tabs of a real browser each open a store, and are one
  * ring. Invariant: the pages have only the files of a release.
  */
-import { copyFile, mkdir } from 'node:fs/promises';
+import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect } from '@playwright/test';
@@ -116,6 +116,36 @@ test('[MEM-4] esbuild, with the worker’s file copied beside the bundle', async
   await expectApp(ring, `${served.url}/#esbuild-worker`, true);
   await expectClock(ring);
 });
+
+const cases = [
+  { name: 'a module without the file', format: 'esm', isNamed: false },
+  { name: 'a classic script', format: 'iife', isNamed: false },
+  { name: 'a classic script that names the file', format: 'iife', isNamed: true },
+] as const;
+
+for (const { name, format, isNamed } of cases)
+  test(`[MEM-18] ${name} has its worker or one warning, and violates no policy`, { tag: '@ci' }, async ({ page }) => {
+    const folder = await newFolder(name);
+    const contents = `import { openStore } from 'tabring';
+      addEventListener('securitypolicyviolation', ({ blockedURI }) => console.warn(blockedURI));
+      globalThis.opened = Promise.all(['a', 'b'].map(async (room) => (await openStore({ room })).view().self.id));`;
+    const stdin = { contents, resolveDir: project() };
+    await build({ stdin, outfile: join(folder, 'main.js'), bundle: true, format, logLevel: 'error' });
+    await copyFile(join(project(), 'node_modules/tabring/lib/src/browser/clock-worker.js'), join(folder, 'timers.js'));
+    await writeFile(
+      join(folder, 'index.html'),
+      `<!doctype html><meta http-equiv="Content-Security-Policy" content="default-src 'self'">
+      ${isNamed ? '<meta name="tabring-clock" content="timers.js">' : ''}
+      <script ${format === 'esm' ? 'type="module"' : ''} src="main.js"></script>`,
+    );
+    await using served = await serveFolder(folder);
+    const warnings: string[] = [];
+    page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
+    await page.goto(served.url);
+    await page.evaluate('opened');
+    await expect.poll(() => page.workers().length).toBe(isNamed ? 2 : 0);
+    await expect.poll(() => warnings).toEqual(isNamed ? [] : [expect.stringContaining('timer worker has not started')]);
+  });
 
 const withCollection = { contents: "import './main.js'; export { openCollection } from 'tabring';" };
 

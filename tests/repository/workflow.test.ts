@@ -13,6 +13,11 @@ test('the workflow runs two tiers for each commit, and all on a schedule', () =>
   expect(workflow).toMatch(/npm run test:all -- --install\n +if: github.event_name == 'schedule'/);
 });
 
+test('the workflow runs `npm test` on the oldest Node.js, and on the current one', () => {
+  expect(workflow).toMatch(/node: \['20'\]\n +include:\n.*\n +node: current$/m);
+  expect(workflow).toMatch(/node-version: \$\{\{ matrix\.node \}\}\n +- run: npm test$/m);
+});
+
 test('actionlint finds nothing in the workflows', ({ skip }) => {
   const actionlint = findActionlint() ?? skip(withoutActionlint);
   // Its verdict must not depend on the other linters that a machine happens to have.

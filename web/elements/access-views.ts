@@ -33,7 +33,7 @@ export const invitation = (title: TextName, note: TextName, secret?: string): Vi
     const share = () => navigator.share({ title: document.title, url: link });
     return html`${secret ? html`<p part="notice" class="warning">${say('shutOutUnknown')}</p>` : nothing}
       <p>${say(note)} ${isLoopback(link) ? say('localLink') : nothing}</p>
-      ${'share' in navigator ? button(say('share'), share, 'primary') : nothing}
+      ${typeof navigator.share === 'function' ? button(say('share'), share, 'primary') : nothing}
       ${button(say('copy'), copy)}
       ${qrCode(link, say('qrCode'))}
       <textarea readonly rows="5" dir="ltr" aria-label=${say('invitation')} .value=${link}></textarea>`;

@@ -173,6 +173,13 @@ export const english = {
   // Opening a backup.
   openBackup: 'Open a backup',
   noBackup: '“{name}” is not a backup. Choose a file created with “Save a backup”.',
+  backupPacked: '“{name}” is an archive or an office document. If the backup is inside, unpack it, and open that file.',
+  backupRichText: '“{name}” was saved as rich text. Open the original backup, or save this file as plain text.',
+  backupPage: '“{name}” is a web page, not a backup. If that page shows the backup, download the file itself.',
+  backupDatabase:
+    '“{name}” is a database, not a backup. If it is from the server, ask its operator to export the room.',
+  backupTable: '“{name}” is a table, not a backup. Choose a file created with “Save a backup”.',
+  backupOtherJson: '“{name}” is a JSON file of another kind, not a backup. Choose a file created with “Save a backup”.',
   backupEmpty: '“{name}” contains nothing to restore.',
   restoreReading: 'Comparing “{name}” with this room …',
   restoreCompared: 'This room, compared with “{name}”:',

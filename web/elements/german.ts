@@ -183,6 +183,18 @@ export const german: Record<TextName, string> = {
   // Opening a backup.
   openBackup: 'Sicherung öffnen',
   noBackup: '„{name}“ ist keine Sicherung. Wähle eine Datei, die mit „Sicherung speichern“ entstanden ist.',
+  backupPacked:
+    '„{name}“ ist ein Archiv oder ein Office-Dokument. Wenn die Sicherung darin liegt, entpacke sie und öffne diese Datei.',
+  backupRichText:
+    '„{name}“ wurde als formatierter Text gespeichert. Öffne die ursprüngliche Sicherung oder speichere diese Datei als reinen Text.',
+  backupPage:
+    '„{name}“ ist eine Webseite, keine Sicherung. Wenn diese Seite die Sicherung zeigt, lade die Datei selbst herunter.',
+  backupDatabase:
+    '„{name}“ ist eine Datenbank, keine Sicherung. Wenn sie vom Server stammt, bitte seinen Betreiber, den Raum zu exportieren.',
+  backupTable:
+    '„{name}“ ist eine Tabelle, keine Sicherung. Wähle eine Datei, die mit „Sicherung speichern“ entstanden ist.',
+  backupOtherJson:
+    '„{name}“ ist eine andere JSON-Datei, keine Sicherung. Wähle eine Datei, die mit „Sicherung speichern“ entstanden ist.',
   backupEmpty: '„{name}“ enthält nichts, was sich zurückholen lässt.',
   restoreReading: '„{name}“ wird mit diesem Raum verglichen …',
   restoreCompared: 'Dieser Raum im Vergleich zu „{name}“:',

@@ -4,6 +4,7 @@
  *
  * @module
  */
+import { keepTyping } from '../room-parts/keep-typing.ts';
 import type { BadgeElement, ElementTexts, RoomMenuElement, RoomProperties } from './api.ts';
 import { Badge } from './badge.ts';
 import { RoomMenu } from './room-menu.ts';
@@ -12,6 +13,8 @@ export type { BadgeElement, ElementTexts, RoomMenuElement };
 
 customElements.define('tabring-badge', Badge);
 customElements.define('tabring-room-menu', RoomMenu);
+// This early, it also comes before the page's listeners that capture.
+keepTyping(window, 'capture', (field) => Object(field.getRootNode()).host instanceof RoomMenu);
 
 /** Derived from the props of a `div`, so that these types also compile without those of React. */
 type ReactProps<Elements, Element> = (Elements extends { div: infer Div } ? Omit<Div, 'ref'> : unknown) &

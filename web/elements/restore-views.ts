@@ -20,7 +20,7 @@ import type { TextName } from './english.ts';
 import { removalPicker, restorePicker } from './restore-picker.ts';
 import { saveBackup } from './save-backup.ts';
 import type { Menu, View } from './view.ts';
-import type { Words } from './words.ts';
+import { otherFiles, type Words } from './words.ts';
 
 /** An earlier state of a room, from any source. */
 interface Backup {
@@ -70,7 +70,7 @@ export async function showPreview(
     menu.show(isEmpty ? note(backup, 'backupEmpty') : preview(store, backup, report));
   } catch (error) {
     if (Object(error).name !== 'OtherFileError') throw error;
-    menu.show(note(backup, 'noBackup'));
+    menu.show(note(backup, otherFiles[Object(error).kind] ?? 'noBackup'));
   }
 }
 
@@ -215,7 +215,8 @@ function table(report: RestoreReport, words: Words, titles: Partial<Record<keyof
 
 function warnings({ problems, removed, wasCurrent, isIncomplete }: RestoreReport, { say, number }: Words) {
   const entry = ({ kind, name, reason, message }: RestoreProblem) =>
-    html`<li><bdi>${kind === 'line' ? say('restoreLine', { name }) : name}</bdi>: ${say(reasons[reason], { message })}</li>`;
+    html`<li><bdi>${kind === 'line' ? say('restoreLine', { name }) : name}</bdi>: ${say(reasons[reason], { message })}
+      ${reason === 'damaged' ? html`<small lang="en">${message}</small>` : nothing}</li>`;
   const list = html`<div class="warning">
     <p>${say(removed ? 'restoreSkipped' : 'restoreProblems', { count: number(problems.length) })}</p>
     <ul tabindex="0">${problems.slice(0, problemsShown).map(entry)}${problems.length > problemsShown ? html`<li>…</li>` : nothing}</ul>

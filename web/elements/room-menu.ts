@@ -2,6 +2,7 @@
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { eraseRoom, openRoomName, openSync, pageLink } from '../../src/index.ts';
+import { keepTyping } from '../room-parts/keep-typing.ts';
 import { qrStyles } from '../room-parts/qr-code.ts';
 import type { RoomMenuElement } from './api.ts';
 import type { TextName } from './english.ts';
@@ -190,6 +191,12 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
     const hasOtherOptions = options && (options.room !== this.options?.room || options.secret !== this.options.secret);
     const hasOtherRoom = store ? store.closed !== this.store?.closed : hasOtherOptions;
     if (hasOtherRoom && !this.#isErasing) this.#close();
+  }
+
+  protected override firstUpdated(): void {
+    // The window cannot see the fields if the menu is within a closed shadow root.
+    keepTyping(this.renderRoot, 'capture');
+    this.renderRoot.addEventListener('input', (event) => event.stopPropagation());
   }
 
   protected override updated(): void {

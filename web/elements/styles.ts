@@ -10,6 +10,18 @@ export const pageButtonStyle = css`
   background: ${accent}; color: ${surface}; font: inherit; font-weight: 600;
 `;
 
+/** 1 if the inherited text is light, else 0. */
+const isLight = css`clamp(0, (l - 60) * 1000, 1)`;
+
+/**
+ * The surface, with its lightness mirrored if it is on the same side as the text's. A relative colour has only one origin, so this one mixes
+ * both: its `l` is a quarter of the surface's, plus 75 for light text.
+ */
+const behindText = css`lab(
+  from color-mix(in lab, var(--_surface) 25%, lch(from currentColor calc(100 * ${isLight}) 0 0 / 1))
+  calc(${isLight} * min(4 * l - 300, 410 - 4 * l) + (1 - ${isLight}) * max(4 * l, 100 - 4 * l)) calc(4 * a) calc(4 * b) / 1
+)`;
+
 const common = css`
   :host {
     --_accent: ${accent};
@@ -32,6 +44,19 @@ const common = css`
   /* A short action dims nothing. */
   button[aria-disabled='true'] { opacity: 0.5; cursor: default; transition: opacity 0s 0.2s; }
   [part~='primary'] { background: var(--_accent); color: var(--_surface); }
+  /* These buttons stand in the page, whose text may have any colour. They keep its hue, on a background that contrasts with it. */
+  [part='button'], .row > [part='action'] { color: CanvasText; line-height: 1.4; -webkit-text-fill-color: currentColor; }
+  @supports (color: lch(from currentColor calc(l - 1) c h)) {
+    [part='button'], .row > [part='action'] {
+      color: lch(from currentColor calc(${isLight} * max(l, 80) + (1 - ${isLight}) * min(l, 33)) c h / 1);
+      background: color-mix(in srgb, var(--_accent) 16%, ${behindText});
+    }
+  }
+  /* These float above the page, so the layout of a header does not apply to them. */
+  dialog, [part='card'] {
+    line-height: 1.35; white-space: normal; text-align: start; text-indent: 0; text-shadow: none; text-transform: none;
+    letter-spacing: normal; -webkit-text-fill-color: currentColor; pointer-events: auto;
+  }
   summary { padding-inline: 4px; line-height: 28px; cursor: pointer; }
   svg { display: block; flex: none; }
   [part='notice'] svg { inline-size: 22px; block-size: 22px; color: var(--_bad); stroke-width: 1.5; }
@@ -41,7 +66,7 @@ export const badgeStyles = css`
   ${common}
   :host { display: block; }
   /* Three lines, or a button. */
-  .row { display: flex; align-items: center; gap: 8px; block-size: max(44px, 4em); font-size: 0.8125em; line-height: 1.3; }
+  .row { display: flex; align-items: center; gap: 8px; block-size: max(44px, 4em); font-size: 0.8125em; line-height: 1.3; white-space: normal; }
   .lines { flex: 1; min-inline-size: 0; }
   [part='status'], [part='transfer'] { display: flex; align-items: baseline; gap: 6px; }
   [part='status']::before {
@@ -51,7 +76,11 @@ export const badgeStyles = css`
   .well::before { color: var(--_good); background-color: var(--_good); }
   .bad::before { color: var(--_bad); background-color: var(--_bad); }
   .inline, [part='transfer'] { padding-inline-start: 16px; }
-  .inline.serious { color: var(--_bad); font-weight: 600; }
+  /* Red may be illegible on the page's own background. */
+  .inline.serious {
+    inline-size: fit-content; margin-inline-start: 12px; padding-inline: 4px; border-radius: 4px;
+    background: var(--_surface); color: var(--_bad); font-weight: 600;
+  }
   .inline, .lines span { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
   /* No "…" gets a line of its own. */
   .lines:not(:has(.inline, progress)) span { text-wrap: balance; }
@@ -63,7 +92,7 @@ export const badgeStyles = css`
   [part='card'] {
     position: fixed; z-index: 1000; inset: auto 12px calc(88px + env(safe-area-inset-bottom)); inline-size: auto; max-inline-size: 480px;
     max-block-size: 60dvh; margin: 0 auto; padding: 14px; overflow-y: auto; border: 2px solid var(--_accent); border-radius: 16px;
-    background: var(--_surface); color: CanvasText; box-shadow: 0 6px 24px rgb(0 0 0 / 30%); font-size: 1.15em; line-height: 1.35;
+    background: var(--_surface); color: CanvasText; box-shadow: 0 6px 24px rgb(0 0 0 / 30%); font-size: 1.15em;
     animation: appear 0.5s;
   }
   [part='card'].serious { --_accent: var(--_bad); background: color-mix(in srgb, var(--_bad) 7%, var(--_surface)); }

@@ -3,8 +3,18 @@ import type { ElementTexts } from './api.ts';
 import { english, type TextName } from './english.ts';
 import { german } from './german.ts';
 
+/** By the `kind` of an OtherFileError. */
+export const otherFiles: Readonly<Record<string, TextName>> = {
+  archive: 'backupPacked',
+  'rich-text': 'backupRichText',
+  page: 'backupPage',
+  database: 'backupDatabase',
+  table: 'backupTable',
+  json: 'backupOtherJson',
+};
+
 export class Words {
-  readonly #own: ElementTexts | undefined;
+  readonly #own: ElementTexts;
   readonly #builtIn: Record<TextName, string>;
   readonly #locale: string | undefined;
 
@@ -12,14 +22,17 @@ export class Words {
   constructor(language: string, own?: ElementTexts) {
     const [main] = /^[a-z]{2,3}(?![a-z])/.exec(language.toLowerCase()) ?? [];
     // A page's own text for a device that runs out of space also serves for a full one.
-    this.#own = own?.deviceFull ? { noSpace: own.deviceFull, ...own } : own;
+    // A page's own text for a file that is no backup serves for each kind of file.
+    const { deviceFull, noBackup } = own ?? {};
+    const forFiles = noBackup ? Object.fromEntries(Object.values(otherFiles).map((name) => [name, noBackup])) : {};
+    this.#own = { ...(deviceFull && { noSpace: deviceFull }), ...forFiles, ...own };
     this.#builtIn = main === 'de' ? german : english;
     // The user's region decides the order of day and month.
     this.#locale = globalThis.navigator?.languages?.find((tag) => tag.split('-')[0] === main) ?? main;
   }
 
   readonly say = (name: TextName, values: Readonly<Record<string, string>> = {}): string =>
-    (this.#own?.[name] ?? this.#builtIn[name]).replace(/\{(\w+)\}/g, (whole, value: string) => values[value] ?? whole);
+    (this.#own[name] ?? this.#builtIn[name]).replace(/\{(\w+)\}/g, (whole, value: string) => values[value] ?? whole);
 
   readonly number = (count: number): string => count.toLocaleString(this.#locale);
 

@@ -37,7 +37,7 @@ export class DiskPanel extends LitElement {
       this.answer = () =>
         kept
           ? msg('The browser granted the request.')
-          : msg('The browser declined. It may agree later, once you have used this page more.');
+          : msg('The browser declined. It may agree once you have installed this page.');
     } catch (error) {
       this.answer = () => `${msg('The browser was not asked.')} ${explained(error)}`;
     }

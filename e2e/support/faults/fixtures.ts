@@ -6,6 +6,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test as base } from '../fixtures.ts';
+import { inSqlite } from '../launch.ts';
 import { Device, type DeviceOptions } from './device.ts';
 
 interface Fixtures {
@@ -15,11 +16,13 @@ interface Fixtures {
 
 export const test = base.extend<Fixtures>({
   // The cluster is requested so that its pages are closed after the devices' own.
-  startDevice: async ({ cluster: _ }, use) => {
+  startDevice: async ({ cluster: _, launchOptions }, use) => {
+    const ofProject = launchOptions.args?.filter((flag) => flag === inSqlite) ?? [];
     const folder = await mkdtemp(join(tmpdir(), 'tabring-devices-'));
     const devices: Device[] = [];
     await use(async (profile, options) => {
-      const device = await Device.start(profile ?? (await mkdtemp(join(folder, 'profile-'))), options);
+      const args = [...ofProject, ...(options?.args ?? [])];
+      const device = await Device.start(profile ?? (await mkdtemp(join(folder, 'profile-'))), { ...options, args });
       devices.push(device);
       return device;
     });

@@ -15,6 +15,7 @@ import { KeyedQueue } from '../../store/requests/keyed-queue.ts';
 import { checkValue } from '../../store/validation.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { type LineEffect, mergeLine, type Present } from '../room-file/changes.ts';
+import { warningOfIgnored } from '../room-file/ignored-fields.ts';
 import { ImportedFiles } from '../room-file/imported-files.ts';
 import type { FileSource } from '../room-file/lines.ts';
 import { type ParsedLine, parseBackup, parseFile } from '../room-file/parse.ts';
@@ -105,9 +106,12 @@ async function* importLines<T>(
 
   /** The lines to import now. A damaged line without a key passes the `prefix` filter, since its key may have had that prefix. */
   async function* lines(): AsyncGenerator<ParsedLine> {
+    const warnOfIgnored = warningOfIgnored();
     for await (const parsed of restore ? parseBackup(file, onIncomplete) : parseFile(file)) {
       if (restore) warnOfOtherRoom(store, parsed);
-      if ((parsed.key?.startsWith(prefix) ?? true) && !(restore && restored.holdsBack(parsed))) yield parsed;
+      if (parsed.key?.startsWith(prefix) === false) continue;
+      warnOfIgnored(parsed);
+      if (!(restore && restored.holdsBack(parsed))) yield parsed;
     }
   }
 

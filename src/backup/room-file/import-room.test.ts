@@ -1,6 +1,6 @@
 /** Imports into rings of real stores. */
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Store } from '../../api/api.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { type CartItems, ring, within } from '../../store/store.fixture.ts';
@@ -270,4 +270,14 @@ test.each([
   ['other text', 'Dear all, here it is.\n'.repeat(5000)],
 ])('[FILE-3] a file of another kind has one outcome: %s', async (kind, file) => {
   expect(await take(await newRoom(), [file])).toEqual([expect.stringMatching(`^this is no export.*${kind}`)]);
+});
+
+test('[FILE-11] an import warns of the fields that it ignores, and of none in an export', async () => {
+  const room = await newRoom();
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  await take(room, recorded('room'));
+  await take(room, await fileOf(room));
+  expect(await take(room, '{"key":"couch","value":{"rev":"1-a"},"doc":{}}')).toEqual(['added']);
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('ignores "doc" in line 1'));
+  warn.mockRestore();
 });

@@ -6,26 +6,45 @@ export class OtherFileError extends SyntaxError {
   readonly code = 'other-file';
 }
 
-/** The first pattern that matches counts. A byte that is no UTF-8 has become U+FFFD. */
-const kinds: readonly (readonly [beginning: RegExp, kind: string])[] = [
+/** The first pattern that matches counts. A byte that is no UTF-8 has become U+FFFD. The room's menu has its own texts for the kinds. */
+const kinds: readonly (readonly [beginning: RegExp, kind: string, words: string])[] = [
   [
     /^SQLite format 3/,
+    'database',
     'an SQLite database; if it is that of a kept node, start "tabring keep" with it and export the room',
   ],
-  [/^PK\p{Cc}/u, 'a ZIP archive or an office document; if the export is inside, unpack it'],
-  [/^\p{Cc}\uFFFD\p{Cc}/u, 'a file packed by gzip; unpack it'],
-  [/^%PDF/, 'a PDF document'],
-  [/^\{\\rtf/, 'rich text; save it as plain text'],
-  [/^\uFFFD+(PNG|\p{Cc})|^GIF8|(?![\t\n])\p{Cc}/u, 'binary data'],
-  [/^\s*</, 'HTML or XML'],
-  [/^\s*[[{]/, 'JSON of another kind'],
-  [/^[^\s,;]+([,;\t][^,;\t]*)+$/, 'a table, such as CSV'],
+  [/^PK\p{Cc}/u, 'archive', 'a ZIP archive or an office document; if the export is inside, unpack it'],
+  [/^\p{Cc}\uFFFD\p{Cc}/u, 'archive', 'a file packed by gzip; unpack it'],
+  // 7-Zip, RAR, bzip2, xz, Zstandard, LZ4 and tar.
+  [
+    /^(7z\uFFFD+'|Rar!\p{Cc}|BZh\d1AY&SY|\uFFFD7zXZ|\(\uFFFD\/\uFFFD|\p{Cc}"M\p{Cc})|\0ustar/u,
+    'archive',
+    'an archive or a packed file; unpack it',
+  ],
+  [/^%PDF/, 'binary', 'a PDF document'],
+  [/^\{\\rtf/, 'rich-text', 'rich text; save it as plain text'],
+  [/^\uFFFD+(PNG|\p{Cc})|^GIF8|(?![\t\n])\p{Cc}/u, 'binary', 'binary data'],
+  [/^\s*</, 'page', 'HTML or XML; if it is a page that shows the export, download the file itself'],
+  [/^\s*[[{]/, 'json', 'JSON of another kind'],
+  [/^[^\s,;]+([,;\t][^,;\t]*)+$/, 'table', 'a table, such as CSV'],
 ];
 
+function kindOf(line: string): { readonly kind: string; readonly words: string } {
+  // The mark of tar is at byte 257.
+  const beginning = line.slice(0, 270);
+  const [, kind = 'text', words = 'other text'] = kinds.find(([pattern]) => pattern.test(beginning)) ?? [];
+  return { kind, words };
+}
+
+/** `kind` is no public field. */
 export function otherFileError(firstLine: string): OtherFileError {
-  const beginning = firstLine.slice(0, 200);
-  const [, kind = 'other text'] = kinds.find(([pattern]) => pattern.test(beginning)) ?? [];
-  return new OtherFileError(
-    `this is no export of a room, which has lines like {"key":"a","value":1}: it looks like ${kind}`,
-  );
+  const { kind, words } = kindOf(firstLine);
+  const message = `this is no export of a room, which has lines like {"key":"a","value":1}: it looks like ${words}`;
+  return Object.assign(new OtherFileError(message), { kind });
+}
+
+/** An archive without compression has the lines of its export, and the first one is joined to its header. */
+export function archiveProblem(line: string): SyntaxError | undefined {
+  const { kind, words } = kindOf(line);
+  return kind === 'archive' ? new SyntaxError(`it looks like a part of ${words}`) : undefined;
 }

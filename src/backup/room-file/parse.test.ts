@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { warningOfIgnored } from './ignored-fields.ts';
 import { parseFile } from './parse.ts';
 
 /** The key of each record, or the line of a damaged one. */
@@ -53,4 +54,48 @@ test('[FILE-3] a line that is cut anywhere takes no later line with it', async (
 
 test('[FILE-3] an element that is no record stops no other', async () => {
   expect(await read('[{"key":"a","value":1},null,"b",{"key":"c","value":1}]')).toEqual(['a', 1, 1, 'c']);
+});
+
+const bytesOf = (text: string) => [Uint8Array.from(text, (character) => character.charCodeAt(0))];
+const tarHeader = `${'room.jsonl'.padEnd(257, '\0')}ustar`.padEnd(512, '\0');
+
+test.for([
+  ['ZIP', 'PK\x03\x04\x14\0'],
+  ['gzip', '\x1f\x8b\x08\0'],
+  ['7-Zip', "7z\xbc\xaf'\x1c"],
+  ['RAR', 'Rar!\x1a\x07'],
+  ['bzip2', 'BZh91AY&SY'],
+  ['xz', '\xfd7zXZ\0'],
+  ['Zstandard', '(\xb5/\xfd'],
+  ['LZ4', '\x04"M\x18'],
+  ['tar', tarHeader],
+])('[FILE-3] a file of %s is to be unpacked, also if some of its lines can be read', async ([, beginning]) => {
+  const problem = { message: expect.stringContaining('unpack it') };
+  expect((await parseFile(bytesOf(`${beginning}`)).next()).value).toMatchObject({
+    problem: { ...problem, name: 'OtherFileError', kind: 'archive' },
+  });
+  const stored = bytesOf(`${beginning}{"key":"a","value":1}\n{"key":"b","value":2}\n`);
+  expect((await parseFile(stored).next()).value).toMatchObject({ line: 1, problem });
+});
+
+test.for([
+  ['{"id":"a","key":"a","value":{"rev":"1-x"},"doc":{"title":"tea"}}', ['id', 'doc']],
+  ['{"key":"a","value":"dGVh","base64":true,"expiration":null}', ['base64']],
+  ['{"key":"a","value":1,"text":"tea","deleted":"yes","room":"hall"}', ['text', 'deleted', 'room']],
+  ['{"key":"a","siblings":[{"text":"tea","by":"Ann"},{"base64":"AP8="}]}', ['by']],
+  ['{"key":"a","value":1,"history":"x","room":{"id":"x"},"parts":2,"keys":1,"last":true}', undefined],
+  ['{"key":"a","deleted":true,"incomplete":true}', undefined],
+] as const)('[FILE-11] the line %s has the ignored fields %j', async ([line, ignored]) => {
+  const { value } = await parseFile(line).next();
+  expect([value.content.key, value.ignored]).toEqual(['a', ignored]);
+});
+
+test('[FILE-11] each ignored field is named once, and at most twenty are', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  const warnOfIgnored = warningOfIgnored();
+  for (let line = 1; line < 100; line++) warnOfIgnored({ line, ignored: ['doc', `of ${line}`] });
+  expect(warn.mock.calls).toHaveLength(19);
+  expect(warn.mock.calls[0]?.[0]).toContain('ignores "doc","of 1" in line 1');
+  expect(warn.mock.calls[1]?.[0]).toContain('ignores "of 2" in line 2');
+  warn.mockRestore();
 });

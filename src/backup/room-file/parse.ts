@@ -3,10 +3,11 @@
  * invariant: a damaged record is reported with the number of its line, and stops nothing else ([FILE-3]).
  */
 import { isPlausible, ungarbled } from './code-pages.ts';
+import { ignoredFieldsOf } from './ignored-fields.ts';
 import { checkFileRecord } from './imported-files.ts';
 import { parseJson } from './json.ts';
 import type { FileSource } from './lines.ts';
-import { otherFileError } from './other-file.ts';
+import { archiveProblem, otherFileError } from './other-file.ts';
 import { hasGainedQuestionMarks, isRecord, type KeyLine, keyLineOf } from './record.ts';
 import { type RecordText, recordTextsOf } from './record-texts.ts';
 
@@ -26,6 +27,8 @@ export type ParsedLine = {
   readonly isIncomplete?: true;
   /** How many keys with updates the line's document had. Files up to 1.4.0 do not say. */
   readonly parts?: number;
+  /** The fields of a record with content that are no part of it. */
+  readonly ignored?: readonly string[];
 } & ({ readonly content: KeyLine } | { readonly problem: unknown });
 
 /** If this many records come before the first one with a key, the file is something else, and the rest is not read. */
@@ -111,7 +114,8 @@ function parseRecords(line: number, text: string): ParsedLine[] {
   try {
     data = parseJson(text);
   } catch (problem) {
-    return [{ line, key: undefined, likelyKey: /^\{\s*"key":\s*"([^"\\]*)"/.exec(text)?.[1], problem }];
+    const likelyKey = /^\{\s*"key":\s*"([^"\\]*)"/.exec(text)?.[1];
+    return [{ line, key: undefined, likelyKey, problem: archiveProblem(text) ?? problem }];
   }
   const hasLostCharacters = text.includes('\uFFFD');
   const hasQuestionMarks = text.includes('?');
@@ -130,7 +134,9 @@ function parseRecords(line: number, text: string): ParsedLine[] {
     };
     try {
       const content = keyLineOf(record);
-      if (content.isUntouched) return { ...place, content };
+      const ignored = ignoredFieldsOf(Object(record));
+      const whole = { ...place, content, ...(ignored.length > 0 && { ignored }) };
+      if (content.isUntouched) return whole;
       if (hasLostCharacters)
         throw new TypeError('some of its characters were lost when the file was saved: save it as UTF-8');
       if (hasQuestionMarks && hasGainedQuestionMarks(record)) {
@@ -139,7 +145,7 @@ function parseRecords(line: number, text: string): ParsedLine[] {
         );
       }
       checkFileRecord(content);
-      return { ...place, content };
+      return whole;
     } catch (problem) {
       return { ...place, problem };
     }

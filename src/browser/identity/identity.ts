@@ -97,7 +97,7 @@ export const browserApis = {
 } satisfies IdentityApis;
 
 /** Browsers offer Web Locks only in secure contexts. */
-export const hasWebLocks = (): boolean => globalThis.navigator?.locks !== undefined;
+export const hasWebLocks = (): boolean => Boolean(globalThis.navigator?.locks);
 
 /**
  * Called before a database is opened again that was closed under its tab. The lock may have gone with the site's

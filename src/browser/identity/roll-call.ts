@@ -6,7 +6,7 @@ import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
 
 const channelOf = (node: NodeId): BroadcastChannel | undefined =>
-  typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel(`tabring/roll-call/${node}`);
+  globalThis.BroadcastChannel ? new BroadcastChannel(`tabring/roll-call/${node}`) : undefined;
 
 /** `keyCommits`: how often the tab has stored keys. Returns the function that ends the answers. */
 export function answerRollCalls(node: NodeId, keyCommits = (): number => 0): () => void {

@@ -1,6 +1,7 @@
 /** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
 import { replaceAddress } from '../../room/invitations/address.ts';
 import { isDangling, tabFolder } from '../../room/invitations/keyring.ts';
+import { loadedHash, takeLoaded } from '../../room/invitations/loaded-invitation.ts';
 import { isSecret, keysOf } from '../../room/secret/keys.ts';
 import { nodeOf, nodePattern } from './identity.ts';
 
@@ -27,9 +28,10 @@ export function forgetRoom(here: RoomHere): void {
       // A storage that is switched off has nothing.
     }
   }
+  const namesRoom = (hash: string): boolean => leadsTo(here, hash) || isDangling(hash);
+  if (namesRoom(loadedHash())) takeLoaded();
   // With its link in the address, a tab that the browser restores would enter the room again.
-  if (globalThis.history !== undefined && (leadsTo(here, location.hash) || isDangling(location.hash)))
-    replaceAddress({ hash: '' });
+  if (globalThis.history && namesRoom(location.hash)) replaceAddress({ hash: '' });
 }
 
 /**

@@ -9,6 +9,7 @@ import type { Alive } from '../../core/storage.ts';
 import { soundAlive } from '../../wire/stored.ts';
 import { atOnce } from './at-once.ts';
 import { BlockedError, unlessBeingDeleted } from './blocked.ts';
+import { isIntact } from './checksums.ts';
 import { databaseVersion } from './version.ts';
 
 /**
@@ -34,6 +35,9 @@ export async function contentsOf(name: string): Promise<Contents> {
 /** The wall time in ms at which the node last had contact with its room; undefined if the database does not tell. */
 export const lastContactOf = async (name: string): Promise<number | undefined> => (await noteOf(name))?.at;
 
+export const intactAlive = (record: unknown): Alive | undefined =>
+  isIntact('alive', record) ? soundAlive(record) : undefined;
+
 /** Undefined if the node has no note, or it cannot be read. */
 export async function noteOf(name: string): Promise<Alive | undefined> {
   const database = await openExisting(name).catch(() => undefined);
@@ -41,7 +45,7 @@ export async function noteOf(name: string): Promise<Alive | undefined> {
     // The records of other versions may mean something else.
     if (database === undefined || database.version < 3 || database.version > databaseVersion) return undefined;
     const [alive] = await atOnce(database.transaction('meta'), ({ store }) => [store.get('alive')]);
-    return soundAlive(alive);
+    return intactAlive(alive);
   } catch {
     return undefined;
   } finally {

@@ -2,8 +2,10 @@
 import { limits } from '../../core/limits.ts';
 import type { OpenedEntry, StoredEntries } from '../../core/storage.ts';
 import { atOnce } from './at-once.ts';
+import type { Damage } from './damage.ts';
 import { KeyOrder, type RecordKey } from './record-keys.ts';
-import { type Database, entryOf, type KeyRecord } from './records.ts';
+import { entryOf, intact } from './records.ts';
+import type { Database, KeyRecord } from './schema.ts';
 
 /** Entries that one request to IndexedDB reads. */
 export const pageLength = 500;
@@ -16,13 +18,15 @@ export const endOf = (prefix: string): string => prefix + '\uffff'.repeat(limits
 
 export class EntryPages {
   readonly #database: Database;
+  readonly #damage: Damage;
   /** The prefixes that were read to their end. */
   readonly #prefixes: string[] = [];
   readonly #order = new KeyOrder();
   /** The first page of the database, which the opening has read. It often has the whole list. */
   #first: Page | undefined;
 
-  constructor(database: Database) {
+  constructor(database: Database, damage: Damage) {
+    this.#damage = damage;
     this.#database = database;
   }
 
@@ -86,7 +90,7 @@ export class EntryPages {
       entries.push([
         key,
         openedEntryOf(
-          records[at],
+          intact(key, records[at], this.#damage),
           withValues.some((prefix) => key.startsWith(prefix)),
         ),
       ]);
@@ -95,9 +99,11 @@ export class EntryPages {
   }
 }
 
+/** A damaged record has no entry, so the driver rejects it. */
 function openedEntryOf(record: KeyRecord | undefined, withValues: boolean): OpenedEntry {
-  const entry = entryOf(record as KeyRecord);
-  const preloaded = withValues && record?.values;
+  if (record === undefined) return record as never;
+  const entry = entryOf(record);
+  const preloaded = withValues && record.values;
   return preloaded ? Object.assign(entry, { preloaded }) : entry;
 }
 
@@ -106,11 +112,12 @@ export async function readRange(
   database: Database,
   from: string,
   to: string,
+  damage: Damage,
 ): Promise<{ entries: StoredEntries; end: string }> {
   const page = readPage(database, IDBKeyRange.bound(from, to, false, true));
   const [keys, records] = await Promise.all([page.keys, page.records]);
   return {
-    entries: keys.map((key, at) => [String(key), openedEntryOf(records[at], true)]),
+    entries: keys.map((key, at) => [String(key), openedEntryOf(intact(String(key), records[at], damage), true)]),
     end: keys.length < pageLength ? to : `${keys.at(-1)}\0`,
   };
 }

@@ -1,27 +1,29 @@
 /** The data that a node reads of its database before it works ([STO-7]). */
 import type { Stored } from '../../api/ports.ts';
 import { isStoreId } from '../../core/ids.ts';
-import type { ReapedShard, StoredEntries } from '../../core/storage.ts';
+import type { Alive, ReapedShard, StoredEntries } from '../../core/storage.ts';
 import { randomId } from '../../runtime/random-id.ts';
 import { soundAlive } from '../../wire/stored.ts';
 import { atOnce } from './at-once.ts';
+import { isIntact } from './checksums.ts';
+import type { Damage } from './damage.ts';
 import { EntryPages } from './entry-pages.ts';
-import type { Database, Schema } from './records.ts';
+import type { Database } from './schema.ts';
 
 /** The opening of a node that holds no prefix waits for this many keys. The others are read while the node already works. */
 const keysAtOnce = 5000;
 
 /** Takes the next epoch, and reads the node's notes and its first entries. */
-export const readAll = (database: Database, pages: EntryPages): Promise<Stored> =>
-  readWith(database, pages, takeEpoch(database));
+export const readAll = (database: Database, pages: EntryPages, damage: Damage): Promise<Stored> =>
+  readWith(database, pages, takeEpoch(database, damage));
 
 /** As `readAll`, for the database of another node: it writes nothing, and leaves out the store id and the epoch. */
-export async function peekAll(database: Database): Promise<Stored> {
+export async function peekAll(database: Database, damage: Damage): Promise<Stored> {
   const notes = atOnce(database.transaction('meta'), ({ store }) => [store.get('history'), store.get('alive')]);
   return readWith(
     database,
-    new EntryPages(database),
-    notes.then(([history, alive]) => ({ storeId: '', epoch: 0, ...notesOf(history, alive) })),
+    new EntryPages(database, damage),
+    notes.then(([history, alive]) => ({ storeId: '', epoch: 0, ...notesOf(history, alive, damage) })),
   );
 }
 
@@ -53,19 +55,17 @@ async function firstOf(pages: AsyncGenerator<StoredEntries, void>): Promise<Pick
   return { entries, rest: pages };
 }
 
-/** Shards that cannot be read do not keep the database from opening: every member has a copy. */
+/** Shards that are damaged or cannot be read do not keep the database from opening: every member has a copy. */
 async function readShards(database: Database): Promise<Pick<Stored, 'reaped'>> {
   const read = async () =>
     atOnce(database.transaction('meta'), ({ store }) => [store.getAll(IDBKeyRange.bound('reaped ', 'reaped ~'))]);
   const [records = []]: unknown[][] = await read().catch(() => []);
-  const reaped = records.filter(
-    (record): record is ReapedShard => typeof record === 'object' && record !== null && 'shard' in record,
-  );
+  const reaped = records.filter((record) => isIntact('reaped', record)).map(withoutChecksum<ReapedShard>);
   return reaped.length > 0 ? { reaped } : {};
 }
 
 /** A power cut or a full disk may take the epoch back, so a writer is not named by it alone ([VER-1]). */
-async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
+async function takeEpoch(database: Database, damage: Damage): Promise<Omit<Stored, 'entries'>> {
   const [storedId, lastEpoch, history, alive] = await atOnce(database.transaction('meta'), ({ store }) => [
     store.get('storeId'),
     store.get('epoch'),
@@ -81,12 +81,24 @@ async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
   if (isNew) await written;
   // The node shows its data meanwhile, and also if this fails ([STO-30]). Browsers have several names for a full disk; the next write raises the alarm.
   else written.catch(() => undefined);
-  return { storeId, epoch, ...notesOf(history, alive) };
+  return { storeId, epoch, ...notesOf(history, alive, damage) };
 }
 
-type Note = Schema['meta']['value'] | undefined;
+/** A damaged note counts as missing: it could confirm a write that no other device has, or give the room a wrong ring. */
+function notesOf(history: unknown, alive: unknown, damage: Damage): Pick<Stored, 'history' | 'alive'> {
+  const isUsable = (name: string, note: unknown): boolean => {
+    if (isIntact(name, note)) return true;
+    if (note !== undefined) damage.elsewhere(name);
+    return false;
+  };
+  return {
+    history: isUsable('history', history) && Array.isArray(history) ? [...history] : [],
+    ...(isUsable('alive', alive) && { alive: withoutChecksum<Alive>(alive) }),
+  };
+}
 
-function notesOf(history: Note, alive: Note): Pick<Stored, 'history' | 'alive'> {
-  const known = typeof alive === 'object' && 'uptime' in alive ? { alive } : {};
-  return { history: Array.isArray(history) ? history : [], ...known };
+/** The driver checks the shape. */
+function withoutChecksum<T>(record: unknown): T {
+  const { checksum, ...fields } = Object(record);
+  return fields;
 }

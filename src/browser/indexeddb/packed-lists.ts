@@ -8,9 +8,11 @@ import type { Stored } from '../../api/ports.ts';
 import type { StoredEntries, WriteBatch } from '../../core/storage.ts';
 import { soundAlive } from '../../wire/stored.ts';
 import { atOnce } from './at-once.ts';
+import { isIntact, withChecksum } from './checksums.ts';
+import type { Damage } from './damage.ts';
 import { endOf, pageLength, readRange } from './entry-pages.ts';
 import { type Pack, type PackKey, pack, unpack } from './packs.ts';
-import type { Database } from './records.ts';
+import type { Database } from './schema.ts';
 import { databaseVersion } from './version.ts';
 
 /** Shorter lists gain too little, and shorter ranges stay as they are. */
@@ -30,10 +32,12 @@ interface Span {
 }
 
 const allPacks = (): IDBKeyRange => IDBKeyRange.bound(['pack'], ['pack', []]);
-const stampOf = (epoch: number): string => `${databaseVersion} ${epoch}`;
+/** Earlier builds have another stamp: they may pack a damaged record, and their packs have no checksums. */
+const stampOf = (epoch: number): string => `${databaseVersion} ${epoch} checked`;
 
 export class PackedLists {
   readonly #database: Database;
+  readonly #damage: Damage;
   /** Their ranges do not overlap. */
   readonly #packs = new Set<PackKey>();
   #epoch = 0;
@@ -47,7 +51,8 @@ export class PackedLists {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isOn = true;
 
-  constructor(database: Database) {
+  constructor(database: Database, damage: Damage) {
+    this.#damage = damage;
     this.#database = database;
   }
 
@@ -91,7 +96,7 @@ export class PackedLists {
   async #readSpan({ from, to, pack: key }: Span): Promise<StoredEntries> {
     const packed = key && (await this.#readPack(key));
     if (packed) return packed;
-    const { entries, end } = await readRange(this.#database, from, to);
+    const { entries, end } = await readRange(this.#database, from, to, this.#damage);
     return end < to ? entries.concat(await this.#readSpan({ from: end, to })) : entries;
   }
 
@@ -99,7 +104,13 @@ export class PackedLists {
   async #readPack(key: PackKey): Promise<StoredEntries | undefined> {
     try {
       const [found] = await atOnce(this.#database.transaction('meta'), ({ store }) => [store.get(key)]);
-      return unpack(found as Pack);
+      if (isIntact(String(key), found)) return unpack(found as Pack);
+      if (found === undefined) return undefined;
+      this.#damage.elsewhere(String(key));
+      // The next packing replaces it.
+      await atOnce(this.#database.transaction('meta', 'readwrite'), ({ store }) => [store.delete(key)]);
+      this.#packs.delete(key);
+      return undefined;
     } catch {
       return undefined;
     }
@@ -176,7 +187,7 @@ export class PackedLists {
 
   async #packSpan({ from: start, to }: Span, isCurrent: () => boolean): Promise<void> {
     for (let from = start; from < to && isCurrent(); ) {
-      const { entries, end } = await readRange(this.#database, from, to);
+      const { entries, end } = await readRange(this.#database, from, to, this.#damage);
       if (entries.length >= leastKeys.pack && isCurrent()) await this.#write([['pack', from, end], pack(entries)]);
       from = end;
     }
@@ -188,7 +199,7 @@ export class PackedLists {
     if (added) this.#packs.add(added[0]);
     await atOnce(this.#database.transaction('meta', 'readwrite', { durability: 'relaxed' }), ({ store }) => [
       areAllOutdated && store.delete(allPacks()),
-      added && store.put(added[1], added[0]),
+      added && store.put(withChecksum(String(added[0]), added[1]), added[0]),
       // The disk may have refused the epoch at the opening.
       store.put(this.#epoch, 'epoch'),
       store.put(stampOf(this.#epoch), 'packed'),

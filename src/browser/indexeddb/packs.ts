@@ -1,11 +1,12 @@
 /** A *pack* has the entries of a range of keys as one text and one buffer, which a browser reads far sooner than their records. */
 import { concatBytes } from '@noble/hashes/utils.js';
 import type { Entry, StoredEntries } from '../../core/storage.ts';
+import type { Checked } from './checksums.ts';
 
 /** The range has `from`, and the keys before `to`. */
 export type PackKey = [kind: 'pack', from: string, to: string];
 
-export interface Pack {
+export interface Pack extends Checked {
   /** The rows as JSON. */
   readonly text: string;
   /** The small values of all rows, one after the other. */

@@ -2,30 +2,15 @@
  * Reads and writes the records of a node's database, each within one
  * transaction. The database itself, and when it is open, is in storage.ts.
  */
-import { type DBSchema, type IDBPDatabase, type IDBPTransaction, unwrap } from 'idb';
+import { type IDBPTransaction, unwrap } from 'idb';
 import { dotName } from '../../core/ids.ts';
-import type { MembershipHistory } from '../../core/ring/history.ts';
-import type { Alive, Entry, Found, Read, ReapedShard, Write, WriteBatch } from '../../core/storage.ts';
+import type { Entry, Found, Read, Write, WriteBatch } from '../../core/storage.ts';
 import { lastShards } from '../../runtime/last-shards.ts';
 import { atOnce } from './at-once.ts';
-import type { Pack, PackKey } from './packs.ts';
-import { deletedKey, type RecordKey } from './record-keys.ts';
-
-export interface Schema extends DBSchema {
-  meta: {
-    key: 'storeId' | 'epoch' | 'history' | 'alive' | `reaped ${string}` | 'packed' | PackKey;
-    value: string | number | MembershipHistory | Alive | ReapedShard | Pack;
-  };
-  entries: { key: RecordKey; value: KeyRecord };
-  values: { key: [key: string, dot: string]; value: Uint8Array };
-}
-
-/** The entry of a key, and its small values by the names of their dots. They share a record, since two take twice as long to commit. */
-export interface KeyRecord extends Entry {
-  readonly values?: ReadonlyMap<string, Uint8Array>;
-}
-
-export type Database = IDBPDatabase<Schema>;
+import { checksumOf, isIntact, withChecksum } from './checksums.ts';
+import type { Damage } from './damage.ts';
+import { deletedKey } from './record-keys.ts';
+import type { Database, KeyRecord, Schema } from './schema.ts';
 
 /** The most bytes of a small value. Larger ones have records of their own, which an opening does not read. */
 const smallMax = 512;
@@ -39,25 +24,30 @@ function begin(database: Database, batches: readonly WriteBatch[]): IDBTransacti
 }
 
 /**
- * Writes the batches, all or none. Resolves at the transaction's `complete` event. `begun` gets the transaction, whose requests are all
- * made at once: a tab that is frozen between two of them would block the other tabs' reads.
+ * Writes the batches, all or none. Resolves at the transaction's `complete` event. `begun` gets the transaction, and all batches in it.
+ * Its requests are all made at once: a tab that is frozen between two of them would block the other tabs' reads.
  */
 export async function commit(
   database: Database,
-  batches: readonly WriteBatch[],
-  begun: (transaction: IDBTransaction) => void,
+  given: readonly WriteBatch[],
+  damage: Damage,
+  begun: (transaction: IDBTransaction, batches: readonly WriteBatch[]) => void,
 ): Promise<void> {
-  const writes = batches.flatMap(({ writes }) => writes);
+  const writes = given.flatMap(({ writes }) => writes);
   const changes = [...changesOf(writes)];
-  const keeping = changes.filter(([, change]) => keptSmall(change).length > 0).map(([key]) => key);
-  const before = keeping.length > 0 ? await recordsOf(database, keeping) : undefined;
+  const keeping = changes.filter(([, change]) => keptIn(change).length > 0).map(([key]) => key);
+  const before = keeping.length > 0 ? await recordsOf(database, keeping, damage) : undefined;
+  const removals = damage.hasExposed ? await damage.keep(database, new Set(changes.map(([key]) => key))) : [];
+  const batches = [...given, { id: 0, writes: removals, strict: false }];
   const transaction = begin(database, batches);
   const ended = endOf(transaction);
   try {
-    begun(transaction);
-    for (const [key, change] of changes) putKey(transaction, key, change, before?.get(key));
+    begun(transaction, batches);
+    for (const [key, change] of [...changes, ...changesOf(removals)])
+      putKey(transaction, key, change, before?.get(key));
     for (const write of writes) if (write.kind !== 'key') putMeta(transaction, write);
-    for (const shard of lastShards(batches)) transaction.objectStore('meta').put(shard, `reaped ${shard.shard}`);
+    for (const shard of lastShards(batches))
+      transaction.objectStore('meta').put(withChecksum('reaped', shard), `reaped ${shard.shard}`);
     transaction.commit();
   } catch (error) {
     // Without this the writes before the one that failed would be committed.
@@ -68,10 +58,15 @@ export async function commit(
   await ended;
 }
 
-/** The record without its values. A damaged record is returned unchanged, and the driver rejects it. */
-export function entryOf(record: KeyRecord): Entry {
-  if (typeof record !== 'object' || record === null) return record;
-  const { values, ...entry } = record;
+/** Undefined if the record is damaged. The driver checks the shape of the others. */
+export function intact(key: string, record: KeyRecord | undefined, damage: Damage): KeyRecord | undefined {
+  if (isIntact(key, record)) return record;
+  damage.inKey(key);
+  return undefined;
+}
+
+/** The record without its values and checksums. */
+export function entryOf({ values, large, checksum, ...entry }: KeyRecord): Entry {
   return entry;
 }
 
@@ -88,8 +83,8 @@ export function beginReading(database: Database): Reading {
   return transaction;
 }
 
-/** The entry and these values of a key, as they were stored. */
-export async function readKey(transaction: Reading, { key, dots, withEntry }: Read): Promise<Found> {
+/** The entry and these values of a key, as they were stored. A damaged one is missing. */
+export async function readKey(transaction: Reading, { key, dots, withEntry }: Read, damage: Damage): Promise<Found> {
   const entries = transaction.objectStore('entries');
   const names = dots.map(dotName);
   const [live, deleted, ...large] = await Promise.all([
@@ -97,8 +92,17 @@ export async function readKey(transaction: Reading, { key, dots, withEntry }: Re
     withEntry ? entries.get(deletedKey(key)) : undefined,
     ...names.map((name) => transaction.objectStore('values').get([key, name])),
   ]);
-  const record = live ?? deleted;
-  const values = names.map((name, at) => record?.values?.get(name) ?? large[at]);
+  const stored = live === undefined ? deleted : live;
+  const record = stored === undefined ? undefined : intact(key, stored, damage);
+  const checked = (name: string, value: Uint8Array | undefined): Uint8Array | undefined => {
+    const checksum = stored?.large?.[name];
+    // An earlier build has stored it, unless damage has removed its checksum.
+    if (checksum === undefined) return record === stored ? value : undefined;
+    if (checksum === checksumOf(key, value)) return value;
+    damage.inKey(key);
+    return undefined;
+  };
+  const values = names.map((name, at) => record?.values?.get(name) ?? checked(name, large[at]));
   return { entry: withEntry && record ? entryOf(record) : undefined, values };
 }
 
@@ -133,19 +137,24 @@ function withWrite(before: KeyChange | undefined, { entry, values, drop }: KeyWr
   };
 }
 
-/** The names of the small values that stay. The new record copies them from the old one. */
-function keptSmall({ entry, values, wasRemoved }: KeyChange): string[] {
+/** The names of the values that stay. The new record copies the small ones, and the checksums of the others, from the old one. */
+function keptIn({ entry, values, wasRemoved }: KeyChange): string[] {
   if (entry === undefined || wasRemoved) return [];
-  const small = entry.live.filter(({ size }) => size > 0 && size <= smallMax);
-  return small.map(({ dot }) => dotName(dot)).filter((name) => !values.has(name));
+  const stored = entry.live.filter(({ size }) => size > 0);
+  return stored.map(({ dot }) => dotName(dot)).filter((name) => !values.has(name));
 }
 
-async function recordsOf(database: Database, keys: readonly string[]): Promise<Map<string, KeyRecord | undefined>> {
+type Kept = Pick<KeyRecord, 'values' | 'large'>;
+
+/** Leaves out the small values of a damaged record, which would otherwise get a valid checksum. */
+async function recordsOf(database: Database, keys: readonly string[], damage: Damage): Promise<Map<string, Kept>> {
   const records = await atOnce(database.transaction('entries'), ({ store }) => keys.map((key) => store.get(key)));
-  return new Map(keys.map((key, at) => [key, records[at]]));
+  const keptOf = (key: string, record: KeyRecord | undefined): Kept =>
+    (record && intact(key, record, damage)) ?? { large: { ...record?.large } };
+  return new Map(keys.map((key, at) => [key, keptOf(key, records[at])]));
 }
 
-function putKey(transaction: IDBTransaction, key: string, change: KeyChange, before: KeyRecord | undefined): void {
+function putKey(transaction: IDBTransaction, key: string, change: KeyChange, before: Kept | undefined): void {
   const { entry, values, dropped, wasRemoved } = change;
   const entries = transaction.objectStore('entries');
   const large = transaction.objectStore('values');
@@ -154,26 +163,37 @@ function putKey(transaction: IDBTransaction, key: string, change: KeyChange, bef
   else for (const name of dropped) large.delete([key, name]);
   if (entry === undefined || entry.live.length + values.size === 0) {
     entries.delete(key);
-    if (entry) entries.put(entry, deletedKey(key));
+    if (entry) entries.put(withChecksum(key, entry), deletedKey(key));
     else entries.delete(deletedKey(key));
     return;
   }
   const small = new Map<string, Uint8Array>();
-  for (const [name, value] of values)
-    if (value.length <= smallMax) small.set(name, compact(value));
-    else large.put(compact(value), [key, name]);
-  for (const name of before ? keptSmall(change) : []) {
-    const value = before?.values?.get(name);
-    if (value) small.set(name, value);
+  const sums: [name: string, checksum: number][] = [];
+  for (const [name, value] of values) {
+    if (value.length <= smallMax) {
+      small.set(name, compact(value));
+      continue;
+    }
+    large.put(compact(value), [key, name]);
+    sums.push([name, checksumOf(key, value)]);
   }
-  entries.put(small.size > 0 ? { ...entry, values: small } : entry, key);
+  for (const name of before ? keptIn(change) : []) {
+    const [value, sum] = [before?.values?.get(name), before?.large?.[name]];
+    if (value) small.set(name, value);
+    if (sum !== undefined) sums.push([name, sum]);
+  }
+  const record = {
+    ...entry,
+    ...(small.size > 0 && { values: small }),
+    ...(sums.length > 0 && { large: Object.fromEntries(sums) }),
+  };
+  entries.put(withChecksum(key, record), key);
 }
 
 function putMeta(transaction: IDBTransaction, write: Exclude<Write, KeyWrite>): void {
   const meta = transaction.objectStore('meta');
   if (write.kind === 'epoch') meta.put(write.epoch, write.kind);
-  else if (write.kind === 'history') meta.put(write.history, write.kind);
-  else meta.put(write.alive, write.kind);
+  else meta.put(withChecksum(write.kind, write.kind === 'history' ? write.history : write.alive), write.kind);
 }
 
 /** Copies a view of a larger buffer, because IndexedDB would store that whole buffer. */

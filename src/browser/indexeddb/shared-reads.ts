@@ -3,7 +3,9 @@
  * The invariant: a read fails only if it fails in a transaction of its own. One damaged record aborts all reads of a shared one.
  */
 import type { Found, Read } from '../../core/storage.ts';
-import { beginReading, type Database, type Reading, readKey } from './records.ts';
+import type { Damage } from './damage.ts';
+import { beginReading, type Reading, readKey } from './records.ts';
+import type { Database } from './schema.ts';
 
 interface Shared {
   readonly database: Database;
@@ -14,14 +16,14 @@ interface Shared {
 export class SharedReads {
   #shared: Shared | undefined;
 
-  async read(database: Database, read: Read): Promise<Found> {
+  async read(database: Database, read: Read, damage: Damage): Promise<Found> {
     const shared = this.#shared?.database === database ? this.#shared : this.#begin(database);
     shared.reads += 1;
     try {
-      return await readKey(shared.transaction, read);
+      return await readKey(shared.transaction, read, damage);
     } catch (error) {
       if (shared.reads === 1) throw error;
-      return readKey(beginReading(database), read);
+      return readKey(beginReading(database), read, damage);
     }
   }
 

@@ -3,6 +3,7 @@
  *
  *   meta     name           → store id, epoch, history, alive, shards of the reaped set
  *            [pack, …]      → a part of a long list (packed-lists.ts)
+ *            [damaged, …]   → the bytes of a damaged key (damage.ts)
  *   entries  key            → Entry, and its small values
  *            [key]          → Entry of a deleted key (record-keys.ts)
  *   values   [key, dotName] → bytes of a large value
@@ -20,10 +21,13 @@ import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../../core/storage.ts';
 import { deleteMarked } from './blocked.ts';
+import { Damage } from './damage.ts';
 import { EntryPages } from './entry-pages.ts';
 import { readAll } from './opening.ts';
 import { PackedLists } from './packed-lists.ts';
-import { commit, type Database, type Schema } from './records.ts';
+import { withDatabase } from './peek.ts';
+import { commit } from './records.ts';
+import type { Database, Schema } from './schema.ts';
 import { SharedReads } from './shared-reads.ts';
 import { upgrade } from './upgrade.ts';
 import { databaseVersion } from './version.ts';
@@ -48,7 +52,9 @@ type BeforeReopen = (name: string, wasAway: boolean) => Promise<void>;
 export class IdbStorage implements StoragePort {
   /** Counts the transactions that change keys. Another tab's read waits for one that has begun. */
   keyCommits = 0;
+  readonly damage = new Damage();
   readonly #name: string;
+  readonly #heir: IdbStorage | undefined;
   readonly #beforeReopen: BeforeReopen;
   readonly #reads = new SharedReads();
   #database: Database | undefined;
@@ -66,7 +72,9 @@ export class IdbStorage implements StoragePort {
   /** Resolves, never rejects, when all batches so far have ended. */
   #settled: Promise<unknown> = Promise.resolve();
 
-  constructor(name: string, beforeReopen: BeforeReopen = async () => undefined) {
+  /** `heir`: gets the bytes of damaged records before `destroy` deletes them. */
+  constructor(name: string, beforeReopen: BeforeReopen = async () => undefined, heir?: IdbStorage) {
+    this.#heir = heir;
     this.#name = name;
     this.#beforeReopen = beforeReopen;
   }
@@ -90,10 +98,11 @@ export class IdbStorage implements StoragePort {
       controller.signal.throwIfAborted();
       this.#database = database;
       this.#onLost = onLost;
-      this.#pages = new EntryPages(database);
-      this.#packed = new PackedLists(database);
+      this.damage.clear();
+      this.#pages = new EntryPages(database, this.damage);
+      this.#packed = new PackedLists(database, this.damage);
       const openPacks = this.#packed.open();
-      const reading = readAll(database, this.#pages);
+      const reading = readAll(database, this.#pages, this.damage);
       // `close` waits for it, as for a write.
       this.#settled = reading.catch(() => undefined);
       const opened = await reading;
@@ -157,7 +166,7 @@ export class IdbStorage implements StoragePort {
     const database = this.#database;
     if (database === undefined) throw failure(notOpen());
     try {
-      return await this.#reads.read(database, read);
+      return await this.#reads.read(database, read, this.damage);
     } catch (error) {
       throw this.#failureOf(database, error);
     }
@@ -180,8 +189,16 @@ export class IdbStorage implements StoragePort {
     this.#forget(database);
   }
 
+  /** Stores the bytes of the damaged records of another database, which is about to be deleted. */
+  async takeOverDamage(name: string, damage: Damage): Promise<void> {
+    const database = this.#database;
+    if (database === undefined) throw failure(notOpen());
+    await withDatabase(name, (other) => damage.handOver(other, database, this.damage));
+  }
+
   async destroy(): Promise<void> {
     await this.close();
+    await this.#heir?.takeOverDamage(this.#name, this.damage);
     const late = (): never => {
       throw new StorageFailure('failed', heldOpen);
     };
@@ -197,10 +214,10 @@ export class IdbStorage implements StoragePort {
       if (this.#database !== database) throw failure(notOpen());
       this.#nextGroup = undefined;
       try {
-        await commit(database, batches, (transaction) => {
+        await commit(database, batches, this.damage, (transaction, all) => {
           this.#transaction = transaction;
-          if (batches.some(({ writes }) => writes.some(({ kind }) => kind === 'key'))) this.keyCommits += 1;
-          this.#packed?.outdate(transaction, batches);
+          if (all.some(({ writes }) => writes.some(({ kind }) => kind === 'key'))) this.keyCommits += 1;
+          this.#packed?.outdate(transaction, all);
         });
       } catch (error) {
         throw this.#failureOf(database, error);

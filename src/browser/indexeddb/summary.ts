@@ -1,6 +1,7 @@
 /** Reads a node's database for a list of rooms, without its lock. The invariant: this changes nothing in the database. */
 import { lastTime, type MembershipHistory } from '../../core/ring/history.ts';
 import { atOnce } from './at-once.ts';
+import { isIntact } from './checksums.ts';
 import { openExisting } from './contents.ts';
 
 export interface Summary {
@@ -21,7 +22,7 @@ export async function summaryOf(name: string, key: string): Promise<Summary> {
     ]);
     return {
       isUnused: someKeys.length === 0 && isOfOneFounder(history ?? []),
-      values: [...(record?.values?.values() ?? [])],
+      values: isIntact(key, record) ? [...(record.values?.values() ?? [])] : [],
     };
   } finally {
     database.close();

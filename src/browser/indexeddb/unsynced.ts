@@ -1,10 +1,10 @@
 /** Reads the unsynced keys of a node's database, without its lock ([SYNC-2]). The invariant: this changes nothing in the database. */
 import type { SeenKey } from '../../core/message.ts';
 import { isUnsynced } from '../../core/notes/sync-note.ts';
-import { isKey, soundAlive, soundEntry } from '../../wire/stored.ts';
+import { isKey, soundEntry } from '../../wire/stored.ts';
 import { atOnce } from './at-once.ts';
 import { BlockedError } from './blocked.ts';
-import { openExisting } from './contents.ts';
+import { intactAlive, openExisting } from './contents.ts';
 import { KeyOrder, type RecordKey } from './record-keys.ts';
 
 /** Entries that one request to IndexedDB reads. */
@@ -34,7 +34,7 @@ export async function unsyncedIn(name: string): Promise<{ states: SeenKey[]; sec
         transaction.objectStore('entries').getAllKeys(range, pageLength),
         transaction.objectStore('entries').getAll(range, pageLength),
       ]);
-      const { synced: note, secondHand: doubted = [] } = soundAlive(alive) ?? {};
+      const { synced: note, secondHand: doubted = [] } = intactAlive(alive) ?? {};
       for (const [at, recordKey] of keys.entries()) {
         const key = order.keyOf(recordKey as RecordKey);
         const entry = isUnsynced(Object(records[at]), note) ? soundEntry(records[at]) : undefined;

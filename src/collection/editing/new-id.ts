@@ -22,3 +22,10 @@ export function newIdAfter(latest: string): string {
 }
 
 export const newId = (): string => newIdAfter('');
+
+/** Returns the earlier value. The search runs several pages in one process, and gives each its own ([SEARCH-4]). */
+export function swapLastIdTime(time: number): number {
+  const earlier = lastTime;
+  lastTime = time;
+  return earlier;
+}

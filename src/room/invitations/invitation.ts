@@ -62,10 +62,7 @@ const signsMax = 32;
 /** In characters: what follows is no part of the link. */
 const longestLink = 8192;
 
-/**
- * Reads an invitation from `location.hash`, from a whole link, or from a message with one. The link may be broken into lines, be encoded
- * once more, or have tracking parameters. Throws an InvitationError.
- */
+/** Reads the first link of a room in the text. Throws an InvitationError. Pages call it through loaded-invitation.ts. */
 export function readInvitation(text: string | URL): Invitation {
   const whole = String(text);
   let signs = 0;

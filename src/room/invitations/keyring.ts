@@ -96,6 +96,13 @@ export function isDangling(hash: string): boolean {
   return checksum !== undefined && !entriesBelow(folder).some((entry) => entry.includes(`/${checksum}`));
 }
 
+/** Whether the hash is the link of this tab's room, under any name. */
+export function isOfTab(hash: string): boolean {
+  const linksIn = (storage: Storage) => namesIn(storage, tabFolder).map((entry) => storage.getItem(entry));
+  const links = withStorage(linksIn, 'sessionStorage') ?? [];
+  return links.includes(hash) || links.includes(hash.replace(/&s=.*/, ''));
+}
+
 /** Undefined if the browser allows no storage, or its storage is full. */
 function withStorage<T>(
   use: (storage: Storage) => T,
@@ -116,9 +123,11 @@ function read(entry: string): KnownRoom | undefined {
 
 const readAll = (prefix: string): KnownRoom[] => entriesBelow(prefix).flatMap((entry) => read(entry) ?? []);
 
-function entriesBelow(prefix: string): string[] {
-  const entries = withStorage((storage) => Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? ''));
-  return (entries ?? []).filter((entry) => entry.startsWith(prefix));
+const entriesBelow = (prefix: string): string[] => withStorage((storage) => namesIn(storage, prefix)) ?? [];
+
+function namesIn(storage: Storage, prefix: string): string[] {
+  const entries = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? '');
+  return entries.filter((entry) => entry.startsWith(prefix));
 }
 
 function write(entry: string, link: string): boolean {

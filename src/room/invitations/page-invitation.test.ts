@@ -1,8 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createSecret } from '../secret/keys.ts';
+import { forgetRoom } from '../../browser/identity/room-notes.ts';
+import { createSecret, keysOf } from '../secret/keys.ts';
 import { createSealedSecret, keeperSecretOf, withNextEpoch } from '../secret/sealed-secret.ts';
 import { createInvitation, formatInvitation, InvitationError } from './invitation.ts';
 import { Keyring } from './keyring.ts';
+import { readInvitation } from './loaded-invitation.ts';
 import { type PageInvitationOptions, pageInvitation, pageLink } from './page-invitation.ts';
 
 const address = new URL('https://a.example/app/?lang=de');
@@ -11,6 +13,7 @@ const items = new Map<string, string>();
 const storageOf = (items: Map<string, string>) => ({
   getItem: items.get.bind(items),
   setItem: items.set.bind(items),
+  removeItem: items.delete.bind(items),
   key: (at: number) => [...items.keys()][at],
   get length() {
     return items.size;
@@ -205,4 +208,101 @@ test('[INV-2] the new secret of a room that the tab has left does not bring the 
   onSecret(successor);
   expect(visit(address.hash).secret).toBe(secret);
   expect(knownSecrets()).toContain(successor);
+});
+
+/** A new page, which was loaded with this hash. */
+function load(hash: string, type = 'navigate'): void {
+  vi.stubGlobal(Symbol.for('tabring.loaded-invitation'), undefined);
+  vi.stubGlobal('performance', { getEntriesByType: () => [{ name: `https://a.example/${hash}`, type }] });
+}
+
+/** As `load`, but the page also imports Tabring anew. Its router then removes the hash. */
+async function loadAndRoute(hash: string, type: string): Promise<typeof pageInvitation> {
+  load(hash, type);
+  vi.resetModules();
+  const imported = await import('./page-invitation.ts');
+  address.hash = '';
+  return imported.pageInvitation;
+}
+
+test.each(['', '#/', '#/login'])('[INV-6] the invitation of a page counts after a router has set %j', (hash) => {
+  visit('');
+  const { room, secret } = createInvitation('board');
+  load(formatInvitation({ room, secret }));
+  expect(visit(hash)).toMatchObject({ secret, invited: true });
+  expect(address.hash).toContain(secret);
+});
+
+test('[INV-6] a room in the address comes before the invitation with which the page was loaded', () => {
+  load(links.sealed);
+  expect(visit(links.open).room).toBe('board');
+  expect(visit('').room).toBe('board');
+});
+
+test.each([true, false])('[INV-6] a new room replaces that invitation, opened before: %s', (wasOpened) => {
+  load(links.sealed);
+  if (wasOpened) visit('');
+  const { secret } = visit('', { newRoom: true });
+  expect(links.sealed).not.toContain(secret);
+  expect(visit('').secret).toBe(secret);
+});
+
+test.each([true, false])('[INV-6] a logout ends that invitation, opened before: %s', (wasOpened) => {
+  const { room, secret = '' } = createInvitation('board');
+  load(formatInvitation({ room, secret }));
+  address.hash = '';
+  if (wasOpened) visit('');
+  items.clear();
+  forgetRoom({ prefixes: [`tabring+secret:a.example/${keysOf(secret, '', room).room}/`] });
+  expect(visit('').secret).not.toBe(secret);
+});
+
+test('[INV-6] a damaged invitation that a router has removed is refused until the page removes it', () => {
+  load('#/r/~board?s=abc');
+  expect(() => visit('')).toThrow(InvitationError);
+  expect(() => visit(address.hash)).toThrow(InvitationError);
+  expect(visit('').invited).toBe(false);
+});
+
+test('[INV-6] an invitation that the page has read and removed is not opened, and the console says so once', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  load(links.sealed);
+  const { secret } = readInvitation(`https://a.example/${links.sealed}`);
+  for (const call of [1, 2]) expect(visit('').secret, `call ${call}`).not.toBe(secret);
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('has not opened the invitation'));
+  warn.mockRestore();
+});
+
+test.each([
+  ['reload', 'another name'],
+  ['back_forward', 'another name'],
+  ['reload', 'cleared storage'],
+])("[INV-6] after a %s, the next account, with %s, does not get the tab's last room", async (type, kind) => {
+  const { secret } = visit('');
+  const enter = await loadAndRoute(address.hash, type);
+  if (kind === 'cleared storage') {
+    items.clear();
+    inTab();
+  }
+  expect(enter(kind === 'another name' ? 'board of Ben' : 'board').secret).not.toBe(secret);
+});
+
+test("[INV-6] a link to the tab's last room is an invitation, and so is a pasted one after a reload", async () => {
+  const { secret } = visit('');
+  expect((await loadAndRoute(address.hash, 'navigate'))('board of Ben').secret).toBe(secret);
+  expect(links.sealed).toContain((await loadAndRoute(links.sealed, 'reload'))('board').secret);
+});
+
+test('[INV-6] [INV-5] a reload under a router stays in a less protected room', async () => {
+  visit(links.open, { sealed: true });
+  const enter = await loadAndRoute(address.hash, 'reload');
+  expect(enter('board', { sealed: true })).toMatchObject({ room: 'board', readOnly: true });
+});
+
+test('[INV-6] [SIG-41] an invitation comes before the room of a login that the user has abandoned', () => {
+  const session = inTab();
+  visit('');
+  session.set('tabring/before-login', address.hash);
+  load(links.sealed);
+  expect(links.sealed).toContain(visit('').secret);
 });

@@ -18,6 +18,7 @@ import {
 } from './invitation.ts';
 import type { RoomOfLink } from './invitation-url.ts';
 import { Keyring } from './keyring.ts';
+import { type LoadedAddress, takeLoaded } from './loaded-invitation.ts';
 import { returnFromLogin } from './login.ts';
 import { ownPartOf } from './pasted-invitation.ts';
 
@@ -50,7 +51,7 @@ const ofKeeper =
 /**
  * Returns the options of `openStore` for the room in this page's address. Without one, the page returns to the room of this tab, else
  * to the last room of this browser, or makes a new room with this name. The address names the room from then on, and the browser keeps
- * its invitation until `eraseRoom`.
+ * its invitation until `eraseRoom`. The first call also finds an invitation that a router has removed since the page was loaded.
  *
  * Throws an InvitationError if the address has a damaged invitation.
  */
@@ -60,9 +61,13 @@ export function pageInvitation(
 ): Invitation & { readonly onSecret: (secret: string) => void; readonly readOnly?: true } {
   const { secretInAddress = true, newRoom = false } = options;
   const isWritable = writableBy(options);
+  const loaded = takeLoaded();
+  const removed = newRoom ? undefined : removedInvitation(loaded);
   returnFromLogin();
   const keyring = new Keyring(name);
-  const known = newRoom ? undefined : (inAddress(keyring, true) ?? remembered(keyring, isWritable));
+  const known = newRoom
+    ? undefined
+    : (invitedBy(keyring, removed ?? location.hash) ?? remembered(keyring, isWritable, loaded));
   const found = known ?? createInvitation(name, options);
   const { room, secret } = found;
   if (known === undefined) keyring.setMadeHere(found);
@@ -102,15 +107,19 @@ export function pageInvitation(
  */
 export function pageLink(name: string): string {
   const keyring = new Keyring(name);
-  const room = inAddress(keyring) ?? keyring.ofTab();
+  const room = inHash(keyring, location.hash) ?? keyring.ofTab();
   if (room === undefined) throw new InvitationError('no-link', 'this page has no room in its address: reload it');
   return formatInvitation(room, location.href);
 }
 
 /** A less protected room lasts through a link within the page, but does not take the page's plain address ([INV-5]). */
-function remembered(keyring: Keyring, isWritable: (room: RoomOfLink) => boolean): RoomOfLink | undefined {
+function remembered(
+  keyring: Keyring,
+  isWritable: (room: RoomOfLink) => boolean,
+  { isReturn }: LoadedAddress,
+): RoomOfLink | undefined {
   const ofTab = keyring.ofTab();
-  if (ofTab && (isWritable(ofTab) || location.href.includes('#'))) return ofTab;
+  if (ofTab && (isWritable(ofTab) || isReturn || location.href.includes('#'))) return ofTab;
   return keyring.last() ?? keyring.all().find(isWritable);
 }
 
@@ -129,21 +138,49 @@ function recovered(keyring: Keyring, { room, secret: admission = '' }: RoomOfLin
   throw new InvitationError('cut', ofKeeper);
 }
 
-/** Undefined if the hash is the page's own, such as `#settings`. */
-function inAddress(keyring: Keyring, isOpening = false): RoomOfLink | undefined {
+const notOpened =
+  'tabring: pageInvitation has not opened the invitation with which this page was loaded, since the page has read it and removed it ' +
+  'from the address. To open that room, pass the result of readInvitation to openStore.';
+
+/** The hash with which the page was loaded, if it is an invitation, and the address names no room any more. */
+function removedInvitation({ hash, isRead, isReturn }: LoadedAddress): string | undefined {
+  if (isReturn || namesRoom(location.hash) || !namesRoom(hash)) return undefined;
+  if (isRead) console.warn(notOpened);
+  return isRead ? undefined : hash;
+}
+
+function invitedBy(keyring: Keyring, hash: string): RoomOfLink | undefined {
   try {
-    const room = readInvitation(location.hash);
+    return inHash(keyring, hash);
+  } catch (error) {
+    // Otherwise a second try or a reload would open another room without a word.
+    if (hash !== location.hash) replaceAddress({ hash });
+    // The badge may load after this error has ended the page's script.
+    noteFailure(error);
+    throw error;
+  }
+}
+
+/** False if the hash is the page's own, such as `#settings`. A damaged invitation names a room. */
+function namesRoom(hash: string): boolean {
+  try {
+    return Boolean(readInvitation(hash));
+  } catch (error) {
+    const hasNoName = error instanceof InvitationError && ['no-link', 'nameless'].includes(error.reason);
+    return !hasNoName || /^#\/r(\/|$)/.test(hash);
+  }
+}
+
+function inHash(keyring: Keyring, hash: string): RoomOfLink | undefined {
+  if (!namesRoom(hash)) return undefined;
+  try {
+    const room = readInvitation(hash);
     return isKeeperSecret(room.secret) ? recovered(keyring, room) : room;
   } catch (error) {
-    const namesNoRoom = error instanceof InvitationError && ['no-link', 'nameless'].includes(error.reason);
-    if (namesNoRoom && !/^#\/r(\/|$)/.test(location.hash)) return undefined;
     // The secret is missing or damaged, but this browser may have it.
-    const [, query] = ownPartOf(location.hash);
-    const checksum = checksumIn(query);
+    const checksum = checksumIn(ownPartOf(hash)[1]);
     const known = checksum === undefined ? undefined : keyring.find(checksum);
-    if (known !== undefined) return known;
-    // The badge may load after this error has ended the page's script.
-    if (isOpening) noteFailure(error);
-    throw error;
+    if (known === undefined) throw error;
+    return known;
   }
 }

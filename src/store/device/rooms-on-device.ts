@@ -80,7 +80,7 @@ export async function eraseRoom<T>(
 }
 
 function checkIndexedDb(caller: string): void {
-  if (globalThis.indexedDB?.databases !== undefined) return;
+  if (typeof globalThis.indexedDB?.databases === 'function') return;
   const why = 'needs the IndexedDB of a browser. In Node.js, the rooms are the files in the folder of the store';
   throw new UnsupportedError('indexedDB.databases', `${caller} ${why}`);
 }

@@ -1,0 +1,57 @@
+/** One profile, which an earlier release and this build use in turns, as after a rollback. Earlier releases write no checksums. */
+import { expect, type Page } from '@playwright/test';
+import { readDatabases } from '../../tests/releases/databases.ts';
+import { lastRelease, ofProtocol11, type PageBuild } from '../../tests/releases/deployment.ts';
+import { restored } from '../../tests/releases/devices.ts';
+import { clockAt } from '../../tests/releases/keeper-hosts.ts';
+import { itemsIn, itemsOf, openList, setAll, statusIn } from '../../tests/releases/list-page.ts';
+import { addressOf } from '../../tests/releases/served.ts';
+import { packedList, recordedPackedList } from '../../tests/releases/three-days.ts';
+import { test } from '../support/deployed.ts';
+
+/** Adds a sibling to a short and to a long value, and deletes a key or writes it again. So each kind of record is rewritten. */
+const rewrite = (page: Page, turn: number) =>
+  page.evaluate(async (turn) => {
+    const counts = [];
+    for (const length of [5, 600]) {
+      const { context } = await tabring.get(`of ${length}`);
+      if (turn === 0) await tabring.put(`of ${length}`, 'first'.padEnd(length), { context });
+      await tabring.put(`of ${length}`, String(turn).padEnd(length));
+      counts.push((await tabring.get(`of ${length}`)).values.length);
+    }
+    await (turn % 3 === 0 ? tabring.put('now and then', turn) : tabring.delete('now and then'));
+    return counts;
+  }, turn);
+
+/** The builds that have written the packs of the list. */
+const packersIn = (page: Page) => async () => {
+  const meta = (await page.evaluate(readDatabases, '')).flatMap(({ stores }) => stores.meta ?? []);
+  const packs = meta.filter(([key]) => key[0] === 'pack');
+  return [...new Set(packs.map(([, pack]) => ('checksum' in Object(pack) ? 'this' : lastRelease)))];
+};
+
+test('[STO-43] a profile that the last release and this build use in turns raises no alarm', async ({
+  ring,
+  deployment,
+}) => {
+  await using server = await deployment.serve('this');
+  const profile = recordedPackedList(lastRelease, server.url);
+  const page = await restored(ring, server, profile);
+  const [, note] = profile.databases.flatMap(({ stores }) => stores.meta ?? []).find(([key]) => key === 'alive') ?? [];
+  await page.addInitScript(clockAt(Object(note).at));
+  const items = itemsOf(packedList.length);
+  // 1.2.0 is the first release with this version of the database. It makes no packs.
+  const builds: PageBuild[] = ['this', lastRelease, 'this', lastRelease, 'this', ofProtocol11, 'this'];
+  for (const [turn, build] of builds.entries()) {
+    await openList(page, addressOf(server, build), { room: packedList.room });
+    await expect.poll(statusIn(page)).toBe('live');
+    expect(await itemsIn(page)()).toEqual(items);
+    const edited = { 7: { title: `turn ${turn}`, likes: turn } };
+    await setAll(page, edited);
+    Object.assign(items, edited);
+    expect(await rewrite(page, turn)).toEqual([turn + 2, turn + 2]);
+    if (build !== ofProtocol11) await expect.poll(packersIn(page)).toEqual([build]);
+    expect(await page.evaluate(() => tabring.view().alarms)).toEqual([]);
+    await page.evaluate(() => tabring.close());
+  }
+});
