@@ -1,6 +1,5 @@
 /**
- * A family's list as 1.0.0 has left it in two browser profiles and in the folder of `serve --keep`. README.md has its story, and
- * record-family.ts has recorded it.
+ * A family's list as 1.0.0 has left it in two browser profiles and in the folder of `serve --keep`. README.md has its story.
  */
 import { readFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
@@ -35,7 +34,7 @@ export interface Family {
   readonly folder: Readonly<Record<string, string>>;
 }
 
-export const familyFile = new URL('tabring-1.0.0.family.json.gz', import.meta.url);
+const familyFile = new URL('tabring-1.0.0.family.json.gz', import.meta.url);
 
 /** With `url`, the profiles are those of a browser that has used this server. */
 export const recordedFamily = (url?: string): Family => parseAt(gunzipSync(readFileSync(familyFile)).toString(), url);

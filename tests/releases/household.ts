@@ -13,7 +13,7 @@ export interface Device extends Pick<Profile, 'node' | 'databases' | 'localStora
   readonly unsyncedCards: readonly string[];
 }
 
-/** The room of the last build of protocol 9. record-household.ts has recorded it. */
+/** The room of the last build of protocol 9. */
 export interface Household extends Pick<Family, 'at' | 'host' | 'folder'> {
   /** The hash of the room's address, and the one that `rotate` has replaced. */
   readonly invitation: string;
@@ -27,13 +27,13 @@ export interface Household extends Pick<Family, 'at' | 'host' | 'folder'> {
 }
 
 /** Unlike gzip, Brotli finds the encrypted chunks that several disks have. */
-export const householdFile = new URL('tabring-336c95d3.household.json.br', import.meta.url);
+const householdFile = new URL('tabring-336c95d3.household.json.br', import.meta.url);
 
 /** With `url`, the profiles are those of a browser that has used this server. */
 export const recordedHousehold = (url?: string): Household =>
   parseAt(brotliDecompressSync(readFileSync(householdFile)).toString(), url);
 
-/** A room of 1.2.0 whose invitation was replaced while two members were away. record-replaced.ts has recorded it. */
+/** A room of 1.2.0 whose invitation was replaced while two members were away. */
 export interface ReplacedRoom extends Omit<Household, 'formerInvitation'> {
   /** The oldest first. */
   readonly formerInvitations: readonly string[];
@@ -46,7 +46,7 @@ export interface ReplacedRoom extends Omit<Household, 'formerInvitation'> {
 export const replacements = ['rotated', 'revoked'] as const;
 export type Replacement = (typeof replacements)[number];
 
-export const replacedRoomFile = (how: Replacement): URL => new URL(`tabring-1.2.0.${how}.json.br`, import.meta.url);
+const replacedRoomFile = (how: Replacement): URL => new URL(`tabring-1.2.0.${how}.json.br`, import.meta.url);
 
 export const recordedReplacedRoom = (how: Replacement, url?: string): ReplacedRoom =>
   parseAt(brotliDecompressSync(readFileSync(replacedRoomFile(how))).toString(), url);

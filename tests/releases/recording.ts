@@ -33,17 +33,7 @@ export interface Recording {
   readonly nodes: readonly RecordedNode[];
 }
 
-export function linesOf({ build, at, zone, away, got, inspected, nodes }: Recording): string {
-  const records = nodes.flatMap(({ node, version, stores }) => [
-    // One that is empty is there, too.
-    { node, version, stores: Object.keys(stores) },
-    ...Object.entries(stores).flatMap(([store, of]) => of.map((record) => ({ store, record }))),
-  ]);
-  const answers = Object.entries(got).map(([key, versions]) => ({ key, got: versions, inspected: inspected[key] }));
-  return [{ build, at, zone, away }, ...answers, ...records].map((line) => `${JSON.stringify(line)}\n`).join('');
-}
-
-/** The database that record-list.ts has written. */
+/** The database of a lone device with a long list, in version 3. README.md describes its items. */
 export const recordedList = (): RecordedNode[] =>
   JSON.parse(gunzipSync(readFileSync(new URL('tabring-674a24ef.list.json.gz', import.meta.url))).toString());
 

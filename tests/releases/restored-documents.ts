@@ -1,4 +1,4 @@
-/** The documents that record-documents.ts has restored with 1.4.0. README.md describes them. */
+/** Documents that 1.4.0 has restored. README.md describes them. */
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { brotliDecompressSync } from 'node:zlib';
@@ -13,7 +13,7 @@ export interface RestoredDocument {
 }
 
 export const documentName = 'notes';
-export const documentsFile = new URL('tabring-1.4.0.documents.json.br', import.meta.url);
+const documentsFile = new URL('tabring-1.4.0.documents.json.br', import.meta.url);
 
 export const recordedDocuments = (): RestoredDocument[] =>
   JSON.parse(brotliDecompressSync(readFileSync(documentsFile)).toString());

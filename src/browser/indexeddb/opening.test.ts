@@ -75,7 +75,7 @@ test('[STO-7] if its prefix cannot be read, a list shows whole with the other ke
   await store.close();
 });
 
-/** The list of tests/releases/record-list.ts, in a database of version 3. */
+/** The long list of tests/releases/README.md, in a database of version 3. */
 async function recorded(name: string): Promise<IdbStorage> {
   await writeDatabases([name, recordedList()]);
   return new IdbStorage(name);
