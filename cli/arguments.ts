@@ -1,6 +1,6 @@
 /** Reads the arguments of a command. The invariant: an argument is used or refused, and never ignored. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
-import { UsageError } from '../src/node/usage-error.ts';
+import { UsageError } from '../src/node/commands/usage-error.ts';
 
 /** As `parseArgs`, which would take the last of two values for one option. Throws a UsageError. */
 export function readArguments<const C extends ParseArgsConfig>(config: C): ReturnType<typeof parseArgs<C>> {

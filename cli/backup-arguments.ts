@@ -2,8 +2,8 @@
 import { realpathSync } from 'node:fs';
 import type { WorkerClient } from '../src/keeper/node/backups/worker-client.ts';
 import { KeeperFolder } from '../src/keeper/node/folder.ts';
-import { sqliteOfNode } from '../src/node/sqlite.ts';
-import { UsageError } from '../src/node/usage-error.ts';
+import { UsageError } from '../src/node/commands/usage-error.ts';
+import { sqliteOfNode } from '../src/node/sqlite/sqlite.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { keeperAt } from './keeper-argument.ts';
 import { isUrl } from './kept-status.ts';

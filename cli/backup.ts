@@ -10,7 +10,7 @@ import { Share } from '../src/keeper/node/labels/share.ts';
 import { type ListedRoom, listingOf, roomNamed } from '../src/keeper/node/listing.ts';
 import { discard, replacementsIn } from '../src/keeper/node/repair/replacements.ts';
 import { doubtOf } from '../src/keeper/same-room.ts';
-import { counted, fileError, formatted, printable, progress, reportFailure } from '../src/node/output.ts';
+import { counted, fileError, formatted, printable, progress, reportFailure } from '../src/node/commands/output.ts';
 import { backupArguments } from './backup-arguments.ts';
 import { workerHelp } from './keeper-argument.ts';
 

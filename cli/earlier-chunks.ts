@@ -5,7 +5,7 @@ import type { SpareChunks } from '../src/backup/room-file/export-room.ts';
 import { parseFile } from '../src/backup/room-file/parse.ts';
 import { lineOf } from '../src/backup/room-file/record.ts';
 import { nothing } from '../src/core/version/state.ts';
-import { fileError } from '../src/node/output.ts';
+import { fileError } from '../src/node/commands/output.ts';
 import { encodeToken } from '../src/wire/token.ts';
 
 export const chunksInBackup = (file: string): SpareChunks =>

@@ -2,8 +2,8 @@
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { type DetailedExport, exportInDetail } from '../src/backup/room-file/export-room.ts';
+import { counted, escaped, printable, progress } from '../src/node/commands/output.ts';
 import type { RoomExport } from '../src/node/index.ts';
-import { counted, escaped, printable, progress } from '../src/node/output.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { chunksInBackup } from './earlier-chunks.ts';
 import { checkWritable, replaceFile } from './replace-file.ts';

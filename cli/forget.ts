@@ -4,8 +4,8 @@ import { WorkerClient } from '../src/keeper/node/backups/worker-client.ts';
 import type { KeeperFolder } from '../src/keeper/node/folder.ts';
 import { forgetRoom } from '../src/keeper/node/forgetting.ts';
 import { type ListedRoom, listingOf, roomNamed } from '../src/keeper/node/listing.ts';
-import { printable } from '../src/node/output.ts';
-import { UsageError } from '../src/node/usage-error.ts';
+import { printable } from '../src/node/commands/output.ts';
+import { UsageError } from '../src/node/commands/usage-error.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { keeperAt, workerHelp } from './keeper-argument.ts';
 

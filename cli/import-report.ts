@@ -1,6 +1,6 @@
 /** What `tabring import` prints. Problems and counts go to standard error, and the keys of a dry run to standard output. */
 import { type ImportOptions, type LineEffect, type LineOutcome, OtherFileError, type Receipt } from '../src/index.ts';
-import { counted, formatted, messageOf, printable, progress } from '../src/node/output.ts';
+import { counted, formatted, messageOf, printable, progress } from '../src/node/commands/output.ts';
 import { documentOf } from '../src/store/extensions/document-tools.ts';
 
 /** Further problems are only counted. */

@@ -1,8 +1,8 @@
 /** `tabring import`: merges the lines that `tabring export` wrote into a room, or restores them. */
 import { createReadStream } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
+import { fileError } from '../src/node/commands/output.ts';
 import { importRoom } from '../src/node/index.ts';
-import { fileError } from '../src/node/output.ts';
 import { readArguments } from './arguments.ts';
 import { ImportReport } from './import-report.ts';
 import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';

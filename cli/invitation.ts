@@ -4,7 +4,7 @@ import { WorkerClient } from '../src/keeper/node/backups/worker-client.ts';
 import { damagedRecord, type KeeperFolder } from '../src/keeper/node/folder.ts';
 import { listingOf, roomNamed } from '../src/keeper/node/listing.ts';
 import type { RoomRecord } from '../src/keeper/record.ts';
-import { UsageError } from '../src/node/usage-error.ts';
+import { UsageError } from '../src/node/commands/usage-error.ts';
 import { formatInvitation, readInvitation } from '../src/room/invitations/invitation.ts';
 import { isClosed } from '../src/room/invitations/invitation-url.ts';
 import { withAdmission } from '../src/room/revocation/rotation.ts';

@@ -2,11 +2,11 @@
 import { hostname } from 'node:os';
 import { text as textOf } from 'node:stream/consumers';
 import { keptZone } from '../src/core/ring/kept.ts';
+import { iceServersOfEnvironment, readNetwork } from '../src/node/commands/network.ts';
+import { messageOf, printable } from '../src/node/commands/output.ts';
 import { linksIn } from '../src/node/invitation.ts';
-import { fileOf } from '../src/node/keep-room.ts';
-import { loadWebRtc } from '../src/node/natives.ts';
-import { iceServersOfEnvironment, readNetwork } from '../src/node/network.ts';
-import { messageOf, printable } from '../src/node/output.ts';
+import { fileOf } from '../src/node/kept/keep-room.ts';
+import { loadWebRtc } from '../src/node/webrtc/natives.ts';
 import { nodeIdOf } from '../src/runtime/random-id.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { KeptRoom } from './kept-room.ts';

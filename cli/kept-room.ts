@@ -1,11 +1,11 @@
 /** One room of `tabring keep`: holds its node open, and reports its status to the log and to a file. */
 import { setTimeout as wait } from 'node:timers/promises';
+import { messageOf, printable } from '../src/node/commands/output.ts';
 import { type NodeView, SignalingError } from '../src/node/index.ts';
 import { type Invitation, readInvitation } from '../src/node/invitation.ts';
 import { isUp } from '../src/node/is-up.ts';
-import { type KeepOptions, type KeptNode, keepRoom } from '../src/node/keep-room.ts';
-import { messageOf, printable } from '../src/node/output.ts';
-import type { Predecessor } from '../src/node/predecessors.ts';
+import { type KeepOptions, type KeptNode, keepRoom } from '../src/node/kept/keep-room.ts';
+import type { Predecessor } from '../src/node/kept/predecessors.ts';
 import { nameOfRoom } from '../src/room/invitations/invitation-url.ts';
 import { admissionOf, rootOf } from '../src/room/secret/sealed-secret.ts';
 import { everyMs, type KeptStatus, removeStatus, statusOf, writeStatus } from './kept-status.ts';

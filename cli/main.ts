@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /** The command `tabring`: loads only the command that the user asks for. */
 import { version } from '../package.json';
-import { messageOf, printable } from '../src/node/output.ts';
-import { UsageError } from '../src/node/usage-error.ts';
+import { messageOf, printable } from '../src/node/commands/output.ts';
+import { UsageError } from '../src/node/commands/usage-error.ts';
 import { unusedArgument } from './arguments.ts';
 
 interface Command {

@@ -4,9 +4,9 @@ import { KeeperFolder } from '../src/keeper/node/folder.ts';
 import { Labels } from '../src/keeper/node/labels/labels.ts';
 import { adviceOn, moveLabels, unfinishedMove } from '../src/keeper/node/labels/moving.ts';
 import { Share } from '../src/keeper/node/labels/share.ts';
-import { counted, fileError, formatted, messageOf, printable, progress } from '../src/node/output.ts';
-import { sqliteOfNode } from '../src/node/sqlite.ts';
-import { UsageError } from '../src/node/usage-error.ts';
+import { counted, fileError, formatted, messageOf, printable, progress } from '../src/node/commands/output.ts';
+import { UsageError } from '../src/node/commands/usage-error.ts';
+import { sqliteOfNode } from '../src/node/sqlite/sqlite.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { dataFolder } from './kept-status.ts';
 

@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { access, chmod, constants, realpath, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { fileError } from '../src/node/output.ts';
+import { fileError } from '../src/node/commands/output.ts';
 
 /** Rejects with an error that says why the file cannot be written. */
 export async function checkWritable(file: string): Promise<void> {

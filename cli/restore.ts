@@ -11,7 +11,7 @@ import { discard, type Replacement, replacementsIn } from '../src/keeper/node/re
 import { isSameRoom } from '../src/keeper/same-room.ts';
 import { backupDays } from '../src/keeper/sqlite/merge.ts';
 import { possibleTombstonesOf, tombstoneFor, tombstonesOf } from '../src/keeper/tombstones.ts';
-import { counted, printable, reportFailure } from '../src/node/output.ts';
+import { counted, printable, reportFailure } from '../src/node/commands/output.ts';
 import { backupArguments } from './backup-arguments.ts';
 import { workerHelp } from './keeper-argument.ts';
 

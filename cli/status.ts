@@ -9,7 +9,7 @@ import { Share } from '../src/keeper/node/labels/share.ts';
 import { type ListedRoom, lineOf, listingOf } from '../src/keeper/node/listing.ts';
 import { asideBytes } from '../src/keeper/node/repair/replacements.ts';
 import { diskProblem } from '../src/keeper/node/upkeep/health.ts';
-import { counted, formatted, printable } from '../src/node/output.ts';
+import { counted, formatted, printable } from '../src/node/commands/output.ts';
 import { readArguments } from './arguments.ts';
 import { keeperAt, workerHelp } from './keeper-argument.ts';
 import { type FoundStatus, readStatus } from './kept-status.ts';

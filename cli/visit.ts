@@ -1,7 +1,8 @@
 /** Shared by `export` and `import`: a visit to the room of an invitation. */
+
+import { iceServersOfEnvironment } from '../src/node/commands/network.ts';
 import { openStore, type Store, type WaitsFor } from '../src/node/index.ts';
 import { readInvitation } from '../src/node/invitation.ts';
-import { iceServersOfEnvironment } from '../src/node/network.ts';
 import { isKeeperSecret } from '../src/room/secret/sealed-secret.ts';
 import { unusedArgument } from './arguments.ts';
 

@@ -1,7 +1,7 @@
 /** `tabring check`: tests a deployment from outside, step by step as a tab would use it ([SIG-16]). */
 import { isIP } from 'node:net';
-import { withLabel } from '../../src/node/probe-server.ts';
-import { UsageError } from '../../src/node/usage-error.ts';
+import { UsageError } from '../../src/node/commands/usage-error.ts';
+import { withLabel } from '../../src/node/signaling/probe-server.ts';
 import { readArguments } from '../arguments.ts';
 import { checkBuild } from './build.ts';
 import { baseOf, checkOtherPaths, dialedBy } from './dialed.ts';

@@ -1,5 +1,5 @@
 /** The signaling server that a page dials unless its code names one ([SIG-45]). */
-import { findServer } from '../../src/node/server-search.ts';
+import { findServer } from '../../src/node/signaling/server-search.ts';
 import { serverNamed, signalingMeta } from '../../src/store/server-of-page.ts';
 import { answerTimeoutMs, type Finding } from './finding.ts';
 

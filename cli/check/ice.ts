@@ -1,6 +1,6 @@
 /** Asks each STUN and TURN server that the signaling server names, as a browser does when it gathers candidates. */
 import { createHash, randomBytes } from 'node:crypto';
-import { isPrivate } from '../../src/node/addresses.ts';
+import { isPrivate } from '../../src/node/webrtc/addresses.ts';
 import { isLoopback } from '../../src/server/loopback.ts';
 import {
   type Attribute,

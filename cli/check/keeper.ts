@@ -3,8 +3,8 @@ import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { UnsupportedError } from '../../src/api/errors.ts';
 import { newTrialRoom, runTrial, type Trial, type TrialEnd } from '../../src/keeper/node/trials/trial-link.ts';
-import { isPrivate } from '../../src/node/addresses.ts';
-import { nativesOf } from '../../src/node/natives.ts';
+import { isPrivate } from '../../src/node/webrtc/addresses.ts';
+import { nativesOf } from '../../src/node/webrtc/natives.ts';
 import type { Finding } from './finding.ts';
 import type { SocketTrial } from './socket-trial.ts';
 

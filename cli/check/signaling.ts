@@ -1,6 +1,6 @@
 /** Joins an unused room as a tab of the page would, and learns the ICE servers that the signaling server names. */
 import { isIceServers } from '../../src/api/ice-servers.ts';
-import { type Outcome, probeServer } from '../../src/node/probe-server.ts';
+import { type Outcome, probeServer } from '../../src/node/signaling/probe-server.ts';
 import { answerTimeoutMs, explainConnectionError, type Finding } from './finding.ts';
 
 export interface SignalingResult {

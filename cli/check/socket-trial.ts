@@ -5,7 +5,7 @@ import { trialEvents } from '../../src/keeper/trial.ts';
 import { HelloExchange } from '../../src/network/socket/hello.ts';
 import { KeeperCall } from '../../src/network/socket/keeper-call.ts';
 import { SocketConnection } from '../../src/network/socket/socket-connection.ts';
-import { socketsOf } from '../../src/node/natives.ts';
+import { socketsOf } from '../../src/node/webrtc/natives.ts';
 import { createKeyPair } from '../../src/room/secret/key-pair.ts';
 import { openGate } from '../../src/room/secret/open-gate.ts';
 import { nodeIdOf } from '../../src/runtime/random-id.ts';

@@ -1,8 +1,8 @@
 /** `tabring init`: starts an application from one of the examples ([INIT-1]). */
 import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { printable } from '../../src/node/output.ts';
-import { UsageError } from '../../src/node/usage-error.ts';
+import { printable } from '../../src/node/commands/output.ts';
+import { UsageError } from '../../src/node/commands/usage-error.ts';
 import { readArguments, unusedArgument } from '../arguments.ts';
 import { type PackageManager, packageManagerFor } from './package-manager.ts';
 import { createProject } from './project.ts';

@@ -1,7 +1,7 @@
 /** Makes a project from a template. It checks everything before it writes anything. */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { fileError } from '../../src/node/output.ts';
+import { fileError } from '../../src/node/commands/output.ts';
 import { replaceFile } from '../replace-file.ts';
 import { addCloudflare } from './cloudflare.ts';
 import { dependencyOn, isGitUrl, scriptPolicyFor } from './dependency.ts';

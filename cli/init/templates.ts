@@ -2,7 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { UsageError } from '../../src/node/usage-error.ts';
+import { UsageError } from '../../src/node/commands/usage-error.ts';
 
 /** By the name of its folder in examples/: what each template is. */
 export const templates: Readonly<Record<string, string>> = {

@@ -10,7 +10,7 @@ export type Transform = (text: string, path: string) => string;
 const root = join(import.meta.dirname, '../..');
 
 /** The core and the codec keep only caches in their modules, and no tab runs the code of the server. */
-const mayHaveState = /^src\/(?!core\/|wire\/|server\/|keeper\/node\/|node\/output)/;
+const mayHaveState = /^src\/(?!core\/|wire\/|server\/|keeper\/node\/|node\/commands\/output)/;
 
 /** A line such as `const openings = new KeyedQueue();`, at the top level of a module. */
 const singleton = /^((?:export )?const \w+(?:: [^=\n]+)? = )(new (?!Weak|RegExp|Text|\w+Array).*\));$/gm;

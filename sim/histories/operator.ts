@@ -2,7 +2,7 @@
 import { run as backUp } from '../../cli/backup.ts';
 import { run as restore } from '../../cli/restore.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
-import { digestOf, withSqlite } from '../../src/node/sqlite.ts';
+import { digestOf, withSqlite } from '../../src/node/sqlite/sqlite.ts';
 import { vandalize } from './access-events.ts';
 import { auditKeeper } from './audits.ts';
 import { isSynced } from './ledger.ts';

@@ -4,5 +4,5 @@
  * @module
  */
 export * from '../index.ts';
-export { openStore } from './open-store.ts';
-export type { NodeStoreOptions, RoomAddress } from './options.ts';
+export { openStore } from './script/open-store.ts';
+export type { NodeStoreOptions, RoomAddress } from './script/options.ts';

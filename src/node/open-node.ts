@@ -13,11 +13,11 @@ import { isSealed } from '../room/secret/sealed-secret.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
-import type { NodeNetwork } from './ice-config.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
-import { nativesOf, originOf } from './natives.ts';
-import { readSignaling } from './server-address.ts';
-import { followServer } from './server-search.ts';
+import { readSignaling } from './signaling/server-address.ts';
+import { followServer } from './signaling/server-search.ts';
+import type { NodeNetwork } from './webrtc/ice-config.ts';
+import { nativesOf, originOf } from './webrtc/natives.ts';
 
 /** Room, secret and signaling server are those of the link, unless they are given. */
 export interface OpenNodeOptions<T>

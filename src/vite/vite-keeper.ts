@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFi
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { Keeper } from '../keeper/node/keeper.ts';
 import { openKeeper } from '../keeper/node/open-keeper.ts';
-import { messageOf } from '../node/output.ts';
-import { sqliteOfNode } from '../node/sqlite.ts';
+import { messageOf } from '../node/commands/output.ts';
+import { sqliteOfNode } from '../node/sqlite/sqlite.ts';
 import { Service, type ServiceOptions } from '../server/service.ts';
 import type { GivenConfig, KeeperConfig } from './vite-types.ts';
 

@@ -9,7 +9,7 @@ import { brotliCompressSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
-import { withSqlite } from '../../src/node/sqlite.ts';
+import { withSqlite } from '../../src/node/sqlite/sqlite.ts';
 import { readDatabases } from './databases.ts';
 import { lastRelease, prepareDeployment } from './deployment.ts';
 import { expect, inStep, leave, newDevice } from './devices.ts';

@@ -22,7 +22,7 @@ test('the set-up refuses each Node that cannot `require` ES modules, and no othe
 });
 
 test('the documentation names no other version of Node, except the first with SQLite', () => {
-  const [, withSqlite] = /has from version (\d+\.\d+) on/.exec(read('src/node/sqlite.ts')) ?? [];
+  const [, withSqlite] = /has from version (\d+\.\d+) on/.exec(read('src/node/sqlite/sqlite.ts')) ?? [];
   const pages = ['README.md', ...filesIn('docs', /\.md$/)];
   const named = pages.flatMap((page) => read(page).match(/(?<=Node(?:\.js)? )\d+\.\d+/g) ?? []);
   expect(named.length).toBeGreaterThan(0);

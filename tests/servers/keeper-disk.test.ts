@@ -19,7 +19,7 @@ import {
   type Store,
 } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
-import { openStore } from '../../src/node/open-store.ts';
+import { openStore } from '../../src/node/script/open-store.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 import { killAt } from './kill-at.fixture.ts';
 

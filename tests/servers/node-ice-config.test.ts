@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startServer } from '../../signaling-server/server.ts';
 import { json } from '../../src/index.ts';
-import { nodeIceConfig, parsePortRange } from '../../src/node/ice-config.ts';
 import { openNode } from '../../src/node/open-node.ts';
+import { nodeIceConfig, parsePortRange } from '../../src/node/webrtc/ice-config.ts';
 
 test('ports are read as people type them', () => {
   expect(parsePortRange('50000')).toEqual({ first: 50_000, last: 50_000 });

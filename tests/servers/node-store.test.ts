@@ -7,7 +7,7 @@ import { type RunningServer, startServer } from '../../signaling-server/server.t
 import * as forPages from '../../src/index.ts';
 import * as forNode from '../../src/node/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
-import { readServer } from '../../src/node/server-address.ts';
+import { readServer } from '../../src/node/signaling/server-address.ts';
 
 const { createSecret, json, openCollection, openStore, SignalingError, UnreachableError } = forNode;
 const codec = json<unknown>();

@@ -4,7 +4,7 @@ import { Doc } from 'yjs';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import { openFiles } from '../../src/files/index.ts';
 import { openCollection, UnreachableError } from '../../src/index.ts';
-import { waitForPrefixes } from '../../src/node/loaded-prefixes.ts';
+import { waitForPrefixes } from '../../src/node/script/loaded-prefixes.ts';
 import { open, optionsOn, ring, within } from '../../src/store/store.fixture.ts';
 import { MemoryHub } from '../../src/testing/memory-transport.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';

@@ -18,7 +18,7 @@
 
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sqliteOfNode, withSqlite } from '../../node/sqlite.ts';
+import { sqliteOfNode, withSqlite } from '../../node/sqlite/sqlite.ts';
 import { parseJson } from '../../wire/validation/parse.ts';
 import * as v from '../../wire/validation/valibot.ts';
 import { isRoomId, type RoomRecord, recordSchema } from '../record.ts';

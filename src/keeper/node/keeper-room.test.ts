@@ -11,7 +11,7 @@ import { RoomFiles } from './room-files.ts';
 import { ClockWatch } from './upkeep/clock-watch.ts';
 
 // The node fails to open, so it needs neither SQLite nor WebRTC.
-vi.mock('../../node/sqlite.ts', async (original) => ({
+vi.mock('../../node/sqlite/sqlite.ts', async (original) => ({
   ...(await original()),
   sqliteOfNode: () => () => {
     throw new Error('the disk is gone');

@@ -3,10 +3,10 @@
  * The invariant: neither its log nor its metrics have a room's name or secret.
  */
 
-import type { NodeNetwork } from '../../node/ice-config.ts';
-import { fileError, messageOf, printable } from '../../node/output.ts';
-import { isProbeRoom } from '../../node/probe-server.ts';
-import { sqliteOfNode } from '../../node/sqlite.ts';
+import { fileError, messageOf, printable } from '../../node/commands/output.ts';
+import { isProbeRoom } from '../../node/signaling/probe-server.ts';
+import { sqliteOfNode } from '../../node/sqlite/sqlite.ts';
+import type { NodeNetwork } from '../../node/webrtc/ice-config.ts';
 import type { Account } from '../../server/admit.ts';
 import type { KeeperPort, KeeperServer } from '../../server/keeper-port.ts';
 import { keepError, refusalError } from '../../store/keeper/keeper-errors.ts';

@@ -1,5 +1,5 @@
 /** The rooms of a keeper's folder, as the commands see them. The invariant: a listing has no secret. */
-import { counted, formatted, printable } from '../../node/output.ts';
+import { counted, formatted, printable } from '../../node/commands/output.ts';
 import { damagedRecord, type KeeperFolder } from './folder.ts';
 import { labelOfRoom, Share } from './labels/share.ts';
 import { damagedFiles } from './repair/healing.ts';

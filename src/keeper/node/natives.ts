@@ -3,8 +3,8 @@ import { createPublicKey, diffieHellman, generateKeyPairSync } from 'node:crypto
 import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
 import type { WebRtc } from '../../network/webrtc/connection.ts';
-import type { NodeNetwork } from '../../node/ice-config.ts';
-import { nativesOf } from '../../node/natives.ts';
+import type { NodeNetwork } from '../../node/webrtc/ice-config.ts';
+import { nativesOf } from '../../node/webrtc/natives.ts';
 import type { KeyPair } from '../../room/secret/noise.ts';
 import type { HostNatives } from '../natives.ts';
 

@@ -1,6 +1,6 @@
 /** Opens the keeper of `tabring serve --keep` and of `attachKeeper`. */
 
-import { iceServersOfEnvironment, readNetwork } from '../../node/network.ts';
+import { iceServersOfEnvironment, readNetwork } from '../../node/commands/network.ts';
 import type { Keeper } from './keeper.ts';
 import { keeperSettings } from './settings.ts';
 

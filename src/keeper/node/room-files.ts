@@ -1,8 +1,8 @@
 /** One room in the keeper's folder. */
 
-import { sqliteOfNode, withSqlite } from '../../node/sqlite.ts';
-import { SqliteStorage } from '../../node/sqlite-storage.ts';
-import { hasKnownTables, isBlankFile, rollBack } from '../../node/sqlite-tables.ts';
+import { sqliteOfNode, withSqlite } from '../../node/sqlite/sqlite.ts';
+import { SqliteStorage } from '../../node/sqlite/sqlite-storage.ts';
+import { hasKnownTables, isBlankFile, rollBack } from '../../node/sqlite/sqlite-tables.ts';
 import type { Sqlite } from '../../sqlite/sqlite.ts';
 import type { RoomRecord } from '../record.ts';
 import type { RoomDisk, StorageEvents, StoredRoom } from '../room-disk.ts';

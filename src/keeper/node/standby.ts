@@ -3,7 +3,7 @@
  * The invariant: no tab is admitted while it waits. The tab would conclude that the server has no keeper.
  */
 
-import { messageOf, printable } from '../../node/output.ts';
+import { messageOf, printable } from '../../node/commands/output.ts';
 import { Service, type ServiceOptions } from '../../server/service.ts';
 import type { Keeper } from './keeper.ts';
 

@@ -5,7 +5,7 @@
  */
 
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import { digestOf, withSqlite } from '../../../node/sqlite.ts';
+import { digestOf, withSqlite } from '../../../node/sqlite/sqlite.ts';
 import { hasSnapshots } from '../../../sqlite/snapshots.ts';
 import { lacksSecretsOf } from '../../same-room.ts';
 import { hasNews } from '../../sqlite/replicas.ts';

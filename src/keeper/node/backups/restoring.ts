@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { printable } from '../../../node/output.ts';
-import { withSqlite } from '../../../node/sqlite.ts';
-import { hasKnownTables, prepareTables } from '../../../node/sqlite-tables.ts';
+import { printable } from '../../../node/commands/output.ts';
+import { withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { hasKnownTables, prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { newRoomId, type RoomRecord } from '../../record.ts';
 import type { StoredRoom } from '../../room-disk.ts';
 import { joinRecords, namesOf } from '../../same-room.ts';

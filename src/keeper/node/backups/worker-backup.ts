@@ -1,9 +1,9 @@
 /** Copies a room of a Worker into a SQLite file, as a keeper's folder has it ([EDGE-20]). */
 import { writeFileSync } from 'node:fs';
-import { formatted, progress } from '../../../node/output.ts';
-import { sqliteOfNode } from '../../../node/sqlite.ts';
-import { addSums } from '../../../node/sqlite-sums.ts';
-import { prepareTables } from '../../../node/sqlite-tables.ts';
+import { formatted, progress } from '../../../node/commands/output.ts';
+import { sqliteOfNode } from '../../../node/sqlite/sqlite.ts';
+import { addSums } from '../../../node/sqlite/sqlite-sums.ts';
+import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { moveInlineValues } from '../../../sqlite/inline-values.ts';
 import { fileVersion, numberOf, usedBytesOf } from '../../../sqlite/sqlite.ts';
 import type { ReadPage } from '../../operator-calls.ts';

@@ -1,6 +1,6 @@
 /** A keeper on Cloudflare, as the commands see it ([EDGE-20]). The invariant: the token goes only to the given URL, and never in the clear over a network. */
 
-import { counted, messageOf, progress } from '../../../node/output.ts';
+import { counted, messageOf, progress } from '../../../node/commands/output.ts';
 import type { KeptRoom } from '../../../server/admit.ts';
 import { isLoopback } from '../../../server/loopback.ts';
 import { type OperatorCalls, operatorPath, type RoomOperatorCalls } from '../../operator-calls.ts';

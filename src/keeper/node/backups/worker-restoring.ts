@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { counted, progress } from '../../../node/output.ts';
-import { sqliteOfNode, withSqlite } from '../../../node/sqlite.ts';
-import { prepareTables } from '../../../node/sqlite-tables.ts';
+import { counted, progress } from '../../../node/commands/output.ts';
+import { sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { fileVersion } from '../../../sqlite/sqlite.ts';
 import { newRoomId, type RoomRecord } from '../../record.ts';
 import { doubtOf, lacksSecretsOf } from '../../same-room.ts';

@@ -1,6 +1,6 @@
 /** Checks a room's files before its node opens, and heals them ([KEEP-33]). */
 
-import { counted, messageOf } from '../../../node/output.ts';
+import { counted, messageOf } from '../../../node/commands/output.ts';
 import type { RoomRecord } from '../../record.ts';
 import type { KeeperFolder } from '../folder.ts';
 import { damageOf, isSurelySound, sizeOf, stampOf } from '../sqlite/sqlite-check.ts';

@@ -4,9 +4,9 @@
  */
 
 import { dirname, join } from 'node:path';
-import { messageOf } from '../../../node/output.ts';
-import { withSqlite } from '../../../node/sqlite.ts';
-import { prepareTables } from '../../../node/sqlite-tables.ts';
+import { messageOf } from '../../../node/commands/output.ts';
+import { withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import type { RoomRecord } from '../../record.ts';
 import type { StoredRoom } from '../../room-disk.ts';
 import { continues, doubtOf, joinRecords } from '../../same-room.ts';

@@ -12,7 +12,7 @@
 
 import { chmodSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { withSqlite } from '../../../node/sqlite.ts';
+import { withSqlite } from '../../../node/sqlite/sqlite.ts';
 import type { RoomRecord } from '../../record.ts';
 import { continues } from '../../same-room.ts';
 import { forgetRunsSql } from '../../sqlite/merge.ts';

@@ -1,9 +1,9 @@
 /** Finds damage in a node's SQLite file ([KEEP-33]). The invariant: a check never moves SQLite's log into the file, to which it may not belong. */
 import { statSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { isDamage, withSqlite } from '../../../node/sqlite.ts';
-import { alteredSql, hasAlteredValue } from '../../../node/sqlite-sums.ts';
-import { hasKnownTables } from '../../../node/sqlite-tables.ts';
+import { isDamage, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { alteredSql, hasAlteredValue } from '../../../node/sqlite/sqlite-sums.ts';
+import { hasKnownTables } from '../../../node/sqlite/sqlite-tables.ts';
 import type { Sqlite } from '../../../sqlite/sqlite.ts';
 
 export const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.size ?? 0;

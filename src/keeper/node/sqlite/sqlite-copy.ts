@@ -5,7 +5,7 @@
 import { createReadStream, createWriteStream, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as wait } from 'node:timers/promises';
-import { isDamage, withSqlite } from '../../../node/sqlite.ts';
+import { isDamage, withSqlite } from '../../../node/sqlite/sqlite.ts';
 import { damageOf, sizeOf, stampOf } from './sqlite-check.ts';
 
 const attempts = 20;

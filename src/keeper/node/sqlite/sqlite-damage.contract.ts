@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Write } from '../../../core/storage.ts';
-import { sqliteOfNode, withSqlite } from '../../../node/sqlite.ts';
-import { SqliteStorage } from '../../../node/sqlite-storage.ts';
+import { sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { SqliteStorage } from '../../../node/sqlite/sqlite-storage.ts';
 import { damageOf, isSurelySound, sizeOf } from './sqlite-check.ts';
 import { salvage } from './sqlite-salvage.ts';
 

@@ -1,8 +1,8 @@
 /** Merges the files of a keeper's room as replicas merge, each with the versions that it had at a given time ([SEC-26]). */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { sqliteOfNode, withSqlite } from '../../../node/sqlite.ts';
-import { addSums } from '../../../node/sqlite-sums.ts';
-import { prepareTables } from '../../../node/sqlite-tables.ts';
+import { sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { addSums } from '../../../node/sqlite/sqlite-sums.ts';
+import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { lastUseIn } from '../../../sqlite/arrivals.ts';
 import { hasSnapshots } from '../../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../../sqlite/sqlite.ts';

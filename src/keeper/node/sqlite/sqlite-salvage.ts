@@ -5,9 +5,9 @@
 import { copyFile, open, readFile, rm } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { dotName } from '../../../core/ids.ts';
-import { isDamage, sqliteOfNode, withSqlite } from '../../../node/sqlite.ts';
-import { addSums, alteredSql, provideCrc32 } from '../../../node/sqlite-sums.ts';
-import { prepareTables } from '../../../node/sqlite-tables.ts';
+import { isDamage, sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { addSums, alteredSql, provideCrc32 } from '../../../node/sqlite/sqlite-sums.ts';
+import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { salvagedEntry } from '../../../runtime/damaged-records.ts';
 import { entryIn, withState } from '../../../sqlite/arrivals.ts';
 import { createSnapshotsSql, dropSnapshots, salvagedMark, takeValuesSql } from '../../../sqlite/snapshots.ts';

@@ -1,6 +1,6 @@
 /** The snapshots of files that are merged or copied ([DAY-5]). */
 
-import { digestOf, withSqlite } from '../../../node/sqlite.ts';
+import { digestOf, withSqlite } from '../../../node/sqlite/sqlite.ts';
 import { lastUseIn } from '../../../sqlite/arrivals.ts';
 import { beginSnapshot, dateOf, dayMs, dropSnapshots, hasSnapshots } from '../../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../../sqlite/sqlite.ts';

@@ -1,6 +1,6 @@
 /** The faults that keep the keeper from storing ([KEEP-34]). The invariant: these texts are public, so they name no path and no room. */
 import { statfsSync } from 'node:fs';
-import { counted } from '../../../node/output.ts';
+import { counted } from '../../../node/commands/output.ts';
 
 /** With less, the disk counts as full: a photo no longer fits. */
 const leastFreeBytes = 1_000_000;
