@@ -10,7 +10,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
 import { type FileReference, freeUnusedFiles, openFiles } from './files/index.ts';
 import * as tabring from './index.ts';
-import { MemoryHub, MemoryStorage } from './testing/index.ts';
+import { MemoryDisk, MemoryHub, MemoryStorage } from './testing/index.ts';
 import { TabringProvider } from './yjs/index.ts';
 
 const { addWinsMap, createEditor, exportRoom, importRoom, json, openCollection, openPresence, union } = tabring;
@@ -100,6 +100,54 @@ test('the example of the sync state in the guide runs, and prints what it says',
 
   expect([log.mock.calls[0], log.mock.lastCall]).toEqual([['On this device only'], ['Synced']]);
   await Promise.all([store.close(), (await other).close()]);
+});
+
+test('the example of an offline edit in the guide runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420' });
+  const todos = await openCollection(store, 'todo/');
+
+  // example begins
+  const id = todos.newId();
+  await todos.set(id, { title: 'Buy tea' }); // resolves once this device has stored the edit
+  console.log(todos.snapshot().unsynced.has(id)); // true, until another device or the keeper has it
+  // example ends
+
+  expect(log.mock.calls).toEqual([[true]]);
+  await store.close();
+});
+
+test('the example of a closed tab in the guide runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const options = { room: 'kitchen', codec: json<string[]>() };
+  const [hub, disk] = [new MemoryHub(), new MemoryDisk()];
+  const openStore = (given: typeof options) =>
+    tabring.openStore({ ...given, ports: { transport: hub.transport(), storage: new MemoryStorage(disk) } });
+  const store = await openStore(options);
+
+  // example begins
+  await store.put('list', ['tea']);
+  await store.close(); // like closing the tab
+
+  const next = await openStore(options); // the same node, with its data
+  console.log((await next.get('list')).values); // [['tea']]
+  // example ends
+
+  expect(log.mock.calls).toEqual([[[['tea']]]]);
+  expect(next.id).toBe(store.id);
+  await next.close();
+});
+
+test.each([true, false])('the example of a large room in the guide opens a store (teacher: %s)', async (isTeacher) => {
+  const openStore = openAlone;
+  const options = { room: 'class', codec: json<string>() };
+
+  // example begins
+  const store = await openStore({ ...options, join: isTeacher ? 'now' : 'auto' });
+  // example ends
+
+  expect((await store.put('question', 'Tea?')).quorum).toBe('met');
+  await store.close();
 });
 
 test('the example of files in the guide runs, and prints what it says', async () => {

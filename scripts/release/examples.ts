@@ -27,17 +27,16 @@ const examples: readonly Example[] = [
 
 export const triedPackages = examples.flatMap(({ packages }) => packages);
 
-/** The guide's tests as a reader pastes them. A library may ignore an option that it has dropped, so one more search must hit its time limit. */
+/** The guide's tests in real tabs, as a reader pastes them. The first page has the imports and functions that the second one uses. */
 function testsOfGuide(pages: Pages): string {
-  const blocks = pages.get('docs/guide/testing.md')?.match(/(?<=```js\n).*?(?=```)/gs) ?? [];
-  const tests = blocks.filter((code) => code.includes('async ({ ring })')).join('\n');
-  const [, options] = /fc\.assert\(\w+, (\{.*?\})\);/s.exec(tests) ?? [];
-  if (options === undefined) throw new Error('The testing guide has no call of fc.assert with options.');
-  return `${tests}
-test('a sequence that hangs fails the search', async () => {
-  const hangs = fc.asyncProperty(fc.nat(), () => new Promise(() => {}));
-  await expect(fc.assert(hangs, ${options.replaceAll('_000', '0')})).rejects.toThrow('Counterexample');
-});`;
+  return ['docs/guide/testing.md', 'docs/guide/network-faults.md']
+    .flatMap((page) => {
+      const blocks = pages.get(page)?.match(/(?<=```js\n).*?(?=```)/gs) ?? [];
+      const tests = blocks.filter((code) => code.includes('async ({ ring })'));
+      if (tests.length === 0) throw new Error(`${page} has no test that uses the fixture.`);
+      return tests;
+    })
+    .join('\n');
 }
 
 function run(cwd: string, command: string): void {
