@@ -124,6 +124,7 @@ test('the example of a closed tab in the guide runs, and prints what it says', a
   const openStore = (given: typeof options) =>
     tabring.openStore({ ...given, ports: { transport: hub.transport(), storage: new MemoryStorage(disk) } });
   const store = await openStore(options);
+  const { id } = store.view().self;
 
   // example begins
   await store.put('list', ['tea']);
@@ -134,7 +135,7 @@ test('the example of a closed tab in the guide runs, and prints what it says', a
   // example ends
 
   expect(log.mock.calls).toEqual([[[['tea']]]]);
-  expect(next.id).toBe(store.id);
+  expect(next.view().self.id).toBe(id);
   await next.close();
 });
 
