@@ -30,9 +30,10 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { playEveryday } from '../histories/everyday/seeds.ts';
 import { cleanUpOnInterrupt } from '../histories/runner.ts';
-import { workEveryday } from './everyday.ts';
-import { work } from './pool.ts';
+import { type Work, work } from './pool.ts';
 import {
   commandOf,
   nodesOf,
@@ -121,7 +122,6 @@ async function main(): Promise<void> {
 }
 
 function run(values: Values, settings: RunSettings): Promise<Totals> | Totals {
-  if (settings.everyday) cleanUpOnInterrupt();
   if (values.seed === undefined) return many(values, settings);
   const seed = whole('seed', values.seed);
   if (settings.everyday) return oneEveryday(seed, settings, values);
@@ -135,6 +135,12 @@ function one(seed: number, settings: RunSettings, { trace, twice }: Values): Tot
   const again = twice ? outcomeOf(seed, settings).traceHash === outcome.traceHash : undefined;
   report({ outcome, again }, settings);
   return totalsOf(outcome, nodesOf(seed, settings), again);
+}
+
+function workEveryday(workers: number, about: Work, trace?: 'events'): Promise<void> {
+  if (findNewerNode() === undefined) throw new UsageError(withoutNewerNode);
+  cleanUpOnInterrupt();
+  return playEveryday(workers, { ...about, trace, devicesOf: (seed) => nodesOf(seed, about.settings) });
 }
 
 async function oneEveryday(seed: number, settings: RunSettings, { trace, twice }: Values): Promise<Totals> {

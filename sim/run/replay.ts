@@ -42,7 +42,7 @@ export interface RunSettings {
   readonly mesh?: boolean;
   /** Whether each tab also edits a collection. */
   readonly collections?: boolean;
-  /** Whether the run is a history, which everyday.ts plays. Then `nodes` counts devices, and no other setting applies. */
+  /** Whether the run is a history, which sim/histories/everyday plays. Then `nodes` counts devices, and no other setting applies. */
   readonly everyday?: boolean;
 }
 

@@ -1,10 +1,20 @@
-/** `--everyday` plays histories (sim/histories/everyday), and reports them like the other runs. */
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
-import { Runner } from '../histories/runner.ts';
-import type { Outcome as History, Task } from '../histories/task.ts';
-import type { Work } from './pool.ts';
-import { nodesOf, UsageError } from './replay.ts';
-import type { Outcome } from './run.ts';
+/** Plays the seeds of everyday rooms for `npm run sim -- --everyday`, and reports them in the form that its totals add up. */
+import { Runner } from '../runner.ts';
+import type { Outcome, Task } from '../task.ts';
+
+export interface Played {
+  readonly outcome: ReturnType<typeof reportOf>;
+  /** Whether a second run was the same; undefined if the seed ran once. */
+  readonly again: boolean | undefined;
+}
+
+interface Seeds extends Pick<Task, 'trace'> {
+  /** The next seed; undefined if there is none left. */
+  next(): number | undefined;
+  devicesOf(seed: number): number;
+  done(played: Played): void;
+  readonly twice: boolean;
+}
 
 /** The names of faults in the totals, and their events. */
 const faultEvents = {
@@ -14,26 +24,25 @@ const faultEvents = {
   'keeper-restored': 'the keeper is restored',
 };
 
-export async function workEveryday(workers: number, about: Work, trace?: Task['trace']): Promise<void> {
-  if (findNewerNode() === undefined) throw new UsageError(withoutNewerNode);
-  await Promise.all(Array.from({ length: workers }, () => playSeeds(about, trace)));
+export async function playEveryday(workers: number, seeds: Seeds): Promise<void> {
+  await Promise.all(Array.from({ length: workers }, () => playSeeds(seeds)));
 }
 
-async function playSeeds({ next, done, settings, twice }: Work, trace: Task['trace']): Promise<void> {
+async function playSeeds({ next, devicesOf, done, twice, trace }: Seeds): Promise<void> {
   const runner = await Runner.start();
   try {
     for (let seed = next(); seed !== undefined; seed = next()) {
-      const task = { seed, devices: nodesOf(seed, settings), everyday: true };
+      const task = { seed, devices: devicesOf(seed), everyday: true };
       const history = await runner.play({ ...task, trace });
       const again = twice ? (await runner.play(task)).hash === history.hash : undefined;
-      done({ outcome: outcomeOf(seed, history), again });
+      done({ outcome: reportOf(seed, history), again });
     }
   } finally {
     await runner.close();
   }
 }
 
-function outcomeOf(seed: number, { violations, counts, hash, steps, simulatedMs }: History): Outcome {
+function reportOf(seed: number, { violations, counts, hash, steps, simulatedMs }: Outcome) {
   const sum = (...names: string[]): number => names.reduce((total, name) => total + (counts[name] ?? 0), 0);
   const operations = sum('title', 'delete', 'increment');
   return {
