@@ -9,7 +9,9 @@ import { lessons } from '../../sim/lessons/lessons.ts';
 import { builtIns, byName, declarationsIn, filesIn, read, root } from './declarations.ts';
 import { codeFolders } from './walls.mjs';
 
-const readmes = ['signaling-server', 'web', 'e2e', 'tests', 'tests/releases'].map((folder) => `${folder}/README.md`);
+const readmes = ['src', 'signaling-server', 'web', 'e2e', 'tests', 'tests/releases'].map(
+  (folder) => `${folder}/README.md`,
+);
 const pages = ['README.md', 'CONTRIBUTING.md', ...readmes, ...filesIn('docs', /\.md$/), ...filesIn('sim', /\.md$/)];
 const code = codeFolders.flatMap((folder) => filesIn(folder, /\.(ts|mjs)$/));
 
