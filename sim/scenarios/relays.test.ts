@@ -218,6 +218,25 @@ describe('two members that lose their link', () => {
   });
 });
 
+test('[RELAY-12] two peers that ping each other through different relays answer with pongs only', () => {
+  const star = new Star(2);
+  const relays = [star.kept, star.open(star.world.addKeptNode())];
+  star.wait(5000);
+  const [one, other] = [star.tab(0), star.tab(1)];
+  const since = star.world.now;
+  const ping = (from: Host, to: Host, through: readonly Host[]): void => {
+    const message = { type: 'relay', from: from.id, message: { type: 'ping', seq: 0 } } as const;
+    for (const relay of through) to.feed({ type: 'message', from: relay.id, message });
+  };
+  ping(one, other, relays);
+  ping(other, one, relays.toReversed());
+  expect([star.via(one, other), star.via(other, one)]).toEqual(relays);
+  star.wait(0);
+  const relayed = star.sends('relay', since).map(({ message }) => message.message.type);
+  expect(new Set(relayed)).toEqual(new Set(['pong']));
+  expect(star.verdicts(5000)).toEqual(['up']);
+});
+
 test('[RELAY-10] a fully linked ring sends nothing about relays, also while it forms', () => {
   const cluster = new Cluster(6);
   cluster.wait(20_000);

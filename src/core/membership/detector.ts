@@ -254,6 +254,16 @@ export class Detector {
     this.#ping(node, peer, this.#patience(node, peer));
   }
 
+  /**
+   * The peer has chosen the relay `via`, and this node follows. It sends no ping: the peer may be following this node at the same moment, and
+   * each ping would cause the next ([RELAY-12]). If an answer was lost on the old route, a later tick pings.
+   */
+  followed(node: NodeId, via: NodeId): void {
+    const peer = this.#peer(node);
+    peer.via = via;
+    if (peer.owesSince !== undefined) peer.owesSince = this.#env.now;
+  }
+
   down(node: NodeId): void {
     const peer = this.#peer(node);
     peer.linked = false;

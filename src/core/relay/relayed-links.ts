@@ -102,7 +102,9 @@ export class RelayedLinks {
   /** A ping of the peer has come through this relay. Answers go the same way, so both ends soon use one that works. */
   follow(relay: NodeId, peer: NodeId): void {
     const via = this.#detector.via(peer);
-    if (via !== undefined && via !== relay && this.carries(relay, peer)) this.#choose(peer, relay);
+    if (via === undefined || via === relay || !this.carries(relay, peer)) return;
+    this.#detector.followed(peer, relay);
+    this.#noteChoice(peer);
   }
 
   /** Gives each link the best relay. Returns the peers that have none left, and those whose messages take another way now. */
@@ -129,8 +131,12 @@ export class RelayedLinks {
   }
 
   #choose(node: NodeId, relay: NodeId): void {
-    this.#chosenAt.set(node, this.#env.now);
     this.#detector.routed(node, relay);
+    this.#noteChoice(node);
+  }
+
+  #noteChoice(node: NodeId): void {
+    this.#chosenAt.set(node, this.#env.now);
     this.#env.out.mark('relayed');
     this.#env.out.notice({ kind: 'membership' });
   }
