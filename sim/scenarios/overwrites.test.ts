@@ -1,13 +1,13 @@
 /** Only a delete removes a key's last value ([REAP-9]). In these rooms, the newer version is on a phone that may never return. */
 import { describe, expect, test } from 'vitest';
-import { Cluster } from './cluster.ts';
-import { day, forgetOverwrites, recordsOn, remembers, short } from './forgetting.fixture.ts';
+import { Cluster, type Setup } from './cluster.ts';
+import { addRecords, day, forgetOverwrites, recordsOn, remembers, short } from './forgetting.fixture.ts';
 
 /** Longer than a deleted key is remembered, even if its page loads have moved its dates ahead. */
 const long = 30 * day;
 
-function room() {
-  const cluster = new Cluster(2, short({ limits: { writersMax: 12 } }));
+function room({ limits, times }: Setup = {}) {
+  const cluster = new Cluster(2, short({ limits: { writersMax: 12, ...limits }, ...(times && { times }) }));
   const [phone, tablet] = [cluster.host(0), cluster.host(1)];
   const write = (value?: string) => cluster.put(phone, 'cart', value, cluster.get(phone, 'cart'));
   const overwrite = (loads: number): void => {
@@ -85,6 +85,52 @@ describe.each([1, 60])('a value that %i page loads have overwritten', (loads) =>
       cluster.wait(1);
     }
     expect(cluster.onDisk(tablet, 'cart')).toEqual(cluster.onDisk(phone, 'cart'));
+  });
+});
+
+describe('[REAP-13] if earlier deletions have filled the set, a deleted value does not return', () => {
+  function fullRoom() {
+    const all = room({ limits: { reapedMax: 16 * 40 }, times: { reapMemory: 7 * day } });
+    const { cluster, phone, tablet, overwrite, leaveOnTablet } = all;
+    const fill = (): void => {
+      cluster.wait(40 * day);
+      addRecords(phone, tablet, 'other', 2000, 100);
+      cluster.wait(1000);
+    };
+    const overwriteForWeeks = (): void => {
+      for (let load = 0; load < 12; load++) {
+        overwrite(1);
+        cluster.wait(2 * day);
+      }
+    };
+    const readAfterReturn = (): string[][] => {
+      cluster.wait(long);
+      cluster.restart(tablet);
+      cluster.wait(30_000);
+      return [phone, tablet].map((host) => cluster.read(host, 'cart'));
+    };
+    leaveOnTablet();
+    return { ...all, fill, overwriteForWeeks, readAfterReturn };
+  }
+
+  test('that was overwritten before the delete', () => {
+    const { write, overwrite, fill, overwriteForWeeks, readAfterReturn } = fullRoom();
+    overwrite(1);
+    fill();
+    overwriteForWeeks();
+    write(undefined);
+    expect(readAfterReturn()).toEqual([[], []]);
+  });
+
+  test('whose key was written again after the delete', () => {
+    const { cluster, phone, write, overwrite, fill, overwriteForWeeks, readAfterReturn } = fullRoom();
+    cluster.world.stop(phone, 'close');
+    cluster.restart(phone);
+    write(undefined);
+    overwrite(1);
+    fill();
+    overwriteForWeeks();
+    expect(readAfterReturn()).toEqual([['new'], ['new']]);
   });
 });
 

@@ -13,6 +13,21 @@ test('[SYNC-4] a reaped write counts as stored only when the disk has its record
   expect(reaped.storedOf('cart', [sighting])).toEqual([sighting]);
 });
 
+test('[REAP-13] a deletion covers a redated record, even if the returning node has moved its own dates', () => {
+  const reaped = new ReapedSet(new Outbox('self'), { reapedMax: 16 * 4, writersMax: 3 });
+  const keys = Array.from({ length: 500 }, (_, at) => `other${at}`);
+  reaped.add(keys.flatMap((key) => reaped.lacking(key, [['writer', 500, [1, 1]]], 0)));
+  const stateAt = (at: number) => ({ seen: [['stale', at, [1, 1]]], live: [{ dot: ['stale', 1] }] }) as const;
+  const deleted = { seen: [1000, 2000, 3000].map((date) => [`w${date}`, date, [1, 1]] as const), live: [] };
+  for (const key of ['cart', 'list']) reaped.add(reaped.lackingDeletion(key, deleted, 2500));
+  reaped.add(reaped.lacking('cart', stateAt(100).seen, 2500, 'overwritten'));
+  reaped.add(reaped.lacking('list', stateAt(3100).seen, 2500, 'overwritten'));
+  const returned = stateAt(4000);
+  expect(reaped.applyTo('cart', returned, returned.live, 4000).live).toEqual([]);
+  // This value was written after the delete.
+  expect(reaped.applyTo('list', returned, returned.live, 4000)).toBe(returned);
+});
+
 test.each([
   ['goes if the deleted entry may have forgotten its writer', 100, 0],
   ['stays if the deleted entry would still have its writer, so that the delete has not seen it', 1100, 1],

@@ -21,7 +21,18 @@ import type { Limits } from '../limits.ts';
 import type { Outbox } from '../step/outbox.ts';
 import { REAPED_SHARDS, type ReapedShard } from '../storage.ts';
 import { byAge, byFingerprint, type Period } from '../version/periods.ts';
-import { covers, includes, joinSeen, latestDate, type Seen, type Sighting, seenOf, withDate } from '../version/seen.ts';
+import {
+  covers,
+  dateOf,
+  includes,
+  joinSeen,
+  latestDate,
+  type Seen,
+  type Sighting,
+  seenOf,
+  UNDATED,
+  withDate,
+} from '../version/seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from '../version/state.ts';
 import { dateAfter, isOutnumbered, outnumberedBefore } from '../version/writer-limit.ts';
 import { renamedDot } from '../version/writer-name.ts';
@@ -122,11 +133,15 @@ export class ReapedSet {
    * The `deletion` record of a deleted key, if the set lacks it. It stands for the writers that the entry has dropped, so it has the date from
    * which the entry keeps writers. A later write that the entry lacks is one that the delete has not seen.
    * The record's span runs from 1 to the date, so that a later deletion extends the span and counts as new.
+   * In a full set, a dropped writer's record may have any date up to `oldest` (`lacking`), so the deletion covers those dates too ([REAP-13]).
    */
   lackingDeletion(key: string, { seen, live }: KeyState, oldest: number): Sighting[] {
     if (live.length > 0) return [];
-    const at = outnumberedBefore(seen, this.#writersMax);
-    return at < 1 ? [] : this.#lacking([deletionOf(key), at, [1, at]], oldest);
+    const keptFrom = outnumberedBefore(seen, this.#writersMax);
+    if (keptFrom < 1) return [];
+    const lastRedated = Math.min(oldest, latestDate(seen));
+    const at = keptFrom <= lastRedated && this.#shards.some(({ isFull }) => isFull) ? lastRedated + 1 : keptFrom;
+    return this.#lacking([deletionOf(key), at, [1, at]], oldest);
   }
 
   #lacking([fingerprint, at, spans]: Sighting, oldest: number): Sighting[] {
@@ -200,10 +215,17 @@ export class ReapedSet {
     const deleted = this.#record(key, writer, 'deleted', where);
     const overwritten = this.#record(key, writer, 'overwritten', where);
     if (overwritten.length === 0) return deleted;
-    const at = latestDate(overwritten);
+    const at = this.#dateOfOverwritten(key, writer, latestDate(overwritten), seen);
     const isDeletedSince = at < (this.#find(deletionOf(key), where)?.[1] ?? at);
     const hasNewer = isOutnumbered(at, seen, this.#writersMax) && live.some(({ dot }) => !covers(overwritten, dot));
     return isDeletedSince || hasNewer ? joinSeen(deleted, overwritten) : deleted;
+  }
+
+  /** A full shard may have given the record a later date than its writes have (`lacking`). The key's own clock still has theirs ([REAP-13]). */
+  #dateOfOverwritten(key: string, writer: Actor, recorded: number, seen: Seen): number {
+    const own = dateOf(seen, writer) ?? recorded;
+    if (own === UNDATED || own >= recorded) return recorded;
+    return this.#shards[shardOf(fingerprintOf(key, writer, 'overwritten'))]?.isFull ? own : recorded;
   }
 
   /**

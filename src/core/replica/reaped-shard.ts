@@ -62,6 +62,10 @@ export class Shard {
     return this.#unparsed === undefined && this.#records.length === 0;
   }
 
+  get isFull(): boolean {
+    return this.records.length >= this.#most;
+  }
+
   get isSaved(): boolean {
     return this.#records === this.#stored;
   }
@@ -87,7 +91,7 @@ export class Shard {
   }
 
   isTooOld(record: Sighting): boolean {
-    if (this.records.length < this.#most) return false;
+    if (!this.isFull) return false;
     this.#oldest ??= this.records.reduce((oldest, each) => (byAge(each, oldest) < 0 ? each : oldest));
     return byAge(record, this.#oldest) < 0;
   }
