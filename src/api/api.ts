@@ -166,7 +166,7 @@ export interface Receipt {
   acks: NodeId[];
   /** Copies for owners out of reach: `by` keeps the write for `for` until that node is back. */
   hinted: { for: NodeId; by: NodeId }[];
-  /** 'met' if at least W nodes have committed the write. */
+  /** 'met' if at least W nodes have committed the write. An `update` or `delete` says 'under' also if its read has given up on silent tabs ([REQ-5]). */
   quorum: 'met' | 'under';
   /** How many owners have committed it to disk. */
   durable: number;

@@ -128,6 +128,8 @@ export interface GetOutcome {
   /** The nodes that answered, fastest first. */
   readonly replicas: readonly NodeId[];
   readonly quorum: 'met' | 'under';
+  /** Set if the get is `under` because it has stopped waiting for silent nodes, which may have newer versions ([REQ-5]). */
+  readonly hasGivenUp?: true;
   /** Set if only some siblings are here: all are too long together, or some did not come in time ([VER-18]). The context covers all. */
   readonly lacksSiblings?: true;
   /**

@@ -219,3 +219,29 @@ test.each([
   expect((await within(b.get('cart', { r: 3 }))).values).toEqual([['rum', 'jam']]);
   expect((await within(b.get('list', { r: 3 }))).values).toEqual([]);
 });
+
+test('[REQ-5] an update or delete whose read has given up on silent tabs says `under`, although W nodes have its write', async () => {
+  const { opened, a, b, c } = await ring(3);
+  for (const key of ['cart', 'list']) await within(a.put(key, ['tea'], { w: 3 }));
+  await until(() => a.view().members.every(({ rttMs }) => rttMs !== undefined));
+  isolate(opened, a);
+  const updated = a.update('cart', (lists) => {
+    heal(opened);
+    return [...lists.flat(), 'jam'];
+  });
+  const receipts = await within(Promise.all([a.delete('list'), updated]));
+  expect(receipts.map(({ quorum, acks }) => [quorum, acks.length >= 2])).toEqual([
+    ['under', true],
+    ['under', true],
+  ]);
+  for (const store of [a, b, c]) expect((await within(store.update('cart', () => ['rum']))).quorum).toBe('met');
+});
+
+test('[REQ-5] a read that is `under` for another reason changes no receipt', async () => {
+  const { disks, a } = await ring(1);
+  await within(a.put('cart', ['tea']));
+  disks[0]?.wipe();
+  await until(async () => (await within(a.get('cart'))).values.length === 0);
+  expect((await within(a.get('cart'))).quorum).toBe('under');
+  expect((await within(a.update('cart', () => ['rum']))).quorum).toBe('met');
+});

@@ -59,6 +59,8 @@ interface Get {
   isUnsettled: boolean;
   /** Whether the whole preference list was asked. */
   isWidened: boolean;
+  /** Whether the get has stopped waiting for silent nodes without enough answers. */
+  hasGivenUp: boolean;
 }
 
 export class Gets implements CallOwner {
@@ -107,6 +109,7 @@ export class Gets implements CallOwner {
       stage: 'asking',
       isUnsettled: false,
       isWidened: false,
+      hasGivenUp: false,
     };
     this.#gets.set(get.id, get);
     const gatheredMs = mayWait ? ROUND_TRIP_WAIT_MS : 0;
@@ -244,6 +247,7 @@ export class Gets implements CallOwner {
     // All nodes that were asked have answered, have failed or are silent, and that is not enough.
     if (this.#askSpares(get) || (!coversSession && this.#askWholeList(get))) return this.#settle(get);
     if (this.#awaitsSilent(get)) return;
+    get.hasGivenUp = fanout.silent.length > 0 && !this.#isMadeUpFor(get);
     this.#conclude(get, this.#quorumAtEnd(get));
   }
 
@@ -279,8 +283,11 @@ export class Gets implements CallOwner {
 
   /** The owners' answers do not suffice, and no more will come. Only a kept node can still meet the quorum ([KEEP-3]). */
   #quorumAtEnd(get: Get): Quorum {
-    const isEnough = get.kept.makeUpFor(get.needed - get.counted) && get.answers.coversSession;
-    return isEnough ? this.#quorumIfEnough(get) : 'under';
+    return this.#isMadeUpFor(get) ? this.#quorumIfEnough(get) : 'under';
+  }
+
+  #isMadeUpFor(get: Get): boolean {
+    return get.kept.makeUpFor(get.needed - get.counted) && get.answers.coversSession;
   }
 
   /** Whether the get must wait though R answers count, since the key may be on its way to new owners ([GET-9]). */
@@ -343,7 +350,8 @@ export class Gets implements CallOwner {
   #reply(get: Get, quorum: Quorum): void {
     const { out, timers, times } = this.#env;
     get.stage = 'replied';
-    out.reply(get.client, { kind: 'get', outcome: outcomeOf(get.answers, quorum) });
+    const cause = get.hasGivenUp && quorum === 'under' && { hasGivenUp: true as const };
+    out.reply(get.client, { kind: 'get', outcome: { ...outcomeOf(get.answers, quorum), ...cause } });
     if (get.fanout.waiting.length === 0) return this.end(get.id);
     timers.drop(get.id);
     this.#endIn(get, times.straggler);

@@ -37,6 +37,10 @@ const readOnly =
 
 const noSpace = 'this change was not saved, since the device has no space left: free some, then try again';
 
+/** A write replaces only what its read has found. If the read has given up on silent nodes, it may have missed a write that met its quorum ([REQ-5]). */
+const afterRead = ({ hasGivenUp }: GetOutcome, receipt: Receipt): Receipt =>
+  hasGivenUp ? { ...receipt, quorum: 'under' } : receipt;
+
 interface Parts {
   readonly driver: Driver;
   readonly cipher: Cipher;
@@ -172,9 +176,11 @@ export class KeyRequests {
     codec: Codec<T>,
   ): Promise<Receipt> {
     for (let attempt = 1; ; attempt++) {
-      const { values, context } = await this.get(key, { signal, w }, codec);
+      const outcome = await this.#readWithKeeper(key, { signal, w });
+      const { values, context } = versionsOf(key, outcome, codec, this.#cipher);
       try {
-        return await this.write(key, encodedBy(codec, key, change(values)), false, { context, signal, w, call });
+        const value = encodedBy(codec, key, change(values));
+        return afterRead(outcome, await this.write(key, value, false, { context, signal, w, call }));
       } catch (error) {
         // Other tabs have filled the key since the read. Nothing was written, and the next attempt replaces their siblings.
         if (!(error instanceof TooManySiblingsError) || attempt === updateAttempts) throw error;
@@ -199,7 +205,8 @@ export class KeyRequests {
       throw new UnreachableError(
         `nothing was deleted: no node within reach has ${JSON.stringify(key)}, and nodes that may have it are away; delete it again when they are back`,
       );
-    return this.write(key, new Uint8Array(), true, { ...options, context: encodeToken(key, found(outcome)) });
+    const context = encodeToken(key, found(outcome));
+    return afterRead(outcome, await this.write(key, new Uint8Array(), true, { ...options, context }));
   }
 
   /** A returning member opens before it has links, and a frozen page resumes without them. Requests that need other nodes wait for those links. */
