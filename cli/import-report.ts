@@ -1,5 +1,13 @@
 /** What `tabring import` prints. Problems and counts go to standard error, and the keys of a dry run to standard output. */
-import { type ImportOptions, type LineEffect, type LineOutcome, OtherFileError, type Receipt } from '../src/index.ts';
+import {
+  type ImportOptions,
+  type LineEffect,
+  type LineOutcome,
+  OtherFileError,
+  type Receipt,
+  UnknownOutcomeError,
+  UnreachableError,
+} from '../src/index.ts';
 import { counted, formatted, messageOf, printable, progress } from '../src/node/commands/output.ts';
 import { documentOf } from '../src/store/extensions/document-tools.ts';
 
@@ -16,6 +24,9 @@ const changes = [
 
 type Wanted = Required<Pick<ImportOptions, 'prefix' | 'dryRun'>> & Pick<ImportOptions, 'restore'>;
 
+const isForLackOfAnswers = (reason: unknown): boolean =>
+  reason instanceof UnreachableError || reason instanceof UnknownOutcomeError;
+
 export class ImportReport {
   readonly #self: string;
   readonly #wanted: Wanted;
@@ -31,6 +42,8 @@ export class ImportReport {
   #taken = 0;
   #underQuorum = 0;
   #failedLines = 0;
+  /** Lines without a flaw that no other node has confirmed. They may be stored. */
+  #unconfirmedLines = 0;
   #otherFiles = 0;
   /** Whether the room had a document of the file. Its later deletions may be in keys that the file does not have. */
   #hadDocument = false;
@@ -42,7 +55,7 @@ export class ImportReport {
   }
 
   get hasFailed(): boolean {
-    return this.#failedLines + this.#otherFiles > 0;
+    return this.#failedLines + this.#unconfirmedLines + this.#otherFiles > 0;
   }
 
   add(outcome: LineOutcome<Receipt | undefined>, file: string | undefined): void {
@@ -50,11 +63,13 @@ export class ImportReport {
     if (outcome.status === 'rejected' && outcome.reason instanceof OtherFileError) {
       this.#otherFiles += 1;
       console.error(printable(`${file ?? 'standard input'}: ${outcome.reason.message}`));
+    } else if (outcome.status === 'rejected' && isForLackOfAnswers(outcome.reason)) {
+      this.#unconfirmedLines += 1;
     } else if (outcome.status === 'rejected') {
       this.#fail(place, messageOf(outcome.reason));
     } else if (outcome.value?.acks.every((node) => node === this.#self)) {
       // The copy of this visitor does not count, since it ends with the command.
-      this.#fail(place, 'no other node has stored it');
+      this.#unconfirmedLines += 1;
     } else {
       this.#count(outcome.key, outcome.effect, outcome.value);
     }
@@ -88,6 +103,12 @@ export class ImportReport {
     if (this.#failedLines > 0) {
       const verb = this.#wanted.dryRun ? 'would not be' : this.#failedLines === 1 ? 'was not' : 'were not';
       console.error(`${counted(this.#failedLines, 'line')} ${verb} imported: correct the file, and import it again.`);
+    }
+    if (this.#unconfirmedLines > 0) {
+      const lines = counted(this.#unconfirmedLines, 'line');
+      console.error(
+        `No device has confirmed ${lines}. Open the app on a device, check that the room is not full, and run this command again.`,
+      );
     }
   }
 

@@ -5,6 +5,7 @@ import { openStore, type Store, type WaitsFor } from '../src/node/index.ts';
 import { readInvitation } from '../src/node/invitation.ts';
 import { isKeeperSecret } from '../src/room/secret/sealed-secret.ts';
 import { unusedArgument } from './arguments.ts';
+import { outlastingOutages } from './outages.ts';
 
 export const visitHelp = `  --app NAME        the "app" option that your application passes to openStore, if any
   --signaling URL   the signaling server, if it is not on the page's host
@@ -62,7 +63,7 @@ export async function visit(
     const store = await openStore(link, { ...room, whenAlone: 'reject', signalingTimeoutMs, onWaiting });
     clearTimeout(slow);
     // The report of an import has already named the keys that no other node has taken.
-    await use(store).finally(() => store.close().catch(() => undefined));
+    await use(outlastingOutages(store)).finally(() => store.close().catch(() => undefined));
   } finally {
     // The process need not wait some seconds until all links have closed. But first it prints the rest of its output.
     process.stdout.write('', () => setTimeout(() => process.exit(), 1));

@@ -38,6 +38,8 @@ export interface PutRequest {
   readonly isCopy?: true;
   /** Set if the receipt waits only for this node's disk ([PUT-17]). */
   readonly isLocal?: true;
+  /** Set for the put of a batch job, which waits for silent nodes ([REQ-6]). */
+  readonly isPatient?: true;
 }
 
 /** A request of a client to its own node. */
@@ -48,7 +50,7 @@ export type ClientRequest =
       readonly r: number;
       readonly session: KeyContext;
       readonly search?: Search;
-      /** Set for the read of a write with its own W, which waits for silent nodes as that write does ([REQ-4]). */
+      /** Set if the get waits for silent nodes: in a batch job ([REQ-6]), and as the read of a write with its own W ([REQ-4]). */
       readonly isPatient?: true;
     }
   | PutRequest

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { ClosedError, StorageError } from '../api/errors.ts';
 import { StorageFailure } from '../api/ports.ts';
+import type { KeyOutcome } from '../api/request-options.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import {
@@ -235,6 +236,28 @@ test('[REQ-5] an update or delete whose read has given up on silent tabs says `u
     ['under', true],
   ]);
   for (const store of [a, b, c]) expect((await within(store.update('cart', () => ['rum']))).quorum).toBe('met');
+});
+
+test('[REQ-6] the requests of batch jobs wait for owners that stall, and a single put does not', async () => {
+  const { a, b, c } = await ring(3);
+  const keys = Array.from({ length: 40 }, (_, at) => `box/${at}`);
+  await within(Promise.all(keys.map((key) => a.put(key, ['tea'], { w: 3 }))));
+  const copy = await within(a.getCopy('box/0'));
+  await until(() => a.view().members.every(({ rttMs }) => rttMs !== undefined));
+  const quorumsOf = async (outcomes: AsyncIterable<KeyOutcome<{ quorum: string }>>) => {
+    const quorums = new Set<unknown>();
+    for await (const each of outcomes) quorums.add(each.status === 'fulfilled' ? each.value.quorum : each.reason);
+    return [...quorums].join();
+  };
+  for (const store of [b, c]) store.faults.pause(1400);
+  const batches = [
+    quorumsOf(a.putMany(keys.map((key) => [`new ${key}`, ['rum']]))),
+    quorumsOf(a.getMany(keys)),
+    a.getCopy('box/1').then(({ quorum }) => quorum),
+    a.putCopy('box/0', copy).then(({ quorum }) => quorum),
+  ];
+  expect((await within(a.put('cart', ['jam']))).quorum).toBe('under');
+  expect(await within(Promise.all(batches))).toEqual(['met', 'met', 'met', 'met']);
 });
 
 test('[REQ-5] a read that is `under` for another reason changes no receipt', async () => {

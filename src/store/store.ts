@@ -175,7 +175,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       return {
         key,
         request: async (signal) =>
-          this.#parts.requests.write(key, encoded(), false, { context, signal, w, call, isBulk: true }),
+          this.#parts.requests.write(key, encoded(), false, { context, signal, w, call, ...ofBatchJob }),
       };
     });
   }
@@ -188,7 +188,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const { signal, r } = this.#checkOptions(options);
     return this.#bulk(keys, signal, limits.valueBytes, (key: string) => ({
       key,
-      request: (signal, came) => this.#parts.requests.get(key, { r, signal, isBulk: true }, codec, came),
+      request: (signal, came) => this.#parts.requests.get(key, { r, signal, ...ofBatchJob }, codec, came),
     }));
   }
 
@@ -204,12 +204,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   async getCopy(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
     const { r, signal } = this.#checkOptions(options);
-    return this.#parts.requests.get(key, { r, signal, isBulk: true }, raw);
+    return this.#parts.requests.get(key, { r, signal, ...ofBatchJob }, raw);
   }
 
   async putCopy(key: string, copy: KeyCopy, options: RequestOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
-    const given = { ...this.#checkOptions(options), isBulk: true };
+    const given = { ...this.#checkOptions(options), ...ofBatchJob };
     const writes = writesOf(key, copy).map(([value, write]) =>
       this.#parts.requests.write(key, value, write.deleted, given, write),
     );
@@ -416,6 +416,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return givenOptions(options, this.#parts.node.env.ring.n);
   }
 }
+
+/** The requests of a batch job share pages ([PAGE-1]), and prefer a right answer to a quick one ([REQ-6]). */
+const ofBatchJob = { isBulk: true, isPatient: true } as const;
 
 /** The store takes a codec with each call, so its own type of values does not matter. */
 const bytesOf = (store: NodeStore<Uint8Array>): ByteStore => ({

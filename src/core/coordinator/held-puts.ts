@@ -169,6 +169,7 @@ export class HeldPuts {
     const write = merge(group.write, put.write);
     const fits = write.live.length <= 1 || sizeOf(write.live) <= this.#parts.env.limits.frameBytes;
     if (!fits || put.isRefused || put.request.w !== group.last.request.w) return undefined;
+    if (put.request.isPatient !== group.last.request.isPatient) return undefined;
     return { earlier: [...group.earlier, group.last], last: put, write };
   }
 

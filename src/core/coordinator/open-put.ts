@@ -25,6 +25,8 @@ export interface Put {
   readonly tally: Tally;
   /** Whether the client has passed its own W. */
   readonly isExplicit: boolean;
+  /** Whether the put is part of a batch job, which wants the quorum more than a quick reply ([REQ-6]). */
+  readonly isPatient: boolean;
   /** In the durability mode `one-strict`, the one node whose commit must survive a power cut. */
   readonly strictAt: NodeId | undefined;
   /** Whether batching may hold this put's messages back. That ends once the put is late ([BATCH-2]). */

@@ -94,6 +94,7 @@ export class PutPages implements CallOwner {
       counted,
       kept,
       isExplicit: w > 0,
+      isPatient: request.isPatient ?? false,
       isReplied: false,
       alone: undefined,
     };

@@ -50,7 +50,7 @@ type Env = Needs<
 >;
 
 /** A put that was sent to all its owners in a page ([PAGE-2]). */
-export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isReplied' | 'isExplicit'> {
+export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isReplied' | 'isExplicit' | 'isPatient'> {
   /** The key's preference list when the page was sent. */
   readonly preference: Preference;
   /** W. */
@@ -114,6 +114,7 @@ export class Puts implements CallOwner {
       fanout,
       tally: new Tally(needed),
       isExplicit: w > 0,
+      isPatient: request.isPatient ?? false,
       strictAt: strictTarget(env, fanout),
       // A value that fills a frame gains nothing by waiting.
       mayWait: mayWait && sizeOf(write.live) < env.limits.frameBytes,
@@ -143,7 +144,7 @@ export class Puts implements CallOwner {
    * `acks`: the nodes that have committed their share of the page, and whether strictly. Returns the id of the put.
    */
   takeOver(
-    { client, key, write, isReplied, isExplicit, preference, needed }: SentPut,
+    { client, key, write, isReplied, isExplicit, isPatient, preference, needed }: SentPut,
     acks: ReadonlyMap<NodeId, boolean>,
   ): number {
     const env = this.#env;
@@ -167,6 +168,7 @@ export class Puts implements CallOwner {
       fanout,
       tally,
       isExplicit,
+      isPatient,
       strictAt: undefined,
       mayWait: false,
       isReplied,
@@ -346,7 +348,7 @@ export class Puts implements CallOwner {
     const { tally, fanout } = put;
     if (tally.met) return !this.#awaitsOwners(put);
     // A client that has passed its own W, or that would get an error, wants the quorum more than a quick reply.
-    const takesUnder = !put.isExplicit && env.options.underQuorum === 'accept';
+    const takesUnder = !put.isExplicit && !put.isPatient && env.options.underQuorum === 'accept';
     const areAllSilent = fanout.silent.length > 0 && fanout.awaited.length === 0;
     return takesUnder && areAllSilent && tally.acks.length > 0 && !expectsKeptNode(env, put);
   }

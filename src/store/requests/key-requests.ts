@@ -23,6 +23,8 @@ import { Session } from './session.ts';
 /** `isBulk` marks the requests of `putMany`, `getMany`, an export, an import, or many edits of a collection ([PAGE-1], [BATCH-1]). */
 type Options = Partial<Given<CallOptions>> & {
   readonly isBulk?: boolean;
+  /** Set for the requests of a batch job, which wait for silent nodes ([REQ-6]). A collection's edits do not. */
+  readonly isPatient?: true;
   readonly isLocal?: true;
   readonly search?: Search;
   /** The number of the call that has caused a write, if that call was made earlier (pending-deletes.ts). */
@@ -122,12 +124,12 @@ export class KeyRequests {
 
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
   async read(key: string, options: Options): Promise<GetOutcome> {
-    const { r = 0, w, signal, isBulk, search } = options;
+    const { r = 0, w, signal, isBulk, isPatient, search } = options;
     this.#beforeRead(key);
     const copying = this.#copying(isChunk(key) && search !== 'here');
     if (copying !== undefined) await abortable(copying, signal, this.#driver.closed);
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
-    const how = { ...(search && { search }), ...(w ? { isPatient: true as const } : {}) };
+    const how = { ...(search && { search }), ...(w || isPatient ? { isPatient: true as const } : {}) };
     const request = () => ({ kind: 'get', key, r, session: this.session.seen(key), ...how }) as const;
     const { outcome } = expectReply(await this.#driver.request(request(), signal, request, isBulk), 'get');
     this.session.saw(key, outcome.context);
@@ -140,7 +142,7 @@ export class KeyRequests {
     key: string,
     value: Uint8Array,
     deleted: boolean,
-    { context, signal, w, isBulk, isLocal, call = this.deletes.nextCall() }: Options,
+    { context, signal, w, isBulk, isPatient, isLocal, call = this.deletes.nextCall() }: Options,
     copied?: CopiedWrite,
   ): Promise<Receipt> {
     if (this.#isReadOnly) throw new TypeError(readOnly);
@@ -154,6 +156,7 @@ export class KeyRequests {
       context: this.deletes.replaceable(key, call, seenIn(context, key)),
       ...copied,
       ...(isLocal && { isLocal }),
+      ...(isPatient && { isPatient }),
     } as const;
     const named = (dot: Dot) => this.deletes.named(key, { call, dot, deleted, replaces: request.context.seen });
     const send = () => this.#driver.request(request, signal, undefined, isBulk, named);
