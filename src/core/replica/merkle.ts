@@ -5,7 +5,7 @@
  *   partition ── root ── 16 branches ── 256 leaves (last byte of the key's position) ── keys
  *
  * The hash of a key and its versions is an MD5. The hash of a leaf, a branch or a root is the exclusive or of all hashes below
- * it. So a change of one key costs one MD5. Hashes are 16 hex digits, '' if empty. docs/decisions/repair.md
+ * it. So a change of one key costs one MD5. Hashes are 16 hex digits, '' if empty. docs/design/keys.md
  */
 
 import { digest, md5Of } from '../basics/utf8.ts';
