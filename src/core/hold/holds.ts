@@ -5,7 +5,7 @@
  *
  * The invariant: a released key leaves the disk only as any other key does, when its owners have committed it ([HOLD-5]). An entry is
  * `heldOnly` while the node has no other reason to keep it. Such an entry is in no Merkle tree, and counts for no quorum ([HOLD-4]).
- * Scenarios: sim/scenarios/holds.test.ts. docs/decisions/holding.md has the reasons.
+ * Scenarios: sim/scenarios/holds.test.ts. docs/design/prefixes.md has the reasons.
  */
 
 import { retryDelay, wakingRetryDelay } from '../basics/retry-policy.ts';

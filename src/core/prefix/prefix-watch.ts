@@ -9,7 +9,7 @@
  *
  * The invariant: whatever was lost on the way, the sink ends with the merge of what the sources have on disk. A holder also sends
  * an owner what that owner lacks ([HOLD-3]). Another holder fetches that by its own watch.
- * Scenarios: sim/scenarios/prefix-watch.test.ts. docs/decisions/prefix-watch.md has the reasons.
+ * Scenarios: sim/scenarios/prefix-watch.test.ts. docs/design/prefixes.md has the reasons.
  */
 
 import type { Needs } from '../capabilities/needs.ts';
