@@ -15,7 +15,7 @@ test('the docs site builds, and readers cut, write to, heal and merge the ring o
   const index = readFileSync(`${root}/site/html/llms.txt`, 'utf8');
   const listed = [...index.matchAll(/\]\((.+?)\)/g)].map(([, path]) => path);
   expect(listed).toEqual(
-    expect.arrayContaining(['/GUIDE.md', '/guide/lists.md', '/PROMISES.md', '/COMPARISON.md', '/decisions/crowd.md']),
+    expect.arrayContaining(['/GUIDE.md', '/guide/lists.md', '/PROMISES.md', '/COMPARISON.md', '/design/ring.md']),
   );
   expect(listed.filter((path) => !existsSync(`${root}/site/html${path}`))).toEqual([]);
 

@@ -9,7 +9,7 @@
  *   standby.ts        one of them is for the time when the server is gone
  *
  * The invariant: a tab has a hub only while their direct link works. Without one, it works as in a room without a keeper.
- * Scenarios: sim/scenarios/groups.test.ts. docs/decisions/groups.md has the reasons.
+ * Scenarios: sim/scenarios/groups.test.ts. docs/design/ring.md has the reasons.
  */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
