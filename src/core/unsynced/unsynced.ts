@@ -8,7 +8,7 @@
  *
  * The invariant: a key becomes synced only when a witness has committed all writes for which it is in the set. It also leaves the set if
  * those writes are lost here: the disk has refused them and no other disk is known to have them, or the database is gone.
- * Scenarios: sim/scenarios/unsynced.test.ts. docs/decisions/sync-state.md has the reasons.
+ * Scenarios: sim/scenarios/unsynced.test.ts. docs/design/device.md has the reasons.
  */
 
 import type { Needs } from '../capabilities/needs.ts';
