@@ -1,7 +1,7 @@
 /**
  * The delays before a node repeats a request that was refused, or that found no data ([RETRY-1]). Frequent retries would keep the keeper from
  * sleeping, which costs its operator money. So a caller waits for an event that could change the answer. These delays, all in ms, are the
- * fallback for changes that no event reports. docs/decisions/retries.md lists the callers.
+ * fallback for changes that no event reports. docs/design/network.md lists the callers.
  */
 import { backoff } from './backoff.ts';
 

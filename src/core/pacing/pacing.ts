@@ -4,7 +4,7 @@
  * that small ones overtake ([NET-7]). Each part of the node that waits for a peer asks here whether the answer is overdue.
  *
  * The invariant: time that a message spends on a link that still delivers counts towards no deadline, up to `LONGEST_DELAY_MS` ([NET-14]).
- * Scenarios: sim/scenarios/slow-links.test.ts. docs/decisions/slow-connections.md has the reasons.
+ * Scenarios: sim/scenarios/slow-links.test.ts. docs/design/network.md has the reasons.
  */
 
 import type { LinkPacing, LongAnswer, Wait } from '../capabilities/link-pacing.ts';
