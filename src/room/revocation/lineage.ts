@@ -1,5 +1,5 @@
 /**
- * The earlier secrets of a room, each by its lineage key ([SEC-20]). docs/decisions/one-room.md has the reasons.
+ * The earlier secrets of a room, each by its lineage key ([SEC-20]). docs/design/access.md has the reasons.
  * The invariant: a lineage only grows, and a revoked secret stays revoked.
  */
 
