@@ -174,7 +174,7 @@ describe('an add-wins map', () => {
   const takeAway = (map: AddWinsMap): AddWinsMap => remove(map, 'apple');
 
   /**
-   * The table of docs/decisions/add-wins-map.md: two people change five apples at the same time, and then there are
+   * The table of docs/design/data-types.md: two people change five apples at the same time, and then there are
    * this many.
    */
   test.each([

@@ -1,7 +1,7 @@
 /**
  * Names and recognizes the keys under which files are stored. A file may be larger than a value, so it is split into *chunks*. The ring does
  * not place chunks: they are in no Merkle tree, and travel only to the nodes that store all files, and to readers ([BLOB-10]).
- * docs/decisions/files.md has the reasons.
+ * docs/design/data-types.md has the reasons.
  *
  *   tabring.files/about/ID         the file's record, an ordinary key
  *   tabring.files/chunk/ID/0007    its bytes
