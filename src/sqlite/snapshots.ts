@@ -1,5 +1,5 @@
 /**
- * The snapshots of a kept room, in its own database ([DAY-1]). The stored format calls them *days*. docs/decisions/snapshots.md has the reasons.
+ * The snapshots of a kept room, in its own database ([DAY-1]). The stored format calls them *days*. docs/design/restores.md has the reasons.
  *
  *   days         number           → id, wall time in ms, the count and bytes of its values, and for how many days it stays (0: not available)
  *   day_values   key, dot, since  → the value is in the snapshots `since` to `until`, or in all later ones. `bytes` is null while the room has it
