@@ -2,7 +2,7 @@
  * The data that the core exchanges with a pluggable storage engine (P§5): the records on a node's disk, and the requests to write and read
  * them. A disk has an entry and the values of each key, the membership history, the reaped set (fingerprints of forgotten writes), and the
  * node's *note*, one record for all its other state. All are plain data. A change of these shapes needs a new version of the database,
- * unless it only adds an optional field or record that earlier builds ignore (docs/decisions/versions-of-formats.md).
+ * unless it only adds an optional field or record that earlier builds ignore (docs/design/code.md).
  */
 import type { Dot, NodeId, Partition } from './ids.ts';
 import type { SyncNote } from './notes/sync-note.ts';

@@ -1,5 +1,5 @@
 /**
- * The number of the protocol between nodes ([NET-5]). docs/decisions/versions-of-formats.md says
+ * The number of the protocol between nodes ([NET-5]). docs/design/code.md says
  * how to raise it. The invariant: builds with the same number have the same schemas of messages.
  *
  *   7   1.0.0

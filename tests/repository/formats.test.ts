@@ -1,6 +1,6 @@
 /**
  * Messages and databases have version numbers, and a change of their format needs a new number. These tests compare the
- * code with a hash beside each number. docs/decisions/versions-of-formats.md says what to do if it differs.
+ * code with a hash beside each number. docs/design/code.md says what to do if it differs.
  */
 import 'fake-indexeddb/auto';
 import { createHash } from 'node:crypto';

@@ -1,5 +1,5 @@
 /**
- * The version number of a node's database ([STO-4]). docs/decisions/versions-of-formats.md
+ * The version number of a node's database ([STO-4]). docs/design/code.md
  * says how to raise it. The invariant: databases with the same number hold the same shapes,
  * apart from optional fields and records that each build can do without.
  */
