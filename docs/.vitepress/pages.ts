@@ -1,4 +1,4 @@
-/** The pages of the site: the Markdown files of the repository, and the API reference. The sidebar has the tables of pages of the guide, OPERATION and the README. */
+/** The pages of the site: the Markdown files of the repository, and the API reference. The sidebar has the tables of pages of the guide, OPERATION, the README and the design. */
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -56,7 +56,13 @@ export function sidebar(): Group[] {
   const [building, ...others] = groupsIn('README.md');
   const items = entries.map(({ name }) => ({ text: name, link: `/reference/${name}/` }));
   building.items.push({ text: 'API reference', link: '/reference/', collapsed: true, items });
-  return [...groupsIn('docs/GUIDE.md'), ...groupsIn('docs/OPERATION.md'), building, ...others];
+  return [
+    ...groupsIn('docs/GUIDE.md'),
+    ...groupsIn('docs/OPERATION.md'),
+    building,
+    ...others,
+    ...groupsIn('docs/design/README.md'),
+  ];
 }
 
 /** `GUIDE` as `Guide`. */

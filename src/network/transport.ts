@@ -1,5 +1,5 @@
 /**
- * The TransportPort of tabs and kept nodes: links to the peers of a room. docs/ARCHITECTURE.md follows a link through this folder.
+ * The TransportPort of tabs and kept nodes: links to the peers of a room. docs/design/network.md follows a link through this folder.
  * This file wires the parts together, and passes the events of each on to the others.
  *
  *   Rendezvous ── who is present ──► Roster ──► LinkTable ◄── `dial`: the members that the core needs

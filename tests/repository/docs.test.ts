@@ -113,6 +113,15 @@ test('OPERATION leads to each of its further pages', () => {
   expect(filesIn('docs/operation', /\.md$/).filter((page) => !links.includes(page))).toEqual([]);
 });
 
+test('the index of the design leads to each subject, which has its problem, what was rejected, and the cost', () => {
+  const subjects = filesIn('docs/design', /\.md$/).filter((page) => !page.endsWith('README.md'));
+  const links = linksOf('docs/design/README.md').map((link) => `docs/design/${link}`);
+  expect(subjects.length).toBeGreaterThan(5);
+  expect(subjects.filter((page) => !links.includes(page))).toEqual([]);
+  for (const page of subjects)
+    expect(anchorsOf(page), page).toEqual(expect.arrayContaining(['problem', 'rejected', 'cost']));
+});
+
 test('the index of the guide leads to each of its pages, and each page begins with code', () => {
   const guide = filesIn('docs/guide', /\.md$/);
   const links = linksOf('docs/GUIDE.md').map((link) => `docs/${link}`);
