@@ -1,7 +1,6 @@
 /**
- * Bundles the compiled entry `tabring` into one module without imports, for a `<script type="module">` from any origin
- * ([HOST-40]). A page may start a worker only from its own origin. So the file contains the worker's code, and starts it
- * from a blob. A page whose security policy forbids blobs names a copy of the worker in a `<meta>` ([APP-26]).
+ * Bundles the compiled entry `tabring` into one module without imports, for a `<script type="module">` from any origin. A page may start a worker only from its own origin. So the file contains the worker's code, and starts it
+ * from a blob. A page whose security policy forbids blobs names a copy of the worker in a `<meta>`.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

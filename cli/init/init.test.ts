@@ -152,14 +152,14 @@ test.for<[declared: string | undefined, record: { resolved?: string }, spec: str
   ['^1.2.0', { resolved: 'file:../tabring.tgz' }, 'file:../../tabring.tgz'],
   ['^1.2.0', { resolved: 'git+file:///clone#abc' }, 'git+file:///clone#abc'],
   [undefined, { resolved: 'git+file:///clone#abc' }, 'git+file:///clone#abc'],
-])('[INIT-2] a copy declared as %s and installed as %j gives %s', async ([declared, record, spec]) => {
+])('a copy declared as %s and installed as %j gives %s', async ([declared, record, spec]) => {
   expect(await dependencyOn(await install(declared, record), join(folder, 'a/b'))).toEqual({ spec });
 });
 
 test.for([
   ['git+file:///clone', true],
   ['^1.2.0', false],
-] as const)('[INIT-2] a project that depends on %s allows git in its .npmrc: %s', async ([spec, isAllowed]) => {
+] as const)('a project that depends on %s allows git in its .npmrc: %s', async ([spec, isAllowed]) => {
   await createProject(await install(spec, {}), 'list', join(folder, 'app'));
   const settings = await readFile(join(folder, 'app/.npmrc'), 'utf8').catch(() => '');
   expect(settings).toBe(isAllowed ? 'allow-git=root\n' : '');
@@ -182,7 +182,7 @@ test('the project lets npm run the build of Tabring only for a copy from git', (
   ]);
 });
 
-test('[INIT-2] the path of a packed file counts from the real folder of a linked project', async () => {
+test('the path of a packed file counts from the real folder of a linked project', async () => {
   const root = await fromTarball();
   await mkdir(join(folder, 'deep/down'), { recursive: true });
   await symlink('deep/down', join(folder, 'link'));
@@ -193,7 +193,7 @@ test('[INIT-2] the path of a packed file counts from the real folder of a linked
 test.for<[what: string, declared: string, record: { resolved: string } | undefined]>([
   ['npm has no record of it', '^1.2.0', undefined],
   ['its packed file is gone', 'file:../gone.tgz', { resolved: 'file:../gone.tgz' }],
-])('[INIT-2] the project gets a packed copy of Tabring if %s', async ([, declared, record]) => {
+])('the project gets a packed copy of Tabring if %s', async ([, declared, record]) => {
   await createProject(await install(declared, record), 'list', join(folder, 'app'));
   expect((await manifestIn('app')).dependencies.tabring).toBe('file:tabring-1.2.3.tgz');
   const listing = execFileSync('tar', ['-tzf', join(folder, 'app/tabring-1.2.3.tgz')], { encoding: 'utf8' });

@@ -36,9 +36,7 @@ async function heal(a: Page, b: Page): Promise<void> {
   await press(a, 'Heal the network');
 }
 
-test('[CUT-4] two cuts in a row are each explained by four carts, in view and without an alarm', async ({
-  cluster,
-}) => {
+test('two cuts in a row are each explained by four carts, in view and without an alarm', async ({ cluster }) => {
   const [{ page: one }, { page: two }] = await cluster.open(2);
   await cluster.agreed();
   await press(one, 'Add Honey', 'Add Sourdough');
@@ -78,9 +76,7 @@ test('[CUT-4] two cuts in a row are each explained by four carts, in view and wi
   }
 });
 
-test('[CUT-4] a tab that opens after the merge neither calls the cart empty nor explains the merge', async ({
-  cluster,
-}) => {
+test('a tab that opens after the merge neither calls the cart empty nor explains the merge', async ({ cluster }) => {
   const [{ page: one }, { page: two }] = await cluster.open(2);
   await cluster.agreed();
   const [a, b] = await cut([one, two]);

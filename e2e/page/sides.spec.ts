@@ -14,7 +14,7 @@ const hide = (page: Page, value: boolean) =>
     document.dispatchEvent(new Event('visibilitychange'));
   }, value);
 
-test('[CUT-3] the tab strip shows the sides, and each device opens a window on the other one', async ({ cluster }) => {
+test('the tab strip shows the sides, and each device opens a window on the other one', async ({ cluster }) => {
   const [{ page: one }, { page: two }] = await cluster.open(2);
   await cluster.agreed();
   await hide(two, true);
@@ -49,7 +49,7 @@ async function isOnLeft(page: Page): Promise<boolean[]> {
   return [own === '0', (here?.x ?? 0) < (there?.x ?? 0)];
 }
 
-test('[CUT-3] two windows draw the sides alike, and keep them in the next cut', async ({ cluster }) => {
+test('two windows draw the sides alike, and keep them in the next cut', async ({ cluster }) => {
   const [{ page }] = await cluster.open(3);
   await cluster.agreed();
   await press(page, 'Cut the network');

@@ -37,7 +37,7 @@ function leaking(passes: (peer: CutPeer) => unknown) {
   return { content: `(${install})(${passes})` };
 }
 
-test('[FIX-7] a write that reaches the keeper behind a cut fails the test', async ({ ring, url }) => {
+test('a write that reaches the keeper behind a cut fails the test', async ({ ring, url }) => {
   const [ada] = await ring.open(1, { url, scripts: [leaking(({ kept }) => kept)] });
   await add(ada, 'bread');
   await ring.synced(ada);
@@ -49,7 +49,7 @@ test('[FIX-7] a write that reaches the keeper behind a cut fails the test', asyn
 test.describe('without a keeper', () => {
   test.use({ isKept: false });
 
-  test('[FIX-7] a write or delete that crosses a link fails the test, even without a heal', async ({ ring, url }) => {
+  test('a write or delete that crosses a link fails the test, even without a heal', async ({ ring, url }) => {
     const [ada, ben] = await twoDevices(ring, { url, scripts: [leaking(() => true)] });
     await ada.store.evaluate((store) => store.put('plain', new Uint8Array(1)));
     await ring.cut([ada], [ben]);
@@ -60,7 +60,7 @@ test.describe('without a keeper', () => {
     await expect(ring.close()).rejects.toThrow(/"plain": .*\n.*"item\/tea": written in tab 1, found in tab 2/);
   });
 
-  test("[FIX-7] a write that crosses by a closed tab's database fails the test", async ({ ring, url }) => {
+  test("a write that crosses by a closed tab's database fails the test", async ({ ring, url }) => {
     const [ada] = await ring.open(1, { url, scripts: [leaking(({ isLocal }) => isLocal)] });
     const other = await ring.openIn(ada.page.context(), { url: ada.page.url() });
     await ring.cut([ada], [other]);
@@ -71,10 +71,7 @@ test.describe('without a keeper', () => {
   });
 
   for (const isExposed of [true, false])
-    test(`[FIX-2] [FIX-3] a cut covers a later room, ${isExposed ? 'exposed' : 'not exposed'}`, async ({
-      ring,
-      url,
-    }) => {
+    test(`a cut covers a later room, ${isExposed ? 'exposed' : 'not exposed'}`, async ({ ring, url }) => {
       const [ada, ben] = await twoDevices(ring, { url });
       await ring.cut([ada], [ben]);
       await Promise.all([enter(ada, isExposed), enter(ben, isExposed)]);
@@ -87,10 +84,7 @@ test.describe('without a keeper', () => {
       expect(notes()).toEqual([]);
     });
 
-  test("[FIX-2] [FIX-7] unnamed tabs take their device's side, and a third device gets a note", async ({
-    ring,
-    url,
-  }) => {
+  test("unnamed tabs take their device's side, and a third device gets a note", async ({ ring, url }) => {
     const [ada, ben] = await twoDevices(ring, { url });
     const earlier = await ring.openIn(ada.page.context(), { url: ada.page.url() });
     await ring.cut([ada], [ben]);
@@ -113,7 +107,7 @@ test.describe('without a keeper', () => {
     expect(notes()).toEqual([expect.stringContaining('tab 4 is in no group')]);
   });
 
-  test('[FIX-8] devices with one saved login have the login, and identities of their own', async ({ ring, url }) => {
+  test('devices with one saved login have the login, and identities of their own', async ({ ring, url }) => {
     const [first] = await ring.open(1, { url });
     await first.page.evaluate(() => localStorage.setItem('login', 'ada'));
     const storageState = await first.page.context().storageState({ indexedDB: true });
@@ -126,7 +120,7 @@ test.describe('without a keeper', () => {
     expect(await copy.store.evaluate((store) => new Set(store.view().members.map(({ zone }) => zone)).size)).toBe(2);
   });
 
-  test('[FIX-4] each call is one step, at the line of the test', async ({ ring, url }) => {
+  test('each call is one step, at the line of the test', async ({ ring, url }) => {
     const [ada, ben] = await twoDevices(ring, { url });
     await ring.cut([ada], [ben]);
     await ring.heal();
@@ -139,20 +133,20 @@ test.describe('without a keeper', () => {
     );
   });
 
-  test('[FIX-4] a page without a store gets a hint', async ({ ring }) => {
+  test('a page without a store gets a hint', async ({ ring }) => {
     const page = await (await ring.newContext()).newPage();
     page.setDefaultTimeout(100);
     await expect(ring.adopt(page)).rejects.toThrow('exposes no store. Set `globalThis.tabring = store`');
   });
 
-  test('[FIX-4] the hint has the error that has stopped the page', async ({ ring }) => {
+  test('the hint has the error that has stopped the page', async ({ ring }) => {
     const page = await (await ring.newContext()).newPage();
     await Promise.all([page.waitForEvent('pageerror'), page.setContent('<script>start()</script>')]);
     page.setDefaultTimeout(100);
     await expect(ring.adopt(page)).rejects.toThrow('Its last uncaught error: start is not defined');
   });
 
-  test('[FIX-4] the hint has the error of openStore, even if a timeout closes the page', async ({ ring }) => {
+  test('the hint has the error of openStore, even if a timeout closes the page', async ({ ring }) => {
     const page = await (await ring.newContext()).newPage();
     await page.evaluate(() => Reflect.set(globalThis, Symbol.for('tabring.failed-opening'), new Error('no secret')));
     await page.evaluate('var polls = 0; void Object.defineProperty(globalThis, "tabring", { get() { polls++ } })');
@@ -162,7 +156,7 @@ test.describe('without a keeper', () => {
     expect(await message).toContain('openStore has failed with Error: no secret');
   });
 
-  test('[FIX-2] a cached app that goes offline while it is closed reaches no server', async ({ ring, url }) => {
+  test('a cached app that goes offline while it is closed reaches no server', async ({ ring, url }) => {
     const [ada] = await ring.open(1, { url: new URL('/', url).href, contextOptions: { serviceWorkers: 'allow' } });
     await ada.page.evaluate(async () => void (await navigator.serviceWorker.ready));
     await ring.reload(ada);

@@ -37,7 +37,7 @@ async function crashByItself(page: Page): Promise<void> {
   await Promise.all([page.waitForEvent('crash'), void session.send('Page.crash').catch(() => undefined)]);
 }
 
-test('[FIX-10] a slow path to the keeper delays both directions, also after a reload', async ({ ring, url }) => {
+test('a slow path to the keeper delays both directions, also after a reload', async ({ ring, url }) => {
   const [ada] = await ring.open(1, { url });
   await add(ada, 'bread');
   await ring.synced(ada);
@@ -52,7 +52,7 @@ test('[FIX-10] a slow path to the keeper delays both directions, also after a re
   expect(notes()).toEqual([]);
 });
 
-test('[FIX-9] the keeper carries nothing around a one-way cut, but may be a bridge', async ({ ring, url }) => {
+test('the keeper carries nothing around a one-way cut, but may be a bridge', async ({ ring, url }) => {
   const [ada, [ben]] = await devices(ring, 1, { url });
   await add(ada, 'bread');
   await Promise.all([ring.synced(ada), ring.synced(ben)]);
@@ -71,7 +71,7 @@ test('[FIX-9] the keeper carries nothing around a one-way cut, but may be a brid
 test.describe('without a keeper', () => {
   test.use({ isKept: false });
 
-  test('[FIX-9] tabs that share a group talk, and a tab changes sides without a full heal', async ({ ring, url }) => {
+  test('tabs that share a group talk, and a tab changes sides without a full heal', async ({ ring, url }) => {
     const [ada, [ben, cleo]] = await devices(ring, 2, { url });
     await ring.cut([ada, ben], [ben, cleo]);
     await ring.reload(ben);
@@ -95,7 +95,7 @@ test.describe('without a keeper', () => {
     expect(await faultsOf(ring)).toMatch(/cut tab 1 \| tab 2, tab 3 \| keeper\n.*heal tab 1, tab 2 \| tab 3\n/);
   });
 
-  test('[FIX-9] a one-way cut passes the other direction, and survives a reload', async ({ ring, url }) => {
+  test('a one-way cut passes the other direction, and survives a reload', async ({ ring, url }) => {
     const [ada, [ben]] = await devices(ring, 1, { url });
     await ring.cutOneWay([ada], [ben]);
     await add(ben, 'milk');
@@ -108,7 +108,7 @@ test.describe('without a keeper', () => {
     await expectItems(ben, 'milk', 'tea');
   });
 
-  test('[FIX-7] a write that takes the closed direction fails the test', async ({ ring, url }) => {
+  test('a write that takes the closed direction fails the test', async ({ ring, url }) => {
     const ignoreCuts = (): void =>
       addEventListener('tabring-fault-port', (event) => {
         (event as CustomEvent<FaultPort>).detail.follow = () => undefined;
@@ -120,10 +120,7 @@ test.describe('without a keeper', () => {
     await expect(ring.heal([ada], [ben])).rejects.toThrow(/partition:\n {2}"item\/tea": .* found in tab 2\nUnless/);
   });
 
-  test('[FIX-10] a slow path delays each direction, and its heal lets the waiting messages pass', async ({
-    ring,
-    url,
-  }) => {
+  test('a slow path delays each direction, and its heal lets the waiting messages pass', async ({ ring, url }) => {
     const [ada, [ben]] = await devices(ring, 1, { url });
     await ring.slow(60_000, [ada], [ben]);
     await ring.slow(700, [ben], [ada]);
@@ -141,7 +138,7 @@ test.describe('without a keeper', () => {
     expect(notes()).toEqual([]);
   });
 
-  test('[FIX-1] [FIX-10] a call that cannot do what it says rejects, or leaves a note', async ({ ring, url, page }) => {
+  test('a call that cannot do what it says rejects, or leaves a note', async ({ ring, url, page }) => {
     const [ada, [ben]] = await devices(ring, 1, { url });
     await expect(ring.cut([ada, ben], [ben])).rejects.toThrow('each pair of these nodes shares a group');
     await expect(ring.cutOneWay([ada], [ada, ben])).rejects.toThrow('both among the senders and');
@@ -177,7 +174,7 @@ test.describe('without a keeper', () => {
     );
   });
 
-  test('[FIX-11] a crash has no goodbye, and the tab reopens with its disk and its faults', async ({ ring, url }) => {
+  test('a crash has no goodbye, and the tab reopens with its disk and its faults', async ({ ring, url }) => {
     const notePagehide = (): void => addEventListener('pagehide', () => localStorage.setItem('pagehide', 'yes'));
     const [ada, [ben]] = await devices(ring, 1, { url, scripts: [notePagehide] });
     await ring.cutOneWay([ada], [ben]);
@@ -198,7 +195,7 @@ test.describe('without a keeper', () => {
     await expectItems(ben, 'milk', 'tea');
   });
 
-  test('[FIX-11] the ring copes with pages that have crashed or closed by themselves', async ({ ring, url }) => {
+  test('the ring copes with pages that have crashed or closed by themselves', async ({ ring, url }) => {
     const [ada, [ben, cleo]] = await devices(ring, 2, { url });
     const other = await ring.openIn(ben.page.context(), { url: ben.page.url() });
     await add(ben, 'milk');

@@ -16,7 +16,7 @@ const test = base.extend<{ ring: TabRing }>({
 
 test.describe.configure({ mode: 'parallel' });
 
-test('[FIX-12] [FIX-13] the steps that a search has found fail in real tabs, and the timeline marks the merge', async ({
+test('the steps that a search has found fail in real tabs, and the timeline marks the merge', async ({
   ring,
   server,
 }) => {
@@ -40,7 +40,7 @@ test('[FIX-12] [FIX-13] the steps that a search has found fail in real tabs, and
   expect(report.get('tabring-timeline')).toMatch(timeline);
 });
 
-test('[FIX-12] the timeline has a write that a page makes as soon as its store is open', async ({ ring, server }) => {
+test('the timeline has a write that a page makes as soon as its store is open', async ({ ring, server }) => {
   const writeAtOnce = () =>
     Object.defineProperty(globalThis, 'tabring', {
       configurable: true,
@@ -59,7 +59,7 @@ test('[FIX-12] the timeline has a write that a page makes as soon as its store i
   await expect.poll(timeline).toMatch(/tab 1 writes "first": \["tea"\].*tab 1 deletes "first"/s);
 });
 
-test('[FIX-13] each kind of step runs in real tabs', { tag: '@all' }, async ({ ring, server }) => {
+test('each kind of step runs in real tabs', { tag: '@all' }, async ({ ring, server }) => {
   test.slow();
   const add = (tab: number, id: number, more = {}): Step => ({ action: 'add', tab, id, ...more });
   const steps: Step[] = [
@@ -98,7 +98,7 @@ test('[FIX-13] each kind of step runs in real tabs', { tag: '@all' }, async ({ r
 });
 
 for (const seed of Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, at) => at + 1))
-  test(`[FIX-13] the steps of seed ${seed} pass with a correct merge`, { tag: '@all' }, async ({ ring, server }) => {
+  test(`the steps of seed ${seed} pass with a correct merge`, { tag: '@all' }, async ({ ring, server }) => {
     test.slow();
     await ring.open(1, { url: `${server.url}/merging.html` });
     await ring.play({ ...mergingList, seed });

@@ -20,10 +20,7 @@ async function twoDevices(ring: TabRing, url: string) {
   return [ada, ben] as const;
 }
 
-test('[FIX-1] [FIX-2] a cut also holds against a later keeper, and when both tabs load again', async ({
-  ring,
-  url,
-}) => {
+test('a cut also holds against a later keeper, and when both tabs load again', async ({ ring, url }) => {
   const [ada] = await ring.open(1, { url });
   const [ben] = await ring.open(1, { url: ada.page.url() });
   await ring.agreed();
@@ -39,10 +36,7 @@ test('[FIX-1] [FIX-2] a cut also holds against a later keeper, and when both tab
   await expectItems(ada, 'milk', 'tea');
 });
 
-test('[FIX-4] the report has the concurrent writes since the last close, also after their merge', async ({
-  ring,
-  url,
-}) => {
+test('the report has the concurrent writes since the last close, also after their merge', async ({ ring, url }) => {
   const attached = async (name: string): Promise<string> => {
     const report = new Map<string, string>();
     await ring.attachReport({ attach: async (name, options) => void report.set(name, String(options?.body)) });
@@ -69,7 +63,7 @@ test('[FIX-4] the report has the concurrent writes since the last close, also af
   expect(await attached('faults')).not.toContain('blockServer');
 });
 
-test('[FIX-1] the keeper serves the side that names it, and a cut right after a heal holds', async ({ ring, url }) => {
+test('the keeper serves the side that names it, and a cut right after a heal holds', async ({ ring, url }) => {
   const [ada, ben] = await twoDevices(ring, url);
   await ring.cut([ada], [ben]);
   await ring.heal();
@@ -87,7 +81,7 @@ test('[FIX-1] the keeper serves the side that names it, and a cut right after a 
   await expectItems(ben, 'bread', 'milk', 'rum', 'tea');
 });
 
-test('[FIX-2] two phones that are never online together meet at the keeper', async ({ ring, url }) => {
+test('two phones that are never online together meet at the keeper', async ({ ring, url }) => {
   const [ada, ben] = await twoDevices(ring, url);
   await ring.offline(ben);
   await expect(ring.synced(ben, { timeout: 0 })).rejects.toThrow('tab 2 is not synced');
@@ -110,7 +104,7 @@ test('[FIX-2] two phones that are never online together meet at the keeper', asy
   await expectItems(ada, 'bread', 'milk', 'tea');
 });
 
-test('[FIX-2] without the server, a reloaded tab is offline and syncs when it is back', async ({ ring, url }) => {
+test('without the server, a reloaded tab is offline and syncs when it is back', async ({ ring, url }) => {
   const [ada, ben] = await twoDevices(ring, url);
   await ring.blockServer();
   await add(ada, 'tea');
@@ -122,7 +116,7 @@ test('[FIX-2] without the server, a reloaded tab is offline and syncs when it is
   await expectItems(ben, 'bread', 'tea');
 });
 
-test('[FIX-3] an idle tab is synced only with the writes that it has missed in a short cut', { tag: '@all' }, async ({
+test('an idle tab is synced only with the writes that it has missed in a short cut', { tag: '@all' }, async ({
   ring,
   url,
 }) => {
@@ -136,7 +130,7 @@ test('[FIX-3] an idle tab is synced only with the writes that it has missed in a
   );
 });
 
-test('[FIX-3] after a heal, a tab is synced only with the writes of its closed sibling', { tag: '@all' }, async ({
+test('after a heal, a tab is synced only with the writes of its closed sibling', { tag: '@all' }, async ({
   ring,
   url,
 }) => {
@@ -155,13 +149,13 @@ test('[FIX-3] after a heal, a tab is synced only with the writes of its closed s
 test.describe('without a keeper', () => {
   test.use({ isKept: false });
 
-  test('[FIX-1] tabs in different rooms are neither cut nor compared', async ({ ring, url }) => {
+  test('tabs in different rooms are neither cut nor compared', async ({ ring, url }) => {
     const [ada, ben] = await ring.open(2, { url });
     for (const call of [() => ring.cut([ada], [ben]), () => ring.converged(), () => ring.agreed(100)])
       await expect(call()).rejects.toThrow('tab 1 and tab 2 are in different rooms');
   });
 
-  test('[CUT-1] [FIX-4] no data leaves a frozen or closed tab of the same profile', async ({ ring, url }) => {
+  test('[CUT-1] no data leaves a frozen or closed tab of the same profile', async ({ ring, url }) => {
     const [ada] = await ring.open(1, { url });
     const ben = await ring.openIn(ada.page.context(), { url: ada.page.url() });
     await ring.agreed();
@@ -192,10 +186,7 @@ test.describe('without a keeper', () => {
     await expectItems(ada, 'milk', 'tea');
   });
 
-  test('[FIX-1] [FIX-3] an empty cut fails, an unnamed tab links the sides, and plain keys are compared', async ({
-    ring,
-    url,
-  }) => {
+  test('an empty cut fails, an unnamed tab links the sides, and plain keys are compared', async ({ ring, url }) => {
     const [ada, ben] = await twoDevices(ring, url);
     for (const groups of [
       [],

@@ -52,7 +52,7 @@ export type SiblingEvent =
 
 export interface FaultPort {
   readonly closed: AbortSignal;
-  /** It has yet to start when the window gets the port, so the fixture can wrap it ([FIX-10]). */
+  /** It has yet to start when the window gets the port, so the fixture can wrap it. */
   readonly transport: TransportPort;
   /** Empty while the node's own storage has yet to name it. */
   self(): NodeId;

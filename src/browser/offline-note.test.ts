@@ -29,7 +29,7 @@ function open(node: string): ReadonlySet<CutRule> {
   return rules;
 }
 
-test('[INSP-11] only the noted node opens offline, until the inspector takes the cut over', () => {
+test('only the noted node opens offline, until the inspector takes the cut over', () => {
   const rules = open('a');
   expect([rules.size, open('b').size]).toEqual([1, 0]);
   noteOffline('a', true);
@@ -37,7 +37,7 @@ test('[INSP-11] only the noted node opens offline, until the inspector takes the
   expect([rules.size, isNotedOffline('a')]).toEqual([0, true]);
 });
 
-test('[INSP-11] a page without an inspector goes online by itself, and stays so', () => {
+test('a page without an inspector goes online by itself, and stays so', () => {
   const rules = open('a');
   vi.advanceTimersByTime(30_000);
   expect([rules.size, open('a').size]).toEqual([0, 0]);

@@ -1,5 +1,5 @@
 /**
- * Carries the inspector's "Go offline" over a reload ([INSP-11]). The inspector loads after the store has opened, and the node would
+ * Carries the inspector's "Go offline" over a reload. The inspector loads after the store has opened, and the node would
  * have synced by then. So the store makes the cut itself, until the inspector takes it over.
  */
 import type { CutRule, FaultPort } from '../api/fault-port.ts';

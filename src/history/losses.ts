@@ -1,5 +1,5 @@
 /**
- * Decides which data a merge has lost ([INSP-17]). A merging write also makes an edit of its own, so not all that it drops is a loss.
+ * Decides which data a merge has lost. A merging write also makes an edit of its own, so not all that it drops is a loss.
  * Invariant: a sum that was added up, a set's removal and a part that all siblings have are no loss.
  */
 import { type Item, isSet, mergeItems, valuesOf } from '../collection/item/item.ts';

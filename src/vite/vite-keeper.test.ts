@@ -41,7 +41,7 @@ async function serve(root: string, keep: boolean | string) {
 test.for([
   [true, 'node_modules/.vite/tabring-rooms'],
   ['rooms', 'rooms'],
-] as const)('[FIX-5] with keep: %s, the folder is neither served nor watched', async ([keep, folder]) => {
+] as const)('with keep: %s, the folder is neither served nor watched', async ([keep, folder]) => {
   const file = `${folder}/rooms/a.json`;
   const root = project(file, `${folder}/keeper.lock`, 'src/rooms/a.json');
   const { server, url } = await serve(root, keep);
@@ -55,20 +55,16 @@ test.for([
   expect(server.config.server.fs.deny).toEqual(expect.arrayContaining(usual.server.fs.deny));
 });
 
-test.runIf(hasSqlite)(
-  '[FIX-5] the keeper outlasts a restart, and git ignores its folder',
-  { timeout: 60_000 },
-  async () => {
-    const root = project('rooms/.gitignore');
-    const { server, lines, welcome } = await serve(root, 'rooms');
-    expect(await welcome()).toHaveProperty('keeper');
-    await server.restart();
-    expect(await welcome()).toHaveProperty('keeper');
-    expect([lines, readFileSync(join(root, 'rooms/.gitignore'), 'utf8')]).toEqual([[], '{}\n*\n']);
-  },
-);
+test.runIf(hasSqlite)('the keeper outlasts a restart, and git ignores its folder', { timeout: 60_000 }, async () => {
+  const root = project('rooms/.gitignore');
+  const { server, lines, welcome } = await serve(root, 'rooms');
+  expect(await welcome()).toHaveProperty('keeper');
+  await server.restart();
+  expect(await welcome()).toHaveProperty('keeper');
+  expect([lines, readFileSync(join(root, 'rooms/.gitignore'), 'utf8')]).toEqual([[], '{}\n*\n']);
+});
 
-test('[FIX-5] without SQLite, the server says so in one line and introduces tabs', async () => {
+test('without SQLite, the server says so in one line and introduces tabs', async () => {
   const { getBuiltinModule } = process;
   const spy = vi
     .spyOn(process, 'getBuiltinModule')
@@ -81,6 +77,6 @@ test('[FIX-5] without SQLite, the server says so in one line and introduces tabs
   expect(existsSync(join(root, 'rooms'))).toBe(false);
 });
 
-test.for(['public/rooms', 'dist', '.', 'src'])('[FIX-5] the folder %s is refused', async (keep) => {
+test.for(['public/rooms', 'dist', '.', 'src'])('the folder %s is refused', async (keep) => {
   await expect(serve(project('src/main.js'), keep)).rejects.toThrow('a folder of its own');
 });

@@ -1,4 +1,4 @@
-/** The keeper of the plugin for Vite ([FIX-5]). Its folder has the secrets of rooms, so Vite and git must leave it alone. */
+/** The keeper of the plugin for Vite. Its folder has the secrets of rooms, so Vite and git must leave it alone. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { Keeper } from '../keeper/node/keeper.ts';

@@ -158,7 +158,7 @@ test('a module that opens a store runs where import.meta.hot has no data, as in 
 test.each([
   ['nuxt:config', false],
   ['another-framework', true],
-])('[APP-29] %s passes WebSockets outside of the base on to its own server; warned: %s', async (name, isWarned) => {
+])('%s passes WebSockets outside of the base on to its own server; warned: %s', async (name, isWarned) => {
   const { http, url } = await listening();
   let passedOn = 0;
   http.on('upgrade', (request, socket) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { applyUpdate, Doc, encodeStateAsUpdate, XmlElement, XmlText } from 'yjs';
 import { plainTextOf } from './plain-text.ts';
 
-test('[INSP-6] texts, blocks, lists and maps read as plain text, without knowledge of their types', () => {
+test('texts, blocks, lists and maps read as plain text, without knowledge of their types', () => {
   const [doc, copy] = [new Doc(), new Doc()];
   doc.getText('note').insert(0, 'green black tea');
   doc.getText('note').delete(6, 6);

@@ -112,7 +112,7 @@ const uses: Record<string, readonly [use: (page: Page) => Promise<void>, result:
 };
 
 for (const template of Object.keys(templates))
-  test(`[INIT-3] [APP-6] [APP-26] ${template}: its test passes, it fits a phone, and only development has the inspector`, {
+  test(`[INIT-3] [APP-6] ${template}: its test passes, it fits a phone, and only development has the inspector`, {
     tag: template === 'board' ? '@ci' : '@all',
   }, async ({ init, ring }) => {
     const folder = await init(template);
@@ -182,7 +182,7 @@ async function testChanged(folder: string, change: (source: string) => string) {
 }
 
 for (const template of Object.keys(templates)) {
-  test(`[FIX-5] ${template}: its test passes with a keeper`, { tag: template === 'board' ? '@ci' : '@all' }, async ({
+  test(`${template}: its test passes with a keeper`, { tag: template === 'board' ? '@ci' : '@all' }, async ({
     init,
   }) => {
     const folder = await init(template);
@@ -190,25 +190,25 @@ for (const template of Object.keys(templates)) {
     expect(await readdir(join(folder, 'node_modules/.vite-tests/tabring-rooms/rooms'))).not.toEqual([]);
   });
 
-  test(`[FIX-4] ${template}: its test fails without the cut, and reports its faults`, async ({ init }) => {
+  test(`${template}: its test fails without the cut, and reports its faults`, async ({ init }) => {
     const withoutCut = (source: string) => source.replace('await ring.cut(', 'console.log("no cut"); void (');
     await expect(testChanged(await init(template), withoutCut)).rejects.toThrow(/no cut.*tabring-faults.*1 failed/s);
   });
 }
 
-test("[FIX-2] the guide's two phones pass with the list", async ({ init }) => {
+test("the guide's two phones pass with the list", async ({ init }) => {
   const phones = await readFile(join(root, 'tests/package/app/two-phones.txt'), 'utf8');
   const { stdout } = await testChanged(await init('list'), (source) => source.replace(/^test\(.*/ms, phones));
   expect(stdout).toContain('1 passed');
 });
 
-test("[FIX-9] [FIX-10] [FIX-11] the guide's network faults pass with the list", async ({ init }) => {
+test("the guide's network faults pass with the list", async ({ init }) => {
   const faults = await readFile(join(root, 'tests/package/app/faults.txt'), 'utf8');
   const { stdout } = await testChanged(await init('list'), (source) => source.replace(/^test\(.*/ms, faults));
   expect(stdout).toContain('2 passed');
 });
 
-test("[FIX-13] the guide's steps pass in real tabs of the list", async ({ init }) => {
+test("the guide's steps pass in real tabs of the list", async ({ init }) => {
   const play = await readFile(join(root, 'tests/package/app/play.txt'), 'utf8');
   const { stdout } = await testChanged(await init('list'), (source) => source.replace(/^test\(.*/ms, () => play));
   expect(stdout).toContain('1 passed');

@@ -23,7 +23,7 @@ async function add(page: Page, title: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('[APP-1] [APP-2] a page opens without an answer of its server, and takes a new version without losing an edit', {
+test('[APP-1] a page opens without an answer of its server, and takes a new version without losing an edit', {
   tag: '@ci',
 }, async ({ page, context }) => {
   const folder = await copyTemplate('list');
@@ -118,7 +118,7 @@ for (const version of ['1.2.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'])
     await expect(badgeOf(page)).toContainText('Saved on this device');
   });
 
-test('[APP-4] [APP-5] [APP-7] the menu invites, saves a backup, and takes a pasted invitation, also in German', {
+test('[APP-4] the menu invites, saves a backup, and takes a pasted invitation, also in German', {
   tag: '@ci',
 }, async ({ page }) => {
   await using server = await serveFolder(await buildList());

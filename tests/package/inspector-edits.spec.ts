@@ -10,9 +10,7 @@ declare global {
   var inspectedTasks: FullCollection<{ title: string; tags: string[] }>;
 }
 
-test('[INSP-9] [INSP-12] [INSP-13] an edit in the inspector keeps the changes of an offline device, and both are named', async ({
-  ring,
-}) => {
+test('an edit in the inspector keeps the changes of an offline device, and both are named', async ({ ring }) => {
   await using served = await serveFolder(await bundled('inspector-of-tasks.js'));
   const [ann, ben] = await ring.open(2, { url: `${served.url}/#${createSealedSecret()}` });
   await ring.agreed();

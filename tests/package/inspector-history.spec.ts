@@ -22,7 +22,7 @@ const add = ({ store }: RingTab, items: readonly string[], kept = '') =>
     { items, kept },
   );
 
-test('[INSP-14] [INSP-15] [INSP-16] [INSP-17] the history names the write that dropped a value, and the device that deleted an item', async ({
+test('[INSP-14] [INSP-15] [INSP-16] the history names the write that dropped a value, and the device that deleted an item', async ({
   ring,
 }) => {
   await using served = await serveFolder(await bundled('inspector-of-tasks.js'));

@@ -151,9 +151,7 @@ test('[INSP-1] under a strict policy, the floating panel shows any value as text
   });
 });
 
-test('[INSP-4] among 10,000 keys, the list begins with the unsynced ones, and says where each key is', async ({
-  ring,
-}) => {
+test('among 10,000 keys, the list begins with the unsynced ones, and says where each key is', async ({ ring }) => {
   await using served = await serveFolder(project());
   const [one, other] = await ring.open(2, { url: `${served.url}/inspector.html#where` });
   await ring.agreed();
@@ -191,7 +189,7 @@ test('[INSP-4] among 10,000 keys, the list begins with the unsynced ones, and sa
   expect(await problemsOf(page)).toEqual([]);
 });
 
-test('[INSP-5] a docked panel covers no button of its page, and gives the page back as it was', async ({ page }) => {
+test('a docked panel covers no button of its page, and gives the page back as it was', async ({ page }) => {
   await using served = await serveFolder(project());
   await page.goto(`${served.url}/inspector.html#dock`);
   await page.evaluate(() => {
@@ -237,9 +235,7 @@ test('[INSP-5] a docked panel covers no button of its page, and gives the page b
   expect((await surroundingsOf(page)).sheets).toBe(0);
 });
 
-test('[INSP-6] a file and a document are one row each, a value is whole, and the badge shows the upload', async ({
-  ring,
-}) => {
+test('a file and a document are one row each, a value is whole, and the badge shows the upload', async ({ ring }) => {
   await using served = await serveFolder(await bundled('inspector-of-files.js'));
   const [one] = await ring.open(1, { url: served.url, prepare: asPhone });
   const { page } = one;
@@ -274,7 +270,7 @@ test('[INSP-6] a file and a document are one row each, a value is whole, and the
   await expect(page.getByTestId('holders').locator('.node')).toHaveCount(2);
 });
 
-test('[INSP-6] a table of 20,000 items renders few rows, sorts, searches, and works by keyboard', async ({ ring }) => {
+test('a table of 20,000 items renders few rows, sorts, searches, and works by keyboard', async ({ ring }) => {
   await using served = await serveFolder(project());
   const [{ page, store }] = await ring.open(1, { url: `${served.url}/inspector.html#many` });
   await store.evaluate(async (store) => {
@@ -309,9 +305,7 @@ test('[INSP-6] a table of 20,000 items renders few rows, sorts, searches, and wo
   await expect(count).toHaveText('0 of 19,999 items');
 });
 
-test('[INSP-9] [INSP-10] [INSP-11] in a kept room, the inspector explains an offline edit, its conflict, a photo and a path', async ({
-  ring,
-}) => {
+test('in a kept room, the inspector explains an offline edit, its conflict, a photo and a path', async ({ ring }) => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   const rooms = await mkdtemp(join(project(), 'rooms-'));
@@ -382,7 +376,7 @@ test('[INSP-9] [INSP-10] [INSP-11] in a kept room, the inspector explains an off
   await expect(page.getByRole('searchbox')).toHaveValue('tea');
 });
 
-test("[INSP-5] the inspector's button covers no button of a bar, or of a list that fills a phone", async ({ page }) => {
+test("the inspector's button covers no button of a bar, or of a list that fills a phone", async ({ page }) => {
   await using served = await serveFolder(project());
   await asPhone(page);
   await page.goto(`${served.url}/inspector.html#spot`);
@@ -402,7 +396,7 @@ test("[INSP-5] the inspector's button covers no button of a bar, or of a list th
   await expect(status(page)).toBeInViewport();
 });
 
-test('[INSP-3] with roomFaults, a split reaches a tab whose panel is closed', async ({ ring }) => {
+test('with roomFaults, a split reaches a tab whose panel is closed', async ({ ring }) => {
   await using served = await serveFolder(project());
   const [one, other] = await ring.open(2, { url: `${served.url}/inspector.html?faults#faults` });
   await ring.agreed();

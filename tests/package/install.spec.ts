@@ -77,9 +77,7 @@ const sources = {
 /** 10 comes with Node 20 and 22, 11 with Node 24. 12 does not run on Node 20. */
 for (const version of ['10', '11', '12'])
   for (const [source, commandsOf] of Object.entries(sources)) {
-    test(`[INIT-2] npm ${version} installs the package from ${source}, and a new project names that`, async ({
-      empty,
-    }) => {
+    test(`npm ${version} installs the package from ${source}, and a new project names that`, async ({ empty }) => {
       // For a repository, npm installs all that the build needs, which takes minutes on busy cores.
       test.setTimeout(560_000);
       const node = version === '12' ? findNewerNode() : process.execPath;

@@ -64,7 +64,7 @@ async function expectClock(ring: TabRing, url: string, ...changes: readonly (() 
   await expect.poll(statusOfOther).toBe('unreachable');
 }
 
-test('[HOST-40] from another origin, the worker is the clock of a hidden page without timers', { tag: '@ci' }, async ({
+test('from another origin, the worker is the clock of a hidden page without timers', { tag: '@ci' }, async ({
   ring,
   cdn,
 }) => {
@@ -73,12 +73,12 @@ test('[HOST-40] from another origin, the worker is the clock of a hidden page wi
   for (const { page } of ring.tabs) await expect.poll(() => page.workers().length).toBe(1);
 });
 
-test('[HOST-40] under a policy without blob workers, the page’s own timers are the clock', async ({ ring, cdn }) => {
+test('under a policy without blob workers, the page’s own timers are the clock', async ({ ring, cdn }) => {
   await using served = await servePage(cdn, "worker-src 'self'");
   await expectClock(ring, served.url, hide);
 });
 
-test('[HOST-40] the file has all exports of the package, and the licenses of its code', async () => {
+test('the file has all exports of the package, and the licenses of its code', async () => {
   const exportsOf = async (path: string) => Object.keys(await import(join(project(), 'node_modules/tabring', path)));
   expect(await exportsOf('lib/tabring.min.js')).toEqual(await exportsOf('lib/src/index.js'));
   const licenses = (await oneFile()).split('/*!').at(-1);

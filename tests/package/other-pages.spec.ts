@@ -124,7 +124,7 @@ const backgroundOf = (control: Locator): Promise<number[]> =>
     return [...pen.getImageData(0, 0, 1, 1).data.slice(0, 3)];
   });
 
-test('[APP-28] the buttons are legible in a header of any colour, and the dialog and the card ignore its layout', async ({
+test('the buttons are legible in a header of any colour, and the dialog and the card ignore its layout', async ({
   page,
 }) => {
   await using served = await servePage();

@@ -14,7 +14,7 @@ async function link(from: string, folder: string, name: string): Promise<void> {
   await symlink(join(from, 'node_modules', name), join(folder, 'node_modules', name));
 }
 
-test("[SEARCH-1] [SEARCH-3] the guide's searches ask for their packages, and then print what it says", () =>
+test("the guide's searches ask for their packages, and then print what it says", () =>
   emptyFolder(async (folder) => {
     // A copy, so that it finds only the packages of this folder.
     await cp(join(project(), 'node_modules/tabring'), join(folder, 'node_modules/tabring'), { recursive: true });

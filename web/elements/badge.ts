@@ -33,7 +33,7 @@ export class Badge extends RoomElement implements BadgeElement {
   #openingError: unknown;
   /** The cards that the user has put off. They show as a line. */
   readonly #putOff = new Set<TextName>();
-  /** A framework may hydrate the badge's children until it gives the badge a store. They stay as they are so long ([APP-10]). */
+  /** A framework may hydrate the badge's children until it gives the badge a store. They stay as they are so long. */
   #ownsOutput = false;
   /** Undefined until the site has moved. */
   #hasOtherRooms: boolean | undefined;

@@ -1,4 +1,4 @@
-/** The entries of the room's menu: the state in which each works, and its action ([APP-7]). */
+/** The entries of the room's menu: the state in which each works, and its action. */
 
 import { openRoomName, openSync, openUserName, pageRooms, type Store } from '../../src/index.ts';
 import { keepsSnapshots } from '../../src/store/extensions/keeper-snapshots.ts';

@@ -17,7 +17,7 @@ test.each<[Partial<SyncState>, string[]]>([
   [{ movedTo, unsynced: 1 }, ['card']],
   [{ movedTo, setAside: 1 }, ['card', 'setAside']],
   [{ movedTo, unsynced: 1, server: 'login' }, ['serious', 'backup', 'openMoved']],
-])('[APP-7] the notice for %o is %o', (change, look) => {
+])('the notice for %o is %o', (change, look) => {
   const state = { saved: 'server', unsynced: 0, reach: 'keeper', keeper: 'connected', ...change } as SyncState;
   const notices = noticesOf({ state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined });
   expect(notices.map(({ weight, remedies }) => [weight, ...remedies])).toEqual([look]);
@@ -43,7 +43,7 @@ test('[YJS-15] an outdated viewer is not told that saving has stopped', () => {
   });
 });
 
-test('[APP-7] the notice of a move leads to the other rooms of the device', () => {
+test('the notice of a move leads to the other rooms of the device', () => {
   const state = { saved: 'server', unsynced: 0, movedTo } as SyncState;
   const situation = { state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined };
   expect(noticesOf({ ...situation, hasOtherRooms: true })).toMatchObject([
@@ -69,7 +69,7 @@ test.each([
   [new StorageError('', { reason: 'full' }), 'openNoSpace', 'reload'],
   [new SignalingError('refused', '', 'login'), 'needsLogin', 'logIn'],
   ['any text', 'openFailed', 'reload'],
-])('[APP-7] a failed opening by %s has words for the user, and a button', (error, text, remedy) => {
+])('a failed opening by %s has words for the user, and a button', (error, text, remedy) => {
   expect(failureNotice(error)).toMatchObject({ text, remedies: [remedy] });
 });
 

@@ -1,4 +1,4 @@
-/** The badge's notices: their texts, their weight, and the buttons that resolve them ([APP-7]). */
+/** The badge's notices: their texts, their weight, and the buttons that resolve them. */
 import type { AlarmCode, StoreOptions, SyncState } from '../../src/index.ts';
 import type { TextName } from './english.ts';
 import { type Problem, problemOf } from './sync-words.ts';

@@ -71,7 +71,7 @@ export abstract class RoomElement extends LitElement implements RoomProperties {
   }
 
   /**
-   * Waits for the writes under way, closes the store, and calls `go` ([APP-2]). If the writes take long, it asks the user, and calls `stay`
+   * Waits for the writes under way, closes the store, and calls `go`. If the writes take long, it asks the user, and calls `stay`
    * if the user wants to keep them.
    */
   protected async leavePage(go: () => void, stay?: () => void): Promise<void> {

@@ -40,7 +40,7 @@ test('[APP-3] a device that cannot save is not told to go on working, and to be 
   expect(problemOf({ ...well, reach: 'nobody' }, ['storage-evictable'])).toBeUndefined();
 });
 
-test('[APP-5] own texts come first, then those of the language, and any `lang` is taken', () => {
+test('own texts come first, then those of the language, and any `lang` is taken', () => {
   const stale = { ...well, freshness: 'stale', heardAt: new Date(2020, 1, 3).getTime() } as const;
   expect(statusOf(stale, new Words('de_AT', { savedOnServer: 'Sicher' }))).toBe('Sicher · Stand 03.02.20');
   for (const language of ['', 'fr', 'default', '{{ lang }}'])

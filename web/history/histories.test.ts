@@ -233,7 +233,7 @@ test.each(['before', 'after'])(
   },
 );
 
-test('[INSP-17] each tab lists the merges that dropped data, and no counter, set or intended removal', async () => {
+test('each tab lists the merges that dropped data, and no counter, set or intended removal', async () => {
   const { opened, a, b } = await ring(3);
   const inspectors = opened.map((store) => inspect(store, opened));
   const [ann = nobody(), ben = nobody()] = await within(
@@ -279,7 +279,7 @@ test('[INSP-17] each tab lists the merges that dropped data, and no counter, set
   for (const { listed } of inspectors) expect(listed()).toEqual(['first: "ann"', 'card/title: title: "ann"']);
 });
 
-test('[INSP-17] a tab that has missed earlier writes is sure only of the loss of its own data', async () => {
+test('a tab that has missed earlier writes is sure only of the loss of its own data', async () => {
   const { opened, a, b } = await ring(2);
   for (const value of [['tea', 'rum'], ['tea']]) await within(a.update('list', () => value));
   const inspectors = opened.map((store) => inspect(store, opened));

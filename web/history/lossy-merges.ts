@@ -1,4 +1,4 @@
-/** Finds the merges that have lost data in all histories of a store ([INSP-17]). It reads a history again only when that has changed. */
+/** Finds the merges that have lost data in all histories of a store. It reads a history again only when that has changed. */
 
 import type { VersionNode } from '../../src/history/graph.ts';
 import type { KeyHistory, SeenVersion } from '../../src/history/key-history.ts';

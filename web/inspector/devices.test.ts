@@ -35,7 +35,7 @@ async function annAndBen(creator: 'ann' | 'ben') {
 }
 
 test.each(['ann', 'ben'] as const)(
-  '[INSP-13] both devices say whose edit has survived the deletion of an item of %s',
+  'both devices say whose edit has survived the deletion of an item of %s',
   async (creator) => {
     const { ann, ben, opened } = await annAndBen(creator);
     isolate(opened, ben.store);
@@ -50,7 +50,7 @@ test.each(['ann', 'ben'] as const)(
   },
 );
 
-test.each(['undo', 'set'])('[INSP-13] an item that is back by %s is not blamed on an edit', async (way) => {
+test.each(['undo', 'set'])('an item that is back by %s is not blamed on an edit', async (way) => {
   const { ann, ben } = await annAndBen('ben');
   await within(ann.cards.delete('1'));
   await until(() => !ben.cards.get('1'));
@@ -61,7 +61,7 @@ test.each(['undo', 'set'])('[INSP-13] an item that is back by %s is not blamed o
   expect([ann.why(), ben.why()]).toEqual([undefined, undefined]);
 });
 
-test('[INSP-13] if both devices delete an item and one undoes that, no edit is blamed', async () => {
+test('if both devices delete an item and one undoes that, no edit is blamed', async () => {
   const { ann, ben, opened } = await annAndBen('ann');
   isolate(opened, ben.store);
   for (const { cards } of [ann, ben]) await within(cards.delete('1'));
@@ -75,7 +75,7 @@ test('[INSP-13] if both devices delete an item and one undoes that, no edit is b
   expect([ann.why(), ben.why()]).toEqual([undefined, undefined]);
 });
 
-test('[INSP-13] the explanation stays when the deleter starts again without its notes, as a new tab does', async () => {
+test('the explanation stays when the deleter starts again without its notes, as a new tab does', async () => {
   const { opened } = await ring(2);
   const firstTab = new AbortController();
   const [ann, ben] = [await inspect(opened[0] ?? nobody(), firstTab.signal), await inspect(opened[1] ?? nobody())];
@@ -92,21 +92,18 @@ test('[INSP-13] the explanation stays when the deleter starts again without its 
   expect(ben.why()).toContain('deleted this item');
 });
 
-test.each(['now', 'visit'] as const)(
-  '[INSP-12] a closed device keeps its name and when it was seen (join: %s)',
-  async (join) => {
-    const { hub, a } = await ring(1);
-    const { devices, look } = await inspect(a);
-    const phone = await open(hub, newDisk(), { join, zone: 'phone' });
-    const id = idOf(phone);
-    await vi.advanceTimersByTimeAsync(3000);
-    const [name, closedAt] = [look()(id), Date.now()];
-    await within(phone.close());
-    await vi.advanceTimersByTimeAsync(120_000);
-    expect(look()(id)).toEqual(name);
-    expect(devices.others).toMatchObject([{ nodes: [id], isReached: false, seenAt: expect.closeTo(closedAt, -4) }]);
-  },
-);
+test.each(['now', 'visit'] as const)('a closed device keeps its name and when it was seen (join: %s)', async (join) => {
+  const { hub, a } = await ring(1);
+  const { devices, look } = await inspect(a);
+  const phone = await open(hub, newDisk(), { join, zone: 'phone' });
+  const id = idOf(phone);
+  await vi.advanceTimersByTimeAsync(3000);
+  const [name, closedAt] = [look()(id), Date.now()];
+  await within(phone.close());
+  await vi.advanceTimersByTimeAsync(120_000);
+  expect(look()(id)).toEqual(name);
+  expect(devices.others).toMatchObject([{ nodes: [id], isReached: false, seenAt: expect.closeTo(closedAt, -4) }]);
+});
 
 function stubStorage(name: 'localStorage' | 'sessionStorage'): Map<string, string> {
   const notes = new Map<string, string>();
@@ -123,7 +120,7 @@ function stubStorage(name: 'localStorage' | 'sessionStorage'): Map<string, strin
   return notes;
 }
 
-test('[INSP-12] names outlast the tab and a new secret, until their own room is erased', async () => {
+test('names outlast the tab and a new secret, until their own room is erased', async () => {
   const notes = stubStorage('localStorage');
   stubStorage('sessionStorage');
   const { opened } = await ring(2);
@@ -150,7 +147,7 @@ test('[INSP-12] names outlast the tab and a new secret, until their own room is 
   expect([...notes.keys()]).toEqual([]);
 });
 
-test('[INSP-12] the tabs of a device share its name and colour', () => {
+test('the tabs of a device share its name and colour', () => {
   const zones = new Map(Object.entries({ a: 'desk', b: 'phone', c: 'desk' }));
   const names = nameByDevice({ zones, userNames: new Map([['desk', 'Ann']]) });
   expect(['a', 'b', 'c'].map((id) => names(id).name)).toEqual([
@@ -162,7 +159,7 @@ test('[INSP-12] the tabs of a device share its name and colour', () => {
   expect(names('b').slot).not.toBe(names('a').slot);
 });
 
-test('[INSP-12] an introduction takes no space from the presence of the application', async () => {
+test('an introduction takes no space from the presence of the application', async () => {
   const { ann, ben } = await annAndBen('ann');
   const [own, other] = [openPresence(ann.store), openPresence(ben.store)];
   own.set({ text: 'x'.repeat(4070) });

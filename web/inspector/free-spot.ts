@@ -1,4 +1,4 @@
-/** Finds a spot for the inspector's button at which it covers no control of the page ([INSP-5]). */
+/** Finds a spot for the inspector's button at which it covers no control of the page. */
 
 const controls =
   'a[href], button, input, select, textarea, label, summary, [contenteditable], [role=button], [role=tab], [role=link]';

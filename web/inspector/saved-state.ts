@@ -1,4 +1,4 @@
-/** The state of the panel and its views, which survives a reload of the tab ([INSP-11]). */
+/** The state of the panel and its views, which survives a reload of the tab. */
 import { recall, remember } from '../../src/browser/identity/web-storage.ts';
 
 const session = () => sessionStorage;

@@ -15,7 +15,7 @@ function follow() {
   return { store, view, host, cutLinks, follower: new StoreFollower(store, false, host) };
 }
 
-test('[INSP-2] an inspector that is not shown takes no views, and has no timer', async () => {
+test('an inspector that is not shown takes no views, and has no timer', async () => {
   const { store, view, host, follower } = follow();
   await vi.advanceTimersByTimeAsync(100);
   expect(follower.session?.model.open.count).toBe(3);

@@ -1,4 +1,4 @@
-/** A file and a Yjs document have many keys, and one row in the list of keys ([INSP-6]). */
+/** A file and a Yjs document have many keys, and one row in the list of keys. */
 import { msg, str } from '@lit/localize';
 import type { FileReference } from '../../src/files/api.ts';
 import { recordKey } from '../../src/files/keys.ts';

@@ -15,7 +15,7 @@ function counting() {
   return { counted, store: { keys } };
 }
 
-test('[INSP-4] unsynced keys come first and once, and no more keys are listed than are shown', async () => {
+test('unsynced keys come first and once, and no more keys are listed than are shown', async () => {
   const { store, counted } = counting();
   const unsynced = new Set(['key/9999', 'key/deleted', 'key/0001', 'other']);
   const { keys } = await firstKeys(store, unsynced, { prefix: 'key/', most: 5 });
@@ -23,14 +23,14 @@ test('[INSP-4] unsynced keys come first and once, and no more keys are listed th
   expect(counted.listed).toBe(3);
 });
 
-test('[INSP-4] if unsynced keys fill the list, no node is asked for keys', async () => {
+test('if unsynced keys fill the list, no node is asked for keys', async () => {
   const { store, counted } = counting();
   const unsynced = new Set(Array.from({ length: 10_000 }, (_, at) => `key/${9999 - at}`));
   expect((await firstKeys(store, unsynced, { prefix: '', most: 2 })).keys).toEqual(['key/0', 'key/1']);
   expect(counted.listed).toBe(0);
 });
 
-test('[INSP-4] a node with a replaced version is no holder', async () => {
+test('a node with a replaced version is no holder', async () => {
   const store = new FixtureStore({ members: [up, up, up], values: { tea: ['green'] }, lags: 'black' });
   const [first, second, late] = store.explain('tea').walk.map(({ node }) => node);
   expect(await rowOf(store, 'tea', undefined)).toMatchObject({
@@ -40,7 +40,7 @@ test('[INSP-4] a node with a replaced version is no holder', async () => {
   });
 });
 
-test('[INSP-4] a node that does not answer is no holder', async () => {
+test('a node that does not answer is no holder', async () => {
   const store = new FixtureStore({ members: [up, { status: 'unreachable' }], values: { tea: ['green'] } });
   expect(await rowOf(store, 'tea', undefined)).toMatchObject({ holders: [store.view().self.id], behind: [] });
 });

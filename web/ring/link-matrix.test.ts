@@ -74,7 +74,7 @@ test('a node misses the members that do not answer it, unless they are out', () 
   expect(missedBy(digested)).toEqual(['suspect', 'unreachable']);
 });
 
-test('[INSP-10] tabs that reach each other through the keeper are relayed, and only those', () => {
+test('tabs that reach each other through the keeper are relayed, and only those', () => {
   const noLink = { to: 'closed', from: 'closed' } as const;
   const gone = open('gone', { ...noLink, status: 'unreachable' });
   const digests = new Map([

@@ -104,7 +104,7 @@ test('the last write counts, of this tab or of another, and of this key alone', 
   expect(lastTimeline(put(), 'another', names)).toBeUndefined();
 });
 
-test('[INSP-10] a relayed copy and its answer fly through the relay', () => {
+test('a relayed copy and its answer fly through the relay', () => {
   const events = put().map((event) => (event.to === b || event.from === b ? { ...event, via: a } : event));
   const { steps = [], flights = [] } = lastTimeline(events, 'k', names) ?? {};
   expect(steps.at(-1)?.text).toBe(`${name(b)} (through ${name(a)}) has it on disk`);
@@ -116,7 +116,7 @@ test('[INSP-10] a relayed copy and its answer fly through the relay', () => {
   ]);
 });
 
-test('[INSP-10] a push is a write only if it has brought the version', () => {
+test('a push is a write only if it has brought the version', () => {
   const own = put().map((event) => ({ ...event, dots: ['x:1'] }));
   const pushed = (dot: string): TraceEvent[] =>
     own.slice(0, 1).flatMap((event) => [

@@ -97,7 +97,7 @@ async function halvesAfter(last: object): Promise<unknown> {
   return Reflect.get(Object(command), 'halves');
 }
 
-test('[CUT-3] after a heal, also a reloaded page cuts the room along the same sides', async () => {
+test('after a heal, also a reloaded page cuts the room along the same sides', async () => {
   const halves = [[a, c, d], [b]];
   const { store, control } = await opened(split({ halves }));
   await vi.advanceTimersByTimeAsync(1000);
@@ -108,7 +108,7 @@ test('[CUT-3] after a heal, also a reloaded page cuts the room along the same si
   expect(await halvesAfter(Object(healed))).toEqual(halves);
 });
 
-test('[CUT-3] a new tab fills the smaller side, and a side whose tabs have gone is made anew', async () => {
+test('a new tab fills the smaller side, and a side whose tabs have gone is made anew', async () => {
   expect(await halvesAfter(split({ halves: [[c, d], [b]], at: 0 }))).toEqual([
     [c, d],
     [b, a],

@@ -1,6 +1,6 @@
 /**
  * An item does not record that an edit has brought it back ([COLL-8]). So the tab that deletes an item notes which writes it had seen, and
- * the inspector compares the item with that note ([INSP-13]).
+ * the inspector compares the item with that note.
  */
 import { emptyItem, hasSeen, type Item, noteSeen, seenStampsOf } from '../../src/collection/item/item.ts';
 import { readItem } from '../../src/collection/item/item-format.ts';

@@ -1,5 +1,5 @@
 /**
- * Tabs with an inspector introduce themselves to each other, also while their panels are closed ([INSP-12]). Invariant: an introduction
+ * Tabs with an inspector introduce themselves to each other, also while their panels are closed. Invariant: an introduction
  * travels only by presence, so no item grows, and the keeper of a sealed room cannot read it.
  */
 import type { NodeId, Store } from '../../src/api/api.ts';

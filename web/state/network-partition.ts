@@ -54,7 +54,7 @@ export const halvesToKeep = (last: CutCommand | undefined): SplitCommand['halves
 
 /**
  * The halves of the next split. The open tabs keep their `earlier` sides, since users have arranged their windows by them, and new tabs
- * fill the smaller side ([CUT-3]). If a side would have no keeper then, the room is halved anew.
+ * fill the smaller side. If a side would have no keeper then, the room is halved anew.
  */
 export function nextHalves(
   { keepers, all, absent }: Pick<RollCall, 'keepers' | 'all' | 'absent'>,

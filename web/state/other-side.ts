@@ -1,5 +1,5 @@
 /**
- * Opens a window on the other side of a split ([CUT-3]). The window is a new node, since a closed tab's node has a side already, and that
+ * Opens a window on the other side of a split. The window is a new node, since a closed tab's node has a side already, and that
  * side's data.
  */
 import { newNodeNote } from '../../src/browser/identity/identity.ts';

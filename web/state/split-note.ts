@@ -1,6 +1,6 @@
 /**
  * The last split of a room that a tab of this browser profile has followed. A tab can read the command from the store
- * only after it has met its peers. With this note, a reloaded or new tab is on its side before that ([CUT-3]).
+ * only after it has met its peers. With this note, a reloaded or new tab is on its side before that.
  */
 import { type CutRule, type FaultPort, openingEvent } from '../../src/api/fault-port.ts';
 import type { NodeId } from '../../src/index.ts';

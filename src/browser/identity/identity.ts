@@ -76,7 +76,7 @@ const newProfileMs = 10_000;
 /** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
 export const zoneName = 'tabring/zone';
 const secretName = 'tabring/secret';
-/** A note in sessionStorage: a tab that has no node yet makes one with this id, even if another is free. The demo writes it ([CUT-3]). */
+/** A note in sessionStorage: a tab that has no node yet makes one with this id, even if another is free. The demo writes it. */
 export const newNodeNote = 'tabring/new-node';
 export const nodePattern = /^[a-z2-7]{12}$/;
 const secretPattern = /^[a-z2-7]{24}$/;

@@ -23,7 +23,7 @@ export function newIdAfter(latest: string): string {
 
 export const newId = (): string => newIdAfter('');
 
-/** Returns the earlier value. The search runs several pages in one process, and gives each its own ([SEARCH-4]). */
+/** Returns the earlier value. The search runs several pages in one process, and gives each its own. */
 export function swapLastIdTime(time: number): number {
   const earlier = lastTime;
   lastTime = time;

@@ -9,7 +9,7 @@ export interface InvalidItem {
 /** Hears that a collection of the page has deleted an item. `siblings`: the stored values that the tab had. */
 export type DeleteListener = (deleted: { readonly key: string; readonly siblings: readonly string[] }) => void;
 
-/** A collection of the page, for the store and the inspector. It reads and edits with the application's schema and `migrate` ([INSP-9]). */
+/** A collection of the page, for the store and the inspector. It reads and edits with the application's schema and `migrate`. */
 export interface OpenCollection {
   readonly prefix: string;
   snapshot(): { readonly items: ReadonlyMap<string, unknown>; readonly status: 'loading' | 'live' | 'offline' };

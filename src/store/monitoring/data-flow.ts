@@ -1,4 +1,4 @@
-/** Tells where versions are written and stored, so that a test can check its cut ([FIX-7]). It does not depend on the code that enforces cuts. */
+/** Tells where versions are written and stored, so that a test can check its cut. It does not depend on the code that enforces cuts. */
 import type { FlowEvent } from '../../api/fault-port.ts';
 import { type Dot, dotName } from '../../core/ids.ts';
 import type { Input, Ready } from '../../core/ready.ts';

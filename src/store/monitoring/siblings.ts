@@ -1,4 +1,4 @@
-/** Tells which concurrent versions a node stores, for a test's report ([FIX-4]). It reads only the node's own disk, so it repairs nothing. */
+/** Tells which concurrent versions a node stores, for a test's report. It reads only the node's own disk, so it repairs nothing. */
 import type { Store } from '../../api/api.ts';
 import { mostSiblingEvents, type SiblingEvent } from '../../api/fault-port.ts';
 import { dotName } from '../../core/ids.ts';

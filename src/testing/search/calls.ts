@@ -1,4 +1,4 @@
-/** Calls the actions of a history, and keeps what the check may assume of each ([SEARCH-2]). */
+/** Calls the actions of a history, and keeps what the check may assume of each. */
 import type { Call, Calls, Model, Step } from './api.ts';
 import { Chance } from './chance.ts';
 import { type Failure, failedCheck } from './failure.ts';

@@ -1,4 +1,4 @@
-/** A search that cannot have found a merge bug must not look like one that has found none ([SEARCH-6]). */
+/** A search that cannot have found a merge bug must not look like one that has found none. */
 import type { ActionCall } from './calls.ts';
 
 /** Whether a tab has written while it lacked another tab's write: of any key, and of the same key or document. */

@@ -1,4 +1,4 @@
-/** The way in which a history has failed, and the error that a test gets for it ([SEARCH-3]). */
+/** The way in which a history has failed, and the error that a test gets for it. */
 import { isDeepStrictEqual } from 'node:util';
 import { type History, sourceOf } from './steps.ts';
 

@@ -1,4 +1,4 @@
-/** Gives a history the process to itself, and finds out what it has asked of the real world ([SEARCH-5]). */
+/** Gives a history the process to itself, and finds out what it has asked of the real world. */
 import { MessageChannel } from 'node:worker_threads';
 
 const errorEvents = ['uncaughtException', 'unhandledRejection'] as const;

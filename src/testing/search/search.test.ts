@@ -39,7 +39,7 @@ const list = (changes: Partial<Plain> = {}): Plain => ({
 
 const adds = (tab: number, id: number, more = {}): Step => ({ action: 'add', tab, id, ...more });
 
-test.each(Object.entries(wrongApps))('[SEARCH-3] it finds "%s", and shrinks it to a cut', async (_, open) => {
+test.each(Object.entries(wrongApps))('it finds "%s", and shrinks it to a cut', async (_, open) => {
   const { message, replay } = await failureOf(search(counting(open)));
   expect(replay.steps.length).toBeLessThanOrEqual(6);
   expect([replay.tabs, replay.steps[0]]).toEqual([2, { fault: 'cut', groups: [[1], [2]] }]);
@@ -48,7 +48,7 @@ test.each(Object.entries(wrongApps))('[SEARCH-3] it finds "%s", and shrinks it t
   expect(timelineIn((await failureOf(search({ ...counting(open), ...replay }))).message)).toBe(timelineIn(message));
 });
 
-test('[SEARCH-3] the report names the read that drops a value, if no write has merged the versions', async () => {
+test('the report names the read that drops a value, if no write has merged the versions', async () => {
   const read = async (store: Store<unknown>) => (await store.get('list')).values[0];
   const actions: Plain['actions'] = { add: (store, { id }) => store.put('list', [`item ${id}`]) };
   const options = list({ actions, read, check: () => false, steps: [adds(1, 1), adds(2, 2)] });
@@ -57,13 +57,13 @@ test('[SEARCH-3] the report names the read that drops a value, if no write has m
 
 const runs = Number(process.env.SEEDS ?? 4);
 
-test.each(Object.entries(rightApps))('[SEARCH-1] %s passes in 2, 3 and 8 tabs', { timeout: 0 }, async (_, open) => {
+test.each(Object.entries(rightApps))('%s passes in 2, 3 and 8 tabs', { timeout: 0 }, async (_, open) => {
   await search({ ...counting(open), runs, store: { codec: json(), secret: createSealedSecret() }, tabs: 2 });
   await search({ ...counting(open), runs });
   await search({ ...counting(open), runs: Math.ceil(runs / 4), tabs: 8 });
 });
 
-test('[SEARCH-1] seeds draw each kind of fault, and steps that a test could list', () => {
+test('seeds draw each kind of fault, and steps that a test could list', () => {
   const drawn = numbersTo(7).flatMap((more) =>
     numbersTo(20).map((seed) => historyOf('', { seed, tabs: 1 + more }, ['add'])),
   );
@@ -81,7 +81,7 @@ test.each<[Step, number[]]>([
   [{ fault: 'cutOneWay', groups: [[1], [2, 3]] }, [1, 0, 0]],
   [{ fault: 'slow', groups: [[1, 2], [3]], ms: 9000 }, [1, 1, 0]],
   [{ fault: 'stall', tab: 2, ms: 9000, nextMs: 0 }, [1, 0, 1]],
-])('[SEARCH-1] after %j, the tabs get a write as the fault says', async (fault, expected) => {
+])('after %j, the tabs get a write as the fault says', async (fault, expected) => {
   const got = [0, 0, 0];
   const open: Plain['open'] = (store, { tab }) => {
     store.addEventListener('change', () => got.splice(tab - 1, 1, 1));
@@ -94,7 +94,7 @@ test.each<[Step, number[]]>([
   expect([early, got]).toEqual([expected, [1, 1, 1]]);
 });
 
-test('[SEARCH-2] the check learns which calls were acknowledged, and which may have happened', async () => {
+test('the check learns which calls were acknowledged, and which may have happened', async () => {
   let told: Calls | undefined;
   const actions: Plain['actions'] = {
     add: (store, { pick, ...context }) => Promise.resolve(add(store, { pick, ...context })).then(() => pick(['a'])),
@@ -121,14 +121,14 @@ test('[SEARCH-2] the check learns which calls were acknowledged, and which may h
   });
 });
 
-test("[SEARCH-2] the check waits for an application's timers, which end with their page", async () => {
+test("the check waits for an application's timers, which end with their page", async () => {
   const later: Plain['actions'][string] = (store, context) => void setTimeout(add, 8000, store, context);
   await search(list({ actions: { add: later }, steps: [adds(1, 1)] }));
   const { message } = await failureOf(search(list({ actions: { add: later }, runs: 20 })));
   expect(message).toMatch(/left 2 of.*fault: '(reload|crash)'/s);
 });
 
-test('[SEARCH-2] the check waits for an application that shows changes late', async () => {
+test('the check waits for an application that shows changes late', async () => {
   const open = async (store: Store<unknown>) => {
     const app = await rightApps.increment(store);
     let shown: unknown = 0;
@@ -140,7 +140,7 @@ test('[SEARCH-2] the check waits for an application that shows changes late', as
   await search({ ...counting(open), runs: 3 });
 });
 
-test('[SEARCH-2] an application that writes at intervals passes', async () => {
+test('an application that writes at intervals passes', async () => {
   const open: Plain['open'] = (store, { tab }) => {
     setInterval(() => store.update(`alive/${tab}`, Date.now), 1000);
     return store;
@@ -148,7 +148,7 @@ test('[SEARCH-2] an application that writes at intervals passes', async () => {
   await search(list({ open, seed: 2, runs: 1 }));
 });
 
-test('[SEARCH-4] each tab has its own clock, and a seed repeats all times and random values', async () => {
+test('each tab has its own clock, and a seed repeats all times and random values', async () => {
   async function valuesOf(seed: number): Promise<unknown[][]> {
     const values: unknown[][] = [];
     const note: Plain['actions'][string] = async (store, { pick }) => {
@@ -166,7 +166,7 @@ test('[SEARCH-4] each tab has its own clock, and a seed repeats all times and ra
   expect(await valuesOf(1)).toEqual(first);
 });
 
-test('[SEARCH-4] a seed repeats the order in which Yjs puts concurrent edits', async () => {
+test('a seed repeats the order in which Yjs puts concurrent edits', async () => {
   const clicks = numbersTo(5).map((tab) => ({ action: 'click', tab, id: tab, nextMs: 0 }));
   const options = { ...counting(rightApps.text), tabs: 5, steps: clicks, check: () => false };
   const [first, second] = await Promise.all([failureOf(search(options)), failureOf(search(options))]);
@@ -175,7 +175,7 @@ test('[SEARCH-4] a seed repeats the order in which Yjs puts concurrent edits', a
 });
 
 test.each([false, true])(
-  '[SEARCH-4] other code never sees virtual time, and concurrent searches end as single ones (fake timers: %s)',
+  'other code never sees virtual time, and concurrent searches end as single ones (fake timers: %s)',
   async (hasFakeTimers) => {
     const wrong = counting(wrongApps['last write wins']);
     const { message } = await failureOf(search(wrong));
@@ -225,19 +225,19 @@ test.each<[string, Partial<Plain>, RegExp]>([
     /without a handler has thrown TypeError/,
   ],
   ['tabs that differ', { read: (store) => store.view().self.id }, /do not agree:\n {2}tab 1 reads '\w+'\n {2}tab 2/],
-])('[SEARCH-5] %s gets an error that names the cause', async (_, changes, cause) => {
+])('%s gets an error that names the cause', async (_, changes, cause) => {
   const options = list({ tabs: 2, steps: [adds(1, 1)], ...changes });
   const { message } = await failureOf(search(options));
   expect(message).toMatch(cause);
   expect(message.split('\n').length).toBeLessThan(200);
 });
 
-test('[SEARCH-5] a failure that does not repeat says so', async () => {
+test('a failure that does not repeat says so', async () => {
   let checks = 0;
   expect((await failureOf(search(list({ check: () => ++checks > 1 })))).message).toContain('not a second time');
 });
 
-test('[SEARCH-6] a search that has tested no merge does not pass silently', async () => {
+test('a search that has tested no merge does not pass silently', async () => {
   const check = () => true;
   const refuse = () => Promise.reject(new Error('sold out'));
   await expect(search(list({ actions: { add: () => 0 }, check }))).rejects.toThrow(
@@ -264,6 +264,6 @@ test.each<[object, string]>([
   [{ steps: [adds(4, 1)] }, 'needs a `tab` from 1 to 3'],
   [{ steps: [{ action: 'ad', tab: 1, id: 1 }] }, 'names none of the actions add'],
   [{ steps: [{ fault: 'cut', groups: [[1, 2]] }] }, 'needs `groups` that separate'],
-])('[SEARCH-6] the option %j is refused', async (changes, reason) => {
+])('the option %j is refused', async (changes, reason) => {
   await expect(search(list(changes))).rejects.toThrow(reason);
 });

@@ -1,5 +1,5 @@
 /**
- * Makes a failing history smaller ([SEARCH-3]). fast-check removes and simplifies steps. Real tabs cannot repeat a race of milliseconds, so a
+ * Makes a failing history smaller. fast-check removes and simplifies steps. Real tabs cannot repeat a race of milliseconds, so a
  * history in which a cut has the same effect counts as simpler.
  */
 import type { Step } from './api.ts';

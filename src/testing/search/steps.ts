@@ -1,4 +1,4 @@
-/** The steps of a history: drawn from a seed, checked when a test lists them, and put into words ([SEARCH-1]). */
+/** The steps of a history: drawn from a seed, checked when a test lists them, and put into words. */
 import { inspect } from 'node:util';
 import type { HistoryOptions, Step } from './api.ts';
 import { Chance } from './chance.ts';

@@ -1,4 +1,4 @@
-/** Replaces the global clocks, timers and random numbers with those of the page that runs, for the time of one history ([SEARCH-4]). */
+/** Replaces the global clocks, timers and random numbers with those of the page that runs, for the time of one history. */
 import { promisify } from 'node:util';
 import { dateAt } from './date-at.ts';
 import { thrown } from './failure.ts';

@@ -1,4 +1,4 @@
-/** Plays one history on real stores in virtual time: opens the tabs, takes the steps, heals, and waits until all tabs agree ([SEARCH-1]). */
+/** Plays one history on real stores in virtual time: opens the tabs, takes the steps, heals, and waits until all tabs agree. */
 
 import { covers, includes } from '../../core/version/seen.ts';
 import type { KeyState } from '../../core/version/state.ts';

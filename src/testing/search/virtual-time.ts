@@ -1,5 +1,5 @@
 /**
- * The event loop of a history ([SEARCH-4]). Each task belongs to one page, and so do the microtasks that follow it. That page's clock, random
+ * The event loop of a history. Each task belongs to one page, and so do the microtasks that follow it. That page's clock, random
  * numbers and timers are then the global ones. Invariant: a history never yields to the real event loop, so no other code sees virtual time, and
  * no real event reaches a page.
  */

@@ -1,4 +1,4 @@
-/** Ends a history whose code spins, so that virtual time hardly passes ([SEARCH-5]). A test runner's timeout cannot interrupt that. */
+/** Ends a history whose code spins, so that virtual time hardly passes. A test runner's timeout cannot interrupt that. */
 import type { VirtualTime } from './virtual-time.ts';
 
 const most = { callsInTask: 1_000_000, cpuSecondsInStep: 10 };

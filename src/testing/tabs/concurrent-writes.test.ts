@@ -13,7 +13,7 @@ function recorded(...groups: Record<string, string | undefined>[]): string[] {
   return writes.text((place) => place).split('\n');
 }
 
-test('[FIX-4] a conflict that several tabs report is listed once, with each value that one of them could read', () => {
+test('a conflict that several tabs report is listed once, with each value that one of them could read', () => {
   const item = '{"count":1,"$tabring":{"at":5}}';
   expect(recorded({ 'ada:1': item, 'ben:1': undefined }, { 'ada:1': undefined, 'ben:1': item })).toEqual([
     '"tea"',
@@ -22,7 +22,7 @@ test('[FIX-4] a conflict that several tabs report is listed once, with each valu
   ]);
 });
 
-test('[FIX-4] versions are listed together only if a node has stored them side by side', () => {
+test('versions are listed together only if a node has stored them side by side', () => {
   const first = { 'ada:1': 'a', 'ben:1': 'b' };
   expect(recorded(first, { ...first, 'bot:1': '\u0000' }, first, { 'ada:2': 'c', 'ben:2': undefined })).toEqual([
     ...['"tea"', '  ada: a', '  ben: b', '  unknown writer (version bot:1): 7 bytes'],
@@ -31,7 +31,7 @@ test('[FIX-4] versions are listed together only if a node has stored them side b
   expect(recorded()).toEqual(['No tab has stored concurrent versions of a key.']);
 });
 
-test('[FIX-4] a counter is marked, unless both versions have set it', () => {
+test('a counter is marked, unless both versions have set it', () => {
   const edited = (texts: string[], editor: string, edit: Edit): string =>
     new ItemWriter('tea', editor).write(texts, [edit], 1000).text ?? '';
   const increment: Edit = { kind: 'increment', field: 'count', by: 1 };
@@ -42,7 +42,7 @@ test('[FIX-4] a counter is marked, unless both versions have set it', () => {
   expect(headingAfter({ kind: 'patch', fields: { count: 3 } })).toBe('"tea"');
 });
 
-test('[FIX-4] a list that may be cut off says so', () => {
+test('a list that may be cut off says so', () => {
   const many = Array.from({ length: 100 }, (_, at) => ({ [`ada:${at}`]: 'a', [`ben:${at}`]: 'b' }));
   expect(recorded(...many).at(-1)).toContain('There may be more');
 });

@@ -1,4 +1,4 @@
-/** The concurrent versions that the pages of a test have stored, and who wrote them ([FIX-4]). A later merge does not remove them here. */
+/** The concurrent versions that the pages of a test have stored, and who wrote them. A later merge does not remove them here. */
 import type { NodeId } from '../../api/api.ts';
 import { mostSiblingEvents, type Sibling } from '../../api/fault-port.ts';
 import { readItem } from '../../collection/item/item-format.ts';

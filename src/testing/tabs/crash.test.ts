@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { crash, hasCrashed, unlessGone, untilCrash, watchForCrash } from './crash.ts';
 
-test('[FIX-11] a call into a page ends with its crash, even if Playwright never answers', async () => {
+test('a call into a page ends with its crash, even if Playwright never answers', async () => {
   const events = new EventEmitter();
   const page: Page = Object.assign(Object(events), { isClosed: () => false });
   const unanswered = new Promise(() => undefined);
@@ -15,21 +15,18 @@ test('[FIX-11] a call into a page ends with its crash, even if Playwright never 
   await expect(untilCrash(page, unanswered)).rejects.toThrow('Page crashed');
 });
 
-test.each([false, true])(
-  '[FIX-11] the wait for a crash ends without its event (the page answers: %s)',
-  async (answers) => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    const never = () => new Promise(() => undefined);
-    const send = vi.fn(never);
-    const context = () => ({ newCDPSession: async () => ({ send }) });
-    const page: Page = Object.assign(Object(new EventEmitter()), {
-      context,
-      evaluate: answers ? async () => true : never,
-    });
-    const outcome = crash(page, () => undefined).catch(String);
-    await vi.advanceTimersByTimeAsync(15_000);
-    expect(await outcome).toEqual(answers ? expect.stringContaining('has not ended the page') : undefined);
-    expect([hasCrashed(page), send.mock.calls[0]]).toEqual([!answers, ['Page.navigate', { url: 'chrome://kill' }]]);
-  },
-);
+test.each([false, true])('the wait for a crash ends without its event (the page answers: %s)', async (answers) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const never = () => new Promise(() => undefined);
+  const send = vi.fn(never);
+  const context = () => ({ newCDPSession: async () => ({ send }) });
+  const page: Page = Object.assign(Object(new EventEmitter()), {
+    context,
+    evaluate: answers ? async () => true : never,
+  });
+  const outcome = crash(page, () => undefined).catch(String);
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(await outcome).toEqual(answers ? expect.stringContaining('has not ended the page') : undefined);
+  expect([hasCrashed(page), send.mock.calls[0]]).toEqual([!answers, ['Page.navigate', { url: 'chrome://kill' }]]);
+});

@@ -1,4 +1,4 @@
-/** Pages that end without a goodbye ([FIX-11]). Playwright calls a crashed page open, although no call into it works. */
+/** Pages that end without a goodbye. Playwright calls a crashed page open, although no call into it works. */
 import type { Page } from '@playwright/test';
 import { withTimeout } from '../../async/timeout.ts';
 

@@ -26,15 +26,15 @@ test.each<[string, Report[], string[]]>([
   ['the tabs of another room are no bridge', [stored, { ...bridge, node: 'dan' }], leak],
   ['a page may end the cut', [stored, { kind: 'healed', node: 'ben', peers: undefined }], []],
   ['a heal of other peers excuses nothing', [stored, { kind: 'healed', node: 'ben', peers: [] }], leak],
-])('[FIX-7] %s', (_, reports, leaks) => expect(afterWrite(...reports).verdict(String).leaks).toEqual(leaks));
+])('%s', (_, reports, leaks) => expect(afterWrite(...reports).verdict(String).leaks).toEqual(leaks));
 
-test('[FIX-7] a node that a tab of the other side opens takes its versions across', () => {
+test('a node that a tab of the other side opens takes its versions across', () => {
   const check = afterWrite({ ...stored, node: 'ada' });
   check.openedAcross('ada');
   expect(check.verdict(String).leaks).toEqual([expect.stringContaining('"tea"')]);
 });
 
-test('[FIX-7] neither an earlier write nor its copy is a leak', async () => {
+test('neither an earlier write nor its copy is a leak', async () => {
   const { a, b } = await ring(2);
   const check = new CutCheck(new Sides([[idOf(a)], [idOf(b)]]));
   for (const store of [a, b]) {

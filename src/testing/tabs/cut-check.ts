@@ -1,5 +1,5 @@
 /**
- * Checks the cuts of a test by the reports of the pages ([FIX-7]). A version may reach only those nodes to which open paths have led
+ * Checks the cuts of a test by the reports of the pages. A version may reach only those nodes to which open paths have led
  * since it was written. Each change of the cuts begins a *phase*, so data may cross one cut after its heal, and then wait at the next.
  */
 import type { NodeId } from '../../api/api.ts';

@@ -1,4 +1,4 @@
-/** A browser profile under test. Each of its documents gets the device's faults before its own scripts run, whoever has opened it ([FIX-2]). */
+/** A browser profile under test. Each of its documents gets the device's faults before its own scripts run, whoever has opened it. */
 import type { BrowserContext, Frame, Page } from '@playwright/test';
 import type { NodeId } from '../../api/api.ts';
 import { withTimeout } from '../../async/timeout.ts';

@@ -1,4 +1,4 @@
-/** Shortens values for a message, without hiding how they differ ([FIX-3]). */
+/** Shortens values for a message, without hiding how they differ. */
 
 /** In characters. */
 const longest = 200;

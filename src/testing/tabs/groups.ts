@@ -1,6 +1,6 @@
 /**
  * The groups of `cut`, `cutOneWay` and `slow`. A test whose fault hits nothing would pass without having tested anything, so such a call
- * fails ([FIX-1]).
+ * fails.
  */
 import type { NodeId } from '../../api/api.ts';
 import { unlessGone } from './crash.ts';
@@ -14,7 +14,7 @@ export interface RingNode {
 
 export type Groups = readonly (readonly RingNode[])[];
 
-/** A fault of the paths between nodes that share no group ([FIX-9]). */
+/** A fault of the paths between nodes that share no group. */
 export type PathFault =
   | { readonly method: 'cut' | 'cutOneWay'; readonly groups: Groups }
   | { readonly method: 'slow'; readonly groups: Groups; readonly ms: number };

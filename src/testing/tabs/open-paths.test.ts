@@ -22,7 +22,7 @@ function checkOf(first: Sides, ...later: Sides[]) {
   };
 }
 
-test('[FIX-7] a version may cross a bridge, but not skip it, and not go beyond its ends', () => {
+test('a version may cross a bridge, but not skip it, and not go beyond its ends', () => {
   const { write, store, send, leaks } = checkOf(sides('ab', 'bc', 'd'));
   for (const key of ['over', 'past', 'beyond']) write('a', key);
   send('b', 'c', 'over');
@@ -32,7 +32,7 @@ test('[FIX-7] a version may cross a bridge, but not skip it, and not go beyond i
   expect(leaks()).toEqual(['"past": written in a, found in c', '"beyond": written in a, found in d']);
 });
 
-test('[FIX-7] a one-way cut allows the other direction', () => {
+test('a one-way cut allows the other direction', () => {
   const { write, store, leaks } = checkOf(new Sides([['a'], ['b', 'keeper']], true));
   write('a', 'there');
   write('b', 'back');
@@ -41,14 +41,14 @@ test('[FIX-7] a one-way cut allows the other direction', () => {
   expect(leaks()).toEqual(['"there": written in a, found in b']);
 });
 
-test('[FIX-7] a second cut can close the bridge of the first', () => {
+test('a second cut can close the bridge of the first', () => {
   const { write, store, leaks } = checkOf(sides('ab', 'bc'), sides('ab', 'ac'));
   write('a', 'tea');
   store('c', 'tea');
   expect(leaks()).toEqual(['"tea": written in a, found in c']);
 });
 
-test('[FIX-7] a tab that changes sides takes along only what it could have had', () => {
+test('a tab that changes sides takes along only what it could have had', () => {
   const first = sides('ab', 'c');
   const { cut, heal, write, store, leaks } = checkOf(first);
   write('a', 'before');

@@ -1,4 +1,4 @@
-/** Finds the rooms that tabs have open now. Besides its exposed store, a page may have others, such as that of an account ([FIX-2]). */
+/** Finds the rooms that tabs have open now. Besides its exposed store, a page may have others, such as that of an account. */
 import type { Store } from '../../api/api.ts';
 import type { WithInternals } from '../../store/internals.ts';
 import type { Reporter } from './page-reports.ts';

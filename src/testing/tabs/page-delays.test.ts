@@ -25,7 +25,7 @@ function page(ms: number) {
   return { delays, passed, transport, handlers };
 }
 
-test('[FIX-10] messages keep their order and their bytes when the delay shrinks', () => {
+test('messages keep their order and their bytes when the delay shrinks', () => {
   const { delays, passed, handlers } = page(1000);
   const buffer = Uint8Array.of(1);
   handlers.message('slow', buffer);
@@ -43,7 +43,7 @@ test('[FIX-10] messages keep their order and their bytes when the delay shrinks'
   expect(passed).toEqual([3, 1, 2, 4, 5]);
 });
 
-test('[FIX-10] a waiting message is lost with its link, and in a later cut', () => {
+test('a waiting message is lost with its link, and in a later cut', () => {
   const { delays, passed, transport, handlers } = page(1000);
   transport.send('slow', Uint8Array.of(1));
   handlers.down('slow');

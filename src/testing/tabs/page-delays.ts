@@ -1,5 +1,5 @@
 /**
- * Holds back the messages of a page's stores, between each store and its transport ([FIX-10]). The invariant: the messages of one peer
+ * Holds back the messages of a page's stores, between each store and its transport. The invariant: the messages of one peer
  * and direction keep their order, whatever their delays. Playwright sends the source of the function, so it uses no import.
  */
 import type { NodeId } from '../../api/api.ts';

@@ -1,4 +1,4 @@
-/** Plays the steps of a search in real tabs ([FIX-13]). A page takes one action at a time, since Playwright's calls would mix. */
+/** Plays the steps of a search in real tabs. A page takes one action at a time, since Playwright's calls would mix. */
 import { sleep } from '../../async/sleep.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { HistoryOptions, Model, Step } from '../search/api.ts';

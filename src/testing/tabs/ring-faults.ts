@@ -1,4 +1,4 @@
-/** The faults of a test. They belong to devices and pages, which report each node that they open ([FIX-2]). */
+/** The faults of a test. They belong to devices and pages, which report each node that they open. */
 import type { BrowserContext, Page } from '@playwright/test';
 import type { NodeId } from '../../api/api.ts';
 import { CutCheck, type NameOf, type Verdict } from './cut-check.ts';

@@ -1,4 +1,4 @@
-/** The sequence of a test's faults and writes, and the names that messages give to its tabs ([FIX-4]). */
+/** The sequence of a test's faults and writes, and the names that messages give to its tabs. */
 import type { Page } from '@playwright/test';
 import { timelineOf } from '../timeline/timeline.ts';
 import { ConcurrentWrites } from './concurrent-writes.ts';

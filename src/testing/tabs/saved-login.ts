@@ -1,4 +1,4 @@
-/** Gives a new device the login of Playwright's `storageState`, without the identity of the device that saved it ([FIX-8]). */
+/** Gives a new device the login of Playwright's `storageState`, without the identity of the device that saved it. */
 import type { Browser, BrowserContext, BrowserContextOptions } from '@playwright/test';
 
 type Named = { readonly name: string };

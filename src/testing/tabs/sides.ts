@@ -1,5 +1,5 @@
 /**
- * Says which pages and nodes are on which side of one fault ([FIX-2]). A side is the index of a group. The invariant: a node never changes
+ * Says which pages and nodes are on which side of one fault. A side is the index of a group. The invariant: a node never changes
  * its side, since it would take its data along.
  */
 import type { Page } from '@playwright/test';
@@ -31,7 +31,7 @@ export class Sides {
     return near.length > 0 && far.length > 0 && !near.some((side) => far.includes(side));
   }
 
-  /** Whether the fault hits the messages from one to the other ([FIX-9]). */
+  /** Whether the fault hits the messages from one to the other. */
   hits(from: Page | NodeId, to: Page | NodeId): boolean {
     return this.separates(from, to) && (!this.isOneWay || this.of(from).includes(0));
   }

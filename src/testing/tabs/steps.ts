@@ -1,4 +1,4 @@
-/** Shows each call of the fixture as one step in Playwright's report and trace ([FIX-4]). */
+/** Shows each call of the fixture as one step in Playwright's report and trace. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { fileURLToPath } from 'node:url';
 import { type Browser, type Page, type TestInfo, test } from '@playwright/test';

@@ -12,7 +12,7 @@ test.each<[VideoMode, number, boolean, number]>([
   ['on-all-retries', 2, false, 1],
   ['retain-on-first-failure', 1, true, 0],
   ['retain-on-failure-and-retries', 1, false, 1],
-])('[FIX-4] video %s, retry %i, failed: %s, attaches %i', async (mode, retry, hasFailed, count) => {
+])('video %s, retry %i, failed: %s, attaches %i', async (mode, retry, hasFailed, count) => {
   const info = { retry, attachments: [], outputPath: (name = '') => `results/${name}` };
   const video = { saveAs: vi.fn(), delete: vi.fn() };
   const videos = new Videos(mode, Object(info));

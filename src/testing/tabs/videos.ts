@@ -1,4 +1,4 @@
-/** Follows Playwright's option `video`, which Playwright itself applies only to the profile of its fixture `page` ([FIX-4]). */
+/** Follows Playwright's option `video`, which Playwright itself applies only to the profile of its fixture `page`. */
 import type { BrowserContext, BrowserContextOptions, Page, PlaywrightWorkerOptions, TestInfo } from '@playwright/test';
 
 function recordsRun(mode: string, retry: number): boolean {

@@ -1,4 +1,4 @@
-/** Waits for the data of tabs, and says what is missing if the time runs out ([FIX-3]). */
+/** Waits for the data of tabs, and says what is missing if the time runs out. */
 import { withTimeout } from '../../async/timeout.ts';
 import { excerptOf, shownValue } from './excerpts.ts';
 import { roomMismatch, roomsOf, syncedStoresOf } from './open-stores.ts';

@@ -1,5 +1,5 @@
 /**
- * The faults, writes and merges of a test in one text, which marks each merge that dropped data ([FIX-12]). The writers report their contexts,
+ * The faults, writes and merges of a test in one text, which marks each merge that dropped data. The writers report their contexts,
  * so its histories are exact where the inspector's are uncertain.
  */
 import { isHidden } from '../../api/room-keys.ts';

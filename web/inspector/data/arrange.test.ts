@@ -10,7 +10,7 @@ const rows: Row[] = [
 ].map((fields, at) => ({ key: `card/id${at}`, id: `id${at}`, fields }));
 const places = (found: readonly Row[]): number[] => found.map((row) => rows.indexOf(row));
 
-test('[INSP-6] each field of any row is a column', () => {
+test('each field of any row is a column', () => {
   expect(fieldNamesOf(rows)).toEqual(['title', 'likes', 'tags', 'note']);
 });
 
@@ -20,11 +20,11 @@ test.each([
   ['end', [2]],
   ['card/id3', [3]],
   ['title', []],
-])('[INSP-6] the search for %j looks at whole values and ids', (search, found) => {
+])('the search for %j looks at whole values and ids', (search, found) => {
   expect(places(matching(rows, search))).toEqual(found);
 });
 
-test('[INSP-6] numbers and texts sort naturally, and missing values are last', () => {
+test('numbers and texts sort naturally, and missing values are last', () => {
   expect(places(sorted(rows, { sortBy: byField('title'), isDescending: false }))).toEqual([3, 1, 0, 2]);
   expect(places(sorted(rows, { sortBy: byField('likes'), isDescending: true }))).toEqual([1, 2, 0, 3]);
 });

@@ -1,4 +1,4 @@
-/** The columns, the search and the order of a table ([INSP-6]). */
+/** The columns, the search and the order of a table. */
 import { type Fields, fieldOf } from '../../../src/collection/json.ts';
 import type { FileReference } from '../../../src/files/api.ts';
 import { isId } from '../../../src/files/keys.ts';

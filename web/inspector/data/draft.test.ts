@@ -40,18 +40,15 @@ test.each([
   [false, { tags: ['a', 'c'] }, 'cz'],
   [false, { tags: ['c', 'a'] }, 'cz'],
   [false, { tags: ['b', 'c', 'a'] }, 'bcz'],
-])(
-  '[INSP-9] an edit of an array keeps concurrent changes of other elements (set: %s, %j)',
-  async (isSet, change, tags) => {
-    const { here, there, save, mergedTags } = await apart(isSet);
-    await within(Promise.all([there.remove('1', 'tags', 'a'), there.add('1', 'tags', 'z')]));
-    await save(change);
-    expect(here.get('1')?.tags).toEqual(change.tags);
-    expect(await mergedTags()).toBe(tags);
-  },
-);
+])('an edit of an array keeps concurrent changes of other elements (set: %s, %j)', async (isSet, change, tags) => {
+  const { here, there, save, mergedTags } = await apart(isSet);
+  await within(Promise.all([there.remove('1', 'tags', 'a'), there.add('1', 'tags', 'z')]));
+  await save(change);
+  expect(here.get('1')?.tags).toEqual(change.tags);
+  expect(await mergedTags()).toBe(tags);
+});
 
-test.each([true, false])('[INSP-9] the undo of an edit keeps a concurrent removal (set: %s)', async (isSet) => {
+test.each([true, false])('the undo of an edit keeps a concurrent removal (set: %s)', async (isSet) => {
   const { here, there, save, mergedTags } = await apart(isSet);
   await within(there.remove('1', 'tags', 'a'));
   await save({ tags: ['a', 'c'] });
@@ -59,7 +56,7 @@ test.each([true, false])('[INSP-9] the undo of an edit keeps a concurrent remova
   expect(await mergedTags()).toBe('b');
 });
 
-test.each([[['b', 'a']], [['a', 'b', 'b']]])('[INSP-9] a plain array that becomes %j stays one value', async (tags) => {
+test.each([[['b', 'a']], [['a', 'b', 'b']]])('a plain array that becomes %j stays one value', async (tags) => {
   const { here, there, save, mergedTags } = await apart(false);
   await save({ tags });
   await vi.advanceTimersByTimeAsync(1000);
@@ -68,7 +65,7 @@ test.each([[['b', 'a']], [['a', 'b', 'b']]])('[INSP-9] a plain array that become
   expect(here.conflicts('1')).toEqual({ tags: [tags] });
 });
 
-test.each([[[1, 3]], [[1, 2, 3]], [[1]]])('[INSP-9] numbers that become %j stay one value', async (tags) => {
+test.each([[[1, 3]], [[1, 2, 3]], [[1]]])('numbers that become %j stay one value', async (tags) => {
   const { here, there, save, mergedTags } = await apart(false, [1, 2]);
   await save({ tags });
   await vi.advanceTimersByTimeAsync(1000);
@@ -77,7 +74,7 @@ test.each([[[1, 3]], [[1, 2, 3]], [[1]]])('[INSP-9] numbers that become %j stay 
   expect(here.conflicts('1')).toEqual({ tags: [tags] });
 });
 
-test('[INSP-9] an added file reference keeps the concurrent removal of another', async () => {
+test('an added file reference keeps the concurrent removal of another', async () => {
   const { here, there, save, mergedTags } = await apart(false, [{ id: 'a' }]);
   await within(there.remove('1', 'tags', { id: 'a' }));
   await save({ tags: [{ id: 'a' }, { id: 'b' }] });
@@ -89,7 +86,7 @@ test.each([
   ['a valid item', { title: 'tea', tags: ['a', 'b'] }, 'tags'],
   ['a migrated item', { title: 'tea', labels: ['a', 'b'] }, 'labels'],
   ['an invalid item', { title: 5, tags: ['a', 'b'] }, 'tags'],
-])('[INSP-9] an edit of %s is stored as typed', async (_, fields, field) => {
+])('an edit of %s is stored as typed', async (_, fields, field) => {
   const [store = nobody()] = (await ring(1)).opened;
   const migrate = ({ labels, ...rest }: Record<string, unknown>) => (labels ? { ...rest, tags: labels } : rest);
   const cards = await within(openCollection(store, 'card/', { schema, migrate, onError() {} }));
@@ -109,7 +106,7 @@ test.each([
       }
 });
 
-test('[INSP-9] a save names the fields that are not stored as typed', async () => {
+test('a save names the fields that are not stored as typed', async () => {
   const [store = nobody()] = (await ring(1)).opened;
   await within(openCollection(store, 'card/', { schema: v.object({ size: v.number() }) }));
   const [open = nobody()] = attachmentsOf(store)?.collections() ?? [];

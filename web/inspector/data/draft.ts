@@ -1,4 +1,4 @@
-/** An item that is being edited as JSON. Invariant: saving replaces no value that the user has not seen ([INSP-9]). */
+/** An item that is being edited as JSON. Invariant: saving replaces no value that the user has not seen. */
 import { isSet } from '../../../src/collection/item/item.ts';
 import { readItem } from '../../../src/collection/item/item-format.ts';
 import {

@@ -1,4 +1,4 @@
-/** Says who has written a field, and why its value has won ([INSP-9]). Invariant: only the clocks of stored versions make writes concurrent. */
+/** Says who has written a field, and why its value has won. Invariant: only the clocks of stored versions make writes concurrent. */
 
 import { hasSeen, type Item, isSet, valuesOf } from '../../../src/collection/item/item.ts';
 import { readItem } from '../../../src/collection/item/item-format.ts';

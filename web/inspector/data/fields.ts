@@ -1,4 +1,4 @@
-/** The fields of one row as the application sees them, each with its last writer and the writes that it has not replaced ([INSP-9]). */
+/** The fields of one row as the application sees them, each with its last writer and the writes that it has not replaced. */
 import { css, html, LitElement, nothing } from 'lit';
 import { recordKey } from '../../../src/files/keys.ts';
 import { allDocuments } from '../../../src/store/extensions/document-tools.ts';

@@ -1,4 +1,4 @@
-/** Edits or deletes an item through the application's own collection ([INSP-9]). The slot is the item, which the form replaces. */
+/** Edits or deletes an item through the application's own collection. The slot is the item, which the form replaces. */
 
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import type { Fields } from '../../../src/collection/json.ts';

@@ -1,4 +1,4 @@
-/** The merges that have lost data, over all keys with a history. Each row leads to its merge there ([INSP-17]). */
+/** The merges that have lost data, over all keys with a history. Each row leads to its merge there. */
 import { css, html, LitElement, nothing } from 'lit';
 import { Writers } from '../../history/history-words.ts';
 import { type LossyMerge, LossyMerges } from '../../history/lossy-merges.ts';

@@ -1,4 +1,4 @@
-/** Says why a write is not synced ([INSP-4]), and why a deleted item is there ([INSP-13]). */
+/** Says why a write is not synced, and why a deleted item is there. */
 
 import type { Item } from '../../../src/collection/item/item.ts';
 import type { SyncState } from '../../../src/index.ts';
@@ -35,7 +35,7 @@ export type Authors = (storage: string) => NodeName | undefined;
 export const unknownDevice = 'an unknown device';
 
 /**
- * Undefined unless a tab has told of a deletion that the item has survived ([INSP-13]). No clock records a deletion, so an edit that has
+ * Undefined unless a tab has told of a deletion that the item has survived. No clock records a deletion, so an edit that has
  * kept the item looks like one that has followed a restore.
  */
 export function whyBack(key: string, item: Item, tabs: Iterable<Introduction>, authors: Authors): string | undefined {

@@ -47,7 +47,7 @@ async function twoDevices() {
   return { ...here, opened, store, there };
 }
 
-test('[INSP-9] a row is the merged output of the schema, and names the value that has lost', async () => {
+test('a row is the merged output of the schema, and names the value that has lost', async () => {
   const { opened, store, cards, there, source } = await twoDevices();
   isolate(opened, store);
   await within(cards.patch('1', { title: 'green', price: 300 }));
@@ -63,7 +63,7 @@ test('[INSP-9] a row is the merged output of the schema, and names the value tha
   });
 });
 
-test('[INSP-9] a field names both writers of the same value, and a set stays a set', async () => {
+test('a field names both writers of the same value, and a set stays a set', async () => {
   const { opened, store, cards, there, source } = await twoDevices();
   isolate(opened, store);
   for (const [at, list] of [cards, there].entries()) {
@@ -83,7 +83,7 @@ test('[INSP-9] a field names both writers of the same value, and a set stays a s
   expect(historyIn(source, 'title')).toMatchObject({ writes: [{ value: 'tea' }], rule: '' });
 });
 
-test('[INSP-9] a plain put is not called concurrent with the value that it has read', async () => {
+test('a plain put is not called concurrent with the value that it has read', async () => {
   const { opened, store, cards, there, source } = await twoDevices();
   isolate(opened, store);
   const plain: Store<unknown> = store;
@@ -97,7 +97,7 @@ test('[INSP-9] a plain put is not called concurrent with the value that it has r
   expect(rule).not.toContain('concurrent');
 });
 
-test('[INSP-9] an edit writes only the changed fields, obeys the schema, and can be undone', async () => {
+test('an edit writes only the changed fields, obeys the schema, and can be undone', async () => {
   const { cards, there, open } = await twoDevices();
   const draft = new Draft(open, '1');
   const save = (text: string) => within(draft.save(text));
@@ -113,7 +113,7 @@ test('[INSP-9] an edit writes only the changed fields, obeys the schema, and can
   await expect(save('{"title": "tea", "price": 400}')).rejects.toThrow('deleted meanwhile');
 });
 
-test('[INSP-9] an edit replaces a newer value of its field only after the user has seen that value', async () => {
+test('an edit replaces a newer value of its field only after the user has seen that value', async () => {
   const { cards, open } = await twoDevices();
   const draft = new Draft(open, '1');
   const text = JSON.stringify({ ...draft.before, title: 'mine' });
@@ -126,7 +126,7 @@ test('[INSP-9] an edit replaces a newer value of its field only after the user h
   expect(cards.get('1')?.title).toBe('mine');
 });
 
-test('[INSP-9] an invalid item is a row with its reason, and an edit repairs it', async () => {
+test('an invalid item is a row with its reason, and an edit repairs it', async () => {
   const { store, cards, open, source } = await twoDevices();
   await within(store.bytes.put('card/2', new TextEncoder().encode('no JSON')));
   await until(() => source.rows().length === 2);
@@ -135,7 +135,7 @@ test('[INSP-9] an invalid item is a row with its reason, and an edit repairs it'
   expect(cards.get('2')).toEqual({ title: 'milk', price: 1 });
 });
 
-test('[INSP-2] a closed collection stays a table, which is watched only while the inspector is shown', async () => {
+test('a closed collection stays a table, which is watched only while the inspector is shown', async () => {
   const { store, cards, there } = await twoDevices();
   await within(cards.close());
   const catalog = new Catalog({ addController: () => undefined, requestUpdate: () => undefined });
@@ -158,7 +158,7 @@ test('[INSP-2] a closed collection stays a table, which is watched only while th
   expect(ids()).toBe('1');
 });
 
-test('[INSP-4] a visitor counts among the nodes that store its item, also offline', async () => {
+test('a visitor counts among the nodes that store its item, also offline', async () => {
   const { hub, a } = await ring(1);
   const visitor = await openOn(hub, newDisk(), { join: 'visit' });
   const { cards } = await cardsOf(visitor);

@@ -31,7 +31,7 @@ export interface Source {
   itemOf(row: Row): MergedItem | undefined;
 }
 
-/** Reads the application's own list, so it sends no request, and has what the application has ([INSP-6]). */
+/** Reads the application's own list, so it sends no request, and has what the application has. */
 export class CollectionSource implements Source {
   readonly prefix: string;
   readonly collection: OpenCollection;

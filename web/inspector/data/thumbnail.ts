@@ -1,5 +1,5 @@
 /**
- * The image in a file ([INSP-6]). Invariant: without a press, it reads only this tab's disk. A fetched file stays on that disk, which would
+ * The image in a file. Invariant: without a press, it reads only this tab's disk. A fetched file stays on that disk, which would
  * change the answer to "who has this file?".
  */
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
