@@ -20,8 +20,17 @@ export function loadedHash(): string {
   return page[key] === 'spent' ? '' : (/#.*/s.exec(navigation()?.name ?? '')?.[0] ?? '');
 }
 
+/** Whether a reload or the Back button has loaded a hash. */
+const isRevisit = (): boolean => loadedHash() !== '' && navigation()?.type !== 'navigate';
+
 /** This is decided at the import, since a logout may clear the tab's storage. */
-const isReturn = loadedHash() !== '' && navigation()?.type !== 'navigate' && isOfTab(loadedHash());
+const isReturn = isRevisit() && isOfTab(loadedHash());
+
+/** `hasBeenActive` comes second, since a browser may carry it over from the page before. */
+const hasUserActed = (): boolean =>
+  globalThis.PerformanceObserver?.supportedEntryTypes?.includes('first-input')
+    ? performance.getEntriesByType('first-input').length > 0
+    : globalThis.navigator?.userActivation?.hasBeenActive === true;
 
 export interface LoadedAddress {
   readonly hash: string;
@@ -29,11 +38,21 @@ export interface LoadedAddress {
   readonly isRead: boolean;
   /** A reload or the Back button has loaded the hash that `pageInvitation` wrote. It invites nobody, such as the next account. */
   readonly isReturn: boolean;
+  /**
+   * The user has acted since a reload or the Back button loaded the hash, and may have logged in. The hash may be the previous account's,
+   * even if the tab's storage does not have it: a logout may have cleared that.
+   */
+  readonly isStale: boolean;
 }
 
 /** Spends the invitation. */
 export function takeLoaded(): LoadedAddress {
-  const loaded = { hash: loadedHash(), isRead: page[key] === 'read', isReturn: isReturn && page[key] !== 'spent' };
+  const loaded = {
+    hash: loadedHash(),
+    isRead: page[key] === 'read',
+    isReturn: isReturn && page[key] !== 'spent',
+    isStale: isRevisit() && hasUserActed(),
+  };
   page[key] = 'spent';
   return loaded;
 }

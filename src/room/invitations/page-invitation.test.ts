@@ -210,10 +210,15 @@ test('[INV-2] the new secret of a room that the tab has left does not bring the 
   expect(knownSecrets()).toContain(successor);
 });
 
+/** The entries of the type `first-input`. */
+const inputs: object[] = [];
+
 /** A new page, which was loaded with this hash. */
 function load(hash: string, type = 'navigate'): void {
   vi.stubGlobal(Symbol.for('tabring.loaded-invitation'), undefined);
-  vi.stubGlobal('performance', { getEntriesByType: () => [{ name: `https://a.example/${hash}`, type }] });
+  const navigation = [{ name: `https://a.example/${hash}`, type }];
+  inputs.length = 0;
+  vi.stubGlobal('performance', { getEntriesByType: (kind: string) => (kind === 'navigation' ? navigation : inputs) });
 }
 
 /** As `load`, but the page also imports Tabring anew. Its router then removes the hash. */
@@ -285,6 +290,37 @@ test.each([
     inTab();
   }
   expect(enter(kind === 'another name' ? 'board of Ben' : 'board').secret).not.toBe(secret);
+});
+
+test.each([
+  ['reload', ['first-input']],
+  ['back_forward', ['first-input']],
+  ['reload', []],
+])(
+  '[INV-6] after a logout that clears the storage and a %s, the next login gets no room, with %j',
+  async (type, known) => {
+    using warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+    const { secret } = visit('');
+    items.clear();
+    inTab();
+    const enter = await loadAndRoute(address.hash, type);
+    vi.stubGlobal('PerformanceObserver', { supportedEntryTypes: known });
+    vi.stubGlobal('navigator', { userActivation: { hasBeenActive: true } });
+    if (known.length > 0) inputs.push({});
+    expect(enter('board').secret).not.toBe(secret);
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('has not opened the invitation'));
+  },
+);
+
+test.each([
+  ['navigate', 'this page'],
+  ['reload', 'the page before'],
+])('[INV-6] an invitation counts after the load type %s, and a click in %s', async (type, clicked) => {
+  const enter = await loadAndRoute(links.sealed, type);
+  vi.stubGlobal('PerformanceObserver', { supportedEntryTypes: ['first-input'] });
+  vi.stubGlobal('navigator', { userActivation: { hasBeenActive: true } });
+  if (clicked === 'this page') inputs.push({});
+  expect(links.sealed).toContain(enter('board').secret);
 });
 
 test("[INV-6] a link to the tab's last room is an invitation, and so is a pasted one after a reload", async () => {

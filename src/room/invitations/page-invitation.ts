@@ -138,15 +138,16 @@ function recovered(keyring: Keyring, { room, secret: admission = '' }: RoomOfLin
   throw new InvitationError('cut', ofKeeper);
 }
 
-const notOpened =
-  'tabring: pageInvitation has not opened the invitation with which this page was loaded, since the page has read it and removed it ' +
-  'from the address. To open that room, pass the result of readInvitation to openStore.';
+const notOpened = 'tabring: pageInvitation has not opened the invitation with which this page was loaded, since';
+const wasRead = `${notOpened} the page has read it and removed it from the address. To open that room, pass the result of readInvitation to openStore.`;
+const wasStale = `${notOpened} it came from the tab's history, and may belong to the previous account. To open that room, follow its link again.`;
 
 /** The hash with which the page was loaded, if it is an invitation, and the address names no room any more. */
-function removedInvitation({ hash, isRead, isReturn }: LoadedAddress): string | undefined {
+function removedInvitation({ hash, isRead, isReturn, isStale }: LoadedAddress): string | undefined {
   if (isReturn || namesRoom(location.hash) || !namesRoom(hash)) return undefined;
-  if (isRead) console.warn(notOpened);
-  return isRead ? undefined : hash;
+  if (!isRead && !isStale) return hash;
+  console.warn(isRead ? wasRead : wasStale);
+  return undefined;
 }
 
 function invitedBy(keyring: Keyring, hash: string): RoomOfLink | undefined {
