@@ -71,7 +71,7 @@ export interface SharedParts {
     isLongSilent(peer: NodeId): boolean;
     usualMs(peer: NodeId): number;
     missed(peer: NodeId): void;
-    awaited(peer: NodeId): void;
+    pingOverdue(peer: NodeId): void;
   };
   readonly pacing: LinkPacing;
   readonly rest: {

@@ -31,6 +31,6 @@ export function check(
   { id, mayWait }: Check,
   request: { passSilent(id: number): void },
 ): void {
-  if (!mayWait) for (const peer of calls.awaited(id)) silence.awaited(peer);
+  if (!mayWait) for (const peer of calls.awaited(id)) silence.pingOverdue(peer);
   request.passSilent(id);
 }

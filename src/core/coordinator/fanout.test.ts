@@ -28,8 +28,8 @@ describe('the nodes that a request asks', () => {
     expect(of.answered('stranger')).toBeUndefined();
     expect(of.failed('b')?.node).toBe('d');
     expect(of.failed('b')).toBeUndefined();
-    expect(of.late('c')?.node).toBe('e');
-    expect(of.late('c')).toBeUndefined();
+    expect(of.addSubstitute('c')?.node).toBe('e');
+    expect(of.addSubstitute('c')).toBeUndefined();
     expect(asked(of)).toEqual(['a', 'b', 'c', 'd for b', 'e for c']);
   });
 
@@ -47,7 +47,7 @@ describe('the nodes that a request asks', () => {
     const of = new Fanout(preference, (node) => !suspected.has(node), allPrompt);
     of.spare(1, ({ node }) => node.charCodeAt(0));
     suspected.add('b').add('d');
-    expect(of.late('a')).toMatchObject({ node: 'e', hintFor: ['b'] });
+    expect(of.addSubstitute('a')).toMatchObject({ node: 'e', hintFor: ['b'] });
     expect(of.addSpares().map(({ node }) => node)).toEqual(['c']);
     expect(of.failed('c')?.node).toBe('f');
     expect(of.failed('f')).toBeUndefined();

@@ -189,7 +189,7 @@ export class Fanout {
     const asked = this.#askedOf(node);
     if (asked?.state !== 'waiting') return undefined;
     asked.state = 'failed';
-    return this.late(node);
+    return this.addSubstitute(node);
   }
 
   /** Stops waiting for any node. */
@@ -197,8 +197,8 @@ export class Fanout {
     for (const asked of this.#asked) if (asked.state === 'waiting') asked.state = 'failed';
   }
 
-  /** The spare or fallback node to ask beside a late or silent node, which may still answer. */
-  late(node: NodeId): Target | undefined {
+  /** Adds and returns the spare or fallback node to ask beside this node, which may still answer. */
+  addSubstitute(node: NodeId): Target | undefined {
     const asked = this.#askedOf(node);
     if (asked === undefined || asked.isFormer || asked.state === 'answered' || asked.substitute) return undefined;
     const substitute = this.#nextSpare() ?? this.#fallbackFor(asked);

@@ -214,7 +214,7 @@ export class Gets implements CallOwner {
       if (waitedMs < this.#latencies.patience([node])) continue;
       silence.missed(node);
       if (this.#budget.isSpent) continue;
-      const substitute = get.fanout.late(node);
+      const substitute = get.fanout.addSubstitute(node);
       if (substitute === undefined) continue;
       this.#budget.spend(id, substitute.node);
       out.mark('hedge');
@@ -256,7 +256,7 @@ export class Gets implements CallOwner {
     if (get.fanout.silent.length === 0) return false;
     // A fallback node would add nothing to the answer of a kept node. Another owner may.
     if (get.kept.mayStandIn) return this.#askSpares(get);
-    const substitutes = get.fanout.silent.flatMap(({ node }) => get.fanout.late(node) ?? []);
+    const substitutes = get.fanout.silent.flatMap(({ node }) => get.fanout.addSubstitute(node) ?? []);
     for (const substitute of substitutes) this.#ask(get, substitute);
     return substitutes.length > 0;
   }

@@ -29,11 +29,11 @@ export interface Put {
   readonly isPatient: boolean;
   /** In the durability mode `one-strict`, the one node whose commit must survive a power cut. */
   readonly strictAt: NodeId | undefined;
-  /** Whether batching may hold this put's messages back. That ends once the put is late ([BATCH-2]). */
+  /** Whether batching may hold this put's messages back. That ends once its hedge delay has passed ([BATCH-2]). */
   readonly mayWait: boolean;
   isReplied: boolean;
-  /** Whether the wait for the owners is over. From then on, an ack of a fallback node counts as much as an owner's. */
-  isLate: boolean;
+  /** Whether the first hedge timer has fired, which ends the wait for the owners. From then on, an ack of a fallback node counts as much as an owner's. */
+  isPastHedgeDelay: boolean;
   /** Whether a node has not answered, and may have stored the write. */
   isDoubtful: boolean;
   /** Whether an owner has refused the write because of too many siblings ([VER-6]). */
@@ -42,4 +42,9 @@ export interface Put {
   awaitsDisk: boolean;
 }
 
-export const untroubled = { isLate: false, isDoubtful: false, hasTooManySiblings: false, awaitsDisk: false } as const;
+export const untroubled = {
+  isPastHedgeDelay: false,
+  isDoubtful: false,
+  hasTooManySiblings: false,
+  awaitsDisk: false,
+} as const;

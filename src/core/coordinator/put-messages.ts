@@ -20,7 +20,7 @@ export function ship(env: Env, put: Put, targets: readonly Target[], tellsAll = 
   const { id, key, write, reason, news, toldNews, strictAt } = put;
   const { calls, out, options, self, group } = env;
   const messages = new Map<string, MessageOf<'store'>>();
-  const patience = put.mayWait && !put.isLate ? { mayWait: true as const } : {};
+  const patience = put.mayWait && !put.isPastHedgeDelay ? { mayWait: true as const } : {};
   const spread = spreadOf(env, put, targets);
   for (const { node, hintFor } of targets) {
     const strict = mustBeStrict(options, strictAt === node);

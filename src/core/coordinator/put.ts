@@ -235,7 +235,7 @@ export class Puts implements CallOwner {
   }
 
   /**
-   * Nodes are late: asks one fallback node for each ack that W still lacks. If W is met, none is asked: a late owner
+   * The hedge delay has passed: asks one fallback node for each ack that W still lacks. If W is met, none is asked: a slow owner
    * has the write already, or gets it by anti-entropy ([AE-1]).
    */
   hedge(id: number): void {
@@ -243,17 +243,17 @@ export class Puts implements CallOwner {
     if (put === undefined) return;
     const { silence, times } = this.#env;
     // On a slow connection the first deadline passes for each put, and a fallback node would be no faster.
-    const isTooEarly = (node: NodeId): boolean => !put.isLate && silence.usualMs(node) > times.hedgeAfter;
-    const late = put.fanout.awaited.filter(({ node }) => !isTooEarly(node));
-    put.isLate = true;
+    const isTooEarly = (node: NodeId): boolean => !put.isPastHedgeDelay && silence.usualMs(node) > times.hedgeAfter;
+    const overdue = put.fanout.awaited.filter(({ node }) => !isTooEarly(node));
+    put.isPastHedgeDelay = true;
     if (put.tally.met) return this.#settle(put);
     const own = standIn(this.#env, put);
     if (own) ship(this.#env, put, [own]);
     let missing = put.tally.needed - put.tally.acks.length - (own ? 1 : 0);
-    for (const { node } of late) {
-      silence.awaited(node);
+    for (const { node } of overdue) {
+      silence.pingOverdue(node);
       if (missing <= 0 || this.#budget.isSpent) continue;
-      const fallback = put.fanout.late(node);
+      const fallback = put.fanout.addSubstitute(node);
       if (fallback === undefined) continue;
       this.#budget.spend(id, fallback.node);
       this.#env.out.mark('put-hedged');
@@ -266,10 +266,10 @@ export class Puts implements CallOwner {
   }
 
   /** The delay grows with the value: further copies of a long one would slow down all of them. */
-  #hedgeLater({ id, key, write, fanout, mayWait, isLate }: Put): void {
+  #hedgeLater({ id, key, write, fanout, mayWait, isPastHedgeDelay }: Put): void {
     const { timers, now, times } = this.#env;
     const secondHopMs = fanout.waiting.some(({ node }) => goesThroughHub(this.#env, key, node)) ? times.hedgeAfter : 0;
-    const gatheredMs = mayWait && !isLate ? ROUND_TRIP_WAIT_MS : 0;
+    const gatheredMs = mayWait && !isPastHedgeDelay ? ROUND_TRIP_WAIT_MS : 0;
     timers.at(now + gatheredMs + secondHopMs + lateAfter(sizeOf(write.live), times), { kind: 'hedge', of: 'put', id });
   }
 
@@ -329,7 +329,7 @@ export class Puts implements CallOwner {
     const expected = (): number =>
       tally.acks.length + fanout.awaited.filter(({ node }) => !env.silence.isLate(node)).length;
     for (const { node } of silent) {
-      const fallback = expected() < tally.needed ? fanout.late(node) : undefined;
+      const fallback = expected() < tally.needed ? fanout.addSubstitute(node) : undefined;
       if (fallback) shipToFallback(env, put, fallback);
     }
     if (expected() === 0 || (expected() < tally.needed && makesUpQuorum(env) && !put.isExplicit)) this.#keepHere(put);
@@ -355,8 +355,8 @@ export class Puts implements CallOwner {
 
   /** Whether the reply waits though W nodes have acked: for a kept node, or for W owners if fallback nodes were faster ([PUT-8]). */
   #awaitsOwners(put: Put): boolean {
-    const { isLate, tally, fanout } = put;
-    if (isLate) return false;
+    const { isPastHedgeDelay, tally, fanout } = put;
+    if (isPastHedgeDelay) return false;
     if (awaitsKeptNode(this.#env, put)) return true;
     const ownersAmongN = tally.owners - acksBeyondN(this.#env, put).length;
     return ownersAmongN < tally.needed && fanout.awaited.some(({ primary }) => primary);
@@ -364,14 +364,14 @@ export class Puts implements CallOwner {
 
   /**
    * A node has come within reach. If it is a kept node, it gets the puts that have no receipt yet. If it is an owner,
-   * it gets the late puts that so far depend on this node's slow disk alone.
+   * it gets the puts that are past their hedge delay, and so far depend on this node's slow disk alone.
    */
   peerUsable(node: NodeId): void {
     const env = this.#env;
     const { placement } = env;
     for (const put of this.#puts.values()) {
       const isRescue =
-        put.isLate && needsOwnCommit(env, put) && placement.preferenceOf(put.key).primaries.includes(node);
+        put.isPastHedgeDelay && needsOwnCommit(env, put) && placement.preferenceOf(put.key).primaries.includes(node);
       if (put.isReplied || !(isRescue || placement.isKept(node))) continue;
       const target = put.fanout.add({ node, primary: true, hintFor: [] });
       if (target) ship(env, put, [target]);

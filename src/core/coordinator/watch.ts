@@ -178,7 +178,7 @@ export class Watches {
     const fanout = readersOf(this.#env, key);
     // Puts go to fallback nodes while owners are silent.
     fanout.passSilent();
-    for (const { node } of fanout.silent) fanout.late(node);
+    for (const { node } of fanout.silent) fanout.addSubstitute(node);
     const readers = fanout.targets.map(({ node }) => node);
     const isHubEnough = group.hub !== undefined && told.get(group.hub)?.settled !== false && !group.hasOutsiders;
     return isHubEnough ? readers.filter((node) => !group.bringsKeysOf(node)) : readers;

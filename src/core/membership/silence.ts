@@ -106,8 +106,8 @@ export class Silence {
     this.#begin(node, true, pingedAt);
   }
 
-  /** A request is waiting for the peer, which is late unless it has just answered another one. */
-  awaited(node: NodeId): void {
+  /** A request's answer is overdue. The peer gets a ping and counts as late, unless it has just answered another request. */
+  pingOverdue(node: NodeId): void {
     if (!this.#hasJustAnswered(node)) this.#begin(node, true);
   }
 
