@@ -5,9 +5,9 @@
  * Invariant: an edge is certain only if the context was recorded, or if no other known write can have replaced its target. An uncertain edge
  * leads to the latest version that the writer can have seen.
  */
-import { covers, joinSeen, type Seen, without } from '../core/version/seen.ts';
+import { covers, includes, joinSeen, type Seen, without } from '../core/version/seen.ts';
 import { versionAt } from '../core/version/state.ts';
-import { minus, withDot } from './clocks.ts';
+import { inBoth, minus, withDot } from './clocks.ts';
 import type { KeyHistory, SeenVersion } from './key-history.ts';
 
 export interface Edge {
@@ -46,8 +46,10 @@ export function graphOf(history: KeyHistory, continues: Continues): GraphNode[] 
   const earlier: VersionNode[] = [];
   /** Siblings that follow the same missed writes share their gap. */
   const gaps = new Map<string, GapNode>();
-  for (const version of versions) {
-    const { parents, missed, isCertain } = parentsOf(version, earlier, rivalPastOf(version, versions), continues);
+  const bounds = boundsOf(versions);
+  for (const [at, version] of versions.entries()) {
+    const rivalPast = version.hasContext ? [] : rivalPastOf(version, at, versions, bounds);
+    const { parents, missed, isCertain } = parentsOf(version, earlier, rivalPast, continues, bounds);
     let edges: readonly Edge[] = parents;
     if (missed.length > 0) {
       const name = JSON.stringify([missed.map(([actor, , spans]) => [actor, spans]), parents.map(edgeName)]);
@@ -80,10 +82,29 @@ const edgeName = ({ to, isCertain }: Parent): string => `${to.version.number} ${
 const isLastDelete = ({ dot }: SeenVersion, history: KeyHistory): boolean =>
   history.isDeleted && !history.versions.some(({ past }) => covers(past, dot));
 
-/** The writes that versions concurrent with this one may have replaced. Empty if this one's context was recorded. */
-function rivalPastOf(version: SeenVersion, versions: readonly SeenVersion[]): Seen {
-  if (version.hasContext) return [];
+/** For each place in the history. They end a search early: to compare all pairs of a long history would block the page. */
+interface Bounds {
+  /** The versions up to this place, and their pasts. */
+  readonly upTo: readonly Seen[];
+  /** The writes that are in the past of each version from this place on. */
+  readonly from: readonly Seen[];
+}
+
+function boundsOf(versions: readonly SeenVersion[]): Bounds {
+  const upTo: Seen[] = [];
+  const from: Seen[] = [];
+  for (const { past, dot } of versions) upTo.push(joinSeen(upTo.at(-1) ?? [], withDot(past, dot)));
+  for (const { past } of versions.toReversed()) from.push(inBoth(from.at(-1) ?? past, past));
+  return { upTo, from: from.reverse() };
+}
+
+/** The writes that versions concurrent with this one may have replaced. `at`: its place. */
+function rivalPastOf(version: SeenVersion, at: number, versions: readonly SeenVersion[], { upTo, from }: Bounds): Seen {
+  let [start, end] = [at, at + 1];
+  while (start > 0 && !includes(version.past, upTo[start - 1] ?? [])) start--;
+  while (end < versions.length && !covers(from[end] ?? [], version.dot)) end++;
   return versions
+    .slice(start, end)
     .filter((other) => other !== version && !covers(version.past, other.dot) && !covers(other.past, version.dot))
     .reduce<Seen>((all, { past }) => joinSeen(all, past), []);
 }
@@ -93,13 +114,20 @@ interface Parent extends Edge {
 }
 
 /** `missed`: the writes of the version's past that are neither in the history nor behind a parent. */
-function parentsOf(version: SeenVersion, earlier: readonly VersionNode[], rivalPast: Seen, continues: Continues) {
+function parentsOf(
+  version: SeenVersion,
+  earlier: readonly VersionNode[],
+  rivalPast: Seen,
+  continues: Continues,
+  { upTo }: Bounds,
+) {
   const parents: Parent[] = [];
   let missed = version.past;
   let contested = rivalPast;
   let hasDoubt = false;
   for (let at = earlier.length - 1; at >= 0 && missed.length > 0; at--) {
     const node = earlier[at];
+    if (inBoth(missed, upTo[at] ?? []).length === 0) break;
     if (!node || !covers(missed, node.version.dot)) continue;
     const { dot, past, deletedBy } = node.version;
     // A delete is never live, so a replica's state does not show whether another write has seen it.
