@@ -60,6 +60,17 @@ test('[HOST-1] a page that is reloaded without its server is the same node with 
   }
 });
 
+test('[HOST-1] without its server, a tab that is alone calls its empty cart empty', async ({ page, server }) => {
+  await page.goto(server.url);
+  await expect(page.getByTestId('simulated')).toBeVisible();
+  expect(await isKept(page)).toBe(true);
+  await server.close();
+
+  await page.reload();
+  await expect(page.getByText('Your cart is empty')).toBeVisible({ timeout: 40_000 });
+  await expect(page.getByTestId('side-here')).toContainText('empty');
+});
+
 /** Another build: the same page with another title. */
 async function newerBuild(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'tabring-newer-'));

@@ -1,7 +1,7 @@
 /** The cart in small pictures below the ring. It parts with the ring: one basket for each side of a cut. */
 import { msg } from '@lit/localize';
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Line } from './cart-session.ts';
+import type { CartState, Line } from './cart-session.ts';
 import { picture } from './pictures.ts';
 import { productOf } from './products.ts';
 
@@ -9,8 +9,8 @@ interface Basket {
   readonly title: string;
   /** Undefined if this tab cannot know them. */
   readonly lines: readonly Line[] | undefined;
-  /** Whether this tab is still asking for them. */
-  readonly isAsked?: boolean;
+  /** Without it, a basket that has no lines is known to be empty. */
+  readonly reading?: Pick<CartState, 'isAsking' | 'isKnown'>;
   /** The items that stand out. */
   readonly news: ReadonlySet<string>;
 }
@@ -25,15 +25,20 @@ export const baskets = (here: Basket, there: Basket | undefined, isOnRight = fal
     <div class="basket there" data-testid="side-there">${there ? content(there) : nothing}</div>
   </div>`;
 
-function content({ title, lines, isAsked, news }: Basket): TemplateResult {
+function content({ title, lines, reading, news }: Basket): TemplateResult {
   // If the pictures overlap, the last ones are on top.
   const shown = lines?.toSorted((one, other) => Number(news.has(one.item)) - Number(news.has(other.item))) ?? [];
   return html`<p class="title">${title}</p>
     ${
       shown.length > 0
         ? html`<ul aria-label=${title}>${shown.slice(-mostShown).map((line) => thumbnail(line, news.has(line.item)))}</ul>`
-        : html`<p class="none">${lines ? msg('empty') : isAsked ? msg('loading…') : msg('not known here')}</p>`
+        : html`<p class="none">${lines ? emptyText(reading) : msg('not known here')}</p>`
     }`;
+}
+
+function emptyText(reading: Basket['reading']): string {
+  if (!reading || reading.isKnown) return msg('empty');
+  return reading.isAsking ? msg('loading…') : msg('empty so far');
 }
 
 function thumbnail({ item, quantity }: Line, isNew: boolean): TemplateResult {

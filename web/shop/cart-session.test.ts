@@ -73,6 +73,16 @@ describe('a cart', () => {
     expect(known).toEqual([false, false, true, true]);
   });
 
+  test('that only tabs out of reach can have is not asked for without end', async () => {
+    const cart = new CartSession(new FixtureStore({ members: three }), 'main', () => undefined);
+    cart.hear({ state: 'ready', values: [], error: undefined, quorum: 'under' });
+    expect(cart.state.isAsking).toBe(true);
+    await vi.runAllTimersAsync();
+    expect(cart.state).toMatchObject({ isAsking: false, isKnown: false });
+    cart.hear({ state: 'ready', values: [], error: undefined, quorum: 'met' });
+    expect(cart.state).toMatchObject({ isAsking: false, isKnown: true });
+  });
+
   test('shows an edit at once, also while nothing can be written', async () => {
     const { cart } = await openCart({ write: 'pending' });
     cart.add('lemon');

@@ -47,6 +47,8 @@ export interface CartState {
   readonly read: boolean;
   /** Whether a version of the cart was found, or enough of its owners have said that there is none. */
   readonly isKnown: boolean;
+  /** Whether the page still waits to know the cart. It gives up soon after an answer under quorum, since the owners may stay away. */
+  readonly isAsking: boolean;
   readonly save: Save;
   /** How many edits may not have reached all owners of the cart. */
   readonly waiting: number;
@@ -87,6 +89,8 @@ const writeBackMs = { first: 600, each: 500 };
 const inspectMs = { first: 800, again: 3000 };
 /** Once all tabs can be reached again, versions that were written apart are known everywhere within this time. */
 const meetingMs = 30_000;
+/** A tab that has just opened reaches the owners of the cart within this time. */
+const askingMs = 10_000;
 
 export class CartSession {
   state: CartState = {
@@ -94,6 +98,7 @@ export class CartSession {
     adders: new Map(),
     read: false,
     isKnown: false,
+    isAsking: true,
     save: { state: 'none' },
     waiting: 0,
     merged: undefined,
@@ -125,6 +130,7 @@ export class CartSession {
   #isComparing = false;
   #writeBack: ReturnType<typeof setTimeout> | undefined;
   #inspection: ReturnType<typeof setTimeout> | undefined;
+  #asking: ReturnType<typeof setTimeout> | undefined;
 
   /** `editor`: the node that the edits are credited to. `split`: the sides of the room, while it is split. */
   constructor(
@@ -198,6 +204,7 @@ export class CartSession {
     document.removeEventListener('visibilitychange', this.#inspectSoon);
     clearTimeout(this.#writeBack);
     clearTimeout(this.#inspection);
+    clearTimeout(this.#asking);
   }
 
   #edit(cart: AddWinsMap): void {
@@ -213,7 +220,7 @@ export class CartSession {
   /** Takes the store's versions of the cart, which may be the same as before. */
   hear({ state, values, error, quorum }: KeyValues<unknown>): void {
     const news = error ?? values;
-    const isKnown = this.state.isKnown || values.length > 0 || quorum === 'met';
+    const isKnown = this.state.isKnown || values.length > 0 || error instanceof DecodeError || quorum === 'met';
     if (state === 'loading' || (news === this.#heard && isKnown === this.state.isKnown)) return;
     this.#heard = news;
     if (state === 'failed' && !(error instanceof DecodeError)) return this.#set({ save: failure(error) });
@@ -232,9 +239,11 @@ export class CartSession {
       ...(heard.length > 0 ? { heard } : {}),
       read: true,
       isKnown,
+      isAsking: this.state.isAsking && !isKnown,
       foreign: values.length - carts.length + unreadable,
       ...merged,
     });
+    if (this.state.isAsking) this.#asking ??= setTimeout(() => this.#set({ isAsking: false }), askingMs);
     this.#planWriteBack();
     this.#inspectSoon();
   }

@@ -179,10 +179,10 @@ export class Cart extends LitElement {
       </section>`;
   }
 
-  #empty({ read, isKnown }: CartState) {
-    const unknown = read
-      ? msg('No tab within reach has this cart so far. You can add to it anyway.')
-      : msg('Asking the other tabs what is in your cart…');
+  #empty({ isAsking, isKnown }: CartState) {
+    const unknown = isAsking
+      ? msg('Asking the other tabs what is in your cart…')
+      : msg('Your cart is empty, unless a tab that is out of reach has added something.');
     return html`<div class="empty">
       <svg viewBox="0 0 88 72" fill="none" stroke="currentColor" stroke-width="3" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">
         <path d="M10 32h68l-8 32H18zM24 32L38 8M64 32L50 8M32 42v12M44 42v12M56 42v12"/>

@@ -24,7 +24,7 @@ export type Moment =
 export interface Standing {
   /** `stopped`: this tab is paused, or has left. `unanswered`: other tabs should be there, and none answers. `connecting`: none answers yet. */
   readonly company: 'stopped' | 'alone' | 'unanswered' | 'connecting' | 'together' | 'cut';
-  /** Whether the cart is known to have no line. */
+  /** Whether the cart has no line, and this tab no longer asks for it. */
   readonly isEmpty: boolean;
   readonly hasNewcomer: boolean;
   readonly hasVisitors: boolean;

@@ -151,7 +151,7 @@ export class Stage extends LitElement {
     const before = cartBefore(model, cart);
     return {
       company: companyOf(session),
-      isEmpty: cart.isKnown && cart.lines.length === 0,
+      isEmpty: !cart.isAsking && cart.lines.length === 0,
       hasNewcomer: model.newcomer !== undefined,
       hasVisitors: model.visitors.count > 0,
       isChangedHere: before ? newsIn(cart.lines, before).size > 0 : cart.cut?.isEdited === true,
@@ -188,9 +188,9 @@ export class Stage extends LitElement {
   }
 
   #baskets(model: RoomModel, cart: CartState) {
-    const lines = cart.isKnown || cart.lines.length > 0 ? cart.lines : undefined;
+    const { lines } = cart;
     const news = new Set(mergedLines(currentMerge(cart)).keys());
-    if (!isInTwo(model)) return baskets({ title: msg('The shared cart'), lines, news, isAsked: !cart.read }, undefined);
+    if (!isInTwo(model)) return baskets({ title: msg('The shared cart'), lines, news, reading: cart }, undefined);
     const before = cartBefore(model, cart);
     const { farLines } = this;
     const isLive = this.session?.helpers !== undefined;
@@ -201,7 +201,7 @@ export class Stage extends LitElement {
       {
         title: lettered(msg('This side'), side),
         lines,
-        isAsked: !cart.read,
+        reading: cart,
         news: newsIn(lines, before),
       },
       {
