@@ -17,6 +17,7 @@ import { newId } from '../collection/editing/new-id.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
 import { onMoment, StoreWait } from '../store/awaited-rooms.ts';
 import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
+import { keepFunctions } from './kept-functions.ts';
 import { isSameRoom, type NamedRoom, roomNamedBy } from './named-room.ts';
 import { copyOf } from './same.ts';
 import {
@@ -100,7 +101,9 @@ export class CollectionUse implements CollectionUser {
     if (store && store.closed === this.#reached?.store.closed && prefix === this.#prefix)
       next.#name = { ...this.#reached, store };
     next.#hadStore = this.#hadStore || this.#store !== undefined;
-    if (this.#store === undefined) next.#before = this;
+    if (this.#store !== undefined) return next;
+    next.#before = this;
+    if (store && !next.#hasLeftRoomOf(this) && next.#mayTakeEditsOf(this)) keepFunctions(this, next);
     return next;
   }
 
@@ -242,10 +245,14 @@ export class CollectionUse implements CollectionUser {
     // React may have replaced `before` without ever subscribing to it, so `before` may not have taken over from its own predecessor.
     before.#takeOver();
     before.#after = this;
-    const hasLeftRoom = before.#room !== undefined && !isSameRoom(before.#room, this.#room);
-    this.#earlier = hasLeftRoom ? [] : [...before.#earlier, before].filter((use) => this.#mayTakeEditsOf(use));
+    const earlier = this.#hasLeftRoomOf(before) ? [] : [...before.#earlier, before];
+    this.#earlier = earlier.filter((use) => this.#mayTakeEditsOf(use));
     this.#showRefusal(before.#refusal);
     before.#endWaiting();
+  }
+
+  #hasLeftRoomOf(use: CollectionUse): boolean {
+    return use.#room !== undefined && !isSameRoom(use.#room, this.#room);
   }
 
   #mayTakeEditsOf(use: CollectionUse): boolean {

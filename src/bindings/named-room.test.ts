@@ -66,6 +66,90 @@ test('[BIND-11] of two rooms that are opening, each edit reaches its own', async
   await until(() => expect([...now().items.keys()]).toEqual(['late', 'private']));
 });
 
+const useEdits = (source: Opening<number> | Opening<number>['store']) => {
+  const [key, list, presence] = [useKey(source, 'count'), useCollection(source, 'todo/', quiet), usePresence(source)];
+  const [{ update }, { set }] = [key, list];
+  useEffect(() => void update(([count = 0]) => count + 1).catch(() => undefined), [update]);
+  useEffect(() => void set(`${Math.random()}`, {}), [set]);
+  return { key, list, presence };
+};
+
+const counting = (room: Room) => ({ ...room.options, codec: json<number>() });
+
+test.each([
+  ['an opening', (opening: Opening<number>) => opening, 2],
+  ['a store', (opening: Opening<number>) => opening.store, 1],
+])('[BIND-14] an effect does not edit again when %s opens, unless its edit was refused', async (_, sourceOf, count) => {
+  const room = slowRoom();
+  const { component, now } = using(() => useEdits(sourceOf(useStore(counting(room)))));
+  await render(component, {});
+  const early = now();
+  act(() => early.presence.set({ reads: 'list' }));
+  room.admit();
+  await until(() => expect(now()).toMatchObject({ key: { state: 'ready' }, list: { status: 'live', pending: 0 } }));
+  await act(() => now().key.update(([count = 0]) => count));
+  // StrictMode runs the effects of the first render twice.
+  expect([now().key.values, now().list.items.size]).toEqual([[count], 2]);
+  expect([now().list.undo, now().presence.set]).toEqual([early.list.undo, early.presence.set]);
+  act(() => early.presence.set({ reads: 'diary' }));
+  await until(() => expect([...now().presence.states.values()]).toEqual([{ reads: 'diary' }]));
+});
+
+test('[BIND-14] functions that were kept when a store opened do not follow the component to another room', async () => {
+  const [own, team] = [slowRoom(), slowRoom()];
+  const { component, now } = using(({ room }: { room: Room }) => {
+    const [ofOwn, ofTeam] = [useStore(counting(own)), useStore(counting(team))];
+    const opening = room === own ? ofOwn : ofTeam;
+    return { ...useList(opening), key: useKey(opening, 'count') };
+  });
+  const { show } = await render(component, { room: own });
+  const { set, key, presence } = now();
+  for (const room of [own, team]) room.admit();
+  await until(() => expect(now().status).toBe('live'));
+  await show({ room: team });
+  await until(() => expect(now()).toMatchObject({ status: 'live', key: { state: 'ready' } }));
+  presence.set({ reads: 'diary' });
+  await act(() => Promise.all([set('private', {}), key.update(() => 1)]));
+  expect([now().items.size, now().key.values, now().presence.states.size]).toEqual([0, [], 0]);
+  await show({ room: own });
+  await until(() => expect([[...now().items.keys()], now().key.values]).toEqual([['private'], [1]]));
+});
+
+test("[BIND-14] an effect repeats a key's edit that a failed opening has refused", async () => {
+  const room = slowRoom();
+  vi.spyOn(room.options.ports.storage, 'open').mockRejectedValueOnce(new Error('busy'));
+  // A failed opening closes its ports, which the next one needs.
+  for (const port of Object.values(room.options.ports))
+    vi.spyOn(port, 'close').mockImplementationOnce(async () => undefined);
+  const { component, now } = using(() => {
+    const opening = useStore(counting(room));
+    return { opening, ...useEdits(opening) };
+  });
+  await render(component, {});
+  await until(() => expect(now().opening.state).toBe('failed'));
+  room.admit();
+  act(() => now().opening.retry());
+  await until(() => expect(now()).toMatchObject({ key: { values: [1] }, list: { status: 'live', pending: 0 } }));
+  expect(now().list.items.size).toBe(2);
+});
+
+test('[BIND-14] the functions of controllers stay the same when their store opens', async () => {
+  const room = slowRoom();
+  class Visits extends LitElement {
+    readonly opening = new StoreController(this, () => counting(room));
+    readonly key = new KeyController(this, () => [this.opening, 'count']);
+    readonly list = new CollectionController(this, () => [this.opening, 'todo/']);
+    readonly presence = new PresenceController(this, () => [this.opening]);
+  }
+  customElements.define('steady-visits', Visits);
+  const { key, list, presence } = document.body.appendChild(new Visits());
+  const functions = () => [key.update, key.delete, list.set, list.patch, presence.set];
+  const early = functions();
+  room.admit();
+  await until(() => expect(list.status).toBe('live'));
+  expect(functions()).toEqual(early);
+});
+
 const useForm = (opening: Opening<number>) => ({
   list: useCollection(opening, 'todo/', quiet),
   count: useKey(opening, 'count'),

@@ -8,6 +8,7 @@ import type { NodeId, Store } from '../api/api.ts';
 import { openPresence, type Presence, type PresenceOptions } from '../presence/open-presence.ts';
 import { StoreWait } from '../store/awaited-rooms.ts';
 import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
+import { keepFunctions } from './kept-functions.ts';
 import { isSameRoom, type NamedRoom, roomNamedBy } from './named-room.ts';
 import { isSame } from './same.ts';
 
@@ -60,6 +61,7 @@ export class PresenceUse<T extends object> {
       next.#state = this.#state;
       next.#declared = this.#declared;
       if (store === undefined) next.#wait = this.#wait;
+      else keepFunctions(this, next);
     }
     return next;
   }

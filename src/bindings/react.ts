@@ -14,6 +14,7 @@ import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import type { SyncState } from '../store/sync/api.ts';
 import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
 import { ConflictsReader } from './conflicts-reader.ts';
+import { Forwarder, firstOf } from './kept-functions.ts';
 import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
 import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
@@ -37,7 +38,7 @@ export type {
 
 /**
  * The result of `useKey`. `update` and `delete` are those of the store, for this key, and show their result at once.
- * They change only with the key, the store, or the room that is opening.
+ * They change with the key, the room or the store. When the store of an opening opens, they stay the same unless an edit was refused.
  */
 export type UsedKey<T> = KeyValues<T> & Pick<WatchedKey<T>, 'update' | 'delete'>;
 
@@ -76,7 +77,8 @@ export function useKey<T>(
   const watched = held.next(source, key);
   if (watched !== held) hold(watched);
   const now = useSyncExternalStore(watched.follow, watched.now, () => loading);
-  const { update, delete: remove } = watched;
+  // The functions of an opening reach its store through its room.
+  const { update, delete: remove } = firstOf(watched);
   return { ...now, update, delete: remove, ...(merge && { value: watched.merged(merge) }) };
 }
 
@@ -84,8 +86,8 @@ export function useKey<T>(
 export type UsedCollection<T, Input = T> = CollectionValues<T> & CollectionMethods<T, Input>;
 
 /**
- * The result of `useCollection`. Its methods change only with the store, the room that is opening, or the prefix. `conflicts` also changes
- * when it would give another answer than before.
+ * The result of `useCollection`. Its methods change with the prefix, the room or the store, but not when the awaited store opens.
+ * `conflicts` changes whenever it would give another answer than before.
  */
 export type FullUsedCollection<T, Input = T> = FullCollectionValues<T> & FullCollectionMethods<T, Input>;
 
@@ -116,10 +118,13 @@ export function useCollection(
   });
   const now = useSyncExternalStore(use.follow, use.now, () => notOpen);
   const conflicts = useMemo(() => new ConflictsReader(use.methods.conflicts), [use]);
-  return { ...now, ...use.methods, conflicts: conflicts.now() };
+  const first = firstOf(use);
+  const kept = useMemo(() => new Forwarder(first.methods), [first]);
+  useInsertionEffect(() => kept.pointTo(use.methods));
+  return { ...now, ...kept.functions, conflicts: conflicts.now() };
 }
 
-/** The result of `usePresence`. `set` changes only with the store, the room that is opening, or the name. */
+/** The result of `usePresence`. `set` changes with the name, the room or the store, but not when the awaited store opens. */
 export type UsedPresence<T extends object> = PresenceValues<T> & Pick<PresenceUse<T>, 'set'>;
 
 /**
@@ -136,7 +141,10 @@ export function usePresence<T extends object = Record<string, unknown>>(
   if (use !== held) hold(use);
   useEffect(() => use.commit(state, options));
   const now = useSyncExternalStore(use.follow, use.now, () => nobody);
-  return { ...now, set: use.set };
+  const first = firstOf(use);
+  const kept = useMemo(() => new Forwarder({ set: first.set }), [first]);
+  useInsertionEffect(() => kept.pointTo({ set: use.set }));
+  return { ...now, ...kept.functions };
 }
 
 /** Follows the sync state, as `openSync` gives it. `source` is the result of `useStore`, or a store. While it opens, `saved` is 'checking'. */

@@ -11,6 +11,7 @@ import { decoded } from '../store/requests/answers.ts';
 import { encodedBy } from '../store/validation.ts';
 import type { SlotReader } from './codec-slot.ts';
 import { decodeReading, readsDifferently } from './decoded-reading.ts';
+import { keepFunctions } from './kept-functions.ts';
 import type { Edit, WriteOptions } from './key-edits.ts';
 import type { KeyStore } from './key-store.ts';
 import { isSameRoom, type NamedRoom, roomNamedBy } from './named-room.ts';
@@ -43,6 +44,8 @@ export class WatchedKey<T> {
   /** Undefined if the component passes a store, or `undefined`. */
   #room: NamedRoom | undefined;
   readonly #key: string;
+  /** Whether the opening has refused an edit. The component then gets new functions with its store, so that an effect repeats the edit. */
+  #wasRefused = false;
   #now: KeyValues<T> = loading;
   /** The last reading of a shared store, and the codec that has decoded it. */
   #decoded: { readonly store: object; readonly bytes: Reading; readonly codec: Codec<unknown> } | undefined;
@@ -64,6 +67,11 @@ export class WatchedKey<T> {
       return this;
     }
     const next = new WatchedKey(source, key);
+    const hasOpened = store !== undefined && this.#store === undefined && key === this.#key;
+    if (hasOpened && room && isSameRoom(room, this.#room) && !this.#wasRefused) {
+      this.#room = room;
+      keepFunctions(this, next);
+    }
     const parts = store && partsOf(store);
     // If only the codec has changed, the key does not load again.
     if (parts && key === this.#key && parts.store === this.#decoded?.store)
@@ -166,9 +174,13 @@ export class WatchedKey<T> {
       throw new ClosedError(
         'nothing was written: the store is not open yet; wait until its state is ready, or pass the result of useStore or the StoreController in place of `store`',
       );
-    return new Promise((resolve, refuse) => {
+    return new Promise((resolve, reject) => {
       // The handle has this component's codec, whose values are of its type.
       const start = (store: Store<unknown>): void => resolve(edit(new WatchedKey(store as Store<T>, this.#key)));
+      const refuse = (error: ClosedError): void => {
+        this.#wasRefused = true;
+        reject(error);
+      };
       room.take({ awaitsRetry: false, start, refuse });
     });
   }
