@@ -5,7 +5,16 @@
 import { MissingItemError } from '../errors.ts';
 import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, type Write } from '../item/item.ts';
 import { readItem } from '../item/item-format.ts';
-import { impliedStamp, type Stamp, seededStamp, seedStamp, stampText, undoStamp } from '../item/stamp.ts';
+import {
+  confirmedStamp,
+  impliedStamp,
+  isSeedEditor,
+  type Stamp,
+  seededStamp,
+  seedStamp,
+  stampText,
+  undoStamp,
+} from '../item/stamp.ts';
 import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, patched } from '../json.ts';
 import { type Author, addElement, removeElement, writeElements, writeField } from './field-writes.ts';
 
@@ -162,13 +171,23 @@ function writeChanges(draft: Draft, edit: Edit & FieldsEdit, editor: Author): vo
   const author = edit.isUndo ? { ...editor, stamp: undoStamp(editor.stamp, item.seen) } : editor;
   const ofValues = edit.isBlind ? { ...author, saw: () => false } : author;
   const deleted = edit.isUndo && !exists ? readItem(edit.saw ?? []) : undefined;
-  for (const [name, value] of changesOf(edit, exists ? [...item.fields.keys()] : undefined)) {
+  const changes = changesOf(edit, exists ? [...item.fields.keys()] : undefined);
+  for (const [name, value] of changes) {
     if (deleted) restoreWrites(draft, deleted, name);
     const isRestored = deleted && isSameJson(valuesOf(item, name)[0], value);
     const before = exists ? fieldOf(edit.arraysBefore ?? {}, name) : undefined;
     if (Array.isArray(before) && Array.isArray(value)) writeElements(item, name, before, value, editor);
     else if (!isRestored) writeField(item, name, value, value === undefined ? author : ofValues);
   }
+  if ('fields' in edit && !edit.isUndo)
+    confirmSeeds(item, edit.fields, edit.kind === 'set' && changes.length > 0 ? 1 : 2);
+}
+
+/** The seeded values among these fields keep their writes, so that they still lose against each concurrent edit ([COLL-14]). */
+function confirmSeeds(item: Item, fields: Fields, rank: 1 | 2): void {
+  for (const [name, value] of Object.entries(fields))
+    if (item.fields.get(name)?.some((write) => isSeedEditor(write.stamp.editor) && isSameJson(write.value, value)))
+      noteSeen(item, confirmedStamp(name, value, rank));
 }
 
 /**

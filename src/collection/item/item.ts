@@ -10,7 +10,16 @@ import { canonicalOf, compareTexts, type Fields, isSameJson } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { type Counter, incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
 import { advanceHorizon, forgetOldDevices, type Horizons, horizonOf } from './forgotten-editors.ts';
-import { compareStamps, deviceOf, isOfSet, isSeedEditor, isWeak, type Stamp, stampText } from './stamp.ts';
+import {
+  compareStamps,
+  confirmedStamp,
+  deviceOf,
+  isOfSet,
+  isSeedEditor,
+  isWeak,
+  type Stamp,
+  stampText,
+} from './stamp.ts';
 import { elementsOf, mergeTags, stampsIn, type Tags, wildcardsOf } from './tagged-set.ts';
 
 export interface Write {
@@ -26,7 +35,7 @@ export interface Write {
 }
 
 export interface Item {
-  /** The time of the last write of each editor. */
+  /** The time of the last write of each editor, and the marks of seeds (stamp.ts). */
   readonly seen: Map<string, number>;
   /** The concurrent writes of each field, at least one. The first is the latest, which all tabs choose. */
   readonly fields: Map<string, readonly Write[]>;
@@ -89,7 +98,7 @@ export function mergeItems(items: readonly Item[]): Item {
   for (const name of new Set(items.flatMap(({ counters }) => [...counters.keys()])))
     merged.counters.set(name, mergeCounters(items.flatMap(({ counters }) => counters.get(name) ?? [])));
   for (const name of new Set(items.flatMap(({ fields }) => [...fields.keys()]))) {
-    const writes = mergeWrites(items, name, merged.counters.get(name));
+    const writes = mergeWrites(items, name, merged);
     if (writes.length > 0) merged.fields.set(name, writes);
     if (!isSet(writes)) continue;
     const sides = items.map((item) => ({
@@ -101,7 +110,9 @@ export function mergeItems(items: readonly Item[]): Item {
   return merged;
 }
 
-function mergeWrites(items: readonly Item[], name: string, counter: Counter | undefined): Write[] {
+function mergeWrites(items: readonly Item[], name: string, { counters, seen }: Item): Write[] {
+  const counter = counters.get(name);
+  const rankOf = ({ value }: Write): number => seen.get(confirmedStamp(name, value).editor) ?? 0;
   const writesOf = ({ fields }: Item) => fields.get(name) ?? [];
   // A shown number stands only if its tab had all increments.
   const currentWritesOf = (item: Item): Write[] =>
@@ -111,7 +122,7 @@ function mergeWrites(items: readonly Item[], name: string, counter: Counter | un
   const distinct = new Map<string, Write>();
   for (const write of items.flatMap(currentWritesOf)) {
     const known = distinct.get(stampText(write.stamp));
-    if (known === undefined || isPreferred(write, known)) distinct.set(stampText(write.stamp), write);
+    if (known === undefined || isPreferred(write, known, rankOf)) distinct.set(stampText(write.stamp), write);
   }
   const isReplacedIn = (item: Item, { stamp }: Write): boolean =>
     hasReplaced(item, stamp, writesOf(item)[0]?.stamp.time) &&
@@ -122,11 +133,11 @@ function mergeWrites(items: readonly Item[], name: string, counter: Counter | un
 const withoutShown = ({ shown: _, ...write }: Write): Write => write;
 const shownOf = ({ shown }: Write): number => shown?.number ?? Number.NEGATIVE_INFINITY;
 
-/** If two writes have one stamp, as seeds do, all tabs keep the same one. */
-function isPreferred(write: Write, known: Write): boolean {
+/** If two writes have one stamp, as seeds do, all tabs keep the same one. A confirmed seed has the higher rank ([COLL-14]). */
+function isPreferred(write: Write, known: Write, rankOf: (write: Write) => number): boolean {
   if (isSameJson(write.value, known.value))
     return (write.counted - known.counted || shownOf(write) - shownOf(known)) > 0;
-  return compareTexts(canonicalOf(write.value), canonicalOf(known.value)) > 0;
+  return (rankOf(write) - rankOf(known) || compareTexts(canonicalOf(write.value), canonicalOf(known.value))) > 0;
 }
 
 /** The values of a field, with the increments that each write has not replaced. The chosen one is first. */

@@ -38,6 +38,14 @@ export const isOfSet = ({ editor }: Stamp): boolean => editor.endsWith('+');
 export const seededStamp: Stamp = { time: 1, editor: '!' };
 /** All seeds of a field are the same write, so an edit that has replaced one has replaced all ([COLL-14]). */
 export const seedStamp = (field: string): Stamp => ({ time: 1, editor: `!${checksumText(field)}` });
+/**
+ * An item has seen this stamp if a user has kept this seeded value. No write has it. Its time ranks the values of different seeds:
+ * 2 if the edit was meant for the value, 1 if a set has kept the value while it changed another field.
+ */
+export const confirmedStamp = (field: string, value: unknown, time: 1 | 2 = 1): Stamp => ({
+  time,
+  editor: `!!${checksumText([field, value])}`,
+});
 export const isSeedEditor = (editor: string): boolean => editor.startsWith('!');
 
 /** A write of values that the item showed already, by a default or by `migrate`. All tabs give the same values the same stamp. */

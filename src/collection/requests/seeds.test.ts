@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { seenOf } from '../../core/version/seen.ts';
 import { heal, isolate, ring, until, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
-import { deletion, increment, meet, patch, seed, set, Tab, unset } from '../editing/model.fixture.ts';
+import { deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
 import { tombstone } from '../item/markers.ts';
 
 const runs = { seed: 14, numRuns: 60 };
@@ -59,6 +59,34 @@ test('[COLL-14] tabs that seed apart and edit end as if they had shared one seed
     },
   );
   fc.assert(law, runs);
+});
+
+test.each([
+  ['tea', 'milk'],
+  ['milk', 'tea'],
+])('[COLL-14] a confirmed seed of %s wins against a seed of %s that has an edit of another field', (own, other) => {
+  const cases = [
+    [set({ title: own, likes: 0 }), patch({ likes: 1 })],
+    [set({ title: own, likes: 0 }), increment('likes')],
+    [set({ title: own, likes: 0 }), set({ title: other, likes: 1 })],
+    [set({ title: own, likes: 1 }), patch({ likes: 1 })],
+    [patch({ title: own }), patch({ likes: 1 })],
+  ] as const;
+  for (const [confirmation, edit] of cases) {
+    const one = new Tab(1).edit(seed({ title: own, likes: 0 })).edit(confirmation);
+    const two = new Tab(2).edit(seed({ title: other, likes: 0 })).edit(edit);
+    meet(one, two);
+    for (const tab of [one, two]) expect([tab.item, tab.conflicts]).toEqual([{ title: own, likes: 1 }, {}]);
+  }
+});
+
+test('[COLL-14] a confirmed seed takes back no concurrent edit of its fields', () => {
+  const initial = { title: 'tea', note: 'hot', tags: ['old'] };
+  const one = new Tab(1).edit(seed(initial));
+  const two = new Tab(2).edit(seed(initial)).edit(patch({ title: 'rum' }), unset('note'), remove('old'));
+  one.now += 1000;
+  meet(one.edit(set(initial)), two);
+  expect([one.item, one.conflicts]).toEqual([{ title: 'rum', tags: [] }, {}]);
 });
 
 test('[COLL-14] a seed shows in all tabs, and writes nothing if the item is there or was deleted', async () => {
