@@ -2,23 +2,31 @@
 import { vi } from 'vitest';
 import type { Store } from '../api/api.ts';
 import { newDisk, open, optionsOn, until } from '../store/store.fixture.ts';
+import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 
-/** The messages of `store` take `line.ms`, and keep their order. `other` is another device. */
-export async function slowPair(ms: number) {
-  const [hub, disk, line] = [new MemoryHub(), newDisk(), { ms: 0 }];
+/** Options for a store whose messages take `delay()` ms, and keep their order. */
+function delayed(hub: MemoryHub, disk: MemoryDisk, delay: () => number) {
   const { ports } = optionsOn(hub, disk);
   const transport = ports?.transport ?? hub.transport();
   const send = transport.send.bind(transport);
   let arrival = 0;
   transport.send = (...message) => {
-    arrival = Math.max(arrival, Date.now() + line.ms);
+    arrival = Math.max(arrival, Date.now() + delay());
     setTimeout(() => send(...message), arrival - Date.now());
   };
-  const opened = [await open(hub), await open(hub, disk, ports && { ports })];
+  return ports && { ports };
+}
+
+/** The messages of `store` take `line.ms`. `other` is another device, whose messages take `backMs`. */
+export async function slowPair(ms: number, backMs = 0) {
+  const [hub, disk, line] = [new MemoryHub(), newDisk(), { ms: 0, backMs: 0 }];
+  const slow = delayed(hub, disk, () => line.ms);
+  const ofOther = backMs > 0 ? delayed(hub, newDisk(), () => line.backMs) : {};
+  const opened = [await open(hub, undefined, ofOther), await open(hub, disk, slow)];
   await until(() => opened.every((each) => each.view().members.length === 2));
   await vi.advanceTimersByTimeAsync(5000);
-  line.ms = ms;
+  Object.assign(line, { ms, backMs });
   const [other, store] = opened as unknown as [Store<object>, Store<object>];
   return { store, other, line, disk };
 }

@@ -33,10 +33,13 @@ function fieldsOf(versions: object[]): Item {
 
 const slowSchema = z.record(z.string(), z.number()).refine(() => new Promise((end) => setTimeout(end, 15, true)));
 
-async function setUp(hasSchema: boolean) {
-  const { store, other } = await slowPair(40);
+async function setUp(hasSchema: boolean, ms = 40, backMs = 0) {
+  const { store, other } = await slowPair(ms, backMs);
+  const theirs = await within(openCollection<Item>(other, 'list/'));
   const list = await within(openCollection<Item>(store, 'list/', hasSchema ? { schema: slowSchema } : {}));
   const map = new Map<string, Item>();
+  /** The ids that were ever written or deleted. A seed of one does nothing. */
+  const used = new Set<string>();
   let ids = 0;
 
   async function newId(exists: boolean): Promise<string> {
@@ -44,6 +47,33 @@ async function setUp(hasSchema: boolean) {
     if (exists) await within(list.set(id, { first: 1 }));
     if (exists) map.set(id, { first: 1 });
     return id;
+  }
+
+  /** The id of an item that the other device has stored, and that is still on its way. */
+  async function arrivingId(): Promise<string> {
+    const id = await newId(false);
+    void theirs.set(id, { first: 1, count: 10 });
+    await vi.advanceTimersByTimeAsync(5);
+    expect(list.get(id)).toBeUndefined();
+    map.set(id, { first: 1, count: 10 });
+    used.add(id);
+    return id;
+  }
+
+  function seed(id: string, n: number): Promise<unknown> {
+    if (!used.has(id)) map.set(id, { seeded: n });
+    return list.seed(id, { seeded: n });
+  }
+
+  /** Makes the call, and says how it must end. */
+  function edit(kind: Kind | 'seed', id: string, n: number) {
+    const expected = !map.has(id) && (kind === 'patch' || kind === 'increment') ? 'missing' : 'done';
+    const outcome = (kind === 'seed' ? seed(id, n) : call(kind, id, n)).then(
+      () => 'done',
+      (error) => (error instanceof MissingItemError ? 'missing' : `${error}`),
+    );
+    if (expected === 'done') used.add(id);
+    return { outcome, expected };
   }
 
   /** Makes the call on the Map and on the store. A put has no context, so it only creates a key. */
@@ -73,7 +103,13 @@ async function setUp(hasSchema: boolean) {
     const { values } = await within(other.get(`list/${id}`));
     return { shown: list.get(id), elsewhere: values.map((value) => fieldsOf([value])) };
   }
-  return { map, newId, call, outcomeOf };
+
+  /** The item as the collections of both devices show it. */
+  async function shownOn(id: string) {
+    await vi.advanceTimersByTimeAsync(ms + backMs);
+    return [list.get(id), theirs.get(id)];
+  }
+  return { map, newId, arrivingId, call, edit, outcomeOf, shownOn };
 }
 
 async function pause(length: string | number): Promise<void> {
@@ -85,7 +121,7 @@ test.each([
   ['without a schema', false],
   ['with an asynchronous schema', true],
 ])('[API-31] calls that follow the rule of the guide have the effect of their order, %s', async (_, hasSchema) => {
-  const { map, newId, call, outcomeOf } = await setUp(hasSchema);
+  const { map, newId, edit, outcomeOf } = await setUp(hasSchema);
   const programs = fc.oneof(anyCalls, callsOf('update', 'drop'), callsOf('set', 'patch', 'increment', 'delete'));
   const property = fc.asyncProperty(programs, fc.boolean(), async (program, exists) => {
     const id = await newId(exists);
@@ -93,12 +129,7 @@ test.each([
     for (const [at, { kind, gap }] of program.entries()) {
       const others = made.filter((each) => groups[kind] === undefined || groups[each.kind] !== groups[kind]);
       if (others.length > 0) await within(Promise.all(others.map(({ outcome }) => outcome)));
-      const expected = !map.has(id) && (kind === 'patch' || kind === 'increment') ? 'missing' : 'done';
-      const outcome = call(kind, id, at + 1).then(
-        () => 'done',
-        (error) => (error instanceof MissingItemError ? 'missing' : `${error}`),
-      );
-      made.push({ kind, outcome, expected });
+      made.push({ kind, ...edit(kind, id, at + 1) });
       await pause(gap);
     }
     expect(await within(Promise.all(made.map(({ outcome }) => outcome)))).toEqual(made.map(({ expected }) => expected));
@@ -131,3 +162,33 @@ test.each([
   });
   await fc.assert(property, { seed: 1, numRuns: 100 });
 });
+
+const editOf = (...kinds: (Kind | 'seed')[]) =>
+  fc.record({ kind: fc.constantFrom(...kinds), gap: fc.constantFrom('none', 'none', 'microtask', 20, 200, 400) });
+
+test.each([
+  ['a quick connection', 30, false],
+  ['a slow connection', 300, false],
+  ['a slow connection, with an asynchronous schema', 300, true],
+])(
+  '[API-31] [COLL-34] edits of an item that has not loaded have the effect of their order on %s',
+  async (_, ms, hasSchema) => {
+    const { map, newId, arrivingId, edit, shownOn } = await setUp(hasSchema, ms, ms);
+    // A set that comes first reads nothing, so it is concurrent with the item that is on its way.
+    const first = editOf('delete', 'delete', 'patch', 'increment', 'seed');
+    const rest = fc.array(editOf('set', 'set', 'patch', 'increment', 'delete', 'seed'), { minLength: 1, maxLength: 4 });
+    const property = fc.asyncProperty(first, rest, fc.nat(3), async (head, tail, luck) => {
+      const id = await (luck > 0 ? arrivingId() : newId(false));
+      const made: { outcome: Promise<string>; expected: string }[] = [];
+      for (const { kind, gap } of [head, ...tail]) {
+        made.push(edit(kind, id, made.length + 1));
+        await pause(gap);
+      }
+      expect(await within(Promise.all(made.map(({ outcome }) => outcome)))).toEqual(
+        made.map(({ expected }) => expected),
+      );
+      expect(await shownOn(id)).toEqual([map.get(id), map.get(id)]);
+    });
+    await fc.assert(property, { seed: 1, numRuns: 60 });
+  },
+);

@@ -4,7 +4,6 @@ import { UnreachableError } from '../api/errors.ts';
 import { isolate, ring, stranger, until, within } from '../store/store.fixture.ts';
 import { slowPair } from './call-order.fixture.ts';
 import { tea, todosOf } from './collection.fixture.ts';
-import { MissingItemError } from './errors.ts';
 import { collectionLimits } from './limits.ts';
 
 test('[API-31] a delete that is aborted while it waits for an update deletes nothing', async () => {
@@ -52,7 +51,7 @@ async function inTunnel() {
   line.ms = 3000;
   const written = new Set<string>();
   store.addEventListener('change', ({ detail }) => written.add(detail.key));
-  return { drafts, list, written };
+  return { store, drafts, list, written };
 }
 
 test("[COLL-34] a delete's read holds up neither a set of its item nor the deletes after that", async () => {
@@ -66,28 +65,39 @@ test("[COLL-34] a delete's read holds up neither a set of its item nor the delet
   expect(drafts.get('draft')).toEqual(tea);
 });
 
-test('[COLL-34] a set waits only for a moment for the reads of earlier edits', async () => {
+test('[COLL-34] edits after a delete and a set show at once, and do not wait for the read', async () => {
   const { drafts, written } = await inTunnel();
+  const edits = [drafts.delete('draft'), drafts.set('draft', tea), drafts.patch('draft', { likes: 1 })];
+  expect(drafts.get('draft')).toEqual({ ...tea, likes: 1 });
+  await vi.advanceTimersByTimeAsync(20);
+  expect([...written]).toEqual(['drafts/draft']);
+  await within(Promise.allSettled(edits));
+});
+
+test('[COLL-34] [COLL-33] a set that waits for a read holds up the deletes of other items only for a moment', async () => {
+  const { drafts, list, written } = await inTunnel();
+  const edits = [drafts.patch('missing', { done: true }), drafts.set('missing', tea), list.delete('1')];
+  const outcomes = Promise.allSettled(edits);
+  await vi.advanceTimersByTimeAsync(collectionLimits.checkMs + 20);
+  expect(written).toContain('todo/1');
+  await within(outcomes);
+  expect(drafts.get('missing')).toEqual(tea);
+});
+
+test('[COLL-34] [COLL-12] a store that closes sends the sets that wait for a read, and says why a patch fails', async () => {
+  const { store, drafts, written } = await inTunnel();
   const outcomes = Promise.allSettled([
     drafts.seed('seeded', tea),
     drafts.set('seeded', { ...tea, likes: 1 }),
     drafts.patch('missing', { done: true }),
     drafts.increment('missing', 'likes'),
     drafts.set('missing', tea),
+    store.close(),
   ]);
-  await vi.advanceTimersByTimeAsync(collectionLimits.checkMs + 20);
-  expect([...written].sort()).toEqual(['drafts/missing', 'drafts/seeded']);
-  const failures = (await within(outcomes)).flatMap((outcome) => (outcome.status === 'rejected' ? outcome.reason : []));
-  expect(failures).toEqual(Array(2).fill(expect.any(MissingItemError)));
-  expect([drafts.get('seeded')?.likes, drafts.get('missing')]).toEqual([1, tea]);
-});
-
-test('[COLL-34] [COLL-12] a collection that closes sends a set that waits for a read', async () => {
-  const { drafts, written } = await inTunnel();
-  const calls = Promise.allSettled([drafts.seed('1', tea), drafts.set('1', { ...tea, likes: 1 }), drafts.close()]);
   await vi.advanceTimersByTimeAsync(20);
-  expect([...written]).toEqual(['drafts/1']);
-  await within(calls);
+  expect([...written].sort()).toEqual(['drafts/missing', 'drafts/seeded']);
+  const unreachable = { reason: expect.any(UnreachableError) };
+  expect((await within(outcomes)).slice(2, 4)).toMatchObject([unreachable, unreachable]);
 });
 
 test('[COLL-8] a delete that waits for an earlier edit leaves what another device writes meanwhile', async () => {

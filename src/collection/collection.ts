@@ -151,8 +151,8 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     );
     this.#unsynced = new UnsyncedIds(attachmentsOf(store)?.unsynced(), prefix, () => this.#subscribers.announceSoon());
     followSurroundings(store, this.#ender.signal, {
-      storeClosing: () => this.#flush(),
-      pageMayEnd: () => void this.#flush(),
+      storeClosing: () => this.#flushBeforeEnd(),
+      pageMayEnd: () => void this.#flushBeforeEnd(),
       pageLeft: (isLeft) => {
         this.#driver.isUrgent = isLeft || this.#closing !== undefined;
       },
@@ -320,9 +320,14 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
 
   /** Sends what waits. Resolves when the edits made so far have ended; undefined if there are none. */
   #flush(): Promise<unknown> | undefined {
-    this.#driver.reads.endLimited();
     this.#driver.flush();
     return this.#pending.size > 0 ? Promise.all(this.#pending) : undefined;
+  }
+
+  /** The page or the store may not outlast a read. */
+  #flushBeforeEnd(): Promise<unknown> | undefined {
+    this.#driver.reads.endBeforeSets();
+    return this.#flush();
   }
 
   #edit(id: string, given: () => Edit): Promise<Receipt> {
@@ -331,7 +336,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       const edit = given();
       if (edit.kind === 'delete') call.deletes();
       const earlier = this.#waiting.get(id);
-      if (edit.kind === 'set' && earlier) this.#driver.reads.limit(id, earlier);
+      if (edit.kind === 'set' && earlier) this.#driver.reads.noteSet(id, earlier);
       const typing = this.#typed.note(id, edit);
       const step = this.#history.stepFor(typing);
       const write = (isBlind = edit.isBlind ?? false) =>
@@ -400,7 +405,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   #begin<Result>(id: string): { call: Call<Result>; result: Promise<Result> } {
     const outcome = withResolvers<Result>();
     const ended = withResolvers<void>();
-    if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => void this.#flush());
+    if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => void this.#flushBeforeEnd());
     this.#pending.add(ended.promise);
     this.#unsynced.count(id, 1);
     const turn = this.#order.begin();
@@ -447,17 +452,21 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   #write(id: string, given: Edit, ticket: Ticket, record?: Recorder): Eventually<void> {
     const item = given.kind === 'set' && given.isBlind ? undefined : this.#list.get(id);
     return andThen(this.#lens.plan(id, given, item), ({ edit, valid }) => {
+      let endDelete: ((hasSucceeded: boolean) => void) | undefined;
       const fail = (error: unknown): void => {
         forget?.();
+        endDelete?.(false);
         ticket.fail(error);
       };
       const succeed = (receipt: Receipt): void => {
         ticket.succeed(receipt);
-        if (edit.kind !== 'delete') return;
+        if (endDelete === undefined) return;
+        endDelete(true);
         for (const listener of this.#deleteListeners)
           callListener(listener, { key: this.#prefix + id, siblings: change.saw });
       };
       const change = this.#driver.edit(id, edit, { turn: ticket.turn, number: ticket.number, succeed, fail });
+      if (edit.kind === 'delete') endDelete = this.#driver.reads.noteDelete(id);
       // While an asynchronous schema was at work, another tab may have changed the item.
       const shown = this.#driver.model.items.get(id);
       if (valid && isSameJson(shown, valid.fields)) this.#list.update(id, shown, { item: valid.item });

@@ -18,7 +18,7 @@ export const collectionLimits = {
   putsAtOnce: 256,
   /** [PAGE-1] If so many puts leave together, they share pages. */
   putsInBulk: 32,
-  /** [COLL-33] [COLL-34] How long deletes wait for an earlier edit that a schema checks, and deletes and sets for the read of an item. */
+  /** [COLL-33] How long deletes wait for an earlier edit of another item that awaits a schema or a read. */
   checkMs: 500,
   /** [COLL-33] The unsaved puts of one item that plain deletes may cause. Each becomes a sibling. */
   unsavedPuts: 2,

@@ -66,10 +66,21 @@ export class ItemWriter {
   sightOf(siblings: readonly string[]): (stamp: Stamp) => boolean {
     let item: Item | undefined;
     return (stamp) => {
-      if (isAutomatic(stamp) || `${plainEditorOf(stamp)}-`.startsWith(`${this.#editor}-`)) return true;
+      if (isAutomatic(stamp) || this.#isOwn(stamp)) return true;
       item ??= readItem(siblings) ?? emptyItem();
       return hasSeen(item, stamp);
     };
+  }
+
+  /** Says of a version whether it builds on a put that this writer makes from now on. */
+  fromNowOn(): (text: string) => boolean {
+    const time = this.#last?.time ?? 0;
+    return (text) =>
+      seenStampsOf(readItem([text]) ?? emptyItem()).some((stamp) => this.#isOwn(stamp) && stamp.time > time);
+  }
+
+  #isOwn(stamp: Stamp): boolean {
+    return `${plainEditorOf(stamp)}-`.startsWith(`${this.#editor}-`);
   }
 
   /** `siblings`: the values that the put replaces. `now`: wall time in ms. */

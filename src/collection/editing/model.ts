@@ -77,6 +77,8 @@ interface Flight<Ticket> {
   readonly text: string | undefined;
   /** The dots of the siblings that the put replaces. */
   readonly replaces: readonly string[];
+  /** Only of a delete without a context: whether it leaves this version. The others count as deleted while it reads the key. */
+  readonly spares: ((text: string) => boolean) | undefined;
   readonly tickets: readonly Ticket[];
   readonly turns: readonly Turn[];
   /** Later sets that change nothing. They share the put's receipt, and are queued if it fails. */
@@ -364,9 +366,17 @@ export class CollectionModel<Ticket> {
     return tickets;
   }
 
+  /** A put replaces only versions that the tab has. So the delete of an item that has not loaded is a request of its own ([COLL-34]). */
   #send(id: string, now: number): ItemPut[] {
+    const queue = this.#editingOf(id).queue.splice(0);
+    const firstWrite = queue.findIndex(({ edit }) => edit.kind !== 'delete');
+    if (firstWrite <= 0 || this.#stored.has(id) || !this.#sparesLaterPuts) return this.#putOf(id, queue, now);
+    return [queue.slice(0, firstWrite), queue.slice(firstWrite)].flatMap((part) => this.#putOf(id, part, now));
+  }
+
+  /** None if all edits are refused. */
+  #putOf(id: string, queue: readonly Queued<Ticket>[], now: number): ItemPut[] {
     const editing = this.#editingOf(id);
-    const queue = editing.queue.splice(0);
     const edits = queue.map(({ edit }) => edit);
     const deletes = queue.at(-1)?.deletes;
     const isReplaced = deletes?.length ? this.#seenWith(id, deletes) : () => true;
@@ -380,11 +390,11 @@ export class CollectionModel<Ticket> {
     if (tickets.length === 0) return [];
 
     const key = this.#prefix + id;
-    const known = areSeeds(edits) ? undefined : this.#stored.get(id);
+    const known = areSeeds(edits) ? undefined : this.#sparedPartOf(id);
     const stored = known && partOfStored(key, known, isReplaced);
     const undoesOwnSet = text === undefined && edits.some(({ kind }) => kind !== 'delete');
     // The item has come since the delete's call. Only the store can tell whether one of its later writes has brought it.
-    const needsRead = text === undefined && deletes?.length === 0 && Boolean(known?.texts.length);
+    const needsRead = text === undefined && deletes?.length === 0 && Boolean(this.#stored.get(id)?.texts.length);
     const put: ItemPut = {
       id,
       key,
@@ -397,6 +407,7 @@ export class CollectionModel<Ticket> {
       put,
       text,
       replaces: stored?.dots ?? [],
+      spares: isBlindDelete(put) ? editing.writer.fromNowOn() : undefined,
       tickets,
       turns: queue.flatMap(({ turn }) => turn ?? []),
       followers: [],
@@ -450,14 +461,19 @@ export class CollectionModel<Ticket> {
 
   /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
   siblingsOf(id: string): readonly string[] {
-    const { texts = [], dots = [] } = this.#stored.get(id) ?? {};
-    const editing = this.#editing.get(id);
-    if (editing?.flights.some(({ put, stage }) => isBlindDelete(put) && stage !== 'overtaken')) return [];
-    const flight = unsavedOf(editing).at(-1);
+    const { texts = [], dots = [] } = this.#sparedPartOf(id) ?? {};
+    const flight = unsavedOf(this.#editing.get(id)).at(-1);
     if (flight === undefined) return texts;
     const replaced = new Set<string | undefined>(flight.replaces);
     const others = texts.filter((_, at) => !replaced.has(dots[at]));
     return flight.text === undefined ? others : [flight.text, ...others];
+  }
+
+  /** The stored state without the versions that a delete under way will find. An edit that merged one of them would keep its fields. */
+  #sparedPartOf(id: string): StoredItem | undefined {
+    const stored = this.#stored.get(id);
+    const spares = this.#editing.get(id)?.flights.findLast((flight) => flight.spares)?.spares;
+    return stored && spares ? partOfStored(this.#prefix + id, stored, spares) : stored;
   }
 
   #show(id: string): void {

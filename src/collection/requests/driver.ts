@@ -109,7 +109,7 @@ export class CollectionDriver {
     return change;
   }
 
-  /** Waits for an item that the tab does not have, unless its owners lack it too. Resolves with what they have, or undefined if a set cannot wait. */
+  /** Waits for an item that the tab does not have, unless its owners lack it too. Resolves with what they have, or undefined after this tab's delete. */
   find(id: string): Promise<KeyVersions | undefined> {
     return this.reads.run(id, () => this.#find(id));
   }

@@ -1,49 +1,69 @@
 /**
- * A seed or a patch of an item that the tab lacks reads the item first, and the item's later edits wait for that. A set needs no read, so it
- * must not wait for the network. The invariant: the reads before a set end within `checkMs` ([COLL-34]).
+ * A seed or a patch of an item that the tab lacks reads the item first, and the item's later edits wait for that. A set among them could be
+ * stored without the network. The invariant: if the page or the store may end, no set waits for a read ([COLL-34]).
  */
-import { collectionLimits as limits } from '../limits.ts';
+import { UnreachableError } from '../../api/errors.ts';
+
+const cutShort = (id: string): UnreachableError =>
+  new UnreachableError(
+    `this edit was not made: the item ${JSON.stringify(id)} had not loaded when the page was hidden or the store closed, and a later set of it could not wait; repeat the edit if you still need it`,
+  );
 
 export class ItemReads {
   /** By id, ends the wait for the read under way. The edits of an item read one at a time. */
   readonly #underWay = new Map<string, () => void>();
+  /** By id, whether the last delete succeeds, until it has ended. */
+  readonly #deletes = new Map<string, Promise<boolean>>();
   /** The sets that wait for earlier edits of their items. */
   readonly #sets = new Set<{ readonly id: string }>();
   /** The ids of the sets that can wait no longer. */
   readonly #overdue = new Set<string>();
 
-  /** Resolves with the result of `read`, or with undefined if a set can wait no longer. */
+  /**
+   * Resolves with the result of `read`, or with undefined if an earlier delete removes the item, which a read might still find.
+   * Rejects with an UnreachableError if a set can wait no longer.
+   */
   async run<R>(id: string, read: () => Promise<R>): Promise<R | undefined> {
-    if (this.#overdue.has(id)) return undefined;
+    if (this.#overdue.has(id)) throw cutShort(id);
     try {
       return await new Promise<R | undefined>((resolve, reject) => {
-        this.#underWay.set(id, () => resolve(undefined));
-        read().then(resolve, reject);
+        this.#underWay.set(id, () => reject(cutShort(id)));
+        const afterDelete = this.#deletes.get(id)?.then((isDeleted) => (isDeleted ? undefined : read()));
+        (afterDelete ?? read()).then(resolve, reject);
       });
     } finally {
       this.#underWay.delete(id);
     }
   }
 
+  /** A delete of the item is pending until the returned function is called. */
+  noteDelete(id: string): (hasSucceeded: boolean) => void {
+    let end = (_: boolean): void => undefined;
+    const outcome = new Promise<boolean>((resolve) => {
+      end = resolve;
+    });
+    this.#deletes.set(id, outcome);
+    return (hasSucceeded) => {
+      if (this.#deletes.get(id) === outcome) this.#deletes.delete(id);
+      end(hasSucceeded);
+    };
+  }
+
   /** A set waits for the earlier edits of its item, until `earlier` resolves. */
-  limit(id: string, earlier: Promise<void>): void {
+  noteSet(id: string, earlier: Promise<void>): void {
     const set = { id };
-    const timer = setTimeout(() => this.#end(id), limits.checkMs);
     this.#sets.add(set);
     void earlier.then(() => {
-      clearTimeout(timer);
       this.#sets.delete(set);
       this.#overdue.delete(id);
     });
   }
 
-  /** Ends the reads before all sets at once, since the page or the collection may end. */
-  endLimited(): void {
-    for (const { id } of this.#sets) this.#end(id);
-  }
-
-  #end(id: string): void {
-    this.#overdue.add(id);
-    this.#underWay.get(id)?.();
+  /** Ends the reads before all sets at once, since the page or the store may end. */
+  endBeforeSets(): void {
+    for (const { id } of this.#sets) {
+      this.#overdue.add(id);
+      this.#underWay.get(id)?.();
+    }
   }
 }
