@@ -115,24 +115,6 @@ test('[BIND-14] functions that were kept when a store opened do not follow the c
   await until(() => expect([[...now().items.keys()], now().key.values]).toEqual([['private'], [1]]));
 });
 
-test("[BIND-14] an effect repeats a key's edit that a failed opening has refused", async () => {
-  const room = slowRoom();
-  vi.spyOn(room.options.ports.storage, 'open').mockRejectedValueOnce(new Error('busy'));
-  // A failed opening closes its ports, which the next one needs.
-  for (const port of Object.values(room.options.ports))
-    vi.spyOn(port, 'close').mockImplementationOnce(async () => undefined);
-  const { component, now } = using(() => {
-    const opening = useStore(counting(room));
-    return { opening, ...useEdits(opening) };
-  });
-  await render(component, {});
-  await until(() => expect(now().opening.state).toBe('failed'));
-  room.admit();
-  act(() => now().opening.retry());
-  await until(() => expect(now()).toMatchObject({ key: { values: [1] }, list: { status: 'live', pending: 0 } }));
-  expect(now().list.items.size).toBe(2);
-});
-
 test('[BIND-14] the functions of controllers stay the same when their store opens', async () => {
   const room = slowRoom();
   class Visits extends LitElement {

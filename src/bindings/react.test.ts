@@ -91,6 +91,22 @@ test('a failed opening says why, and can be tried again', async () => {
   await until(() => expect(app.now()).toMatchObject({ state: 'ready', error: undefined }));
 });
 
+test("[BIND-14] an effect repeats a key's edit that a failed opening has refused", async () => {
+  openStore.mockRejectedValueOnce(new SignalingError('full', 'no place'));
+  const ports = portsOf();
+  const app = using(() => {
+    const opening = useStore({ room: 'kitchen', signaling, ports, codec: json<number>() });
+    const { update, values } = useKey(opening, 'visits');
+    useEffect(() => void update(([count = 0]) => count + 1).catch(() => undefined), [update]);
+    return { ...opening, values };
+  });
+  await render(app.component, {});
+  expect(app.now().state).toBe('failed');
+  await act(async () => app.now().retry());
+  await until(() => expect(app.now().state).toBe('ready'));
+  await until(() => expect(app.now().values).toEqual([1]));
+});
+
 test('a store that has ended by itself counts as failed, and can be opened again', async () => {
   const { openStore: open } = await vi.importActual<typeof opener>('../store/open-store.ts');
   for (const ports of [portsOf(), portsOf()])
