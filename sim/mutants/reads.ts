@@ -31,8 +31,8 @@ export const reads: readonly Mutant[] = [
   {
     name: 'a get that fails its session says that all is well',
     file: 'coordinator/get.ts',
-    find: ') return;\n    this.#conclude(get, this.#quorumAtEnd(get));',
-    replace: ") return;\n    this.#conclude(get, 'met');",
+    find: 'this.#isMadeUpFor(get);\n    this.#conclude(get, this.#quorumAtEnd(get));',
+    replace: "this.#isMadeUpFor(get);\n    this.#conclude(get, 'met');",
   },
   {
     name: 'a get shows a version that its session has seen replaced',
