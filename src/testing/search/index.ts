@@ -10,7 +10,7 @@ import { type Concurrency, checkCalls, checkConcurrency, type TriedCall, triedOf
 import { errorOf, type Failure } from './failure.ts';
 import { loadPeers, type Peers } from './peers.ts';
 import { shrink } from './shrink.ts';
-import { type History, historyOf, isBetween, sourceOf } from './steps.ts';
+import { type History, historyOf, isBetween, numbersTo, sourceOf } from './steps.ts';
 import { type Outcome, play } from './virtual-ring.ts';
 import type { Application } from './virtual-tab.ts';
 
@@ -19,6 +19,8 @@ export type { ActionContext, Call, Calls, HistoryOptions, Model, SearchOptions, 
 const defaultRuns = 100;
 /** Shrinking ends after this many tasks, which take some tens of seconds. A limit in time would differ between machines. */
 const shrinkingTasks = 500_000;
+/** How often shrunk steps are played with other node ids. Each time, two siblings may change their order. */
+const otherIds = 6;
 /** In ms of real time. */
 const progressMs = 10_000;
 
@@ -81,7 +83,12 @@ async function shrunkError(application: Application, found: Failed, peers: Peers
       `Seed ${seed} has failed, but not a second time. The application keeps state outside of \`open\`, or has a clock or random numbers that the search does not control.`,
     );
   const { length } = (await shrink(found.history, fails, peers)).steps;
-  return report(`Seed ${seed} fails. Shrinking has left ${length} of its ${steps.length} steps.`);
+  const heading = `Seed ${seed} fails. Shrinking has left ${length} of its ${steps.length} steps.`;
+  const byChance =
+    'They fail only by chance, such as the order of siblings. Real tabs get random ids, so repeat ring.play, as with --repeat-each=8.';
+  for (const other of found.failure.kind === 'check' ? numbersTo(otherIds) : [])
+    if (!(await play(application, last.history, peers, seed + other)).failure) return report(`${heading}\n${byChance}`);
+  return report(heading);
 }
 
 function progressOf(runs: number): (passed: number) => void {

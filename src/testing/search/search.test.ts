@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as realSleep } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
+import { Doc } from 'yjs';
 import { sleep } from '../../async/sleep.ts';
 import { createSealedSecret, json, openCollection, type Store } from '../../index.ts';
 import type { Calls, HistoryOptions, SearchOptions, Step } from './api.ts';
@@ -53,6 +54,24 @@ test('the report names the read that drops a value, if no write has merged the v
   const actions: Plain['actions'] = { add: (store, { id }) => store.put('list', [`item ${id}`]) };
   const options = list({ actions, read, check: () => false, steps: [adds(1, 1), adds(2, 2)] });
   expect((await failureOf(search(options))).message).toMatch(/Your code merges them.*! +DROPPED "item \d" of tab/s);
+});
+
+test('the report does not blame a read for a write that a crash has lost', async () => {
+  const actions: Plain['actions'] = { add: (store, { id }) => store.put('list', [`item ${id}`]) };
+  const cut: Step = { fault: 'cut', groups: [[1], [2, 3]] };
+  const steps: Step[] = [cut, adds(1, 1, { nextMs: 1 }), { fault: 'crash', tab: 1 }, adds(2, 2)];
+  const { message } = await failureOf(search(list({ actions, check: () => false, steps, runs: 1 })));
+  expect(message).toMatch(/All tabs read Set\(1\) { 'item 2' }.*tab 1 writes "list": \["item 1"\]/s);
+  expect(message).not.toMatch(/concurrent|DROPPED/);
+});
+
+test('the report says if its steps fail only for some orders of the siblings', async () => {
+  const actions: Plain['actions'] = { add: (store, { tab }) => store.put('list', tab) };
+  const read = async (store: Store<unknown>) => (await store.get('list')).values;
+  const failing = (check: (tabs: number[]) => boolean) =>
+    failureOf(search(list({ actions, read, check: (tabs) => check(Object(tabs)), tabs: 2, steps: 4, runs: 100 })));
+  expect((await failing(([first = 0, second = 2]) => first <= second)).message).toContain('repeat ring.play');
+  expect((await failing((tabs) => new Set(tabs).size < 2)).message).not.toContain('repeat ring.play');
 });
 
 const runs = Number(process.env.SEEDS ?? 4);
@@ -164,6 +183,12 @@ test('each tab has its own clock, and a seed repeats all times and random values
   expect(first.map(([year]) => year)).toEqual([2028, 2027]);
   expect(other).not.toEqual(first);
   expect(await valuesOf(1)).toEqual(first);
+});
+
+test('a library that tells a date by its constructor works', async () => {
+  const setDate = () => new Doc().getMap().set('due', new Date());
+  await search(list({ actions: { add: setDate }, check: () => true, steps: [adds(1, 1)], runs: 1 }));
+  expect(new Date().constructor).toBe(Date);
 });
 
 test('a seed repeats the order in which Yjs puts concurrent edits', async () => {

@@ -90,6 +90,8 @@ export class VirtualGlobals {
       return ms;
     };
     this.#replace(globalThis, { Date: dateAt(Date, () => read(time.clock.now + time.page.skewMs)) });
+    // Yjs and other libraries tell a date by its constructor.
+    this.#replace(Date.prototype, { constructor: Date });
     this.#replace(performance, { now: () => read(time.now) });
   }
 

@@ -1,10 +1,10 @@
 /** Plays one history on real stores in virtual time: opens the tabs, takes the steps, heals, and waits until all tabs agree. */
 
 import { covers, includes } from '../../core/version/seen.ts';
-import type { KeyState } from '../../core/version/state.ts';
+import { type KeyState, versionAt } from '../../core/version/state.ts';
 import { faultPortOf, internalsOf } from '../../store/internals.ts';
 import type { OwnWrite } from '../timeline/own-writes.ts';
-import { type Happening, timelineOf } from '../timeline/timeline.ts';
+import { type Happening, type IsStored, timelineOf } from '../timeline/timeline.ts';
 import type { Step } from './api.ts';
 import { ActionCall, callsOf, isBug, runCheck } from './calls.ts';
 import type { Concurrency } from './coverage.ts';
@@ -48,8 +48,14 @@ const most = { writesOfKey: 1000, writesPerSecond: 2, tasks: 200_000 };
 /** A document's edits have a key each. */
 const subjectOf = (key: string): string => /^yjs\/[^/]*/.exec(key)?.[0] ?? key;
 
-export async function play(application: Application, history: History, peers: Peers): Promise<Outcome> {
-  const ring = new VirtualRing(application, history, peers);
+/** `seed` chooses the node ids, the latencies and the pages' random numbers. The picks follow the history's own seed. */
+export async function play(
+  application: Application,
+  history: History,
+  peers: Peers,
+  seed = history.seed,
+): Promise<Outcome> {
+  const ring = new VirtualRing(application, history, peers, seed);
   const traces = await isolated(() => ring.play());
   const { calls, concurrency, time, state } = ring;
   const failure = ring.failureWith(traces) ?? (await runCheck(application, state, callsOf(calls)));
@@ -77,14 +83,14 @@ class VirtualRing implements World {
   #busyAt = 0;
   #globals: VirtualGlobals | undefined;
 
-  constructor(application: Application, history: History, peers: Peers) {
+  constructor(application: Application, history: History, peers: Peers, seed: number) {
     this.application = application;
     this.#history = history;
     this.#peers = peers;
-    this.seed = history.seed;
-    this.time = new VirtualTime(peers, history.seed);
+    this.seed = seed;
+    this.time = new VirtualTime(peers, seed);
     this.#watchdog = new Watchdog(this.time);
-    this.ports = new VirtualPorts(this.time, history.seed);
+    this.ports = new VirtualPorts(this.time, seed);
   }
 
   async play(): Promise<void> {
@@ -96,7 +102,8 @@ class VirtualRing implements World {
 
   timeline(): string {
     const happenings = this.#happenings.map((each) => ('call' in each ? { ms: each.ms, text: each.call.text } : each));
-    return timelineOf(happenings, this.state);
+    const isStored: IsStored = (key, dot) => this.#tabs.some((tab) => versionAt(stateOf(tab, key).live, dot));
+    return timelineOf(happenings, isStored, this.state);
   }
 
   /** A wait for the real world never ends in virtual time, so that is the better explanation. */
@@ -159,7 +166,7 @@ class VirtualRing implements World {
     const tab = 'tab' in step ? this.#tabs[step.tab - 1] : undefined;
     this.#watchdog.beginStep();
     this.#sinceStep = { tasks: time.tasks, writes: new Map() };
-    if ('action' in step) return tab?.act(step.action, () => this.#noted(new ActionCall(this.seed, step)));
+    if ('action' in step) return tab?.act(step.action, () => this.#noted(new ActionCall(this.#history.seed, step)));
     this.#happenings.push({ ms: time.now, text: textOf(step) });
     if ('groups' in step || step.fault === 'heal') this.#setFaults('groups' in step ? [...ports.faults, step] : []);
     else if (!tab) return;

@@ -19,6 +19,11 @@ export class ConcurrentWrites<Place> {
     this.#add(report.key, report.versions);
   }
 
+  /** Whether a node has stored this version beside another one. */
+  has(key: string, dot: string): boolean {
+    return this.#groups.get(key)?.some((group) => group.some((version) => version.dot === dot)) ?? false;
+  }
+
   text(nameOf: (place: Place, node: NodeId) => string): string {
     const authorOf = ({ dot }: Sibling): string => {
       const writer = this.#writers.get(dot.split(':')[0] ?? '');

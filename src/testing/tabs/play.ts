@@ -50,7 +50,9 @@ function skewClock(dateWith: typeof dateAt, given: { readonly ms: number; readon
   const skew: typeof given | undefined = Reflect.get(globalThis, key);
   if (given.version > (skew?.version ?? 0)) Reflect.set(globalThis, key, given);
   const { now } = Date;
-  if (!skew) globalThis.Date = dateWith(Date, () => now() + Reflect.get(globalThis, key).ms);
+  if (skew) return;
+  globalThis.Date = dateWith(Date, () => now() + Reflect.get(globalThis, key).ms);
+  Date.prototype.constructor = Date;
 }
 
 export async function play<T extends RingTab, State>(

@@ -1,5 +1,6 @@
 /** The sequence of a test's faults and writes, and the names that messages give to its tabs. */
 import type { Page } from '@playwright/test';
+import { dotName } from '../../core/ids.ts';
 import { timelineOf } from '../timeline/timeline.ts';
 import { ConcurrentWrites } from './concurrent-writes.ts';
 import type { Groups, RingNode } from './groups.ts';
@@ -43,7 +44,9 @@ export class RingLog<T extends RingTab> {
       ...this.#actions.map(({ ms, action: { text } }) => ({ ms, text })),
       ...writes,
     ].sort((one, other) => one.ms - other.ms);
-    return timelineOf(happenings, state);
+    // A write that is left out may have merged the versions.
+    const isWhole = !this.#ownWrites.some(({ isLast }) => isLast);
+    return timelineOf(happenings, (key, dot) => isWhole && this.#writes.has(key, dotName(dot)), state);
   }
 
   take(page: Page, report: Report): void {

@@ -4,7 +4,7 @@
  */
 import { isHidden } from '../../api/room-keys.ts';
 import { tombstone } from '../../collection/item/markers.ts';
-import { dotName } from '../../core/ids.ts';
+import { type Dot, dotName } from '../../core/ids.ts';
 import { contentOf, isItem, type Part } from '../../history/contents.ts';
 import type { VersionNode } from '../../history/graph.ts';
 import { isDelete, KeyHistory } from '../../history/key-history.ts';
@@ -33,20 +33,45 @@ const stringsIn = (text: string): string[] =>
   (text.match(/"(?:[^"\\]|\\.)*":?/g) ?? []).filter((string) => !string.endsWith(':'));
 const textOf = (value: unknown): string => JSON.stringify(value);
 
+/** Whether a tab has stored this version. A crash can lose a write before that. */
+export type IsStored = (key: string, dot: Dot) => boolean;
+
+/** Bounds the time for comparing values to a few seconds. It counts characters, so that a timeline is the same on every machine. */
+class Budget {
+  #left = 10_000_000;
+
+  get isSpent(): boolean {
+    return this.#left < 0;
+  }
+
+  /** Each version is compared with each other one. Their clocks take as long as 2,000 characters. */
+  allows(versions: number, characters: number): boolean {
+    this.#left -= versions ** 2 * characters + versions * (versions - 1) * 2000;
+    return !this.isSpent;
+  }
+}
+
 /** `happenings`: in the order of their times. `state`: what the application reads in the end, if that is known. */
-export function timelineOf(happenings: readonly Happening[], state?: unknown): string {
+export function timelineOf(happenings: readonly Happening[], isStored: IsStored, state?: unknown): string {
+  const budget = new Budget();
   const shown = happenings.filter((each) => 'text' in each || !isHidden(each.write.key));
   const keys = new Map<string, KeyLines>();
   for (const each of shown) {
     if ('text' in each) continue;
-    const lines = keys.get(placeOf(each.write)) ?? new KeyLines(each.write.key);
+    const lines = keys.get(placeOf(each.write)) ?? new KeyLines(each.write.key, budget);
     keys.set(placeOf(each.write), lines);
     lines.add(each);
   }
+  const noted = (linesOf: () => readonly string[]): readonly string[] => {
+    const [wasSpent, lines] = [budget.isSpent, linesOf()];
+    const note = 'there are too many writes, so the values from here on are not compared, and no loss is marked';
+    return budget.isSpent && !wasSpent ? [lineOf('', note), ...lines] : lines;
+  };
   const lines = shown.flatMap((each) =>
-    'text' in each ? lineOf(secondsOf(each.ms), each.text) : (keys.get(placeOf(each.write))?.of(each) ?? []),
+    'text' in each ? lineOf(secondsOf(each.ms), each.text) : noted(() => keys.get(placeOf(each.write))?.of(each) ?? []),
   );
-  return [...lines, ...[...keys.values()].flatMap((key) => key.unmerged(jsonOfState(state)))].join('\n');
+  const read = jsonOfState(state);
+  return [...lines, ...[...keys.values()].flatMap((key) => noted(() => key.unmerged(read, isStored)))].join('\n');
 }
 
 /** Empty if the state is no tree. */
@@ -62,14 +87,16 @@ function jsonOfState(state: unknown): string {
 
 class KeyLines {
   readonly #key: string;
+  readonly #budget: Budget;
   readonly #writes = new Map<string, Written>();
   readonly #story = new Story(new KeyHistory((stored) => new TextDecoder().decode(stored) === tombstone), (stored) =>
     contentOf(JSON.parse(new TextDecoder().decode(stored)), { textOf }),
   );
   #nodes: ReadonlyMap<string, VersionNode> | undefined;
 
-  constructor(key: string) {
-    this.#key = JSON.stringify(key);
+  constructor(key: string, budget: Budget) {
+    this.#key = key;
+    this.#budget = budget;
   }
 
   add(written: Written): void {
@@ -90,28 +117,33 @@ class KeyLines {
   of({ ms, tab, write }: Written): string[] {
     const node = this.#versions.get(dotName(write.dot));
     if (!node) return [];
-    if (isDelete(node.version)) return [lineOf(secondsOf(ms), `  ${tab} deletes ${this.#key}`)];
+    if (isDelete(node.version)) return [lineOf(secondsOf(ms), `  ${tab} deletes ${textOf(this.#key)}`)];
     const merged = node.edges.length > 1 ? parentsOf(node).map(this.#nameOf).join(' and ') : undefined;
-    const text = `  ${tab} ${merged ? 'merges' : 'writes'} ${this.#key}${this.#changesOf(node)}`;
+    const compares = this.#budget.allows(node.edges.length, write.json?.length ?? 0);
+    const text = `  ${tab} ${merged ? 'merges' : 'writes'} ${textOf(this.#key)}${this.#changesOf(node, compares)}`;
     return [
       lineOf(secondsOf(ms), merged ? `${text}, replacing ${merged}` : text),
-      ...lossesOf(this.#story, node).map(this.#markOf),
+      ...(compares ? lossesOf(this.#story, node) : []).map(this.#markOf),
     ];
   }
 
   /** Each reader merges these versions itself, so a loss needs no write. */
-  unmerged(read: string): string[] {
+  unmerged(read: string, isStored: IsStored): string[] {
     const replaced = new Set(this.#story.nodes.flatMap(parentsOf));
-    const siblings = [...this.#versions.values()].filter((node) => !replaced.has(node) && !isDelete(node.version));
+    const siblings = [...this.#versions.values()].filter(
+      (node) => !replaced.has(node) && !isDelete(node.version) && isStored(this.#key, node.version.dot),
+    );
+    if (siblings.length < 2) return [];
     const contents = siblings.map(({ version }) => this.#story.contentOf(version));
-    const conflicts = conflictsAmong(this.#story, siblings);
+    const compares = this.#budget.allows(siblings.length, contents[0]?.text.length ?? 0);
+    const conflicts = compares ? conflictsAmong(this.#story, siblings) : [];
     const areItems = contents.every((content) => isItem(content?.value));
-    if (siblings.length < 2 || (areItems && conflicts.length === 0)) return [];
+    if (areItems && conflicts.length === 0) return [];
     const merger = areItems ? 'The collection merges them' : 'Your code merges them when it reads the key';
     return [
-      lineOf('end', `${this.#key} has ${siblings.length} concurrent versions. ${merger}:`),
+      lineOf('end', `${textOf(this.#key)} has ${siblings.length} concurrent versions. ${merger}:`),
       ...siblings.map((node, at) => lineOf('', `  ${this.#nameOf(node)}: ${shortened(contents[at]?.text ?? '?')}`)),
-      ...(areItems ? conflicts : this.#lossesOfRead(siblings, read)).map(this.#markOf),
+      ...(areItems || !compares ? conflicts : this.#lossesOfRead(siblings, read)).map(this.#markOf),
     ];
   }
 
@@ -143,10 +175,11 @@ class KeyLines {
   };
 
   /** The whole value, if there is nothing to compare it with. */
-  #changesOf(node: VersionNode): string {
-    const content = this.#story.contentOf(node.version);
-    const changes = node.edges.length === 1 ? this.#story.changesOf(node) : undefined;
-    if (!changes?.isOwn) return content ? `: ${shortened(content.text)}` : '';
+  #changesOf(node: VersionNode, compares: boolean): string {
+    const json = this.#writes.get(dotName(node.version.dot))?.write.json;
+    const changes = compares && node.edges.length === 1 ? this.#story.changesOf(node) : undefined;
+    const whole = compares ? this.#story.contentOf(node.version)?.text : json;
+    if (!changes?.isOwn) return whole === undefined ? '' : `: ${shortened(whole)}`;
     const isChanged = ({ name }: Part) => name !== undefined && changes.added.some((part) => part.name === name);
     const removed = changes.dropped.flatMap(({ parts }) => parts).filter((part) => !isChanged(part));
     const parts = [
