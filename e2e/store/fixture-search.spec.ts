@@ -54,7 +54,7 @@ test('the timeline has a write that a page makes as soon as its store is open', 
   const timeline = async () => {
     const report: unknown[] = [];
     await ring.attachReport({ attach: async (_, options) => void report.push(options?.body) });
-    return report[0];
+    return report.at(-1);
   };
   await expect.poll(timeline).toMatch(/tab 1 writes "first": \["tea"\].*tab 1 deletes "first"/s);
 });
@@ -93,6 +93,7 @@ test('each kind of step runs in real tabs', { tag: '@all' }, async ({ ring, serv
   await ring.play({ ...mergingList, check, steps });
   expect(told?.acknowledged.map(({ id }) => id).sort()).toEqual([1, 2, 3, 4, 5, 6]);
   expect(first.page).not.toBe(page);
+  for (const { page } of ring.tabs) expect(await page.evaluate(() => new Date().constructor === Date)).toBe(true);
   const times = await Promise.all(ring.tabs.map(({ page }) => page.evaluate(() => Date.now())));
   expect(times.map((time) => Math.abs(Math.round((time - Date.now()) / 86_400_000))).sort()).toEqual([0, 0, 1]);
 });
@@ -104,3 +105,17 @@ for (const seed of Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, at
     await ring.play({ ...mergingList, seed });
     expect(ring.tabs).toHaveLength(3);
   });
+
+test('[FIX-9] heal ends all faults as the callback of a call that opens tabs', async ({ ring, server }) => {
+  const heal: () => Promise<void> = ring.heal.bind(ring);
+  const [ada] = await ring.open(1, { url: `${server.url}/merging.html` });
+  const url = ada.page.url();
+  for (const open of [() => ring.open(1, { url }), () => ring.openIn(ada.page.context(), { url })]) {
+    await ring.offline(ada);
+    await open().then(heal);
+    expect(await ada.page.evaluate(() => navigator.onLine)).toBe(true);
+  }
+  const more = await ring.open(1, { url });
+  await ring.cut([ada], more);
+  await expect(ring.heal(more)).rejects.toThrow('would heal nothing');
+});

@@ -100,6 +100,8 @@ export class TabRing<T extends RingTab = RingTab> {
   /** The log of the tabs that `close` has ended last. */
   #closedLog: RingLog<T> | undefined;
   #faults = new RingFaults(this.#log);
+  /** The tab or the list that the last call has opened. `then` passes it to `heal` as a callback, where it names no fault. */
+  #justOpened: unknown;
 
   /** `tabOf` is called with each page that has loaded its address. */
   constructor(browser: Browser, tabOf: (page: Page) => Promise<T>) {
@@ -116,6 +118,7 @@ export class TabRing<T extends RingTab = RingTab> {
       const opened: T[] = await Promise.all(Array.from({ length: count }, openOne));
       this.tabs = [...this.tabs.filter((tab) => !opened.includes(tab)), ...opened];
       this.#log.tabs = [...this.#log.tabs.filter((tab) => !opened.includes(tab)), ...opened];
+      this.#justOpened = opened;
       return opened;
     });
   }
@@ -142,6 +145,7 @@ export class TabRing<T extends RingTab = RingTab> {
       page.once('crash', () => {
         for (const each of this.tabs) if (each.page === page) this.#log.add('unexpected crash of', [each]);
       });
+      this.#justOpened = tab;
       return tab;
     });
   }
@@ -358,7 +362,7 @@ export class TabRing<T extends RingTab = RingTab> {
   /** Ends all faults. This form comes last, since TypeScript takes the last one for a callback. */
   heal(): Promise<void>;
   async heal(...given: readonly (readonly RingNode[])[]): Promise<void> {
-    const groups = groupsOfHeal(given);
+    const groups = given.length === 1 && given[0] === this.#justOpened ? [] : groupsOfHeal(given);
     return this.#step('heal', groups, async () => {
       const some = groups.length > 0 ? await this.#faultsWith(groups) : undefined;
       const leak = await this.#checkFaults(some);
@@ -398,17 +402,17 @@ export class TabRing<T extends RingTab = RingTab> {
   }
 
   /**
-   * Attaches a timeline, the faults, the concurrent writes and each tab's sync state to the report. The fixture `ring` does so if its test
+   * Attaches the faults, the concurrent writes, each tab's sync state and a timeline to the report. The fixture `ring` does so if its test
    * fails. If tabs were opened after `close`, it covers only those.
    */
   async attachReport(info: Pick<TestInfo, 'attach'>): Promise<void> {
     const log = this.#log.tabs.length > 0 ? this.#log : (this.#closedLog ?? this.#log);
-    await info.attach('tabring-timeline', { body: log.timeline(), contentType: 'text/plain' });
     await info.attach('tabring-faults', { body: log.text, contentType: 'text/plain' });
     await info.attach('tabring-concurrent-writes', { body: log.textOfWrites, contentType: 'text/plain' });
     const states = await Promise.all(log.tabs.map(async (tab) => [log.nameOf(tab), await this.#stateOf(tab)]));
     const body = JSON.stringify(Object.fromEntries(states), undefined, 2);
     await info.attach('tabring-sync-states', { body, contentType: 'application/json' });
+    await info.attach('tabring-timeline', { body: log.timeline(), contentType: 'text/plain' });
   }
 
   /** Closes all tabs and browser profiles that were opened here. It checks a cut that was never healed, as `heal` does. */
@@ -430,6 +434,7 @@ export class TabRing<T extends RingTab = RingTab> {
 
   /** A step without the calls that it makes. The steps that load a page show theirs, since a test may add to them. */
   #step<R>(method: string, groups: Groups, body: () => Promise<R>): Promise<R> {
+    this.#justOpened = undefined;
     return step(this.#log.describe(`ring.${method}`, groups), () => unlisted(this.#browser, body));
   }
 
