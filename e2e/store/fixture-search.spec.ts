@@ -106,7 +106,7 @@ for (const seed of Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, at
     expect(ring.tabs).toHaveLength(3);
   });
 
-test('[FIX-9] heal ends all faults as the callback of a call that opens tabs', async ({ ring, server }) => {
+test('heal ends all faults as the callback of a call that opens tabs', async ({ ring, server }) => {
   const heal: () => Promise<void> = ring.heal.bind(ring);
   const [ada] = await ring.open(1, { url: `${server.url}/merging.html` });
   const url = ada.page.url();
