@@ -1,4 +1,4 @@
-/** One tab's works in a group, and their traffic. sim/histories/group-costs.ts does the same for larger groups. */
+/** One tab's works in a group, and their traffic. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import type { Connection } from './connection.ts';

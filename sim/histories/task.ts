@@ -8,8 +8,6 @@ export interface Task {
   /** The title of a story. Without one, the seed draws a history. */
   readonly story?: string | undefined;
   readonly devices?: number | undefined;
-  /** In place of a history: measures the traffic in such a group. */
-  readonly group?: { readonly devices: number; readonly hasKeeper: boolean };
   /** In place of a history: measures days in the room of a shop. */
   readonly shop?: WeekSetup;
   readonly everyday?: boolean | undefined;
@@ -22,8 +20,6 @@ export interface Task {
 export interface Outcome {
   readonly violations: readonly Violation[];
   readonly counts: Readonly<Record<string, number>>;
-  /** For a `group`: one phone's bytes, by work. */
-  readonly costs?: Readonly<Record<string, number>>;
   /** For a `shop`. */
   readonly figures?: Figures;
   readonly steps: number;

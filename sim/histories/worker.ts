@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { format } from 'node:util';
 import { defaultOptions } from '../../src/core/config.ts';
 import { playMonths } from './everyday/months.ts';
-import { groupCosts } from './group-costs.ts';
 import { drawsKeeper, playHistory } from './history.ts';
 import { Log } from './log.ts';
 import { clock } from './platform/clock.ts';
@@ -25,12 +24,11 @@ const shopTasksPerDay = 500_000_000;
 const print = console.log;
 let log = new Log();
 
-type Measurements = Pick<Outcome, 'costs' | 'figures'>;
+type Measurements = Pick<Outcome, 'figures'>;
 
 /** Undefined if the seed draws a history. */
-function storyOf({ story: title, group, shop }: Task, measured: (result: Measurements) => void): Story | undefined {
+function storyOf({ story: title, shop }: Task, measured: (result: Measurements) => void): Story | undefined {
   if (shop) return unkept(async (world) => measured({ figures: await measure(world, shop) }));
-  if (group) return { ...group, play: async (world) => measured({ costs: await groupCosts(world, group.devices) }) };
   if (title !== undefined && !stories[title]) throw new Error(`there is no story "${title}"`);
   return title === undefined ? undefined : stories[title];
 }
