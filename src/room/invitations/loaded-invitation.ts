@@ -26,8 +26,18 @@ const isRevisit = (): boolean => loadedHash() !== '' && navigation()?.type !== '
 /** This is decided at the import, since a logout may clear the tab's storage. */
 const isReturn = isRevisit() && isOfTab(loadedHash());
 
-/** `hasBeenActive` comes second, since a browser may carry it over from the page before. */
-const hasUserActed = (): boolean =>
+/** The browser records an input only after the next paint, which is too late for a login by one click. */
+let hasSeenInput = false;
+if (isRevisit()) {
+  const seen = (): void => {
+    hasSeenInput = true;
+  };
+  for (const type of ['pointerdown', 'keydown'])
+    globalThis.addEventListener?.(type, seen, { capture: true, once: true });
+}
+
+/** Also knows the inputs before the import. `hasBeenActive` comes second, since a browser may carry it over from the page before. */
+const hasRecordedInput = (): boolean =>
   globalThis.PerformanceObserver?.supportedEntryTypes?.includes('first-input')
     ? performance.getEntriesByType('first-input').length > 0
     : globalThis.navigator?.userActivation?.hasBeenActive === true;
@@ -51,7 +61,7 @@ export function takeLoaded(): LoadedAddress {
     hash: loadedHash(),
     isRead: page[key] === 'read',
     isReturn: isReturn && page[key] !== 'spent',
-    isStale: isRevisit() && hasUserActed(),
+    isStale: isRevisit() && (hasSeenInput || hasRecordedInput()),
   };
   page[key] = 'spent';
   return loaded;

@@ -323,6 +323,15 @@ test.each([
   expect(links.sealed).toContain(enter('board').secret);
 });
 
+test('[INV-6] after the Back button, a login by one click gets no room, though the browser has not recorded it yet', async () => {
+  using _warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  const page = new EventTarget();
+  vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+  const enter = await loadAndRoute(links.sealed, 'back_forward');
+  page.dispatchEvent(new Event('pointerdown'));
+  expect(links.sealed).not.toContain(enter('board').secret);
+});
+
 test("[INV-6] a link to the tab's last room is an invitation, and so is a pasted one after a reload", async () => {
   const { secret } = visit('');
   expect((await loadAndRoute(address.hash, 'navigate'))('board of Ben').secret).toBe(secret);
