@@ -1,6 +1,7 @@
 /**
  * Tabs with an inspector introduce themselves to each other, also while their panels are closed. Invariant: an introduction
- * travels only by presence, so no item grows, and the keeper of a sealed room cannot read it.
+ * travels only by presence, so no item grows, and the keeper of a sealed room cannot read it. To introduce a tab, its inspector reads
+ * the store's view once, even if it is hidden.
  */
 import type { NodeId, Store } from '../../src/api/api.ts';
 import { onAbort } from '../../src/async/on-abort.ts';
