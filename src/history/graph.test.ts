@@ -20,6 +20,6 @@ function looksAt(versions: number, step: number): number {
   return looks;
 }
 
-test.each([1, 2])('[INSP-17] the work for a graph grows only with its length (one write of %i is seen)', (step) => {
+test.each([1, 2])('the work for a graph grows only with its length (one write of %i is seen)', (step) => {
   expect(looksAt(400, step)).toBeLessThan(5 * looksAt(100, step));
 });
