@@ -97,13 +97,13 @@ const plantedBugs = (...options) => ({
 });
 
 /**
- * @param {string[]} options
+ * @param {string[]} options of a simulation of the whole product, which needs SQLite
  * @returns {Part}
  */
-const histories = (...options) => ({
+const wholeProduct = (...options) => ({
   run: async (shell) =>
     findNewerNode()
-      ? simulation(quickSim, 'histories', ...options).run(shell)
+      ? simulation(quickSim, ...options).run(shell)
       : { ok: true, count: { passed: 0, failed: [], skipped: [withoutNewerNode] } },
 });
 
@@ -127,14 +127,14 @@ const onAllCores = (part) => ({ ...part, needsAllCores: true });
 /** It needs only npm's packages and a Chromium. */
 const short = {
   'short-seeds': inBackground(simulation(script('sim'), '--workers=1', '--seeds=3', '--events=2000')),
-  'short-history': inBackground(histories('--seeds=1')),
+  'short-history': inBackground(wholeProduct('histories', '--seeds=1')),
   'short-unit': unitTests(script('test:unit'), 'short-unit', '--project=short-*'),
   'short-tabs': onAllCores(browserTests(script('test:e2e'), 'e2e', '--project=short')),
 };
 
 /** @type {Readonly<Record<string, Part>>} */
 const ci = {
-  'ci-histories': inBackground(histories('--workers=1', '--mixed', '--seeds=30')),
+  'ci-histories': inBackground(wholeProduct('histories', '--workers=1', '--mixed', '--seeds=30')),
   'ci-static': { run: (shell) => shell(script('check')()) },
   'ci-seeds': inBackground(simulation(quickSim, '--workers=1', '--seeds=16', '--events=2000')),
   'ci-collections': inBackground(
@@ -144,6 +144,7 @@ const ci = {
   'ci-unit': inBackground(unitTests(quickVitest, 'ci-unit', '--project=ci-shared')),
   'ci-processes': unitTests(script('test:unit'), 'ci-processes', '--project=ci-isolated'),
   'ci-package': browserTests(script('test:consumers'), 'consumers', '--project=ci-*'),
+  'ci-compare': onAllCores(wholeProduct('compare')),
   'ci-alone': onAllCores(browserTests(quickE2e, 'e2e', '--project=ci-alone')),
   'ci-tabs': onAllCores(browserTests(quickE2e, 'e2e', '--project=ci-tabs*')),
 };
@@ -159,7 +160,8 @@ const all = {
   'all-seeds-collections': freshSeeds('--collections', '--churn', '--events=2000'),
   'all-seeds-crowd': freshSeeds('--crowd', '--events=2000'),
   'all-seeds-mesh': freshSeeds('--mesh', '--events=2000'),
-  'all-seeds-histories': histories(fresh, '--mixed', '--seeds=100'),
+  'all-seeds-histories': wholeProduct('histories', fresh, '--mixed', '--seeds=100'),
+  'all-compare': wholeProduct('compare', '--from=151', '--seeds=200'),
 };
 
 /** By the command: `npm test`, `test:long` and `test:all`. @type {Readonly<Record<string, Readonly<Record<string, Part>>>>} */

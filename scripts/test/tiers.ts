@@ -76,6 +76,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
   all: [
     ...['sim/experiments/', 'sim/histories/shop/', 'tests/robustness/siege/'],
     ...tests('sim/run', 'shrink'),
+    ...tests('sim/compare', 'builds'),
     // The largest values and messages.
     ...tests('sim/world', 'longest'),
     ...tests('src/store', 'large-reads'),

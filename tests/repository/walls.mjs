@@ -39,7 +39,7 @@ export const layers = [
   // Programs that are built on src, which imports none of them.
   'signaling-server',
   'cli',
-  'sim/{index.ts,load,checkers,experiments,histories,run,mutants}',
+  'sim/{index.ts,load,checkers,compare,experiments,histories,run,mutants}',
 ];
 
 /** These import less than their layers allow: only their own files, and the given ones. */
@@ -65,7 +65,7 @@ export const libraries = {
   'simple-peer': 'src/network/webrtc',
   idb: 'src/browser/indexeddb sim/histories',
   '@standard-schema/spec': 'src/{collection,bindings}',
-  'yjs y-protocols': 'src/yjs src/testing/search/peers.ts sim/histories',
+  'yjs y-protocols': 'src/yjs src/testing/search/peers.ts sim/{compare,histories}',
   'fast-check @sinonjs/fake-timers': 'src/testing/search/peers.ts',
   react: 'src/{bindings,files,yjs}/react.ts',
   lit: 'src/{bindings,files}/lit.ts web',
@@ -73,7 +73,7 @@ export const libraries = {
   'd3-scale d3-shape': 'web/picture sim/experiments',
   '@playwright/test': 'src/testing/{playwright.ts,tabs}',
   'node ws ipaddr.js':
-    'signaling-server src/{server,node,keeper/node,vite,testing/search,testing/tabs} cli sim/{experiments,histories,run,mutants}',
+    'signaling-server src/{server,node,keeper/node,vite,testing/search,testing/tabs} cli sim/{compare,experiments,histories,run,mutants}',
   'node-datachannel': 'src/node',
   'send mrmime node-forge': 'signaling-server',
   'esbuild vite vitest fake-indexeddb prosemirror-model y-prosemirror': 'sim/{histories,mutants}',

@@ -1,0 +1,48 @@
+/** The page that each device of a program opens. It uses only the public API. */
+import { Doc } from 'yjs';
+import { type FullCollection, json, openCollection, openStore, pageInvitation, type Store } from '../../src/index.ts';
+import { TabringProvider } from '../../src/yjs/index.ts';
+import type { Device } from '../histories/platform/device.ts';
+import { Tab } from '../histories/platform/tab.ts';
+import type { Condition } from './program.ts';
+
+export interface Item {
+  title?: string;
+  note?: string;
+  count?: number;
+  tags?: string[];
+}
+
+export class App {
+  readonly tab: Tab;
+  readonly store: Store<string>;
+  readonly list: FullCollection<Item>;
+  readonly #texts = new Map<string, TabringProvider>();
+
+  static async open(device: Device, address: string, host: string, conditions: readonly Condition[]): Promise<App> {
+    const tab = new Tab(device.name, device, address);
+    return tab.call(async () => {
+      const store = await openStore({
+        ...pageInvitation('room', { sealed: conditions.includes('sealed') }),
+        signaling: `wss://${host}/`,
+        keep: conditions.includes('keeper'),
+        codec: json<string>(),
+      });
+      return new App(tab, store, await openCollection<Item>(store, 'list/'));
+    });
+  }
+
+  private constructor(tab: Tab, store: Store<string>, list: FullCollection<Item>) {
+    this.tab = tab;
+    this.store = store;
+    this.list = list;
+  }
+
+  /** A document stays open from its first use. */
+  async text(name: string) {
+    const provider = this.#texts.get(name) ?? new TabringProvider(this.store, name, new Doc());
+    this.#texts.set(name, provider);
+    await provider.doc.whenLoaded;
+    return provider.doc.getText();
+  }
+}
