@@ -1,5 +1,5 @@
 /** Calls that overlap a read of their key. */
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { UnreachableError } from '../api/errors.ts';
 import { isolate, ring, stranger, until, within } from '../store/store.fixture.ts';
 import { slowPair } from './call-order.fixture.ts';
@@ -40,6 +40,19 @@ test('[DEL-4] [DEL-13] a delete that finds only a later put still says that the 
   isolate(opened, store);
   const outcomes = await within(Promise.allSettled([store.delete('list'), store.put('list', ['milk'])]));
   expect(outcomes).toMatchObject([{ reason: expect.any(UnreachableError) }, { status: 'fulfilled' }]);
+});
+
+test('[COLL-34] offline, a delete of an unknown item says under if a set follows at once, and rejects otherwise', async () => {
+  const { opened } = await ring(4);
+  const store = stranger(opened, 'todo/1');
+  const list = await todosOf(store);
+  isolate(opened, store);
+  await expect(within(list.delete('1'))).rejects.toThrow(UnreachableError);
+  const receipts = await within(Promise.all([list.delete('1'), list.set('1', tea)]));
+  expect(receipts).toMatchObject([{ quorum: 'under' }, { quorum: 'under' }]);
+  await within(list.patch('1', { done: true }));
+  expect(list.get('1')).toEqual({ ...tea, done: true });
+  expect((await within(store.get('todo/1'))).values).toHaveLength(1);
 });
 
 /** Two lists on a connection that has just gone silent, and the keys that the node stores from then on. */
@@ -98,6 +111,17 @@ test('[COLL-34] [COLL-12] a store that closes sends the sets that wait for a rea
   expect([...written].sort()).toEqual(['drafts/missing', 'drafts/seeded']);
   const unreachable = { reason: expect.any(UnreachableError) };
   expect((await within(outcomes)).slice(2, 4)).toMatchObject([unreachable, unreachable]);
+});
+
+test('[COLL-34] in a page that is hidden already, a set waits only for a moment', async () => {
+  const { drafts, written } = await inTunnel();
+  vi.stubGlobal('document', { hidden: true });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const edits = [drafts.seed('1', tea), drafts.set('1', { ...tea, likes: 1 })];
+  await vi.advanceTimersByTimeAsync(collectionLimits.checkMs + 20);
+  expect([...written]).toEqual(['drafts/1']);
+  await within(Promise.all(edits));
+  expect(drafts.get('1')?.likes).toBe(1);
 });
 
 test('[COLL-8] a delete that waits for an earlier edit leaves what another device writes meanwhile', async () => {

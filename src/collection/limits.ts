@@ -18,7 +18,7 @@ export const collectionLimits = {
   putsAtOnce: 256,
   /** [PAGE-1] If so many puts leave together, they share pages. */
   putsInBulk: 32,
-  /** [COLL-33] How long deletes wait for an earlier edit of another item that awaits a schema or a read. */
+  /** [COLL-33] [COLL-34] How long deletes wait for an edit of another item that awaits a schema or a read, and a hidden page's sets for a read. */
   checkMs: 500,
   /** [COLL-33] The unsaved puts of one item that plain deletes may cause. Each becomes a sibling. */
   unsavedPuts: 2,

@@ -59,6 +59,8 @@ export function receiptOfStored(store: CollectionStore, key: string, context: Co
 
 const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';
 
+export const isPageHidden = (): boolean => typeof document !== 'undefined' && document.hidden;
+
 /** Calls the events until `signal` aborts. */
 export function followSurroundings(store: CollectionStore, signal: AbortSignal, events: SurroundingEvents): void {
   const stops = [onAbort([store.closed], events.storeClosed), attachmentsOf(store)?.beforeClose(events.storeClosing)];

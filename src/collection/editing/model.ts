@@ -44,6 +44,8 @@ export interface ItemPut {
   readonly context: Context | undefined;
   /** Whether many puts were due together with this one. They share pages, and single puts pass them ([PAGE-1], [OVR-1]). */
   readonly isBulk: boolean;
+  /** Set for a delete that leaves together with a later write of its item. Like that write, it succeeds without other nodes ([COLL-34]). */
+  readonly precedesWrite?: true;
 }
 
 export interface CollectionReady<Ticket> {
@@ -371,11 +373,12 @@ export class CollectionModel<Ticket> {
     const queue = this.#editingOf(id).queue.splice(0);
     const firstWrite = queue.findIndex(({ edit }) => edit.kind !== 'delete');
     if (firstWrite <= 0 || this.#stored.has(id) || !this.#sparesLaterPuts) return this.#putOf(id, queue, now);
-    return [queue.slice(0, firstWrite), queue.slice(firstWrite)].flatMap((part) => this.#putOf(id, part, now));
+    const deletes = queue.splice(0, firstWrite);
+    return [...this.#putOf(id, deletes, now, true), ...this.#putOf(id, queue, now)];
   }
 
   /** None if all edits are refused. */
-  #putOf(id: string, queue: readonly Queued<Ticket>[], now: number): ItemPut[] {
+  #putOf(id: string, queue: readonly Queued<Ticket>[], now: number, precedesWrite = false): ItemPut[] {
     const editing = this.#editingOf(id);
     const edits = queue.map(({ edit }) => edit);
     const deletes = queue.at(-1)?.deletes;
@@ -401,6 +404,7 @@ export class CollectionModel<Ticket> {
       value: text === undefined ? undefined : utf8Of(text),
       context: needsRead ? undefined : (stored?.context ?? (undoesOwnSet ? emptyContext(key) : undefined)),
       isBulk: editing.isBulk,
+      ...(precedesWrite && { precedesWrite }),
     };
     for (const earlier of editing.flights) if (earlier.stage === 'saved') earlier.stage = 'overtaken';
     const flight: Flight<Ticket> = {

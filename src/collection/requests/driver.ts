@@ -13,7 +13,7 @@ import type { CollectionSnapshot } from '../api.ts';
 import type { Edit } from '../editing/edit.ts';
 import type { EditOrder, Member, Turn } from '../editing/edit-order.ts';
 import type { Change, CollectionModel, ItemPut } from '../editing/model.ts';
-import type { KeyVersions } from '../editing/stored-item.ts';
+import { emptyContext, type KeyVersions } from '../editing/stored-item.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { ItemReads } from './item-reads.ts';
 
@@ -245,7 +245,14 @@ export class CollectionDriver {
       ...(isBulk && { [inBulk]: true }),
       ...(number !== undefined && { [callNumber]: number }),
     };
-    return value === undefined ? this.#bytes.delete(key, options) : this.#bytes.put(key, value, options);
+    if (value !== undefined) return this.#bytes.put(key, value, options);
+    try {
+      return await this.#bytes.delete(key, options);
+    } catch (error) {
+      if (!(put.precedesWrite && error instanceof UnreachableError)) throw error;
+      // The absent nodes keep their versions, so the receipt says `under`.
+      return { ...(await this.#bytes.delete(key, { ...options, context: emptyContext(key) })), quorum: 'under' };
+    }
   }
 
   #stored(put: ItemPut, receipt: Receipt): void {

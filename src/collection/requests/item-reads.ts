@@ -1,8 +1,10 @@
 /**
  * A seed or a patch of an item that the tab lacks reads the item first, and the item's later edits wait for that. A set among them could be
- * stored without the network. The invariant: if the page or the store may end, no set waits for a read ([COLL-34]).
+ * stored without the network. The invariant: if the page or the store may end, no set waits long for a read ([COLL-34]).
  */
 import { UnreachableError } from '../../api/errors.ts';
+import { collectionLimits as limits } from '../limits.ts';
+import { isPageHidden } from '../surroundings.ts';
 
 const cutShort = (id: string): UnreachableError =>
   new UnreachableError(
@@ -52,8 +54,11 @@ export class ItemReads {
   /** A set waits for the earlier edits of its item, until `earlier` resolves. */
   noteSet(id: string, earlier: Promise<void>): void {
     const set = { id };
+    // A page that is hidden already may end without a further event.
+    const timer = isPageHidden() ? setTimeout(() => this.#end(id), limits.checkMs) : undefined;
     this.#sets.add(set);
     void earlier.then(() => {
+      clearTimeout(timer);
       this.#sets.delete(set);
       this.#overdue.delete(id);
     });
@@ -61,9 +66,11 @@ export class ItemReads {
 
   /** Ends the reads before all sets at once, since the page or the store may end. */
   endBeforeSets(): void {
-    for (const { id } of this.#sets) {
-      this.#overdue.add(id);
-      this.#underWay.get(id)?.();
-    }
+    for (const { id } of this.#sets) this.#end(id);
+  }
+
+  #end(id: string): void {
+    this.#overdue.add(id);
+    this.#underWay.get(id)?.();
   }
 }
