@@ -4,20 +4,24 @@
  *
  * The invariant: functions are kept only for the room in which their early calls take effect.
  */
-const firsts = /* @__PURE__ */ new WeakMap<object, object>();
+const forwarders = /* @__PURE__ */ new WeakMap<object, unknown>();
 
 /** Records that `opened` has the store for which the calls of `waiting` wait. */
 export function keepFunctions<Use extends object>(waiting: Use, opened: Use): void {
-  firsts.set(opened, waiting);
+  forwarders.set(opened, forwarders.get(waiting));
 }
 
-/** The object that the component had when it got its present functions. */
-export const firstOf = <Use extends object>(use: Use): Use => (firsts.get(use) as Use | undefined) ?? use;
+export type Functions = Record<string, (...given: never[]) => unknown>;
 
-type Functions = Record<string, (...given: never[]) => unknown>;
+/** The forwarder that `use` has kept, or else a new one to its functions. */
+export function forwarderOf<F extends Functions>(use: object, functions: F): Forwarder<F> {
+  const forwarder = (forwarders.get(use) as Forwarder<F> | undefined) ?? new Forwarder(functions);
+  forwarders.set(use, forwarder);
+  return forwarder;
+}
 
 /** Functions that stay the same, and call those of `target`. */
-export class Forwarder<F extends Functions> {
+class Forwarder<F extends Functions> {
   readonly functions: F;
   #target: F;
 

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { act, createElement, useEffect, useState } from 'react';
+import { act, createElement, useEffect, useMemo, useState } from 'react';
 import { hydrateRoot } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -89,6 +89,24 @@ test('a failed opening says why, and can be tried again', async () => {
   expect(app.now()).toMatchObject({ state: 'failed', error });
   await act(async () => app.now().retry());
   await until(() => expect(app.now()).toMatchObject({ state: 'ready', error: undefined }));
+});
+
+test("[BIND-14] a key's kept functions call the wrapper that the component has put into its opening", async () => {
+  const ports = portsOf();
+  const refusal = new Error('guests cannot edit');
+  const refuse = () => Promise.reject(refusal);
+  const { component, now } = using(() => {
+    const opening = useStore({ room: 'kitchen', signaling, ports, codec: json<number>() });
+    const { store } = opening;
+    const readOnly = useMemo(
+      () => store && { get: store.get, watch: store.watch, update: refuse, delete: refuse },
+      [store],
+    );
+    return useKey<number>({ ...opening, store: readOnly }, 'count');
+  });
+  await render(component, {});
+  await until(() => expect(now().state).toBe('ready'));
+  await act(() => expect(now().update(() => 1)).rejects.toBe(refusal));
 });
 
 test("[BIND-14] an effect repeats a key's edit that a failed opening has refused", async () => {

@@ -14,7 +14,7 @@ import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import type { SyncState } from '../store/sync/api.ts';
 import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
 import { ConflictsReader } from './conflicts-reader.ts';
-import { Forwarder, firstOf } from './kept-functions.ts';
+import { type Functions, forwarderOf } from './kept-functions.ts';
 import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
 import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
@@ -77,9 +77,8 @@ export function useKey<T>(
   const watched = held.next(source, key);
   if (watched !== held) hold(watched);
   const now = useSyncExternalStore(watched.follow, watched.now, () => loading);
-  // The functions of an opening reach its store through its room.
-  const { update, delete: remove } = firstOf(watched);
-  return { ...now, update, delete: remove, ...(merge && { value: watched.merged(merge) }) };
+  const edits = useKept(watched, { update: watched.update, delete: watched.delete });
+  return { ...now, ...edits, ...(merge && { value: watched.merged(merge) }) };
 }
 
 /** The basic members of a `FullUsedCollection`: a type for props and test doubles. */
@@ -118,10 +117,7 @@ export function useCollection(
   });
   const now = useSyncExternalStore(use.follow, use.now, () => notOpen);
   const conflicts = useMemo(() => new ConflictsReader(use.methods.conflicts), [use]);
-  const first = firstOf(use);
-  const kept = useMemo(() => new Forwarder(first.methods), [first]);
-  useInsertionEffect(() => kept.pointTo(use.methods));
-  return { ...now, ...kept.functions, conflicts: conflicts.now() };
+  return { ...now, ...useKept(use, use.methods), conflicts: conflicts.now() };
 }
 
 /** The result of `usePresence`. `set` changes with the name, the room or the store, but not when the awaited store opens. */
@@ -141,10 +137,14 @@ export function usePresence<T extends object = Record<string, unknown>>(
   if (use !== held) hold(use);
   useEffect(() => use.commit(state, options));
   const now = useSyncExternalStore(use.follow, use.now, () => nobody);
-  const first = firstOf(use);
-  const kept = useMemo(() => new Forwarder({ set: first.set }), [first]);
-  useInsertionEffect(() => kept.pointTo({ set: use.set }));
-  return { ...now, ...kept.functions };
+  return { ...now, ...useKept(use, { set: use.set }) };
+}
+
+/** Functions that call those of `use`, and stay the same when the store opens for which they have waited ([BIND-14]). */
+function useKept<F extends Functions>(use: object, functions: F): F {
+  const kept = forwarderOf(use, functions);
+  useInsertionEffect(() => kept.pointTo(functions));
+  return kept.functions;
 }
 
 /** Follows the sync state, as `openSync` gives it. `source` is the result of `useStore`, or a store. While it opens, `saved` is 'checking'. */

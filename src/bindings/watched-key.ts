@@ -68,10 +68,7 @@ export class WatchedKey<T> {
     }
     const next = new WatchedKey(source, key);
     const hasOpened = store !== undefined && this.#store === undefined && key === this.#key;
-    if (hasOpened && room && isSameRoom(room, this.#room) && !this.#wasRefused) {
-      this.#room = room;
-      keepFunctions(this, next);
-    }
+    if (hasOpened && room && isSameRoom(room, this.#room) && !this.#wasRefused) keepFunctions(this, next);
     const parts = store && partsOf(store);
     // If only the codec has changed, the key does not load again.
     if (parts && key === this.#key && parts.store === this.#decoded?.store)
