@@ -110,7 +110,7 @@ test('heal ends all faults as the callback of a call that opens tabs', async ({ 
   const heal: () => Promise<void> = ring.heal.bind(ring);
   const [ada] = await ring.open(1, { url: `${server.url}/merging.html` });
   const url = ada.page.url();
-  for (const open of [() => ring.open(1, { url }), () => ring.openIn(ada.page.context(), { url })]) {
+  for (const open of [() => ring.open(1, { url }), () => Promise.all([ring.openIn(ada.page.context(), { url })])]) {
     await ring.offline(ada);
     await open().then(heal);
     expect(await ada.page.evaluate(() => navigator.onLine)).toBe(true);

@@ -15,6 +15,7 @@ import type { NodeId, Store } from '../api/api.ts';
 import { withTimeout } from '../async/timeout.ts';
 import type { SyncState } from '../store/sync/api.ts';
 import type { HistoryOptions, Model } from './search/api.ts';
+import { isCallback } from './tabs/callback.ts';
 import { crash, hasCrashed, isGone, unlessGone } from './tabs/crash.ts';
 import {
   actionOf,
@@ -100,8 +101,6 @@ export class TabRing<T extends RingTab = RingTab> {
   /** The log of the tabs that `close` has ended last. */
   #closedLog: RingLog<T> | undefined;
   #faults = new RingFaults(this.#log);
-  /** The tab or the list that the last call has opened. `then` passes it to `heal` as a callback, where it names no fault. */
-  #justOpened: unknown;
 
   /** `tabOf` is called with each page that has loaded its address. */
   constructor(browser: Browser, tabOf: (page: Page) => Promise<T>) {
@@ -118,7 +117,6 @@ export class TabRing<T extends RingTab = RingTab> {
       const opened: T[] = await Promise.all(Array.from({ length: count }, openOne));
       this.tabs = [...this.tabs.filter((tab) => !opened.includes(tab)), ...opened];
       this.#log.tabs = [...this.#log.tabs.filter((tab) => !opened.includes(tab)), ...opened];
-      this.#justOpened = opened;
       return opened;
     });
   }
@@ -145,7 +143,6 @@ export class TabRing<T extends RingTab = RingTab> {
       page.once('crash', () => {
         for (const each of this.tabs) if (each.page === page) this.#log.add('unexpected crash of', [each]);
       });
-      this.#justOpened = tab;
       return tab;
     });
   }
@@ -362,7 +359,7 @@ export class TabRing<T extends RingTab = RingTab> {
   /** Ends all faults. This form comes last, since TypeScript takes the last one for a callback. */
   heal(): Promise<void>;
   async heal(...given: readonly (readonly RingNode[])[]): Promise<void> {
-    const groups = given.length === 1 && given[0] === this.#justOpened ? [] : groupsOfHeal(given);
+    const groups = given.length === 1 && isCallback(this.heal) ? [] : groupsOfHeal(given);
     return this.#step('heal', groups, async () => {
       const some = groups.length > 0 ? await this.#faultsWith(groups) : undefined;
       const leak = await this.#checkFaults(some);
@@ -434,7 +431,6 @@ export class TabRing<T extends RingTab = RingTab> {
 
   /** A step without the calls that it makes. The steps that load a page show theirs, since a test may add to them. */
   #step<R>(method: string, groups: Groups, body: () => Promise<R>): Promise<R> {
-    this.#justOpened = undefined;
     return step(this.#log.describe(`ring.${method}`, groups), () => unlisted(this.#browser, body));
   }
 
