@@ -126,7 +126,7 @@ export class VirtualTab {
       this.store = store;
       faultPortOf(store)?.follow(ports.cuts);
       store.addEventListener('change', () => this.#world.changed());
-      followWrites(Object(store), (write) => {
+      followWrites(Object(store), 'decoded', (write) => {
         this.#world.wrote(this, write);
         return true;
       });

@@ -69,7 +69,7 @@ function reporterOf(binding: string, follow: typeof followWrites, mostWrites: nu
     closed.addEventListener = (...listening: Parameters<AbortSignal['addEventListener']>) => {
       const store = port.store?.();
       if (store && Reflect.deleteProperty(closed, 'addEventListener'))
-        follow(Object(store), (write) => {
+        follow(Object(store), 'stored', (write) => {
           reporter.report({ kind: 'own-write', node: port.self?.() ?? '', write, isLast: ++writes === mostWrites });
           return writes < mostWrites;
         });

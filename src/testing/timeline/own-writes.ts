@@ -15,8 +15,15 @@ export interface OwnWrite {
   readonly json?: string | undefined;
 }
 
-/** `tell` runs within a step of the node, and must not throw. It returns false to get no further write. */
-export function followWrites(store: WithInternals, tell: (write: OwnWrite) => boolean): void {
+/**
+ * `tell` runs within a step of the node, and must not throw. It returns false to get no further write. With `stored`, the application's
+ * codec is not called: a test may count its calls, or make one fail.
+ */
+export function followWrites(
+  store: WithInternals,
+  form: 'decoded' | 'stored',
+  tell: (write: OwnWrite) => boolean,
+): void {
   const mostValueBytes = 16_384;
   const internals = store['~internals'];
   const port = internals?.steps?.();
@@ -28,14 +35,23 @@ export function followWrites(store: WithInternals, tell: (write: OwnWrite) => bo
     return typeof value === 'bigint' ? String(value) : value;
   }
 
+  function jsonOfText(text: string): string {
+    try {
+      return JSON.stringify(JSON.parse(text));
+    } catch {
+      return JSON.stringify(text);
+    }
+  }
+
   function jsonOf(key: string, stored: Uint8Array): string | undefined {
     if (stored.length > mostValueBytes) return undefined;
     try {
-      const value = port?.decode(key, stored);
+      const value =
+        form === 'decoded' ? port?.decode(key, stored) : internals?.attachments?.().days?.().open(key, stored);
       const text = value instanceof Uint8Array ? new TextDecoder('utf-8', { fatal: true }).decode(value) : value;
       if (typeof text !== 'string') return JSON.stringify(text, plain);
       if (/[^\P{Cc}\s]/u.test(text)) return undefined;
-      return /^(\{".*\}|\[.*\])$/s.test(text) ? JSON.stringify(JSON.parse(text)) : JSON.stringify(text);
+      return form === 'stored' || /^(\{".*\}|\[.*\])$/s.test(text) ? jsonOfText(text) : JSON.stringify(text);
     } catch {
       return undefined;
     }
