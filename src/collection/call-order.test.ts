@@ -124,6 +124,18 @@ test('[COLL-34] in a page that is hidden already, a set waits only for a moment'
   expect(drafts.get('1')?.likes).toBe(1);
 });
 
+test('[COLL-34] an edit whose read is cut short is made if its item has come meanwhile', async () => {
+  const { store, other, line } = await slowPair(0);
+  const [mine, theirs] = [await todosOf(store), await todosOf(other)];
+  line.ms = 3000;
+  const edits = [mine.patch('1', { done: true }), mine.set('1', { ...tea, likes: 1 }), theirs.set('1', tea)];
+  const outcomes = Promise.allSettled(edits);
+  await until(() => mine.get('1') !== undefined);
+  expect(mine.get('1')).toEqual(tea);
+  await within(store.close());
+  expect((await within(outcomes)).map(({ status }) => status)).toEqual(Array(3).fill('fulfilled'));
+});
+
 test('[COLL-8] a delete that waits for an earlier edit leaves what another device writes meanwhile', async () => {
   const { store, other } = await slowPair(0);
   const [mine, theirs] = [await todosOf(store), await todosOf(other)];

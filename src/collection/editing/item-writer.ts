@@ -19,7 +19,7 @@ import {
 } from '../item/item.ts';
 import { readItem, textOf } from '../item/item-format.ts';
 import { tombstone } from '../item/markers.ts';
-import { deviceOf, isAutomatic, plainEditorOf, type Stamp, seededStamp } from '../item/stamp.ts';
+import { deviceOf, isAutomatic, isConfirmation, plainEditorOf, type Stamp, seededStamp } from '../item/stamp.ts';
 import type { Fields } from '../json.ts';
 import { collectionLimits } from '../limits.ts';
 import { applyEdit, type Edit, writeSeed } from './edit.ts';
@@ -155,12 +155,18 @@ function seedTextOf(fields: Fields): string {
   return textOf(item);
 }
 
-/** If the item does not fit into a value with its conflicts and tags, it drops them. */
+/** A code unit takes at most three bytes, so most texts need not be encoded to be measured. */
+const fits = (text: string): boolean =>
+  3 * text.length <= limits.valueBytes || utf8Of(text).length <= limits.valueBytes;
+
+/** If the item does not fit into a value, it drops the confirmations of its seeds, and then its conflicts and tags. */
 function boundedTextOf(item: Item): string {
   trim(item, collectionLimits.valuesOfField);
   const text = textOf(item);
-  // A code unit takes at most three bytes, so most texts need not be encoded to be measured.
-  if (3 * text.length <= limits.valueBytes || utf8Of(text).length <= limits.valueBytes) return text;
+  if (fits(text)) return text;
+  for (const editor of item.seen.keys()) if (isConfirmation(editor)) item.seen.delete(editor);
+  const shorter = textOf(item);
+  if (fits(shorter)) return shorter;
   trim(item, 1);
   item.tags.clear();
   return textOf(item);

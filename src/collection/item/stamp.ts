@@ -46,6 +46,7 @@ export const confirmedStamp = (field: string, value: unknown, time: 1 | 2 = 1): 
   time,
   editor: `!!${checksumText([field, value])}`,
 });
+export const isConfirmation = (editor: string): boolean => editor.startsWith('!!');
 export const isSeedEditor = (editor: string): boolean => editor.startsWith('!');
 
 /** A write of values that the item showed already, by a default or by `migrate`. All tabs give the same values the same stamp. */

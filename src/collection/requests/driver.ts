@@ -42,7 +42,7 @@ export interface DriverEvents {
 
 export class CollectionDriver {
   readonly model: CollectionModel<Ticket>;
-  readonly reads = new ItemReads();
+  readonly reads = new ItemReads((id) => this.model.items.has(id));
   readonly #bytes: ByteStore;
   readonly #prefix: string;
   readonly #order: EditOrder;
@@ -109,7 +109,7 @@ export class CollectionDriver {
     return change;
   }
 
-  /** Waits for an item that the tab does not have, unless its owners lack it too. Resolves with what they have, or undefined after this tab's delete. */
+  /** Waits for an item that the tab does not have, unless its owners lack it too. Resolves with what they have, or undefined if no read is needed. */
   find(id: string): Promise<KeyVersions | undefined> {
     return this.reads.run(id, () => this.#find(id));
   }

@@ -20,16 +20,21 @@ export class ItemReads {
   readonly #sets = new Set<{ readonly id: string }>();
   /** The ids of the sets that can wait no longer. */
   readonly #overdue = new Set<string>();
+  readonly #hasItem: (id: string) => boolean;
+
+  constructor(hasItem: (id: string) => boolean) {
+    this.#hasItem = hasItem;
+  }
 
   /**
    * Resolves with the result of `read`, or with undefined if an earlier delete removes the item, which a read might still find.
-   * Rejects with an UnreachableError if a set can wait no longer.
+   * If a set can wait no longer, it resolves with undefined if the item has come meanwhile, and otherwise rejects with an UnreachableError.
    */
   async run<R>(id: string, read: () => Promise<R>): Promise<R | undefined> {
     if (this.#overdue.has(id)) throw cutShort(id);
     try {
       return await new Promise<R | undefined>((resolve, reject) => {
-        this.#underWay.set(id, () => reject(cutShort(id)));
+        this.#underWay.set(id, () => (this.#hasItem(id) ? resolve(undefined) : reject(cutShort(id))));
         const afterDelete = this.#deletes.get(id)?.then((isDeleted) => (isDeleted ? undefined : read()));
         (afterDelete ?? read()).then(resolve, reject);
       });

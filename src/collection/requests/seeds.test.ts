@@ -5,6 +5,7 @@ import { heal, isolate, ring, until, within } from '../../store/store.fixture.ts
 import { tea, todosOf } from '../collection.fixture.ts';
 import { deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
 import { tombstone } from '../item/markers.ts';
+import { collectionLimits } from '../limits.ts';
 
 const runs = { seed: 14, numRuns: 60 };
 const name = fc.constantFrom('a', 'b', 'c');
@@ -87,6 +88,16 @@ test('[COLL-14] a confirmed seed takes back no concurrent edit of its fields', (
   one.now += 1000;
   meet(one.edit(set(initial)), two);
   expect([one.item, one.conflicts]).toEqual([{ title: 'rum', tags: [] }, {}]);
+});
+
+test('[COLL-14] [COLL-13] a seeded item of the largest size can be set', async () => {
+  const { fields, itemBytes } = collectionLimits;
+  const value = 'x'.repeat(itemBytes / fields - 12);
+  const large = { ...tea, ...Object.fromEntries(Array.from({ length: fields - 3 }, (_, at) => [`f${at}`, value])) };
+  const todos = await todosOf((await ring(1)).a);
+  await within(todos.seed('1', large));
+  await within(todos.set('1', { ...large, done: true }));
+  expect(todos.get('1')).toEqual({ ...large, done: true });
 });
 
 test('[COLL-14] a seed shows in all tabs, and writes nothing if the item is there or was deleted', async () => {
