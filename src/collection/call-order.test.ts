@@ -124,6 +124,24 @@ test('[COLL-34] in a page that is hidden already, a set waits only for a moment'
   expect(drafts.get('1')?.likes).toBe(1);
 });
 
+test('[COLL-34] [COLL-12] a seed whose read is cut short shares the put of the set, since a page may end after one commit', async () => {
+  const { store, drafts } = await inTunnel();
+  const edits = [drafts.seed('1', tea), drafts.increment('1', 'likes'), drafts.set('1', { ...tea, likes: 5 })];
+  const closing = store.close();
+  const receipts = await within(Promise.all(edits));
+  expect(new Set(receipts.map((receipt) => receipt?.context)).size).toBe(1);
+  expect(drafts.get('1')).toEqual({ ...tea, likes: 5 });
+  await within(closing);
+});
+
+test('[COLL-34] a seed whose read is cut short is written even if the set is refused', async () => {
+  const { store, drafts, written } = await inTunnel();
+  const tooLong = { ...tea, title: 'x'.repeat(collectionLimits.itemBytes) };
+  const outcomes = await within(Promise.allSettled([drafts.seed('1', tea), drafts.set('1', tooLong), store.close()]));
+  expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled']);
+  expect([...written]).toEqual(['drafts/1']);
+});
+
 test('[COLL-34] an edit whose read is cut short is made if its item has come meanwhile', async () => {
   const { store, other, line } = await slowPair(0);
   const [mine, theirs] = [await todosOf(store), await todosOf(other)];

@@ -105,7 +105,10 @@ export class CollectionDriver {
     }
     ticket.turn.ready();
     const change = this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt, ticket.turn);
-    this.#sendSoon();
+    // A page that ends may have time for only one commit, so the edit shares its put with the sets behind it ([COLL-12]).
+    const turnOfSet = this.reads.turnOfOverdueSet(id);
+    if (turnOfSet) void turnOfSet.then(this.#sendSoon);
+    else this.#sendSoon();
     return change;
   }
 

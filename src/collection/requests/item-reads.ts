@@ -17,7 +17,7 @@ export class ItemReads {
   /** By id, whether the last delete succeeds, until it has ended. */
   readonly #deletes = new Map<string, Promise<boolean>>();
   /** The sets that wait for earlier edits of their items. */
-  readonly #sets = new Set<{ readonly id: string }>();
+  readonly #sets = new Set<{ readonly id: string; readonly earlier: Promise<void> }>();
   /** The ids of the sets that can wait no longer. */
   readonly #overdue = new Set<string>();
   readonly #hasItem: (id: string) => boolean;
@@ -58,7 +58,7 @@ export class ItemReads {
 
   /** A set waits for the earlier edits of its item, until `earlier` resolves. */
   noteSet(id: string, earlier: Promise<void>): void {
-    const set = { id };
+    const set = { id, earlier };
     // A page that is hidden already may end without a further event.
     const timer = isPageHidden() ? setTimeout(() => this.#end(id), limits.checkMs) : undefined;
     this.#sets.add(set);
@@ -67,6 +67,11 @@ export class ItemReads {
       this.#sets.delete(set);
       this.#overdue.delete(id);
     });
+  }
+
+  /** If sets of the item can wait no longer, resolves when the last of them has its turn. */
+  turnOfOverdueSet(id: string): Promise<void> | undefined {
+    return this.#overdue.has(id) ? [...this.#sets].findLast((set) => set.id === id)?.earlier : undefined;
   }
 
   /** Ends the reads before all sets at once, since the page or the store may end. */
