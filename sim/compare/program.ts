@@ -72,9 +72,12 @@ const chances: Readonly<Record<Condition, number>> = {
   'hidden peers': 0.4,
   'slow line': 0.15,
   loading: 0.4,
-  'busy page': 0.04,
+  'busy page': 0.07,
   import: 0.04,
 };
+
+/** Ben only writes keys, so that Ada has something to miss. */
+const keyWrites = ['update', 'update', 'replace', 'put', 'delete'] as const;
 
 /** These decide whether an item exists, and so whether later edits find one. */
 const wholeItemCalls = ['set', 'set', 'delete', 'delete', 'seed'] as const;
@@ -122,15 +125,16 @@ function drawSequence(dice: Dice, id: number, incidents: readonly Incident[]): S
   ]);
   const [isShared, isAwaited] = [dice.chance(0.6), dice.chance(0.4)];
   const calls = several(dice.oneOf(isShared ? [2, 2, 2, 3, 4] : [1, 1, 2, 3, 4]), (at): Call => {
-    const name = dice.oneOf(kind === 'batch' && dice.chance(0.3) ? callNames.key : callNames[kind]);
     const by = isShared && dice.chance(at === 0 ? 0.85 : 0.15) ? 'Ben' : 'Ada';
+    const names = kind === 'batch' && dice.chance(0.3) ? callNames.key : callNames[kind];
+    const name = dice.oneOf(by === 'Ben' && (kind === 'key' || kind === 'batch') ? keyWrites : names);
     return { name, by, gapMs: dice.gapBefore(at), isAwaited };
   });
   const incident = dice.pick(incidents);
   const lengthMs = calls.reduce((sum, { gapMs }) => sum + gapMs, 0);
   const atMs =
-    incident && dice.chance(0.5)
-      ? Math.max(50, incident.atMs + incident.forMs - lengthMs - dice.int(0, 1000))
+    incident && dice.chance(0.6)
+      ? Math.max(50, incident.atMs + incident.forMs - lengthMs - dice.between(100, 800))
       : dice.between(50, 1500);
   return { id, kind, exists: dice.chance(0.85), isOwned: dice.chance(0.5), atMs, calls };
 }
@@ -146,22 +150,50 @@ function drawEarlySequence(dice: Dice, id: number): Sequence {
   return { id, kind: 'item', exists: dice.chance(0.9), isOwned: true, atMs: dice.between(20, 400), calls };
 }
 
+type Plot = Omit<Program, 'seed'>;
+
+const except = (conditions: readonly Condition[], ...dropped: Condition[]): Condition[] =>
+  conditions.filter((condition) => !dropped.includes(condition));
+
+/** Ada's device is new. Many sequences would delay each other until its list has loaded. */
+function drawFirstVisit(dice: Dice, drawn: readonly Condition[]): Plot {
+  // On a quick line, a list has loaded before the second call.
+  const isSlow = dice.chance(0.75) || drawn.includes('slow line');
+  const conditions = [
+    ...except(drawn, 'busy page', 'import', 'slow line'),
+    ...(isSlow ? (['slow line'] as const) : []),
+  ];
+  const incidents = several(dice.oneOf([0, 0, 1, 2]), (at) => drawIncident(dice, at));
+  const sequences = several(6, (id) => drawEarlySequence(dice, id));
+  return { devices: dice.oneOf([2, 2, 2, 3]), conditions, incidents, sequences };
+}
+
+/** Work in the background shows on a device that has to catch up. */
+function drawBackgroundWork(dice: Dice, conditions: readonly Condition[]): Plot {
+  const sequences = several(8, (id) => drawSequence(dice, id, []));
+  return { devices: 2, conditions, incidents: [{ name: 'arrival', atMs: 1000, forMs: 0 }], sequences };
+}
+
+/** One stall, among enough devices for a quorum without the stalled one. A second fault would hide much of its effect. */
+function drawStall(dice: Dice, drawn: readonly Condition[]): Plot {
+  const name = dice.oneOf(['own stall', 'own stall', 'own stall', 'all peers stall'] as const);
+  const incidents = [{ name, atMs: 0, forMs: dice.int(300, dice.oneOf([2500, 2500, 6000])) }];
+  const conditions = dice.chance(0.6) ? except(drawn, 'keeper', 'slow line') : drawn;
+  const sequences = several(32, (id) => drawSequence(dice, id, incidents));
+  return { devices: dice.oneOf([3, 3, 5]), conditions, incidents, sequences };
+}
+
+function drawAnyFaults(dice: Dice, conditions: readonly Condition[]): Plot {
+  const incidents = several(dice.oneOf([0, 1, 1, 2, 2]), (at) => drawIncident(dice, at));
+  const sequences = several(24, (id) => drawSequence(dice, id, incidents));
+  return { devices: dice.oneOf([2, 2, 3, 3, 5]), conditions, incidents, sequences };
+}
+
 export function drawProgram(seed: number): Program {
   const dice = new Dice(seed);
-  const conditions = new Set(conditionNames.filter((name) => dice.chance(chances[name])));
-  const isLoading = conditions.has('loading');
-  // On a quick line, a list has loaded before the second call.
-  if (isLoading && dice.chance(0.75)) conditions.add('slow line');
-
-  const incidents = several(dice.oneOf(isLoading ? [0, 0, 1, 2] : [0, 1, 1, 1, 2, 2]), (at) => drawIncident(dice, at));
-  // Work in the background shows on a device that has to catch up.
-  if (conditions.has('busy page') || conditions.has('import'))
-    incidents.push({ name: 'arrival', atMs: 1000, forMs: 0 });
-
-  // Many early sequences would delay each other until the list has loaded.
-  const sequences = isLoading
-    ? several(6, (id) => drawEarlySequence(dice, id))
-    : several(24, (id) => drawSequence(dice, id, incidents));
-  const devices = dice.oneOf(isLoading ? [2, 2, 2, 3] : [2, 3, 3, 3, 5]);
-  return { seed, devices, conditions: [...conditions], incidents, sequences };
+  const conditions = conditionNames.filter((name) => dice.chance(chances[name]));
+  if (conditions.includes('loading')) return { seed, ...drawFirstVisit(dice, conditions) };
+  if (conditions.includes('busy page') || conditions.includes('import'))
+    return { seed, ...drawBackgroundWork(dice, conditions) };
+  return { seed, ...(dice.chance(0.5) ? drawStall : drawAnyFaults)(dice, conditions) };
 }
