@@ -39,10 +39,10 @@ export class App {
   }
 
   /** A document stays open from its first use. */
-  async text(name: string) {
+  async provider(name: string): Promise<TabringProvider> {
     const provider = this.#texts.get(name) ?? new TabringProvider(this.store, name, new Doc());
     this.#texts.set(name, provider);
     await provider.doc.whenLoaded;
-    return provider.doc.getText();
+    return provider;
   }
 }

@@ -7,7 +7,7 @@ export const callNames = {
   batch: ['getMany', 'putMany', 'keys', 'copy', 'export', 'import'],
   item: ['set', 'set', 'patch', 'typing', 'typing', 'unset', 'increment', 'add', 'remove', 'seed', 'delete', 'delete'],
   file: ['put', 'get', 'get', 'delete', 'list'],
-  text: ['insert', 'insert', 'erase', 'deleteDocument'],
+  text: ['insert', 'insert', 'erase', 'flush', 'deleteDocument'],
 } as const;
 
 export type Kind = keyof typeof callNames;

@@ -23,7 +23,10 @@ export interface Subject {
 }
 
 const sorted = (values: readonly string[]): string => `[${values.toSorted().join(' ')}]`;
-const found = ({ values, quorum }: Versions<string>): Answer => ({ result: sorted(values), quorum });
+const found = ({ values, found, quorum }: Versions<string>): Answer => ({
+  result: found === 'value' ? sorted(values) : found,
+  quorum,
+});
 const written = (receipt: Receipt | undefined): Answer => ({ quorum: receipt?.quorum });
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -71,7 +74,9 @@ function plainKey(key: string): Subject {
     },
     async copy({ store }) {
       const copy = await store.getCopy(key);
-      return copy.found === 'never' ? { result: '[]', quorum: copy.quorum } : written(await store.putCopy(key, copy));
+      return copy.found === 'never'
+        ? { result: copy.found, quorum: copy.quorum }
+        : written(await store.putCopy(key, copy));
     },
     export: async (app) => ({ result: (await exportKey(app)).includes(key) ? 'has the key' : 'lacks the key' }),
     async import({ store }, mark) {
@@ -135,13 +140,14 @@ function item(id: string): Subject {
 function file(name: string): Subject {
   let reference: FileReference | undefined;
   async function put({ store }: App, mark: string): Promise<Answer> {
-    reference = await openFiles(store).put(new File([mark.repeat(5000)], name));
+    reference = await openFiles(store).put(new File([mark.repeat(5000)], name, { type: 'text/plain; charset=utf-8' }));
     return {};
   }
   async function get({ store }: App): Promise<string> {
     if (reference === undefined) return 'nothing';
-    const bytes = Buffer.from(await (await openFiles(store).get(reference)).arrayBuffer());
-    return `${bytes.length} × ${[...new Set(bytes.toString())].join('')}`;
+    const got = await openFiles(store).get(reference);
+    const letters = new Set(Buffer.from(await got.arrayBuffer()).toString());
+    return `${got.name} (${got.type}), ${got.size} × ${[...letters].join('')}`;
   }
   const calls: Calls<'file'> = {
     put,
@@ -159,25 +165,34 @@ function file(name: string): Subject {
 }
 
 function text(name: string): Subject {
+  const textOf = async (app: App) => (await app.provider(name)).doc.getText();
   async function insert(app: App, mark: string): Promise<Answer> {
-    (await app.text(name)).insert(0, mark);
+    (await textOf(app)).insert(0, mark);
     return {};
   }
   const calls: Calls<'text'> = {
     insert,
     async erase(app) {
-      const shown = await app.text(name);
+      const shown = await textOf(app);
       if (shown.length > 0) shown.delete(shown.length - 1, 1);
       return {};
+    },
+    async flush(app) {
+      const provider = await app.provider(name);
+      await provider.flush();
+      return { result: `${provider.status}, synced: ${provider.synced}` };
     },
     deleteDocument: ({ store }) => deleteDocument(store, name).then(() => ({})),
   };
   return {
     calls,
     create: (app) => insert(app, 'op'),
-    show: (app) => app.text(name),
-    // The order of concurrent insertions is chance.
-    read: async (app) => sorted([...(await app.text(name)).toString()]),
+    show: textOf,
+    async read(app) {
+      const { synced, doc } = await app.provider(name);
+      // The order of concurrent insertions is chance.
+      return sorted([...doc.getText().toString()]) + (synced ? '' : ', not synced');
+    },
   };
 }
 
