@@ -38,11 +38,17 @@ export class App {
     this.list = list;
   }
 
-  /** A document stays open from its first use. */
+  /** A document stays open from its first use, until it is closed. */
   async provider(name: string): Promise<TabringProvider> {
     const provider = this.#texts.get(name) ?? new TabringProvider(this.store, name, new Doc());
     this.#texts.set(name, provider);
     await provider.doc.whenLoaded;
     return provider;
+  }
+
+  async closeProvider(name: string): Promise<void> {
+    const provider = this.#texts.get(name);
+    this.#texts.delete(name);
+    await provider?.destroy();
   }
 }

@@ -6,8 +6,8 @@ export const callNames = {
   key: ['get', 'put', 'update', 'update', 'delete', 'delete', 'replace', 'watch', 'watchPrefix'],
   batch: ['getMany', 'putMany', 'keys', 'copy', 'export', 'import'],
   item: ['set', 'set', 'patch', 'typing', 'typing', 'unset', 'increment', 'add', 'remove', 'seed', 'delete', 'delete'],
-  file: ['put', 'get', 'get', 'delete', 'list'],
-  text: ['insert', 'insert', 'erase', 'flush', 'deleteDocument'],
+  file: ['put', 'get', 'get', 'cancelledGet', 'delete', 'list'],
+  text: ['insert', 'insert', 'erase', 'flush', 'insertAndClose', 'deleteDocument'],
 } as const;
 
 export type Kind = keyof typeof callNames;

@@ -143,15 +143,16 @@ function file(name: string): Subject {
     reference = await openFiles(store).put(new File([mark.repeat(5000)], name, { type: 'text/plain; charset=utf-8' }));
     return {};
   }
-  async function get({ store }: App): Promise<string> {
+  async function get({ store }: App, signal?: AbortSignal): Promise<string> {
     if (reference === undefined) return 'nothing';
-    const got = await openFiles(store).get(reference);
+    const got = await openFiles(store).get(reference, { signal });
     const letters = new Set(Buffer.from(await got.arrayBuffer()).toString());
     return `${got.name} (${got.type}), ${got.size} × ${[...letters].join('')}`;
   }
   const calls: Calls<'file'> = {
     put,
     get: async (app) => ({ result: await get(app) }),
+    cancelledGet: async (app) => ({ result: await get(app, AbortSignal.timeout(20)) }),
     async delete({ store }) {
       if (reference) await openFiles(store).delete(reference);
       return {};
@@ -181,6 +182,11 @@ function text(name: string): Subject {
       const provider = await app.provider(name);
       await provider.flush();
       return { result: `${provider.status}, synced: ${provider.synced}` };
+    },
+    async insertAndClose(app, mark) {
+      (await textOf(app)).insert(0, mark);
+      await app.closeProvider(name);
+      return {};
     },
     deleteDocument: ({ store }) => deleteDocument(store, name).then(() => ({})),
   };
