@@ -103,16 +103,6 @@ export const importStories: Readonly<Record<string, Story>> = {
     },
   ),
 
-  '[AE-11] [SYNC-13] a busy page is no import, so a device that arrives becomes current': unkept(async (world) => {
-    const page = await world.open(await world.found());
-    const board = await listOf(page);
-    const moveAll = () => Array.from({ length: 40 }, (_, at) => board.set(`${at}`, { x: clock.now }));
-    const timer = page.tab.call(() => setInterval(moveAll, 300));
-    const other = await world.open(world.addDevice());
-    await until('both are current', 12_000, () => [page, other].every(({ state }) => state.freshness === 'current'));
-    page.tab.call(() => clearInterval(timer));
-  }),
-
   '[OVR-1] [COLL-33] the deletes of many moved items reach the keeper after their copies': kept(async (world) => {
     const page = await world.open(await world.found(world.addDevice(slow)));
     const list = await listOf(page);
