@@ -32,7 +32,10 @@ export const intended: readonly Intended[] = [
   },
   {
     changelog: 'The edits of an item that is still loading end as if they had run one after the other',
-    covers: (difference) => earlyCalls(difference).slice(0, -1).includes('delete'),
+    covers: (difference) =>
+      (earlyCalls(difference).length > 1 && has(difference, 'delete')) ||
+      // An edit that waits for a delete sends its messages later, so a call on another item gives up later.
+      (stalls(difference) && difference.sequence?.kind === 'item' && difference.after.value === 'met'),
   },
   {
     changelog: 'A `set` waits for an earlier seed or edit of fields that is loading its item',
