@@ -1,4 +1,4 @@
-/** What a user sees of one run of a program. */
+/** The facts that a user sees in one run of a program. */
 import type { CallName, Program } from './program.ts';
 
 export type Aspect = 'content' | 'after a reload' | 'state' | 'result' | 'quorum' | 'time' | 'traffic';

@@ -5,7 +5,7 @@ import { deleteDocument } from '../../src/yjs/index.ts';
 import type { App } from './app.ts';
 import type { CallName, Kind, Sequence } from './program.ts';
 
-/** What a call tells its caller. */
+/** The result and the quorum of a call. */
 export interface Answer {
   readonly result?: string;
   readonly quorum?: string | undefined;

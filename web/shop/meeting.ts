@@ -26,7 +26,7 @@ export interface Met {
   readonly apart: boolean;
 }
 
-/** What this tab knows of a time in which tabs were out of reach. */
+/** This tab's knowledge of a time in which tabs were out of reach. */
 export interface Parting {
   /** Whether this tab has cut links. Otherwise other tabs have only been silent. */
   readonly isCut: boolean;

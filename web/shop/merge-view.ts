@@ -67,7 +67,7 @@ export function mergeView({ sides, before, isFromCut, apart }: Met): MergeView |
   };
 }
 
-/** What leads from the earlier cart to a side's. */
+/** The changes that lead from the earlier cart to a side's. */
 function actSince(before: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act, 'side'> | undefined {
   const [was, is] = [quantityOf(before, item), quantityOf(cart, item)];
   if (is === 0) return was > 0 ? { kind: 'removed', amount: was } : undefined;

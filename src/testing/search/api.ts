@@ -57,7 +57,7 @@ export interface Calls {
   readonly uncertain: readonly Call[];
 }
 
-/** What an application does, and what must hold. `App`: the object through which the test uses one tab. */
+/** An application's actions, and the check of their result. `App`: the object through which the test uses one tab. */
 export interface Model<App, State> {
   readonly actions: Readonly<Record<string, (app: App, context: ActionContext) => unknown>>;
   /** The data that a tab shows. After the last step, all tabs must come to deeply equal results. */
