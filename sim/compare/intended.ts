@@ -18,6 +18,11 @@ const stalls = ({ program }: Difference): boolean =>
 const earlyCalls = ({ program, sequence }: Difference): CallName[] =>
   program.conditions.includes('loading') ? (sequence?.calls ?? []).map(({ name }) => name) : [];
 
+const callsOnNewItem = ({ sequence }: Difference): CallName[] =>
+  sequence?.kind === 'item' && !sequence.exists ? sequence.calls.map(({ name }) => name) : [];
+
+const hasSetBehind = (names: readonly CallName[]): boolean => names[0] !== 'set' && names.includes('set');
+
 export const intended: readonly Intended[] = [
   {
     changelog: 'An `update` or `delete` says `under` if its read has given up on silent tabs',
@@ -39,6 +44,9 @@ export const intended: readonly Intended[] = [
   },
   {
     changelog: 'A `set` waits for an earlier seed or edit of fields that is loading its item',
-    covers: (difference) => earlyCalls(difference).lastIndexOf('set') > 0 && earlyCalls(difference)[0] !== 'set',
+    covers: (difference) =>
+      hasSetBehind(earlyCalls(difference)) ||
+      // The tab also tries to load an item that does not exist. The `set` used to cut that short, so the edit fails later now.
+      (stalls(difference) && difference.after.aspect === 'time' && hasSetBehind(callsOnNewItem(difference))),
   },
 ];
