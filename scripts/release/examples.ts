@@ -20,7 +20,11 @@ interface Example {
 }
 
 const examples: readonly Example[] = [
-  { template: 'list', packages: ['@playwright/test', 'fast-check', 'vite'], tests: testsOfGuide },
+  {
+    template: 'list',
+    packages: ['@playwright/test', '@sinonjs/fake-timers', 'fast-check', 'vite'],
+    tests: testsOfGuide,
+  },
   { template: 'bot', packages: ['node-datachannel'] },
   { template: 'notes', packages: ['yjs'] },
 ];

@@ -1,5 +1,7 @@
-/** Each place that tells the version of the package, of its protocol or of its database agrees with the code. */
+/** Each place that tells the version of the package, of its protocol or of its database agrees with the code, and a release can try the manual's installs. */
 import { expect, test } from 'vitest';
+import { checkInstalls } from '../../scripts/release/checks.ts';
+import { triedPackages } from '../../scripts/release/examples.ts';
 import { databaseVersion } from '../../src/browser/indexeddb/version.ts';
 import { protocols } from '../../src/wire/version.ts';
 import { filesIn, read } from './declarations.ts';
@@ -17,4 +19,9 @@ test('the lock file, the changelog and the names of the packed file have the ver
 test('COMPATIBILITY has the protocol and the database of this version', () => {
   const build = read('CHANGELOG.md').includes('## [Unreleased]') ? 'unreleased' : version;
   expect(read('docs/COMPATIBILITY.md')).toContain(`| ${build} | | ${protocols.protocol} | ${databaseVersion} |`);
+});
+
+test('`release:check` has an example for each package that the manual installs', () => {
+  const pages = new Map(['README.md', ...filesIn('docs', /\.md$/)].map((page) => [page, read(page)]));
+  expect(checkInstalls(pages, triedPackages)).toEqual([]);
 });
