@@ -111,7 +111,8 @@ export default defineConfig({
       },
     },
     // All of the page is there from the start, in all languages ([HOST-1]). The first script has the store and the ring's picture.
-    chunkSizeWarningLimit: 1000,
+    // Someone who runs "npm start" cannot act on a warning about its size. e2e/page/budgets.spec.ts checks that size.
+    chunkSizeWarningLimit: 1500,
   },
   worker: { format: 'es' },
   plugins: [simplePeerPlugin(), signalingPlugin(), notes(), written(), delivery()],
