@@ -104,12 +104,14 @@ test("[KEEP-52] [KEEP-51] rooms have their owners' quotas, and an ended account 
   await setQuota('ada', { rooms: 1, roomBytes: 1_000_000 });
   await expect.poll(() => roomSpace(ada)).toMatchObject({ limitBytes: 1_000_000 });
   await ada.keep();
+  expect((await roomSpace(ada))?.usedBytes).toBeGreaterThan(200_000);
 
   await using ben = await openTab('ben', 'garden');
   await ben.keep();
-  expect(await tabring.run('status', '--data', folder, '--owner', 'ada')).toMatch(
-    /1 room.*kitchen.*owner ada\nexit 0$/s,
-  );
+  // The keeper writes its report once a second, so the last one may be from the time when the room was full.
+  await expect
+    .poll(() => tabring.run('status', '--data', folder, '--owner', 'ada'))
+    .toMatch(/1 room.*kitchen: \w+, 1 key,.*owner ada\nexit 0$/s);
   expect(await server.metric('tabring_socket_links')).toBe(2);
   await setQuota('ada', null);
   await expect.poll(() => server.metric('tabring_refused_total{reason="hook"}')).toBeGreaterThan(0);
