@@ -1,7 +1,7 @@
 /** One profile, which an earlier release and this build use in turns, as after a rollback. Earlier releases write no checksums. */
 import { expect, type Page } from '@playwright/test';
 import { readDatabases } from '../../tests/releases/databases.ts';
-import { lastRelease, ofProtocol11, type PageBuild } from '../../tests/releases/deployment.ts';
+import { beforeChecksums, ofProtocol11, type PageBuild } from '../../tests/releases/deployment.ts';
 import { restored } from '../../tests/releases/devices.ts';
 import { clockAt } from '../../tests/releases/keeper-hosts.ts';
 import { itemsIn, itemsOf, openList, setAll, statusIn } from '../../tests/releases/list-page.ts';
@@ -27,7 +27,7 @@ const rewrite = (page: Page, turn: number) =>
 const packersIn = (page: Page) => async () => {
   const meta = (await page.evaluate(readDatabases, '')).flatMap(({ stores }) => stores.meta ?? []);
   const packs = meta.filter(([key]) => key[0] === 'pack');
-  return [...new Set(packs.map(([, pack]) => ('checksum' in Object(pack) ? 'this' : lastRelease)))];
+  return [...new Set(packs.map(([, pack]) => ('checksum' in Object(pack) ? 'this' : beforeChecksums)))];
 };
 
 test('[STO-43] a profile that the last release and this build use in turns raises no alarm', async ({
@@ -35,13 +35,13 @@ test('[STO-43] a profile that the last release and this build use in turns raise
   deployment,
 }) => {
   await using server = await deployment.serve('this');
-  const profile = recordedPackedList(lastRelease, server.url);
+  const profile = recordedPackedList(beforeChecksums, server.url);
   const page = await restored(ring, server, profile);
   const [, note] = profile.databases.flatMap(({ stores }) => stores.meta ?? []).find(([key]) => key === 'alive') ?? [];
   await page.addInitScript(clockAt(Object(note).at));
   const items = itemsOf(packedList.length);
   // 1.2.0 is the first release with this version of the database. It makes no packs.
-  const builds: PageBuild[] = ['this', lastRelease, 'this', lastRelease, 'this', ofProtocol11, 'this'];
+  const builds: PageBuild[] = ['this', beforeChecksums, 'this', beforeChecksums, 'this', ofProtocol11, 'this'];
   for (const [turn, build] of builds.entries()) {
     await openList(page, addressOf(server, build), { room: packedList.room });
     await expect.poll(statusIn(page)).toBe('live');

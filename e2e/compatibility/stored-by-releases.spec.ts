@@ -1,7 +1,8 @@
-/** Everything that 1.3.0 to 1.7.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
+/** Everything that 1.3.0 to 1.8.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
 import { expect, type Page } from '@playwright/test';
 import type { TabRing } from '../../src/testing/playwright.ts';
 import {
+  beforeChecksums,
   beforeOverwriteRecords,
   beforeQuickRequests,
   beforeTextVersions,
@@ -89,6 +90,7 @@ for (const build of [
   beforeOverwriteRecords,
   beforeTextVersions,
   beforeQuickRequests,
+  beforeChecksums,
   lastRelease,
 ] as const) {
   test(`[STO-4] [INV-2] each profile of ${build} opens whole by itself`, async ({ ring, deployment }) => {

@@ -20,7 +20,9 @@ export const beforeOverwriteRecords = 'tabring-1.4.0';
 export const beforeTextVersions = 'tabring-1.5.0';
 /** The last release whose requests wait for silent tabs. */
 export const beforeQuickRequests = 'tabring-1.6.0';
-export const lastRelease = 'tabring-1.7.0';
+/** The last release whose records in IndexedDB have no checksums. */
+export const beforeChecksums = 'tabring-1.7.0';
+export const lastRelease = 'tabring-1.8.0';
 
 const withCommand = [
   ofProtocol9,
@@ -29,6 +31,7 @@ const withCommand = [
   beforeOverwriteRecords,
   beforeTextVersions,
   beforeQuickRequests,
+  beforeChecksums,
   lastRelease,
 ] as const;
 
@@ -64,6 +67,7 @@ export async function prepareDeployment(node: string): Promise<Deployment> {
     [beforeOverwriteRecords]: await recorded(beforeOverwriteRecords),
     [beforeTextVersions]: await recorded(beforeTextVersions),
     [beforeQuickRequests]: await recorded(beforeQuickRequests),
+    [beforeChecksums]: await recorded(beforeChecksums),
     [lastRelease]: await recorded(lastRelease),
     this: await bundleLibrary(root, [withFilesAndYjs]),
   } satisfies Record<PageBuild, string>);

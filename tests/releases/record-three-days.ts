@@ -1,7 +1,7 @@
 /**
- * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 1.7.0:
+ * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 1.8.0:
  *
- *   npx tsx tests/releases/record-three-days.ts <checkout of 1.7.0, with lib/ built>
+ *   npx tsx tests/releases/record-three-days.ts <checkout of 1.8.0, with lib/ built>
  */
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -22,7 +22,7 @@ import { type Backup, fileOf, names, type PackedList, packedList, type ThreeDays
 import { versionedText, visitVersionedText } from './versioned-text.ts';
 
 const [, , checkout] = process.argv;
-if (checkout === undefined) throw new Error('Name a checkout of 1.7.0.');
+if (checkout === undefined) throw new Error('Name a checkout of 1.8.0.');
 const worker = resolve(checkout, 'lib/src/keeper/cloudflare/index.js');
 const node = findNewerNode();
 if (node === undefined) throw new Error(withoutNewerNode);

@@ -1,8 +1,9 @@
-/** The recordings of 1.3.0 to 1.7.0, which record-three-days.ts makes. README.md describes their content. */
+/** The recordings of 1.3.0 to 1.8.0, which record-three-days.ts makes. README.md describes their content. */
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import type { EarlierDay } from '../../src/index.ts';
 import type {
+  beforeChecksums,
   beforeOverwriteRecords,
   beforeQuickRequests,
   beforeTextVersions,
@@ -38,6 +39,7 @@ export type Release =
   | typeof beforeOverwriteRecords
   | typeof beforeTextVersions
   | typeof beforeQuickRequests
+  | typeof beforeChecksums
   | typeof lastRelease;
 
 export const fileOf = (build: Release, name: HostName | 'list'): URL =>
