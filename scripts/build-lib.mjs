@@ -5,8 +5,7 @@
  * existing import maps do not name.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { buildCli } from './build-cli.mjs';
@@ -60,21 +59,6 @@ for (const folder of ['lib/src/keeper/node', 'lib/src/vite'])
     if (!/^(server|vite|vite-types|precache)\.d\.ts/.test(name)) rmSync(`${folder}/${name}`, { recursive: true });
 buildCli('lib/cli');
 await buildWebEntries();
-
-// A file that an entry has named stays in each 1.x (docs/COMPATIBILITY.md).
-for (const [file, module] of Object.entries({
-  'lib/cli/server.d.ts': '../src/keeper/node/server.js',
-  'lib/cli/vite.d.ts': '../src/vite/vite.js',
-  'lib/signaling-server/cloudflare/index.d.ts': '../../src/server/cloudflare/index.js',
-  'lib/signaling-server/cloudflare/index.js': '../../src/server/cloudflare/index.js',
-  'lib/signaling-server/cloudflare/keeper/index.d.ts': '../../../src/keeper/cloudflare/index.js',
-  'lib/signaling-server/cloudflare/keeper/index.js': '../../../src/keeper/cloudflare/index.js',
-})) {
-  const types = readFileSync(join(dirname(file), module.replace(/js$/, 'd.ts')), 'utf8');
-  const exported = /^export default /m.test(types) ? ['*', '{ default }'] : ['*'];
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, exported.map((names) => `export ${names} from '${module}';\n`).join(''));
-}
 
 /**
  * Makes a compiled module import a file of the package in place of a library.

@@ -89,8 +89,6 @@ export type {
   CollectionOptions,
   CollectionSnapshot,
   ElementOf,
-  FullCollection,
-  FullCollectionSnapshot,
   NumberField,
 } from './collection/api.ts';
 export { InvalidItemError, type ItemIssue, MissingItemError, OutdatedError } from './collection/errors.ts';

@@ -1,14 +1,14 @@
 /** Versions 1 and 2 of one application in one room. Version 2 has renamed `name` to `title`. */
 import { expect, type Page } from '@playwright/test';
 import type { RunningServer } from '../../signaling-server/server.ts';
-import type { FullCollection } from '../../src/index.ts';
+import type { Collection } from '../../src/index.ts';
 import { test } from '../../src/testing/playwright.ts';
 import { bundleLibrary } from '../../tests/releases/library.ts';
 import { recorded } from '../../tests/releases/other-builds.ts';
 import { addressOf, serveBuilds } from '../../tests/releases/served.ts';
 
 declare global {
-  var taskList: FullCollection<Record<string, unknown>>;
+  var taskList: Collection<Record<string, unknown>>;
 }
 
 let server: RunningServer;

@@ -389,7 +389,7 @@ for (const build of ['tabring-0.1.0', 'tabring-12d161e'] as const)
       ],
     ]);
     const { ring, alarms } = await nth(cluster.tabs, 0).view();
-    expect(ring.config).toMatchObject({ n: 3, tombstoneMs: 600_000, reapMemoryMs: 604_800_000 });
+    expect(ring.config).toMatchObject({ n: 3, reapMemoryMs: 604_800_000 });
     expect(alarms).toEqual([]);
     const held = await cluster.all(async (tab) => (await tab.view()).hints.held);
     expect(held.reduce((sum, count) => sum + count, 0)).toBeGreaterThan(0);

@@ -146,7 +146,6 @@ test('[CFG-1] configure() refuses impossible settings, and its changes hold in a
     suspectAfterMs: number,
     hedgeAfterMs: number,
     requestTimeoutMs: number,
-    tombstoneMs: number,
     reapMemoryMs: number,
     outAfterMs: 600_000,
     removeAfterMs: 0,
@@ -156,16 +155,16 @@ test('[CFG-1] configure() refuses impossible settings, and its changes hold in a
   });
 
   const refusals = await first.page.evaluate(async () => {
-    const impossible = [{ n: 17 }, { w: 4 }, { n: 1 }, { r: 1.5 }, { tombstoneMs: 0 }, { removeAfterMs: Number.NaN }];
+    const impossible = [{ n: 17 }, { w: 4 }, { n: 1 }, { r: 1.5 }, { reapMemoryMs: 0 }, { removeAfterMs: Number.NaN }];
     const errors = impossible.map((change) => tabring.configure(change).then(() => 'no error', String));
     return Promise.all(errors);
   });
   expect(refusals).toEqual(refusals.map(() => expect.stringMatching(/^RangeError: configure: \w+ must be/)));
   expect(await configOf(first)).toEqual(founded);
 
-  await first.page.evaluate(() => tabring.configure({ w: 3, tombstoneMs: 60_000 }));
+  await first.page.evaluate(() => tabring.configure({ w: 3, reapMemoryMs: 60_000 }));
   const changed = await configOf(first);
-  expect(changed).toEqual({ ...founded, w: 3, tombstoneMs: 60_000, version: number });
+  expect(changed).toEqual({ ...founded, w: 3, reapMemoryMs: 60_000, version: number });
   expect(changed.version).toBeGreaterThan(0);
   await cluster.until(async () => {
     expect(await cluster.all(configOf)).toEqual([changed, changed, changed]);
@@ -174,7 +173,7 @@ test('[CFG-1] configure() refuses impossible settings, and its changes hold in a
 
   // Settings that are not named stay, and a later change has a higher version.
   await second.page.evaluate(() => tabring.configure({ w: 2 }));
-  expect(await configOf(second)).toMatchObject({ w: 2, tombstoneMs: 60_000 });
+  expect(await configOf(second)).toMatchObject({ w: 2, reapMemoryMs: 60_000 });
   expect((await configOf(second)).version).toBeGreaterThan(changed.version);
 });
 

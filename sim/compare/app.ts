@@ -1,6 +1,6 @@
 /** The page that each device of a program opens. It uses only the public API. */
 import { Doc } from 'yjs';
-import { type FullCollection, json, openCollection, openStore, pageInvitation, type Store } from '../../src/index.ts';
+import { type Collection, json, openCollection, openStore, pageInvitation, type Store } from '../../src/index.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';
 import type { Device } from '../histories/platform/device.ts';
 import { Tab } from '../histories/platform/tab.ts';
@@ -16,7 +16,7 @@ export interface Item {
 export class App {
   readonly tab: Tab;
   readonly store: Store<string>;
-  readonly list: FullCollection<Item>;
+  readonly list: Collection<Item>;
   readonly #texts = new Map<string, TabringProvider>();
 
   static async open(device: Device, address: string, host: string, conditions: readonly Condition[]): Promise<App> {
@@ -32,7 +32,7 @@ export class App {
     });
   }
 
-  private constructor(tab: Tab, store: Store<string>, list: FullCollection<Item>) {
+  private constructor(tab: Tab, store: Store<string>, list: Collection<Item>) {
     this.tab = tab;
     this.store = store;
     this.list = list;

@@ -4,7 +4,7 @@ import { initProseMirrorDoc, updateYFragment } from 'y-prosemirror';
 import { Doc } from 'yjs';
 import { canonicalOf } from '../../src/collection/json.ts';
 import { type FileReference, openFiles } from '../../src/files/index.ts';
-import { type FullCollection, openCollection } from '../../src/index.ts';
+import { type Collection, openCollection } from '../../src/index.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';
 import type { Page } from './page.ts';
 
@@ -47,7 +47,7 @@ export type Content = Readonly<Record<string, string>>;
 export class Cookbook {
   readonly page: Page;
   readonly name: string;
-  readonly cards: FullCollection<Card>;
+  readonly cards: Collection<Card>;
   readonly #plain: TabringProvider;
   readonly #rich: TabringProvider;
 
@@ -55,7 +55,7 @@ export class Cookbook {
     return new Cookbook(page, name, await openCollection<Card>(page.store, `${name}/`));
   }
 
-  private constructor(page: Page, name: string, cards: FullCollection<Card>) {
+  private constructor(page: Page, name: string, cards: Collection<Card>) {
     this.page = page;
     this.name = name;
     this.cards = cards;

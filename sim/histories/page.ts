@@ -2,7 +2,7 @@
 import { Doc } from 'yjs';
 import { FileError, type FileReference, openFiles } from '../../src/files/index.ts';
 import {
-  type FullCollection,
+  type Collection,
   json,
   openCollection,
   openStore,
@@ -59,7 +59,7 @@ export class Page {
   readonly tab: Tab;
   readonly options: StoreOptions<unknown>;
   readonly store: Store<unknown>;
-  readonly list: FullCollection<Item>;
+  readonly list: Collection<Item>;
   readonly provider: TabringProvider;
   readonly shownAt = clock.now;
   editedAt = clock.now;

@@ -35,8 +35,6 @@ export interface RingConfig {
    * ([REQ-1], [REQ-2]).
    */
   requestTimeoutMs: number;
-  /** @deprecated It is accepted, and has no effect: deletions leave no tombstones. `reapMemoryMs` says how long they are remembered. */
-  tombstoneMs: number;
   /** Nodes remember a deleted key in full at least this long; from 1,000, default 7 days ([DEL-2]). */
   reapMemoryMs: number;
   /**

@@ -199,18 +199,8 @@ export class StorageFailure extends Error {
   }
 }
 
-/** A record that earlier versions kept between two openings. This version ignores it. */
-interface CleanMark {
-  readonly epoch: number;
-  readonly actor: string;
-  readonly seq: number;
-  readonly keys: string;
-}
-
 /** The contents of a database, without the values. */
 export interface Stored extends Opened {
-  /** @deprecated The store ignores it. Leave it out. */
-  readonly mark?: CleanMark;
   /** The entries that are not in `entries`, each key once: where there are many, the node is of use before all are read ([STO-7]). */
   readonly rest?: AsyncIterable<StoredEntries>;
 }
@@ -236,8 +226,6 @@ export interface StoragePort {
    * other keys ([STO-7]). It may leave deleted keys to `rest`. Once it has ended, `rest` may leave out what it gave.
    */
   readPrefix?(prefix: string): AsyncIterable<StoredEntries>;
-  /** @deprecated The store never calls it. Leave it out. */
-  mark?(mark: CleanMark): void;
   /** Closes the database. */
   close(): Promise<void>;
   /** Deletes the database, after `close`. */

@@ -12,7 +12,7 @@ import { ClosedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
 import { editGuardOf } from '../browser/edit-guard.ts';
-import type { Collection, CollectionOptions, FullCollection } from '../collection/api.ts';
+import type { Collection, CollectionOptions } from '../collection/api.ts';
 import { newId } from '../collection/editing/new-id.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
 import { onMoment, StoreWait } from '../store/awaited-rooms.ts';
@@ -23,8 +23,8 @@ import { copyOf } from './same.ts';
 import {
   type CollectionName,
   type CollectionUser,
+  type CollectionValues,
   type EditCall,
-  type FullCollectionValues,
   notOpen,
   SharedCollection,
 } from './shared-collection.ts';
@@ -32,12 +32,19 @@ import {
 /** The methods of a collection that a component has. It may call them before the collection has opened, and ignore their promises. */
 export type CollectionMethods<T, Input = T> = Pick<
   Collection<T, Input>,
-  'set' | 'patch' | 'unset' | 'increment' | 'delete' | 'newId' | 'conflicts'
+  | 'set'
+  | 'seed'
+  | 'patch'
+  | 'unset'
+  | 'increment'
+  | 'add'
+  | 'remove'
+  | 'delete'
+  | 'undo'
+  | 'redo'
+  | 'newId'
+  | 'conflicts'
 >;
-
-/** The `CollectionMethods`, and those that a `FullCollection` adds. */
-export type FullCollectionMethods<T, Input = T> = CollectionMethods<T, Input> &
-  Pick<FullCollection<T, Input>, 'seed' | 'add' | 'remove' | 'undo' | 'redo'>;
 
 type Fields = Record<string, unknown>;
 
@@ -74,10 +81,10 @@ export class CollectionUse implements CollectionUser {
   /** The edits that wait for a store whose room no opening names. */
   readonly #early: (() => void)[] = [];
   readonly #guardEdits = editGuardOf();
-  #withoutStore: FullCollectionValues<unknown> = notOpen;
+  #withoutStore: CollectionValues<unknown> = notOpen;
   /** Why an edit has reached no collection, until the next edit. */
   #refusal: ClosedError | undefined;
-  #withRefusal: { readonly of: object; readonly values: FullCollectionValues<unknown> } | undefined;
+  #withRefusal: { readonly of: object; readonly values: CollectionValues<unknown> } | undefined;
 
   constructor(source: StoreSource<CollectionStore>, prefix: string, options: CollectionOptions<unknown>) {
     const store = storeOf(source);
@@ -108,7 +115,7 @@ export class CollectionUse implements CollectionUser {
   }
 
   /** Returns the same object until the state changes. */
-  readonly now = (): FullCollectionValues<unknown> => {
+  readonly now = (): CollectionValues<unknown> => {
     const values = this.#find()?.values ?? this.#withoutStore;
     if (this.#refusal === undefined) return values;
     if (this.#withRefusal?.of !== values)
@@ -130,7 +137,7 @@ export class CollectionUse implements CollectionUser {
     };
   };
 
-  readonly methods: FullCollectionMethods<unknown, Fields> = {
+  readonly methods: CollectionMethods<unknown, Fields> = {
     set: (id, item) => {
       const seesItems = this.#opened() !== undefined;
       return this.#editWith(id, item, (collection, fields) => collection[seesItems ? 'set' : 'setUnseen'](id, fields));

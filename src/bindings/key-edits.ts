@@ -8,14 +8,13 @@
  * The invariant: `values` is the result of all these edits, in their order. While it is defined, components show it in place of the watcher's
  * values, which may be older than the last letter typed.
  */
-import type { Context, Receipt, RequestOptions } from '../api/api.ts';
+import type { Context, Receipt, RequestOptions, Store } from '../api/api.ts';
 import { ValueTooLargeError } from '../api/errors.ts';
 import { Pacer, Pause } from '../async/pacing.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { hasSeen } from '../store/requests/answers.ts';
 import { callNumber } from '../store/requests/pending-deletes.ts';
 import { isObject } from '../store/validation.ts';
-import type { KeyStore } from './key-store.ts';
 import { copyOf, isSame } from './same.ts';
 
 /** After a write has ended, further edits wait this long, so that they share a put. */
@@ -52,7 +51,7 @@ export class KeyEdits {
   values: unknown[] | undefined;
   /** Why the last edit was taken back, until the next edit. */
   error: unknown;
-  readonly #store: KeyStore<unknown>;
+  readonly #store: Store<unknown>;
   readonly #key: string;
   readonly #changed: () => void;
   readonly #pause = new Pause(pauseMs);
@@ -63,7 +62,7 @@ export class KeyEdits {
   /** The result of the last write, until a reading has seen it. */
   #written: Required<Read> | undefined;
 
-  constructor(store: KeyStore<unknown>, key: string, changed: () => void) {
+  constructor(store: Store<unknown>, key: string, changed: () => void) {
     this.#store = store;
     this.#key = key;
     this.#changed = changed;

@@ -11,27 +11,15 @@ import type { PresenceOptions } from '../presence/open-presence.ts';
 import { openingsOfControllers, SourceReader } from '../store/extensions/source-reader.ts';
 import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import type { SyncState } from '../store/sync/api.ts';
-import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
-import type { KeyStore } from './key-store.ts';
+import { type CollectionMethods, CollectionUse } from './collection-use.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
-import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
+import { type CollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { checking, type SyncUse, syncUseOf } from './sync-use.ts';
 import { type KeyValues, WatchedKey } from './watched-key.ts';
 
-export type {
-  CollectionMethods,
-  CollectionValues,
-  FullCollectionMethods,
-  FullCollectionValues,
-  KeyStore,
-  KeyValues,
-  Opening,
-  PresenceValues,
-  SharedStoreOptions,
-  SyncState,
-};
+export type { CollectionMethods, CollectionValues, KeyValues, Opening, PresenceValues, SharedStoreOptions, SyncState };
 
 /**
  * The base of all controllers. While the host is connected, it subscribes to an object and updates the host when that object changes. At each
@@ -157,7 +145,7 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
 
   constructor(
     host: ReactiveControllerHost,
-    what: () => readonly [source: StoreSource<KeyStore<T>>, key: string],
+    what: () => readonly [source: StoreSource<Store<T>>, key: string],
     merge: (siblings: T[]) => V = () => undefined as V,
   ) {
     super(host, (watched, reader) => {
@@ -220,7 +208,7 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
  */
 export class CollectionController<T = Record<string, unknown>, Input = T>
   extends Following<CollectionUse>
-  implements FullCollectionValues<T>
+  implements CollectionValues<T>
 {
   constructor(
     host: ReactiveControllerHost,
@@ -300,21 +288,20 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
   /** As `Collection.delete`. */
   readonly delete: CollectionMethods<T, Input>['delete'] = (id) => this.#methods.delete(id);
 
-  /** As `FullCollection.seed`. */
-  readonly seed: FullCollectionMethods<T, Input>['seed'] = (id, item) => this.#methods.seed(id, item);
+  /** As `Collection.seed`. */
+  readonly seed: CollectionMethods<T, Input>['seed'] = (id, item) => this.#methods.seed(id, item);
 
-  /** As `FullCollection.add`. */
-  readonly add: FullCollectionMethods<T, Input>['add'] = (id, field, value) => this.#methods.add(id, field, value);
+  /** As `Collection.add`. */
+  readonly add: CollectionMethods<T, Input>['add'] = (id, field, value) => this.#methods.add(id, field, value);
 
-  /** As `FullCollection.remove`. */
-  readonly remove: FullCollectionMethods<T, Input>['remove'] = (id, field, value) =>
-    this.#methods.remove(id, field, value);
+  /** As `Collection.remove`. */
+  readonly remove: CollectionMethods<T, Input>['remove'] = (id, field, value) => this.#methods.remove(id, field, value);
 
-  /** As `FullCollection.undo`. */
-  readonly undo: FullCollectionMethods<T, Input>['undo'] = () => this.#methods.undo();
+  /** As `Collection.undo`. */
+  readonly undo: CollectionMethods<T, Input>['undo'] = () => this.#methods.undo();
 
-  /** As `FullCollection.redo`. */
-  readonly redo: FullCollectionMethods<T, Input>['redo'] = () => this.#methods.redo();
+  /** As `Collection.redo`. */
+  readonly redo: CollectionMethods<T, Input>['redo'] = () => this.#methods.redo();
 
   /** As `Collection.newId`. */
   readonly newId = (): string => this.#methods.newId();
@@ -323,13 +310,13 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
   readonly conflicts: CollectionMethods<T, Input>['conflicts'] = (id) => this.#methods.conflicts(id);
 
   /** The cast relies on the schema to check the types, or on the caller if there is no schema. */
-  get #now(): FullCollectionValues<T> {
-    return (this.followed?.now() ?? notOpen) as FullCollectionValues<T>;
+  get #now(): CollectionValues<T> {
+    return (this.followed?.now() ?? notOpen) as CollectionValues<T>;
   }
 
-  get #methods(): FullCollectionMethods<T, Input> {
+  get #methods(): CollectionMethods<T, Input> {
     // An edit may come before the first update, or between a change of a property and the update.
-    return this.refresh().methods as unknown as FullCollectionMethods<T, Input>;
+    return this.refresh().methods as unknown as CollectionMethods<T, Input>;
   }
 }
 

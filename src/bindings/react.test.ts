@@ -98,10 +98,7 @@ test("[BIND-14] a key's kept functions call the wrapper that the component has p
   const { component, now } = using(() => {
     const opening = useStore({ room: 'kitchen', signaling, ports, codec: json<number>() });
     const { store } = opening;
-    const readOnly = useMemo(
-      () => store && { get: store.get, watch: store.watch, update: refuse, delete: refuse },
-      [store],
-    );
+    const readOnly = useMemo(() => store && { ...store, update: refuse, delete: refuse }, [store]);
     return useKey<number>({ ...opening, store: readOnly }, 'count');
   });
   await render(component, {});

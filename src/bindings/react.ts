@@ -12,29 +12,17 @@ import type { PresenceOptions } from '../presence/open-presence.ts';
 import { openUserName } from '../room/names/user-name.ts';
 import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import type { SyncState } from '../store/sync/api.ts';
-import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
+import { type CollectionMethods, CollectionUse } from './collection-use.ts';
 import { ConflictsReader } from './conflicts-reader.ts';
 import { type Functions, forwarderOf } from './kept-functions.ts';
-import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
-import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
+import { type CollectionValues, notOpen } from './shared-collection.ts';
 import type { Opening, SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { checking, syncUseOf } from './sync-use.ts';
 import { type KeyValues, loading, WatchedKey } from './watched-key.ts';
 
-export type {
-  CollectionMethods,
-  CollectionValues,
-  FullCollectionMethods,
-  FullCollectionValues,
-  KeyStore,
-  KeyValues,
-  Opening,
-  PresenceValues,
-  SharedStoreOptions,
-  SyncState,
-};
+export type { CollectionMethods, CollectionValues, KeyValues, Opening, PresenceValues, SharedStoreOptions, SyncState };
 
 /**
  * The result of `useKey`. `update` and `delete` are those of the store, for this key, and show their result at once.
@@ -62,17 +50,13 @@ export function useStore<T = Uint8Array>(options: SharedStoreOptions<T> | undefi
  * Follows a key. `source` is the result of `useStore`, or a store. With `merge`, such as `union.union`, the result also has a `value`: all
  * versions merged into one. `merge` gets an empty list while the key loads, and for a key without a value.
  */
-export function useKey<T>(source: StoreSource<KeyStore<T>>, key: string): UsedKey<T>;
+export function useKey<T>(source: StoreSource<Store<T>>, key: string): UsedKey<T>;
 export function useKey<T, V>(
-  source: StoreSource<KeyStore<T>>,
+  source: StoreSource<Store<T>>,
   key: string,
   merge: (siblings: T[]) => V,
 ): UsedKey<T> & { readonly value: V };
-export function useKey<T>(
-  source: StoreSource<KeyStore<T>>,
-  key: string,
-  merge?: (siblings: T[]) => unknown,
-): UsedKey<T> {
+export function useKey<T>(source: StoreSource<Store<T>>, key: string, merge?: (siblings: T[]) => unknown): UsedKey<T> {
   const [held, hold] = useState(() => new WatchedKey(source, key));
   const watched = held.next(source, key);
   if (watched !== held) hold(watched);
@@ -81,14 +65,11 @@ export function useKey<T>(
   return { ...now, ...edits, ...(merge && { value: watched.merged(merge) }) };
 }
 
-/** The basic members of a `FullUsedCollection`: a type for props and test doubles. */
-export type UsedCollection<T, Input = T> = CollectionValues<T> & CollectionMethods<T, Input>;
-
 /**
  * The result of `useCollection`. Its methods change with the prefix, the room or the store, but not when the awaited store opens.
  * `conflicts` changes whenever it would give another answer than before.
  */
-export type FullUsedCollection<T, Input = T> = FullCollectionValues<T> & FullCollectionMethods<T, Input>;
+export type UsedCollection<T, Input = T> = CollectionValues<T> & CollectionMethods<T, Input>;
 
 /**
  * Follows the items under a prefix, as `openCollection` does. `source` is the result of `useStore`, or a store. Edits wait until the store is
@@ -98,12 +79,12 @@ export function useCollection<Schema extends StandardSchemaV1>(
   source: StoreSource<Store<unknown>>,
   prefix: string,
   options: CollectionOptions<unknown> & { schema: Schema },
-): FullUsedCollection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>;
+): UsedCollection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>;
 export function useCollection<T = Record<string, unknown>, Input = T>(
   source: StoreSource<Store<unknown>>,
   prefix: string,
   options?: CollectionOptions<T>,
-): FullUsedCollection<T, Input>;
+): UsedCollection<T, Input>;
 export function useCollection(
   source: StoreSource<Store<unknown>>,
   prefix: string,

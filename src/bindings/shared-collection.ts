@@ -7,7 +7,7 @@
  */
 import { callListener } from '../async/call-listener.ts';
 import { editGuardOf } from '../browser/edit-guard.ts';
-import type { CollectionOptions, CollectionSnapshot, FullCollectionSnapshot } from '../collection/api.ts';
+import type { CollectionOptions, CollectionSnapshot } from '../collection/api.ts';
 import type { LiveCollection } from '../collection/collection.ts';
 import type { InvalidItemError } from '../collection/errors.ts';
 import { consoleReport } from '../collection/list/console-report.ts';
@@ -24,11 +24,8 @@ export interface CollectionValues<T> extends CollectionSnapshot<T> {
   readonly error: unknown;
 }
 
-/** The state of a collection in a component, with all fields of its snapshot. */
-export interface FullCollectionValues<T> extends CollectionValues<T>, FullCollectionSnapshot<T> {}
-
 /** The state before the collection is open. Server-side rendering shows it too. */
-export const notOpen: FullCollectionValues<never> = {
+export const notOpen: CollectionValues<never> = {
   items: new Map<string, never>(),
   status: 'loading',
   pending: 0,
@@ -64,7 +61,7 @@ const shared = /* @__PURE__ */ new Registry<SharedCollection>({ lingers: true })
 
 export class SharedCollection {
   /** The same object until the state changes. */
-  values: FullCollectionValues<unknown> = notOpen;
+  values: CollectionValues<unknown> = notOpen;
   collection: LiveCollection<unknown> | undefined;
   readonly #name: CollectionName;
   readonly #users = new Set<CollectionUser>();

@@ -5,11 +5,10 @@
  * The invariant: the watcher runs while it has a listener or a pending edit. It restarts after an error that another tab can fix, such as a value
  * that does not decode.
  */
-import type { Context, Receipt, Versions } from '../api/api.ts';
+import type { Context, Receipt, Store, Versions } from '../api/api.ts';
 import { ClosedError, DecodeError, KeyError, SiblingsTooLargeError } from '../api/errors.ts';
 import { ReadRetries } from '../store/extensions/read-retries.ts';
 import { type Edit, KeyEdits } from './key-edits.ts';
-import type { KeyStore } from './key-store.ts';
 import { Registry } from './registry.ts';
 
 /** If the watcher has not reported a written edit after this time, a get reads the key. */
@@ -27,7 +26,7 @@ type Listener = (reading: Reading, editError: unknown) => void;
 const shared = new Registry<SharedWatch>({ lingers: false });
 
 /** Calls the listener with each reading, and at once if there is one already. Returns a function that ends this. */
-export function listenToKey(store: KeyStore<unknown>, key: string, listener: Listener): () => void {
+export function listenToKey(store: Store<unknown>, key: string, listener: Listener): () => void {
   const watch = SharedWatch.of(store, key);
   const release = shared.hold(watch);
   watch.listeners.add(listener);
@@ -39,7 +38,7 @@ export function listenToKey(store: KeyStore<unknown>, key: string, listener: Lis
 }
 
 /** Shows the edit to all listeners of the key at once, and writes it. */
-export function editKey(store: KeyStore<unknown>, key: string, edit: Edit): Promise<Receipt> {
+export function editKey(store: Store<unknown>, key: string, edit: Edit): Promise<Receipt> {
   const watch = SharedWatch.of(store, key);
   // The watcher stays until the edit is written, even if its component unmounts, so that the next component shows the edit.
   const release = shared.hold(watch);
@@ -50,18 +49,18 @@ class SharedWatch {
   readonly listeners = new Set<Listener>();
   reading: Reading | undefined;
   readonly edits: KeyEdits;
-  readonly #store: KeyStore<unknown>;
+  readonly #store: Store<unknown>;
   readonly #key: string;
   readonly #end = new AbortController();
   /** Set while the key cannot be read, or is out of reach. */
   #retries: ReadRetries | undefined;
   #editCheck: ReturnType<typeof setTimeout> | undefined;
 
-  static of(store: KeyStore<unknown>, key: string): SharedWatch {
+  static of(store: Store<unknown>, key: string): SharedWatch {
     return shared.find((watch) => watch.#store === store && watch.#key === key) ?? new SharedWatch(store, key);
   }
 
-  private constructor(store: KeyStore<unknown>, key: string) {
+  private constructor(store: Store<unknown>, key: string) {
     this.#store = store;
     this.#key = key;
     this.edits = new KeyEdits(store, key, () => this.#tell());

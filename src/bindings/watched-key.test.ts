@@ -91,15 +91,3 @@ test('[BIND-5] a key that is out of reach differs from an empty one, until its o
   expect(watched.now().values).toEqual([]);
   stop();
 });
-
-test('a wrapper with only `get`, `watch`, `update` and `delete` is store enough', async () => {
-  const { get, watch, update, delete: remove } = await open(new MemoryHub());
-  const watched = new WatchedKey({ get, watch, update, delete: remove }, 'list');
-  const stop = watched.follow(() => undefined);
-  await watched.update(() => ['tea']);
-  await until(() => watched.now().values.length === 1);
-  expect((await get('list')).values).toEqual([['tea']]);
-  await watched.delete();
-  expect((await get('list')).found).toBe('deleted');
-  stop();
-});

@@ -13,7 +13,6 @@ import type { SlotReader } from './codec-slot.ts';
 import { decodeReading, readsDifferently } from './decoded-reading.ts';
 import { keepFunctions } from './kept-functions.ts';
 import type { Edit, WriteOptions } from './key-edits.ts';
-import type { KeyStore } from './key-store.ts';
 import { isSameRoom, type NamedRoom, roomNamedBy } from './named-room.ts';
 import { isSame } from './same.ts';
 import { editKey, listenToKey, type Reading } from './shared-watch.ts';
@@ -40,7 +39,7 @@ export interface KeyValues<T> {
 export const loading: KeyValues<never> = { state: 'loading', values: [], error: undefined };
 
 export class WatchedKey<T> {
-  readonly #store: KeyStore<T> | undefined;
+  readonly #store: Store<T> | undefined;
   /** Undefined if the component passes a store, or `undefined`. */
   #room: NamedRoom | undefined;
   readonly #key: string;
@@ -52,14 +51,14 @@ export class WatchedKey<T> {
   #merged: { readonly merge?: unknown; readonly values?: T[]; readonly value?: unknown } = {};
 
   /** Without a store the key is loading. */
-  constructor(source: StoreSource<KeyStore<T>>, key: string) {
+  constructor(source: StoreSource<Store<T>>, key: string) {
     this.#store = storeOf(source);
     this.#room = roomNamedBy(source);
     this.#key = key;
   }
 
   /** Returns this object if the store, the key and the awaited room are the same, and otherwise a new one. */
-  next(source: StoreSource<KeyStore<T>>, key: string): WatchedKey<T> {
+  next(source: StoreSource<Store<T>>, key: string): WatchedKey<T> {
     const [store, room] = [storeOf(source), roomNamedBy(source)];
     if (store === this.#store && key === this.#key && (store !== undefined || isSameRoom(room, this.#room))) {
       // The latest opening has the component's present codec.
@@ -147,7 +146,7 @@ export class WatchedKey<T> {
       : this.#whenOpen((opened) => opened.delete(options));
 
   /** A shared store stays open until the edit is written ([BIND-1]). */
-  #edit(store: KeyStore<T>, edit: Edit): Promise<Receipt> {
+  #edit(store: Store<T>, edit: Edit): Promise<Receipt> {
     const parts = partsOf(store);
     if (parts === undefined) return editKey(store, this.#key, edit);
     return parts.calls.promise(editKey(parts.store, this.#key, edit));

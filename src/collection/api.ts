@@ -38,10 +38,6 @@ export interface CollectionSnapshot<T> {
   readonly status: 'loading' | 'live' | 'offline';
   /** The number of this tab's edits that have no receipt yet. */
   readonly pending: number;
-}
-
-/** The snapshot of a `FullCollection`. */
-export interface FullCollectionSnapshot<T> extends CollectionSnapshot<T> {
   /** The ids with a write or delete of this device that no other device has, or not the keeper if the room asks for one ([SYNC-10]). */
   readonly unsynced: ReadonlySet<string>;
   /** The number of invalid items that `items` leaves out. */
@@ -68,7 +64,7 @@ export type ArrayField<T> = { [K in keyof T]-?: [ElementOf<T[K]>] extends [never
 export type NumberField<T> = { [K in keyof T]-?: number extends T[K] ? K : never }[keyof T] & string;
 
 /**
- * The items under one prefix, with the basic methods of a `FullCollection`. All methods also work apart from the object.
+ * The items under one prefix: the result of `openCollection`. All methods also work apart from the object.
  *
  * Each edit shows at once, and resolves with the receipt of its put ([COLL-3]). If it fails, it is taken back and rejects ([COLL-4]):
  * like `Store.put`, with a TypeError for a value that JSON cannot represent, and with an InvalidItemError if the schema refuses the item.
@@ -110,21 +106,6 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
    */
   delete(id: string): Promise<Receipt>;
   /**
-   * For each field that was written concurrently: the values that were not chosen, latest first ([COLL-6]). A patch of the field ends
-   * the conflict. When the result changes, there is a new snapshot.
-   */
-  conflicts(id: string): { readonly [K in keyof Input]?: readonly Input[K][] };
-  /** The items that the snapshot leaves out, each with the reason. An edit that makes one valid, or a delete, repairs it. */
-  invalid(): ReadonlyMap<string, InvalidItemError>;
-  /** Sends the edits that wait, and resolves when they have ended ([COLL-12]). Further edits reject with a ClosedError. */
-  close(): Promise<void>;
-}
-
-/** The result of `openCollection`. Later versions may add members, so give a test double the type `Collection`. */
-export interface FullCollection<T, Input = T> extends Collection<T, Input> {
-  snapshot(): FullCollectionSnapshot<T>;
-  subscribe(listener: (snapshot: FullCollectionSnapshot<T>) => void): () => void;
-  /**
    * Writes initial data, which loses against every edit and delete of the item ([COLL-14]). Call it at each start, also offline. It looks
    * for the item first, and resolves with undefined if there is nothing to write.
    */
@@ -143,4 +124,13 @@ export interface FullCollection<T, Input = T> extends Collection<T, Input> {
   undo(): Promise<boolean>;
   /** Takes back the last `undo`, unless an edit has followed it. */
   redo(): Promise<boolean>;
+  /**
+   * For each field that was written concurrently: the values that were not chosen, latest first ([COLL-6]). A patch of the field ends
+   * the conflict. When the result changes, there is a new snapshot.
+   */
+  conflicts(id: string): { readonly [K in keyof Input]?: readonly Input[K][] };
+  /** The items that the snapshot leaves out, each with the reason. An edit that makes one valid, or a delete, repairs it. */
+  invalid(): ReadonlyMap<string, InvalidItemError>;
+  /** Sends the edits that wait, and resolves when they have ended ([COLL-12]). Further edits reject with a ClosedError. */
+  close(): Promise<void>;
 }

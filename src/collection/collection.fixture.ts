@@ -1,7 +1,7 @@
 /** Collections on the rings of `store.fixture.ts`. They close with their stores. */
 import type { Store } from '../api/api.ts';
 import { until, within } from '../store/store.fixture.ts';
-import type { Collection, CollectionOptions, FullCollection } from './api.ts';
+import type { Collection, CollectionOptions } from './api.ts';
 import { openCollection } from './open-collection.ts';
 
 export interface Todo {
@@ -20,7 +20,7 @@ export async function todosOf(
   store: Pick<Store<unknown>, 'bytes' | 'closed'>,
   options?: CollectionOptions<Todo>,
   prefix = 'todo/',
-): Promise<FullCollection<Todo>> {
+): Promise<Collection<Todo>> {
   const todos = await within(openCollection<Todo>(store, prefix, options));
   await until(() => isLive(todos));
   return todos;

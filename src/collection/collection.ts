@@ -15,7 +15,7 @@ import type { DeleteListener, OpenCollection } from '../store/extensions/open-co
 import { attachmentsOf } from '../store/internals.ts';
 import type { PendingDeletes } from '../store/requests/pending-deletes.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
-import type { CollectionOptions, CollectionSnapshot, FullCollection, FullCollectionSnapshot } from './api.ts';
+import type { Collection, CollectionOptions, CollectionSnapshot } from './api.ts';
 import { type Edit, needsItem } from './editing/edit.ts';
 import type { EditOrder, Turn } from './editing/edit-order.ts';
 import {
@@ -70,7 +70,7 @@ interface Call<Result> extends Pick<Ticket, 'turn' | 'number'> {
   readonly fail: (error: unknown) => void;
 }
 
-export class LiveCollection<T> implements FullCollection<T, Fields> {
+export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #prefix: string;
   readonly #lens: ItemLens<T>;
   readonly #onError: CollectionOptions<T>['onError'];
@@ -95,7 +95,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   #status: CollectionSnapshot<T>['status'] = 'loading';
   /** The last of the ids that `newId` has made, in any tab. */
   #latestId = '';
-  #snapshot: FullCollectionSnapshot<T> | undefined;
+  #snapshot: CollectionSnapshot<T> | undefined;
   /** The valid items, the invalid ones and the unsynced ids at the time of the snapshot. */
   #items: LazyMap<T> | undefined;
   #invalid: ReadonlyMap<string, InvalidItemError> | undefined;
@@ -183,7 +183,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     onAbort([this.#ender.signal], () => all?.delete(open));
   }
 
-  snapshot(): FullCollectionSnapshot<T> {
+  snapshot(): CollectionSnapshot<T> {
     const invalid = this.#list.invalid();
     const items = this.#typed.over(this.#list.items());
     const unsynced = this.#unsynced.version();
@@ -213,7 +213,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     return this.#snapshot;
   }
 
-  subscribe(listener: (snapshot: FullCollectionSnapshot<T>) => void): () => void {
+  subscribe(listener: (snapshot: CollectionSnapshot<T>) => void): () => void {
     if (typeof listener !== 'function')
       throw new TypeError(`subscribe: the listener must be a function, not ${describeValue(listener)}`);
     return this.#subscribers.add(listener);

@@ -5,7 +5,7 @@ import { limits } from '../core/limits.ts';
 import { checkVersions } from '../store/extensions/versions.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
-import type { CollectionOptions, FullCollection } from './api.ts';
+import type { Collection, CollectionOptions } from './api.ts';
 import { LiveCollection } from './collection.ts';
 import { warnOfOverlap } from './overlaps.ts';
 import type { CollectionStore } from './surroundings.ts';
@@ -23,12 +23,12 @@ export function openCollection<Schema extends StandardSchemaV1>(
   store: CollectionStore,
   prefix: string,
   options: CollectionOptions<unknown> & { schema: Schema },
-): Promise<FullCollection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>>;
+): Promise<Collection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>>;
 export function openCollection<T = Record<string, unknown>, Input = T>(
   store: CollectionStore,
   prefix: string,
   options?: CollectionOptions<T>,
-): Promise<FullCollection<T, Input>>;
+): Promise<Collection<T, Input>>;
 export function openCollection(
   store: CollectionStore,
   prefix: string,

@@ -6,11 +6,11 @@ import type { Context } from '../api/request-options.ts';
 import { heal, idOf, isolate, newDisk, open, ring, until, within } from '../store/store.fixture.ts';
 import { pass, Server, synced } from '../store/sync/sync.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
-import type { FullCollection } from './api.ts';
+import type { Collection } from './api.ts';
 import { jsonBytes, type Todo, tea, todosOf } from './collection.fixture.ts';
 import type { LiveCollection } from './collection.ts';
 
-const saveAll = (todos: FullCollection<Todo>) =>
+const saveAll = (todos: Collection<Todo>) =>
   Promise.all([...todos.snapshot().items].map(([id, item]) => todos.set(id, structuredClone(item))));
 
 const schema = z.object({ title: z.string(), done: z.boolean(), likes: z.number() });

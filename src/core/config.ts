@@ -114,7 +114,7 @@ export interface Times {
   /** The first pause after a round of anti-entropy that moved something; it doubles, up to `syncInterval`. */
   readonly syncAgain: number;
   readonly watchLease: number;
-  /** @deprecated It is accepted, stored and sent, and has no effect: deletions leave no tombstones. */
+  /** It has no effect, and is no setting. Stored ring events have it, and it is a part of their digest. */
   readonly tombstone: number;
   /** Replaced and deleted versions are remembered for at least this long, by the room's time ([DEL-2]). */
   readonly reapMemory: number;

@@ -12,7 +12,7 @@ import { isChunk } from '../core/ring/file-keys.ts';
 import type { Entry, Found, Read, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 
 type KeyWrite = Extract<Write, { kind: 'key' }>;
-type Storage = Required<Omit<StoragePort, 'mark'>>;
+type Storage = Required<StoragePort>;
 
 /** Reads a value from another database. Undefined if it is not there. */
 export type FindValue = (key: string, dot: Dot) => Promise<Uint8Array | undefined>;

@@ -71,7 +71,7 @@ test('[STO-4] [ID-1] this build opens the ring of an earlier one, with the same 
     const { alarms, members, ring } = store.view();
     expect(alarms).toEqual([]);
     expect(members.find(({ id }) => id === away)?.status).toBe('unreachable');
-    expect(ring.config).toMatchObject({ n: 3, hedgeAfterMs: 401, tombstoneMs: 600_000, reapMemoryMs: 604_800_000 });
+    expect(ring.config).toMatchObject({ n: 3, hedgeAfterMs: 401, reapMemoryMs: 604_800_000 });
   }
   const hints = nodes.map(({ stores }) => JSON.stringify(stores.entries).split(`"hintFor":["${away}"`).length - 1);
   expect(hints.reduce((sum, count) => sum + count)).toBeGreaterThan(0);

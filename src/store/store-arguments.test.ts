@@ -68,10 +68,10 @@ describe('input from users', () => {
   });
 
   test.each([
-    { tombstoneMs: '900000' },
-    { tombstoneMs: true },
-    { tombstoneMs: null },
-    { tombstoneMs: Number.NaN },
+    { reapMemoryMs: '900000' },
+    { reapMemoryMs: true },
+    { reapMemoryMs: null },
+    { reapMemoryMs: Number.NaN },
     { removeAfterMs: 7 },
     { outAfterMs: 999 },
     { requestTimeoutMs: 60_001 },
@@ -117,11 +117,11 @@ describe('input from users', () => {
 
   test('[API-1] [CFG-1] a change counts as it was when it was given', async () => {
     const [store] = await three(json<number>());
-    const change = { tombstoneMs: 700_000 };
+    const change = { reapMemoryMs: 700_000 };
     const configured = store.configure(change);
-    change.tombstoneMs = 800_000;
+    change.reapMemoryMs = 800_000;
     await configured;
-    expect(store.view().ring.config.tombstoneMs).toBe(700_000);
+    expect(store.view().ring.config.reapMemoryMs).toBe(700_000);
   });
 
   test('[API-1] [WATCH-1] a watch ends with the signal that it was given, whatever its options are used for next', async () => {

@@ -56,9 +56,9 @@ test.each(events)(
     const again = await open(hub, disk);
     const mendedOf = { code: 'history-mended', message: expect.stringContaining('(1 of them)') };
     expect(again.view().alarms[0]).toMatchObject(mendedOf);
-    await within(again.configure({ tombstoneMs: 900_000 }));
-    const tombstones = () => [again, b, c].map((store) => store.view().ring.config.tombstoneMs);
-    await until(() => tombstones().every((ms) => ms === 900_000));
+    await within(again.configure({ reapMemoryMs: 900_000 }));
+    const memories = () => [again, b, c].map((store) => store.view().ring.config.reapMemoryMs);
+    await until(() => memories().every((ms) => ms === 900_000));
     expect(new Set([again, b, c].map((store) => store.view().ring.hash)).size).toBe(1);
     expect([again, b, c].map((store) => store.view().rejected)).toEqual([{}, {}, {}]);
 

@@ -65,9 +65,6 @@ export class MemoryDisk {
     this.lose();
   }
 
-  /** @deprecated It does nothing, and no storage calls it. */
-  mark(_: NonNullable<Stored['mark']>): void {}
-
   /** Opens the disk for a storage. An earlier one loses its connection. */
   attach(onLost: () => void): Stored {
     this.lose();
@@ -158,9 +155,6 @@ export class MemoryStorage implements StoragePort {
     const entry = read.withEntry ? structuredClone(stored?.entry) : undefined;
     return { entry, values: read.dots.map((dot) => stored?.values.get(dotName(dot))?.slice()) };
   }
-
-  /** @deprecated It does nothing. It is here for storages that pass on each call to this one. */
-  mark(_: NonNullable<Stored['mark']>): void {}
 
   async close(): Promise<void> {
     // It waits as long as a write does, so earlier writes come first.

@@ -9,12 +9,9 @@ import './provide-tools.ts';
 // biome-ignore lint/performance/noBarrelFile: this is an entry of the package.
 export { deleteDocument } from './delete-document.ts';
 export {
-  type EditorEvents,
   type ProviderEvents,
   type ProviderOptions,
   type ProviderStatus,
-  type RestoreEvents,
   TabringProvider,
-  type VersionEvents,
 } from './provider.ts';
 export type { RestoreConflict } from './restores/open-conflicts.ts';

@@ -38,33 +38,19 @@ export interface ProviderEvents {
   status: { status: ProviderStatus; connected: boolean };
   /** A write has failed and will be repeated, the page is outdated, or stored data, the `Doc` or an awareness state is unusable. Without a listener, the console gets it. */
   error: Error;
-}
-
-/** The events of a provider, and those that editors know from other providers. */
-export interface EditorEvents extends ProviderEvents {
-  /** The value of `synced`, when it has changed and after `connect()`. */
-  sync: boolean;
+  /** The value of `conflicts`, when it has changed. */
+  conflicts: readonly RestoreConflict[];
+  /** `outdated` has become true. Make the editor read-only, and ask the user to reload. */
+  outdated: true;
   /** A tab has deleted the document. `doc` keeps its content, and a further edit stores all of it again, unless a restore arrives first. */
   deleted: Doc;
+  /** The value of `synced`, when it has changed and after `connect()`. Editors know it from other providers. */
+  sync: boolean;
   /** Lexical listens to it. It never comes. */
   reload: Doc;
   /** Lexical's type of a provider has it. It never comes. */
   update: unknown;
 }
-
-/** The events of a provider about restores. */
-export interface RestoreEvents {
-  /** The value of `conflicts`, when it has changed. */
-  conflicts: readonly RestoreConflict[];
-}
-
-/** The events of a provider about versions of the application. */
-export interface VersionEvents {
-  /** `outdated` has become true. Make the editor read-only, and ask the user to reload. */
-  outdated: true;
-}
-
-type Events = EditorEvents & RestoreEvents & VersionEvents;
 
 /** The options of `TabringProvider`. */
 export interface ProviderOptions {
@@ -105,7 +91,7 @@ export class TabringProvider {
   readonly #ownsAwareness: boolean;
   readonly #seed: ProviderOptions['seed'];
   #hasOpened = false;
-  readonly #listeners = new Listeners<Events>();
+  readonly #listeners = new Listeners<ProviderEvents>();
   readonly #ending = new AbortController();
   readonly #unsynced: UnsyncedEdits;
   /** The watch that feeds the log. A disconnected provider has one only for its own edits. */
@@ -226,27 +212,15 @@ export class TabringProvider {
     return this.#conflicts.all;
   }
 
-  on<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
-  on<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
-  on<E extends keyof VersionEvents>(name: E, listener: (event: VersionEvents[E]) => void): void;
-  on<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
-  on<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
+  on<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void {
     this.#listeners.of(name).set(listener, 'on');
   }
 
-  once<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
-  once<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
-  once<E extends keyof VersionEvents>(name: E, listener: (event: VersionEvents[E]) => void): void;
-  once<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
-  once<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
+  once<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void {
     this.#listeners.of(name).set(listener, 'once');
   }
 
-  off<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
-  off<E extends keyof RestoreEvents>(name: E, listener: (event: RestoreEvents[E]) => void): void;
-  off<E extends keyof VersionEvents>(name: E, listener: (event: VersionEvents[E]) => void): void;
-  off<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
-  off<E extends keyof Events>(name: E, listener: (event: Events[E]) => void): void {
+  off<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void {
     this.#listeners.of(name).delete(listener);
   }
 

@@ -12,7 +12,7 @@ import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import { type ProviderOptions, type ProviderStatus, TabringProvider } from './provider.ts';
 import type { RestoreConflict } from './restores/open-conflicts.ts';
 
-/** The basic members of a `FullUsedDocument`: a type for props and test doubles. */
+/** The result of `useDocument`. The provider stays the same object, so render these fields and not its getters. */
 export interface UsedDocument {
   /** It has `doc` and `awareness`. Undefined until the store is open and the component is mounted. */
   readonly provider: TabringProvider | undefined;
@@ -20,10 +20,6 @@ export interface UsedDocument {
   readonly status: ProviderStatus;
   /** The provider's last error, or the reason why there is no provider. */
   readonly error: Error | undefined;
-}
-
-/** The result of `useDocument`. The provider stays the same object, so render these fields and not its getters. */
-export interface FullUsedDocument extends UsedDocument {
   /** The versions with edits that were concurrent with a restore. */
   readonly conflicts: readonly RestoreConflict[];
   /** Whether a newer page has declared this one outdated. Later edits are not stored, so make the editor read-only. */
@@ -32,7 +28,7 @@ export interface FullUsedDocument extends UsedDocument {
 
 type DocumentOptions = Pick<ProviderOptions, 'seed' | 'version' | 'minVersion'>;
 
-const opening: FullUsedDocument = {
+const opening: UsedDocument = {
   provider: undefined,
   synced: false,
   status: 'connecting',
@@ -49,14 +45,14 @@ export function useDocument(
   source: StoreSource<Store<unknown>>,
   name: string,
   { seed, version = 1, minVersion = 1 }: DocumentOptions = {},
-): FullUsedDocument {
+): UsedDocument {
   const store = storeOf(source);
   // Each render brings a new function, which must not open the document anew.
   const latestSeed = useRef(seed);
   useEffect(() => {
     latestSeed.current = seed;
   });
-  const [shown, setShown] = useState<{ store: unknown; name: string; state: FullUsedDocument }>();
+  const [shown, setShown] = useState<{ store: unknown; name: string; state: UsedDocument }>();
   useEffect(() => {
     if (!store) return;
     const options = { seed: latestSeed.current, version, minVersion };
@@ -73,7 +69,7 @@ function follow(
   store: Store<unknown>,
   name: string,
   options: DocumentOptions,
-  show: (state: FullUsedDocument) => void,
+  show: (state: UsedDocument) => void,
 ): (() => void) | undefined {
   if (store.closed.aborted) return void show({ ...opening, status: 'disconnected', error: store.closed.reason });
   const provider = new TabringProvider(store, name, new Doc(), options);

@@ -1,13 +1,13 @@
 /** Edits in the inspector, beside those of a device that is offline. */
 import { expect } from '@playwright/test';
-import { createSealedSecret, type FullCollection } from '../../src/index.ts';
+import { type Collection, createSealedSecret } from '../../src/index.ts';
 import { test } from '../../src/testing/playwright.ts';
 import { bundled } from './inspected-page.ts';
 import { serveFolder } from './serve.ts';
 
 declare global {
   /** Of app/inspector-of-tasks.js. */
-  var inspectedTasks: FullCollection<{ title: string; tags: string[] }>;
+  var inspectedTasks: Collection<{ title: string; tags: string[] }>;
 }
 
 test('an edit in the inspector keeps the changes of an offline device, and both are named', async ({ ring }) => {

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import type * as Y from 'yjs';
 import type * as FilesEntry from '../../src/files/index.ts';
-import type { FullCollection, Sync } from '../../src/index.ts';
+import type { Collection, Sync } from '../../src/index.ts';
 import type * as YjsEntry from '../../src/yjs/index.ts';
 
 type Tab = Pick<Page, 'evaluate'>;
@@ -19,7 +19,7 @@ type NoteName = (typeof noteNames)[number];
 
 declare global {
   var household: {
-    readonly cards: FullCollection<Card>;
+    readonly cards: Collection<Card>;
     readonly files: FilesEntry.Files;
     readonly notes: Readonly<Record<NoteName, YjsEntry.TabringProvider>>;
     readonly sync: Sync;

@@ -6,7 +6,7 @@ const { config } = new FixtureStore({ members: [{ status: 'up' }] }).view().ring
 
 describe('the settings', () => {
   test('are all that the store can change, each once, except one without an effect', () => {
-    const { version: _, tombstoneMs: __, ...settings } = config;
+    const { version: _, ...settings } = config;
     expect(
       allFields()
         .map(({ name }) => name)

@@ -34,9 +34,7 @@ const titles = (): Readonly<Record<Alarm['code'], string>> => ({
   erased: msg('This room was removed from this device'),
   'link-replaced': msg('The link to this room was replaced'),
   crashed: msg('This tab has stopped after an error'),
-  contradiction: msg('Versions of a key contradict each other'),
   'leave-waits': msg('Waiting for absent tabs before leaving'),
-  'reaping-waits': msg('Deleted keys are not cleaned up'),
   'no-links': msg('This tab cannot connect to the other tabs'),
 });
 
@@ -52,9 +50,6 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
   'clock-size': msg(
     str`Many tabs are changing the key ${about}, which makes each change larger. Spread the changes over several keys.`,
   ),
-  contradiction: msg(
-    str`Versions of the key ${about} claim to have replaced each other, which only a faulty tab can write. Open the key under Ring, choose one version, and then reload all tabs.`,
-  ),
   'history-long': msg(
     str`The list of joins and departures is nearly full, and cannot be shortened while these tabs are away: ${about}. Open them, or remove those that are gone for good. When the list is full, no new tab can store data.`,
   ),
@@ -63,9 +58,6 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
   ),
   'leave-waits': msg(
     str`This tab leaves the ring as soon as enough others have its data, but some are away: ${about}. Open them, or remove those that are gone for good.`,
-  ),
-  'reaping-waits': msg(
-    str`Deleted keys are no longer cleaned up, because tabs that may have older values have been away for a long time: ${about}. Open them, or remove those that are gone for good.`,
   ),
   isolated: msg('This tab cannot reach any other tab. Your changes stay here and will sync when it reconnects.'),
   'late-return': msg(

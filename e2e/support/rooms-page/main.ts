@@ -2,7 +2,7 @@
 import { createElement, StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { type FullUsedCollection, useCollection, useStore, useSync } from '../../../src/bindings/react.ts';
+import { type UsedCollection, useCollection, useStore, useSync } from '../../../src/bindings/react.ts';
 import { eraseRoom, type Invitation, pageInvitation, type Store, type SyncState } from '../../../src/index.ts';
 import '../../../web/elements/index.ts';
 
@@ -20,7 +20,7 @@ declare global {
   /** As of the last render. */
   var roomsPage: {
     readonly store: Store<unknown> | undefined;
-    readonly list: FullUsedCollection<object>;
+    readonly list: UsedCollection<object>;
     readonly sync: SyncState;
     show(room: Invitation, way?: Way): void;
     erase(): Promise<void>;

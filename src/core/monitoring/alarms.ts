@@ -4,15 +4,13 @@
  */
 import type { NodeId } from '../ids.ts';
 
-/** The subject of an alarm. Only earlier builds raise `contradiction` and `reaping-waits`. */
+/** The subject of an alarm. */
 export type AlarmCode =
   // Keys and the ring.
   | 'siblings'
   | 'clock-size'
-  | 'contradiction'
   | 'history-long'
   | 'hints-old'
-  | 'reaping-waits'
   | 'leave-waits'
   | 'isolated'
   | 'late-return'

@@ -47,7 +47,7 @@ const change = fc
       r: fc.constant(1),
       w: fc.constant(2),
       hedgeAfterMs: fc.integer({ min: 5, max: 500 }),
-      tombstoneMs: fc.oneof(fc.constant(5000), fc.double()),
+      reapMemoryMs: fc.oneof(fc.constant(5000), fc.double()),
       removeAfterMs: fc.constantFrom(0, -0, '0', -1),
     },
     { requiredKeys: [] },

@@ -50,7 +50,7 @@ const asked = [
   'direction',
   'then',
   'length',
-  'tombstoneMs',
+  'reapMemoryMs',
 ];
 
 class BytesWithFalseLength extends Uint8Array {
