@@ -3,6 +3,7 @@ import { holdPrefix, json, openStore } from '../src/index.ts';
 import { isClosed } from '../src/room/invitations/invitation-url.ts';
 import type { App } from './app.ts';
 import './app.ts';
+import { ignoreSecondClicks } from './room-parts/second-clicks.ts';
 import { replaceSecret, secretOf } from './routes/room-secrets.ts';
 import { parseRoute } from './routes/router.ts';
 import { allowOwnScripts } from './shell/trusted-types.ts';
@@ -15,6 +16,7 @@ import { showLanguage, wantedLanguage } from './words/language.ts';
 
 allowOwnScripts();
 takeSideFromUrl();
+ignoreSecondClicks(document);
 
 /** The signaling server is at the folder that the page came from. */
 const signaling = new URL('.', location.href);

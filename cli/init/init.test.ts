@@ -250,7 +250,7 @@ test('the package ships each template, and the files that they share are equal',
   for (const name of Object.keys(templates)) {
     expect(shipped).toContain(`examples/${name}`);
     const files = await filesOfTemplate(repository, name);
-    for (const path of ['playwright.config.js', 'tests/server.js', 'src/base.css'])
+    for (const path of ['playwright.config.js', 'tests/server.js', 'src/base.css', 'src/double-click.js'])
       expect(String(files.get(path)), `${name}/${path}`).toBe(String(list.get(path)));
   }
 });

@@ -64,7 +64,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...specs('e2e', 'cuts', 'partition'),
     ...specs('e2e/network', 'signaling', 'without-udp'),
     ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'sides', 'split'),
-    ...specs('e2e/page', 'merge', 'twelve-tabs'),
+    ...specs('e2e/page', 'double-clicks', 'merge', 'twelve-tabs'),
     // The packed package.
     ...specs('tests/package', 'accounts'),
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),

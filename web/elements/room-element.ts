@@ -2,6 +2,7 @@
 import { LitElement, type PropertyDeclarations, type PropertyValues } from 'lit';
 import { openSync } from '../../src/index.ts';
 import { attachmentsOf, forElementsOf } from '../../src/store/internals.ts';
+import { ignoreSecondClicks } from '../room-parts/second-clicks.ts';
 import type { RoomProperties } from './api.ts';
 import { isSavedSoon } from './saving.ts';
 import { languageOf, Words } from './words.ts';
@@ -29,6 +30,7 @@ export abstract class RoomElement extends LitElement implements RoomProperties {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    ignoreSecondClicks(this);
     for (const root of [document, this.getRootNode()])
       this.#languages.observe(root, { subtree: true, attributeFilter: ['lang'] });
     this.listenAgain();

@@ -138,9 +138,8 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
     this.refresh();
   };
 
-  async #run(press: Press | undefined, clicks = 1): Promise<void> {
-    // The second tap of a double tap would answer the next question.
-    if (!press || this.#action || clicks > 1) return;
+  async #run(press: Press | undefined): Promise<void> {
+    if (!press || this.#action) return;
     const view = this.#view ?? firstView();
     this.#action = { stop: new AbortController() };
     this.#outcome = {};
@@ -165,7 +164,7 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
       store: store && !store.closed.aborted ? store : undefined,
       link: this.link,
       button: (label, press, kind) =>
-        html`<button part="action ${kind}" aria-disabled=${!press || this.#action !== undefined} @click=${({ detail }: MouseEvent) => this.#run(press, detail)}>${label}</button>`,
+        html`<button part="action ${kind}" aria-disabled=${!press || this.#action !== undefined} @click=${() => this.#run(press)}>${label}</button>`,
       field: () => this.renderRoot.querySelector<HTMLInputElement | HTMLTextAreaElement>('input, textarea'),
       show: (view) => void this.#show(view),
       showFirst: () => void (this.isOpen && this.#show(firstView())),

@@ -3,6 +3,7 @@
  * nothing until an element is on a page.
  */
 import type { Store } from '../../src/index.ts';
+import { ignoreSecondClicks } from '../room-parts/second-clicks.ts';
 import type { InspectorElement } from './api.ts';
 
 const tag = 'tabring-inspector';
@@ -31,6 +32,7 @@ export function defineInspector(load: () => Promise<unknown>): void {
     constructor() {
       super();
       adoptStyles(this.#root, ':host { display: block; min-inline-size: 0; } :host([hidden]) { display: none; }');
+      ignoreSecondClicks(this.#root);
     }
 
     get store(): InspectorElement['store'] {

@@ -8,6 +8,7 @@ import { isNotedOffline } from '../../src/browser/offline-note.ts';
 import type { Store } from '../../src/index.ts';
 import { selfOf } from '../../src/store/internals.ts';
 import { Histories } from '../history/histories.ts';
+import { ignoreSecondClicks } from '../room-parts/second-clicks.ts';
 import { Introductions } from '../state/introductions.ts';
 import type { InspectorOptions } from './api.ts';
 import { dock, makeRoom } from './dock.ts';
@@ -79,6 +80,7 @@ export function addFloatingPanel(store: Store<unknown>, options: InspectorOption
   host.setAttribute(placeAttribute, String(place));
   const root = host.attachShadow({ mode: 'open' });
   adoptStyles(root, styles);
+  ignoreSecondClicks(root);
 
   const button = document.createElement('button');
   const cutFrame = Object.assign(document.createElement('div'), { className: 'cut', ariaHidden: 'true' });

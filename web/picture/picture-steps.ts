@@ -66,8 +66,8 @@ export class Steps extends LitElement {
   protected override render() {
     const { isFirst, isLast, isPlaying, isSlow, isSmall } = this;
     const look = isSmall ? 'plain small' : '';
-    return html`<button class=${look} aria-disabled=${isFirst} @click=${() => this.#turn(-1)}>${msg('Back')}</button>
-      <button class=${look || (isLast ? '' : 'primary')} aria-disabled=${isLast} @click=${() => this.#turn(1)}>${msg('Next')}</button>
+    return html`<button class=${look} data-repeats aria-disabled=${isFirst} @click=${() => this.#turn(-1)}>${msg('Back')}</button>
+      <button class=${look || (isLast ? '' : 'primary')} data-repeats aria-disabled=${isLast} @click=${() => this.#turn(1)}>${msg('Next')}</button>
       ${
         isPlaying === undefined
           ? nothing

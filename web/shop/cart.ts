@@ -201,12 +201,12 @@ export class Cart extends LitElement {
       ${picture(item)}
       <span class="text"><span class="name">${product.name}</span> <span class="about">${this.#about(line, merged)}</span></span>
       <span class="stepper" role="group" aria-label="${product.name}">
-        <button aria-label=${msg(str`One ${product.name} less`)} @click=${() => (quantity > 1 ? add(-1) : this.#remove(item))}>${icon('minus')}</button>
+        <button data-repeats aria-label=${msg(str`One ${product.name} less`)} @click=${() => (quantity > 1 ? add(-1) : this.#remove(item))}>${icon('minus')}</button>
         <input type="number" inputmode="numeric" min="0" max=${mostOfOne} aria-label=${msg(str`Quantity of ${product.name}`)}
           .value=${live(this.typing?.item === item ? this.typing.text : String(quantity))}
           @input=${(event: Event) => this.#type(item, event)} @blur=${() => (this.typing = undefined)} @change=${(event: Event) => this.#quantity(item, event)}
           @keydown=${(event: KeyboardEvent) => this.#step(item, quantity, event)} />
-        <button ?disabled=${quantity >= mostOfOne} aria-label=${msg(str`One ${product.name} more`)} @click=${() => add(1)}>${icon('plus')}</button>
+        <button data-repeats ?disabled=${quantity >= mostOfOne} aria-label=${msg(str`One ${product.name} more`)} @click=${() => add(1)}>${icon('plus')}</button>
       </span>
       <button aria-label=${remove} title=${remove} @click=${() => this.#remove(item)}>${icon('bin')}</button>
     </li>`;

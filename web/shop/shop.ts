@@ -126,7 +126,7 @@ export class Shop extends LitElement {
   #product(product: Product, lines: readonly Line[]) {
     const inCart = lines.find(({ item }) => item === product.id)?.quantity ?? 0;
     return html`<li class="product">
-      <button ?disabled=${inCart >= mostOfOne} aria-label=${msg(str`Add ${product.name}`)} title=${product.unit} @click=${() => this.#add(product)}>
+      <button data-repeats ?disabled=${inCart >= mostOfOne} aria-label=${msg(str`Add ${product.name}`)} title=${product.unit} @click=${() => this.#add(product)}>
         ${picture(product.id)}
         <span class="add">${icon('plus')}</span>
         <span class="name">${product.name}</span>

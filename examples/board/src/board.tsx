@@ -97,7 +97,7 @@ export function Board({ options, onOpen }: Props) {
                 only here
               </small>
             )}
-            <button type="button" aria-label={`Like (${likes})`} onClick={() => like(id)}>
+            <button type="button" data-repeats aria-label={`Like (${likes})`} onClick={() => like(id)}>
               ♥ {likes}
             </button>
             <button type="button" aria-label="Move up" disabled={at === 0} onClick={() => move(id, at - 1)}>

@@ -76,18 +76,6 @@ export function showNotes(notes) {
     $(yes ? '#cancel' : '#ask').focus();
   }
 
-  // Most buttons put something else under the pointer, which the second half of a double click must not press.
-  let pressed;
-  $('main').addEventListener('mousedown', ignoreSecondClick, { capture: true });
-  $('main').addEventListener('click', ignoreSecondClick, { capture: true });
-  function ignoreSecondClick(event) {
-    if (event.detail <= 1) pressed = event.target.closest('button:not([name=undo], [name=redo])');
-    else if (pressed) {
-      event.preventDefault();
-      event.stopPropagation();
-    }
-  }
-
   $('#new').disabled = false;
   $('#new').onclick = () => {
     pick(notes.add());
