@@ -17,7 +17,7 @@ addEventListener('input', () => heard.push('input'));
 globalThis.enter = async () => {
   // As a router does.
   history.replaceState(null, '', '/lists');
-  globalThis.options = T.pageInvitation('list');
+  globalThis.options = T.pageInvitation(localStorage.getItem('route') ?? 'list');
   const store = await T.openStore(options);
   for (const element of document.querySelectorAll('header *')) element.store = store;
   globalThis.inspect = async () => {
@@ -65,6 +65,21 @@ test('[INV-6] a guest enters the room although a router removes the hash, and ca
   await guest.goto('about:blank');
   await guest.goBack();
   expect(await guest.evaluate('opened')).not.toBe(secret);
+});
+
+test('[INV-6] a guest whom the router leads to another part of the page gets his own room, and is told', async ({
+  page,
+  browser,
+}) => {
+  await using served = await servePage();
+  const secret = await visit(page, served.url);
+  await using guest = await browser.newPage();
+  await guest.addInitScript(`localStorage.setItem('route', 'notes')`);
+  expect(await visit(guest, page.url())).not.toBe(secret);
+  const notice = guest.getByText('This is not the room of your invitation');
+  await expect(notice).toBeVisible();
+  await guest.getByRole('button', { name: 'Close' }).click();
+  await expect(notice).toBeHidden();
 });
 
 test('[APP-27] the page hears nothing of what is typed or pasted into the menu, and each other key whole', async ({

@@ -2,6 +2,7 @@
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { takeFailure } from '../../src/api/failed-opening.ts';
+import { isInvitationSkipped, setInvitationSkipped } from '../../src/api/followed-link.ts';
 import { formatInvitation, goToLogin, openSync, pageRooms } from '../../src/index.ts';
 import { forElementsOf, outdatedOf } from '../../src/store/internals.ts';
 import { PageUpdate } from '../room-parts/page-update.ts';
@@ -149,7 +150,7 @@ export class Badge extends RoomElement implements BadgeElement {
     const failure = this.#failure ? failureNotice(this.#failure) : undefined;
     if (failure && this.#putOff.has(failure.text)) notices.push(failure);
     if (notices.length === 0) this.#putOff.clear();
-    const alert = failure ? this.#failureCard(failure) : this.#errorCard();
+    const alert = failure ? this.#failureCard(failure) : (this.#errorCard() ?? this.#skippedCard());
     const card = alert ? undefined : notices.find(({ weight, text }) => weight !== 'line' && !this.#putOff.has(text));
     const line = notices.find((notice) => notice !== card);
     const isBad = failure || notices.some(({ weight }) => weight === 'serious');
@@ -179,6 +180,12 @@ export class Badge extends RoomElement implements BadgeElement {
       this.#error = undefined;
     };
     return floating('error', true, this.words.explain(this.#error), this.#button('close', dismiss));
+  }
+
+  #skippedCard() {
+    if (!isInvitationSkipped()) return undefined;
+    const close = this.#button('close', () => setInvitationSkipped(false));
+    return floating('skipped', false, this.words.say('skippedInvitation'), close);
   }
 
   #noticeCard(notice: Notice, details: unknown = nothing) {

@@ -87,6 +87,7 @@ export const english = {
   pasteNote: 'Paste the link, or the whole message that contains it. Your other rooms stay on this device.',
   join: 'Open the room',
   noInvitation: 'No invitation found in this text. Copy the link again.',
+  skippedInvitation: 'This is not the room of your invitation. To enter that room, open its link again.',
   damagedInvitation: 'The invitation was cut short or changed. Copy it again, or ask for the whole link.',
   otherSite: 'This invitation is for {host}. It works here only if that is another URL for this site.',
   rooms: 'Switch rooms',

@@ -94,6 +94,7 @@ export const german: Record<TextName, string> = {
   pasteNote: 'Füge den Link ein oder die ganze Nachricht mit dem Link. Deine anderen Räume bleiben auf diesem Gerät.',
   join: 'Raum öffnen',
   noInvitation: 'Dieser Text enthält keine Einladung. Kopiere den Link noch einmal.',
+  skippedInvitation: 'Dies ist nicht der Raum deiner Einladung. Um ihn zu betreten, öffne den Link noch einmal.',
   damagedInvitation:
     'Die Einladung wurde abgeschnitten oder verändert. Kopiere sie noch einmal oder bitte um den ganzen Link.',
   otherSite: 'Diese Einladung gilt für {host}. Hier funktioniert sie nur, wenn das eine andere Adresse dieser App ist.',

@@ -1,5 +1,6 @@
 /** The views in which the user changes to another room, and gives names. */
 import { html, nothing } from 'lit';
+import { noteFollowed } from '../../src/api/followed-link.ts';
 import { formatInvitation, type LiveName, type PageRoom, pageInvitation, readInvitation } from '../../src/index.ts';
 import { longestName } from '../../src/room/names/name-length.ts';
 import type { TextName } from './english.ts';
@@ -7,7 +8,11 @@ import { labelOf } from './room-labels.ts';
 import type { Menu, View } from './view.ts';
 
 /** The address is replaced, so that "Back" does not change the room. */
-const enter = (menu: Menu, link: string) => menu.reload(() => history.replaceState(history.state, '', link));
+const enter = (menu: Menu, link: string) =>
+  menu.reload(() => {
+    history.replaceState(history.state, '', link);
+    noteFollowed(location.href);
+  });
 
 export const paste: View = {
   title: 'paste',

@@ -1,69 +1,55 @@
 /**
  * The invitation with which the page was loaded ([INV-6]). A router may remove the hash before the page opens its room, as Nuxt does while
- * it hydrates. The browser's navigation entry still has it.
+ * it hydrates. So this module notes the hash when it is imported.
  *
- * The invariant: it counts only until the page has dealt with it, so it undoes no logout and no change to another room.
+ * The invariant: the hash counts only if the user has just followed it, and only until the page has dealt with it. So it undoes no logout
+ * and no change to another room.
  */
+import { takeFollowed } from '../../api/followed-link.ts';
 import { type Invitation, readInvitation as read } from './invitation.ts';
-import { isOfTab } from './keyring.ts';
-
-/** `read`: the page has passed it to `readInvitation`. A page may have several copies of this module. */
-const key = Symbol.for('tabring.loaded-invitation');
-const page: typeof globalThis & { [key]?: 'read' | 'spent' } = globalThis;
-
-/** The DOM of a test may lack this method. */
-const navigation = (): (PerformanceEntry & { readonly type?: string }) | undefined =>
-  globalThis.performance?.getEntriesByType?.('navigation')?.[0];
-
-/** Empty once the invitation is spent. */
-export function loadedHash(): string {
-  return page[key] === 'spent' ? '' : (/#.*/s.exec(navigation()?.name ?? '')?.[0] ?? '');
-}
-
-/** Whether a reload or the Back button has loaded a hash. */
-const isRevisit = (): boolean => loadedHash() !== '' && navigation()?.type !== 'navigate';
-
-/** This is decided at the import, since a logout may clear the tab's storage. */
-const isReturn = isRevisit() && isOfTab(loadedHash());
-
-/** The browser records an input only after the next paint, which is too late for a login by one click. */
-let hasSeenInput = false;
-if (isRevisit()) {
-  const seen = (): void => {
-    hasSeenInput = true;
-  };
-  for (const type of ['pointerdown', 'keydown'])
-    globalThis.addEventListener?.(type, seen, { capture: true, once: true });
-}
-
-/** Also knows the inputs before the import. `hasBeenActive` comes second, since a browser may carry it over from the page before. */
-const hasRecordedInput = (): boolean =>
-  globalThis.PerformanceObserver?.supportedEntryTypes?.includes('first-input')
-    ? performance.getEntriesByType('first-input').length > 0
-    : globalThis.navigator?.userActivation?.hasBeenActive === true;
 
 export interface LoadedAddress {
+  /** The hash of the address when the page imported Tabring. */
   readonly hash: string;
-  /** A page that has read it may have removed it on purpose, as when its user declines the invitation. */
+  /** False after a reload or the Back button, which load whatever the tab's history has: that may be the previous account's room. */
+  readonly isFollowed: boolean;
+  /** The page has passed the hash to `readInvitation`. It may then remove the hash on purpose, as when its user declines. */
   readonly isRead: boolean;
-  /** A reload or the Back button has loaded the hash that `pageInvitation` wrote. It invites nobody, such as the next account. */
-  readonly isReturn: boolean;
   /**
-   * The user has acted since a reload or the Back button loaded the hash, and may have logged in. The hash may be the previous account's,
-   * even if the tab's storage does not have it: a logout may have cleared that.
+   * The hash of the browser's navigation entry. It shows that a router was quicker than the import, but must open no room: in WebKit,
+   * the entry of a cached page can have the hash of an earlier visit.
    */
-  readonly isStale: boolean;
+  readonly reportedHash: string;
 }
 
-/** Spends the invitation. */
-export function takeLoaded(): LoadedAddress {
-  const loaded = {
-    hash: loadedHash(),
-    isRead: page[key] === 'read',
-    isReturn: isReturn && page[key] !== 'spent',
-    isStale: isRevisit() && (hasSeenInput || hasRecordedInput()),
+/** A page may have several copies of this module. */
+const key = Symbol.for('tabring.loaded-address');
+const page: typeof globalThis & { [key]?: { loaded?: LoadedAddress | undefined } } = globalThis;
+
+function loadedNow(): LoadedAddress {
+  // The DOM of a test may lack this method.
+  const entry: (PerformanceEntry & { readonly type?: string }) | undefined =
+    globalThis.performance?.getEntriesByType?.('navigation')?.[0];
+  const hash = globalThis.location?.hash ?? '';
+  const isNoted = hash !== '' && takeFollowed() === hash;
+  return {
+    hash,
+    isFollowed: entry?.type === 'navigate' || isNoted,
+    isRead: false,
+    reportedHash: /#.*/s.exec(entry?.name ?? '')?.[0] ?? '',
   };
-  page[key] = 'spent';
+}
+
+page[key] ??= { loaded: loadedNow() };
+const state = page[key];
+
+/** Empty once the invitation is spent. */
+export const loadedHash = (): string => state.loaded?.hash ?? '';
+
+/** Spends the invitation, so only the first call returns the address. */
+export function takeLoaded(): LoadedAddress | undefined {
+  const { loaded } = state;
+  state.loaded = undefined;
   return loaded;
 }
 
@@ -72,7 +58,7 @@ export function takeLoaded(): LoadedAddress {
  * once more, or have tracking parameters. Throws an InvitationError.
  */
 export function readInvitation(text: string | URL): Invitation {
-  const hash = loadedHash();
-  if (hash !== '' && String(text).includes(hash)) page[key] = 'read';
+  const { loaded } = state;
+  if (loaded?.hash && String(text).includes(loaded.hash)) state.loaded = { ...loaded, isRead: true };
   return read(text);
 }

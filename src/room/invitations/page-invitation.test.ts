@@ -1,10 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { forgetRoom } from '../../browser/identity/room-notes.ts';
+import { isInvitationSkipped, setInvitationSkipped } from '../../api/followed-link.ts';
 import { createSecret, keysOf } from '../secret/keys.ts';
 import { createSealedSecret, keeperSecretOf, withNextEpoch } from '../secret/sealed-secret.ts';
 import { createInvitation, formatInvitation, InvitationError } from './invitation.ts';
 import { Keyring } from './keyring.ts';
-import { readInvitation } from './loaded-invitation.ts';
 import { type PageInvitationOptions, pageInvitation, pageLink } from './page-invitation.ts';
 
 const address = new URL('https://a.example/app/?lang=de');
@@ -36,7 +35,10 @@ beforeEach(() => {
   };
   vi.stubGlobal('history', { replaceState });
 });
-afterEach(() => void vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
 
 function visit(hash: string, options?: PageInvitationOptions) {
   address.hash = hash;
@@ -153,9 +155,9 @@ const links = {
 test.each<[PageInvitationOptions, string[]]>([
   [{ sealed: true }, ['sealed']],
   [{ atLeast: 'sealed' }, ['sealed']],
-  [{}, ['open', 'secret', 'sealed']],
-  [{ sealed: false }, ['open', 'secret', 'sealed']],
-  [{ atLeast: 'secret' }, ['secret', 'sealed']],
+  [{}, ['secret', 'sealed']],
+  [{ sealed: false }, ['secret', 'sealed']],
+  [{ atLeast: 'open' }, ['open', 'secret', 'sealed']],
   [{ sealed: true, atLeast: 'open' }, ['open', 'secret', 'sealed']],
 ])('[INV-5] with %j, a page writes only into %j rooms, linked or remembered', (options, writable) => {
   for (const [kind, link] of Object.entries(links)) {
@@ -173,6 +175,13 @@ test("[INV-5] the link of a less protected room does not take the page's plain a
   expect(readOnly).toBeUndefined();
   visit(links.secret, options);
   expect(visit('', options).secret).toBe(secret);
+});
+
+test('[INV-5] by default, the link of a public room does not make the page public', () => {
+  const { secret } = visit('');
+  expect(visit(links.open).readOnly).toBe(true);
+  inTab();
+  expect(visit('')).toMatchObject({ secret });
 });
 
 test('[INV-5] a page cannot demand more than its own rooms have', () => {
@@ -210,144 +219,128 @@ test('[INV-2] the new secret of a room that the tab has left does not bring the 
   expect(knownSecrets()).toContain(successor);
 });
 
-/** The entries of the type `first-input`. */
-const inputs: object[] = [];
-
-/** A new page, which was loaded with this hash. */
-function load(hash: string, type = 'navigate'): void {
-  vi.stubGlobal(Symbol.for('tabring.loaded-invitation'), undefined);
-  const navigation = [{ name: `https://a.example/${hash}`, type }];
-  inputs.length = 0;
-  vi.stubGlobal('performance', { getEntriesByType: (kind: string) => (kind === 'navigation' ? navigation : inputs) });
-}
-
-/** As `load`, but the page also imports Tabring anew. Its router then removes the hash. */
-async function loadAndRoute(hash: string, type: string): Promise<typeof pageInvitation> {
-  load(hash, type);
+/** A new page imports Tabring while its address has this hash. Its router then removes the hash. */
+async function load(hash: string, { type = 'navigate', reported = hash } = {}) {
+  vi.stubGlobal(Symbol.for('tabring.loaded-address'), undefined);
+  vi.stubGlobal('performance', { getEntriesByType: () => [{ name: `https://a.example/${reported}`, type }] });
+  const window = new EventTarget();
+  vi.stubGlobal('addEventListener', window.addEventListener.bind(window));
+  address.hash = hash;
+  setInvitationSkipped(false);
   vi.resetModules();
-  const imported = await import('./page-invitation.ts');
+  const { pageInvitation: enter } = await import('./page-invitation.ts');
+  const { readInvitation } = await import('./loaded-invitation.ts');
+  const { forgetRoom } = await import('../../browser/identity/room-notes.ts');
   address.hash = '';
-  return imported.pageInvitation;
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  warn.mockClear();
+  const told = () => ({ user: isInvitationSkipped(), console: warn.mock.calls.length });
+  return { enter, readInvitation, forgetRoom, window, told };
 }
 
-test.each(['', '#/', '#/login'])('[INV-6] the invitation of a page counts after a router has set %j', (hash) => {
+const nobody = { user: false, console: 0 };
+const both = { user: true, console: 1 };
+
+test.each(['', '#/', '#/login'])('[INV-6] the invitation of a page counts after a router has set %j', async (hash) => {
   visit('');
   const { room, secret } = createInvitation('board');
-  load(formatInvitation({ room, secret }));
-  expect(visit(hash)).toMatchObject({ secret, invited: true });
+  const { enter, told } = await load(formatInvitation({ room, secret }));
+  address.hash = hash;
+  expect(enter('board')).toMatchObject({ secret, invited: true });
   expect(address.hash).toContain(secret);
+  expect(told()).toEqual(nobody);
 });
 
-test('[INV-6] a room in the address comes before the invitation with which the page was loaded', () => {
-  load(links.sealed);
-  expect(visit(links.open).room).toBe('board');
-  expect(visit('').room).toBe('board');
-});
-
-test.each([true, false])('[INV-6] a new room replaces that invitation, opened before: %s', (wasOpened) => {
-  load(links.sealed);
-  if (wasOpened) visit('');
-  const { secret } = visit('', { newRoom: true });
-  expect(links.sealed).not.toContain(secret);
-  expect(visit('').secret).toBe(secret);
-});
-
-test.each([true, false])('[INV-6] a logout ends that invitation, opened before: %s', (wasOpened) => {
-  const { room, secret = '' } = createInvitation('board');
-  load(formatInvitation({ room, secret }));
+test("[INV-6] a guest's private notes do not open in the room of the invitation, and the guest is told", async () => {
   address.hash = '';
-  if (wasOpened) visit('');
+  const { secret } = pageInvitation('notes');
+  const { enter, told } = await load(links.sealed);
+  expect(enter('notes')).toMatchObject({ room: '~notes', secret });
+  expect(told()).toEqual(both);
+});
+
+test('[INV-6] a hash that only the navigation entry has opens no room, and the user is told', async () => {
+  const { secret } = visit('');
+  inTab();
+  const { enter, told } = await load('', { reported: links.sealed });
+  expect(enter('board').secret).toBe(secret);
+  expect(told()).toEqual(both);
+});
+
+test('[INV-6] a room in the address comes before the invitation with which the page was loaded', async () => {
+  const { enter } = await load(links.sealed);
+  address.hash = links.secret;
+  expect(links.secret).toContain(enter('board').secret);
+  address.hash = '';
+  expect(links.secret).toContain(enter('board').secret);
+});
+
+test.each([true, false])('[INV-6] a new room replaces that invitation, opened before: %s', async (wasOpened) => {
+  const { enter } = await load(links.sealed);
+  if (wasOpened) enter('board');
+  const { secret } = enter('board', { newRoom: true });
+  expect(links.sealed).not.toContain(secret);
+  address.hash = '';
+  expect(enter('board').secret).toBe(secret);
+});
+
+test.each([true, false])('[INV-6] a logout ends that invitation, opened before: %s', async (wasOpened) => {
+  const { room, secret = '' } = createInvitation('board');
+  const { enter, forgetRoom } = await load(formatInvitation({ room, secret }));
+  if (wasOpened) enter('board');
   items.clear();
   forgetRoom({ prefixes: [`tabring+secret:a.example/${keysOf(secret, '', room).room}/`] });
-  expect(visit('').secret).not.toBe(secret);
+  expect(enter('board').secret).not.toBe(secret);
 });
 
-test('[INV-6] a damaged invitation that a router has removed is refused until the page removes it', () => {
-  load('#/r/~board?s=abc');
-  expect(() => visit('')).toThrow(InvitationError);
-  expect(() => visit(address.hash)).toThrow(InvitationError);
-  expect(visit('').invited).toBe(false);
+test('[INV-6] a damaged invitation that a router has removed is refused until the page removes it', async () => {
+  const { enter } = await load('#/r/~board?s=abc');
+  for (const call of [1, 2]) expect(() => enter('board'), `call ${call}`).toThrow('cut short');
+  address.hash = '';
+  expect(enter('board').invited).toBe(false);
 });
 
-test('[INV-6] an invitation that the page has read and removed is not opened, and the console says so once', () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  load(links.sealed);
+test('[INV-6] an invitation that the page has read and removed is not opened, and the console says so once', async () => {
+  const { enter, readInvitation, told } = await load(links.sealed);
   const { secret } = readInvitation(`https://a.example/${links.sealed}`);
-  for (const call of [1, 2]) expect(visit('').secret, `call ${call}`).not.toBe(secret);
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('has not opened the invitation'));
-  warn.mockRestore();
+  for (const call of [1, 2]) expect(enter('board').secret, `call ${call}`).not.toBe(secret);
+  expect(told()).toEqual({ user: false, console: 1 });
 });
 
 test.each([
-  ['reload', 'another name'],
-  ['back_forward', 'another name'],
-  ['reload', 'cleared storage'],
-])("[INV-6] after a %s, the next account, with %s, does not get the tab's last room", async (type, kind) => {
+  ['reload', 'board of Ben'],
+  ['back_forward', 'board of Ben'],
+  ['reload', 'board'],
+  ['back_forward', 'board'],
+])("[INV-6] after a %s, the next account, with the name %j, does not get the tab's last room", async (type, name) => {
   const { secret } = visit('');
-  const enter = await loadAndRoute(address.hash, type);
-  if (kind === 'cleared storage') {
+  if (name === 'board') {
     items.clear();
     inTab();
   }
-  expect(enter(kind === 'another name' ? 'board of Ben' : 'board').secret).not.toBe(secret);
+  const { enter } = await load(address.hash, { type });
+  expect(enter(name).secret).not.toBe(secret);
 });
 
-test.each([
-  ['reload', ['first-input']],
-  ['back_forward', ['first-input']],
-  ['reload', []],
-])(
-  '[INV-6] after a logout that clears the storage and a %s, the next login gets no room, with %j',
-  async (type, known) => {
-    using warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-    const { secret } = visit('');
-    items.clear();
-    inTab();
-    const enter = await loadAndRoute(address.hash, type);
-    vi.stubGlobal('PerformanceObserver', { supportedEntryTypes: known });
-    vi.stubGlobal('navigator', { userActivation: { hasBeenActive: true } });
-    if (known.length > 0) inputs.push({});
-    expect(enter('board').secret).not.toBe(secret);
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('has not opened the invitation'));
-  },
-);
-
-test.each([
-  ['navigate', 'this page'],
-  ['reload', 'the page before'],
-])('[INV-6] an invitation counts after the load type %s, and a click in %s', async (type, clicked) => {
-  const enter = await loadAndRoute(links.sealed, type);
-  vi.stubGlobal('PerformanceObserver', { supportedEntryTypes: ['first-input'] });
-  vi.stubGlobal('navigator', { userActivation: { hasBeenActive: true } });
-  if (clicked === 'this page') inputs.push({});
-  expect(links.sealed).toContain(enter('board').secret);
-});
-
-test('[INV-6] after the Back button, a login by one click gets no room, though the browser has not recorded it yet', async () => {
-  using _warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  const page = new EventTarget();
-  vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
-  const enter = await loadAndRoute(links.sealed, 'back_forward');
-  page.dispatchEvent(new Event('pointerdown'));
-  expect(links.sealed).not.toContain(enter('board').secret);
-});
-
-test("[INV-6] a link to the tab's last room is an invitation, and so is a pasted one after a reload", async () => {
-  const { secret } = visit('');
-  expect((await loadAndRoute(address.hash, 'navigate'))('board of Ben').secret).toBe(secret);
-  expect(links.sealed).toContain((await loadAndRoute(links.sealed, 'reload'))('board').secret);
+test('[INV-6] an invitation that the user pastes into the address bar counts for one reload', async () => {
+  const first = await load('');
+  first.enter('board');
+  first.window.dispatchEvent(Object.assign(new Event('hashchange'), { newURL: `https://a.example/${links.sealed}` }));
+  expect(links.sealed).toContain((await load(links.sealed, { type: 'reload' })).enter('board').secret);
+  items.clear();
+  expect(links.sealed).not.toContain((await load(links.sealed, { type: 'reload' })).enter('board').secret);
 });
 
 test('[INV-6] [INV-5] a reload under a router stays in a less protected room', async () => {
-  visit(links.open, { sealed: true });
-  const enter = await loadAndRoute(address.hash, 'reload');
-  expect(enter('board', { sealed: true })).toMatchObject({ room: 'board', readOnly: true });
+  visit(links.open);
+  const { enter, told } = await load(address.hash, { type: 'reload' });
+  expect(enter('board')).toMatchObject({ room: 'board', readOnly: true });
+  expect(told()).toEqual(nobody);
 });
 
-test('[INV-6] [SIG-41] an invitation comes before the room of a login that the user has abandoned', () => {
+test('[INV-6] [SIG-41] an invitation comes before the room of a login that the user has abandoned', async () => {
   const session = inTab();
   visit('');
   session.set('tabring/before-login', address.hash);
-  load(links.sealed);
-  expect(links.sealed).toContain(visit('').secret);
+  expect(links.sealed).toContain((await load(links.sealed)).enter('board').secret);
 });

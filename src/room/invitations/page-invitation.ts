@@ -4,6 +4,7 @@
  */
 
 import { noteFailure } from '../../api/failed-opening.ts';
+import { noteFollowed, setInvitationSkipped } from '../../api/followed-link.ts';
 import { withAdmission } from '../revocation/rotation.ts';
 import { isKeeperSecret, isSealed } from '../secret/sealed-secret.ts';
 import { replaceAddress } from './address.ts';
@@ -16,8 +17,8 @@ import {
   type InvitationOptions,
   readInvitation,
 } from './invitation.ts';
-import type { RoomOfLink } from './invitation-url.ts';
-import { Keyring } from './keyring.ts';
+import { nameOfRoom, type RoomOfLink, roomIn } from './invitation-url.ts';
+import { isOfTab, Keyring } from './keyring.ts';
 import { type LoadedAddress, takeLoaded } from './loaded-invitation.ts';
 import { returnFromLogin } from './login.ts';
 import { ownPartOf } from './pasted-invitation.ts';
@@ -26,7 +27,7 @@ import { ownPartOf } from './pasted-invitation.ts';
 export interface PageInvitationOptions extends InvitationOptions {
   /**
    * The least protection of a room into which the page writes: it is sealed, it has a secret, or it is open to all. Any other room is
-   * `readOnly`. Default: 'sealed' if the page passes `sealed: true`, else 'open'.
+   * `readOnly`. Default: 'sealed' if the page passes `sealed: true`, else 'secret'.
    */
   atLeast?: 'sealed' | 'secret' | 'open';
   /**
@@ -51,7 +52,8 @@ const ofKeeper =
 /**
  * Returns the options of `openStore` for the room in this page's address. Without one, the page returns to the room of this tab, else
  * to the last room of this browser, or makes a new room with this name. The address names the room from then on, and the browser keeps
- * its invitation until `eraseRoom`. The first call also finds an invitation that a router has removed since the page was loaded.
+ * its invitation until `eraseRoom`. If a router has removed the invitation that the user has followed, the first call
+ * still opens it, provided that its room has this name.
  *
  * Throws an InvitationError if the address has a damaged invitation.
  */
@@ -62,7 +64,10 @@ export function pageInvitation(
   const { secretInAddress = true, newRoom = false } = options;
   const isWritable = writableBy(options);
   const loaded = takeLoaded();
-  const removed = newRoom ? undefined : removedInvitation(loaded);
+  // A room that the address names comes first.
+  const routed = newRoom || namesRoom(location.hash) ? undefined : loaded;
+  const removed = routed && isMeantFor(name, routed) ? routed.hash : undefined;
+  globalThis.addEventListener?.('hashchange', noteHashChange);
   returnFromLogin();
   const keyring = new Keyring(name);
   const known = newRoom
@@ -82,6 +87,7 @@ export function pageInvitation(
     replaceAddress({ hash: secretInAddress ? link : short });
   };
   enter(found);
+  if (routed && removed === undefined) reportSkipped(routed);
   let current: RoomOfLink = found;
   const onSecret = (successor: string): void => {
     const ofTab = keyring.ofTab() ?? current;
@@ -112,18 +118,18 @@ export function pageLink(name: string): string {
   return formatInvitation(room, location.href);
 }
 
-/** A less protected room lasts through a link within the page, but does not take the page's plain address ([INV-5]). */
+/** A less protected room lasts through a reload and a link within the page, but does not take the page's plain address ([INV-5]). */
 function remembered(
   keyring: Keyring,
   isWritable: (room: RoomOfLink) => boolean,
-  { isReturn }: LoadedAddress,
+  loaded: LoadedAddress | undefined,
 ): RoomOfLink | undefined {
   const ofTab = keyring.ofTab();
-  if (ofTab && (isWritable(ofTab) || isReturn || location.href.includes('#'))) return ofTab;
+  if (ofTab && (isWritable(ofTab) || location.href.includes('#') || loaded?.hash || loaded?.reportedHash)) return ofTab;
   return keyring.last() ?? keyring.all().find(isWritable);
 }
 
-function writableBy({ sealed, atLeast = sealed ? 'sealed' : 'open' }: PageInvitationOptions) {
+function writableBy({ sealed, atLeast = sealed ? 'sealed' : 'secret' }: PageInvitationOptions) {
   const possible = sealed === false ? protections.slice(0, -1) : protections;
   if (!possible.includes(atLeast)) throw new TypeError(`pageInvitation: atLeast must be one of ${possible.join(', ')}`);
   return (room: RoomOfLink): boolean => protections.indexOf(protectionOf(room)) >= protections.indexOf(atLeast);
@@ -138,16 +144,23 @@ function recovered(keyring: Keyring, { room, secret: admission = '' }: RoomOfLin
   throw new InvitationError('cut', ofKeeper);
 }
 
-const notOpened = 'tabring: pageInvitation has not opened the invitation with which this page was loaded, since';
-const wasRead = `${notOpened} the page has read it and removed it from the address. To open that room, pass the result of readInvitation to openStore.`;
-const wasStale = `${notOpened} it came from the tab's history, and may belong to the previous account. To open that room, follow its link again.`;
+const noteHashChange = ({ newURL }: HashChangeEvent): void => noteFollowed(newURL);
 
-/** The hash with which the page was loaded, if it is an invitation, and the address names no room any more. */
-function removedInvitation({ hash, isRead, isReturn, isStale }: LoadedAddress): string | undefined {
-  if (isReturn || namesRoom(location.hash) || !namesRoom(hash)) return undefined;
-  if (!isRead && !isStale) return hash;
-  console.warn(isRead ? wasRead : wasStale);
-  return undefined;
+/** A router may lead to a part of the application that has other rooms. Each part gives its rooms its own name. */
+function isMeantFor(name: string, { hash, isFollowed, isRead }: LoadedAddress): boolean {
+  const [, segment = ''] = ownPartOf(hash)[0].replace(/^\//, '').split('/');
+  return isFollowed && !isRead && namesRoom(hash) && nameOfRoom(roomIn(segment, '').room) === nameOfRoom(name);
+}
+
+/** Tells the developer and the user if the page was loaded with the invitation of a room that the tab is not in. */
+function reportSkipped({ hash, reportedHash, isRead }: LoadedAddress): void {
+  const invitation = [hash, reportedHash].find(namesRoom);
+  if (invitation === undefined || isOfTab(invitation)) return;
+  // A page that has read the invitation talks to its user itself.
+  setInvitationSkipped(!isRead);
+  console.warn(
+    'tabring: pageInvitation has not opened the invitation with which this page was loaded, since the page has removed it from the address. To open such invitations, call pageInvitation before your router starts.',
+  );
 }
 
 function invitedBy(keyring: Keyring, hash: string): RoomOfLink | undefined {
