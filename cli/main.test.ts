@@ -1,4 +1,5 @@
 /** The command as it is shipped: bundled, in a folder with nothing else but the installed packages. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
@@ -9,7 +10,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { dependencies, version } from '../package.json';
 import { buildCli } from '../scripts/build-cli.mjs';
-import { TestClient } from '../src/server/test-client.ts';
+import { joinOf, TestClient } from '../src/server/test-client.ts';
+import { protocol } from '../src/wire/version.ts';
 
 let folder: string;
 const ends: (() => unknown)[] = [];
@@ -71,8 +73,8 @@ test('tabring serve introduces tabs, also of listed origins, and ends cleanly at
   const server = tabring('serve', '--origin', 'http://localhost:5173');
   const url = await addressOf(server);
   const client = await TestClient.open(url, { Origin: 'http://localhost:5173' });
-  client.say({ type: 'join', room: 'r', id: 'aaaaaaaaaaaa', instance: 'one', token: 'the token of aaaaaaaaaaaa' });
-  expect(await client.hear()).toEqual({ type: 'welcome', peers: [] });
+  client.say(joinOf({ room: 'r', id: 'aaaaaaaaaaaa', instance: 'one', token: 'the token of aaaaaaaaaaaa' }));
+  expect(await client.hear()).toEqual({ type: 'welcome', protocol, peers: [] });
   const ended = outcome(server);
   server.kill('SIGTERM');
   expect(await ended).toBe('exit 0');

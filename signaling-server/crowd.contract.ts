@@ -1,7 +1,9 @@
 /** [SIG-13] Who hears of whom in a room with many clients, on every host. */
+
 import { expect, test } from 'vitest';
-import { TestClient } from '../src/server/test-client.ts';
+import { joinOf, TestClient } from '../src/server/test-client.ts';
 import type { ServerMessage } from '../src/wire/signaling/protocol.ts';
+import { protocol } from '../src/wire/version.ts';
 
 const idOf = (at: number): string =>
   `${'abcdefghijklmnopqrstuvwxyz'[Math.floor(at / 26)]}`.repeat(11) + String.fromCharCode(97 + (at % 26));
@@ -14,17 +16,10 @@ class Hall {
     this.url = url;
   }
 
-  /** Joins, and returns the ids in the welcome. `isMember` undefined: a client of an earlier build. */
-  async join(id: string, isMember?: boolean, instance = 'one'): Promise<{ named: string[]; isPart: boolean }> {
+  /** Joins, and returns the ids in the welcome. */
+  async join(id: string, isMember: boolean, instance = 'one'): Promise<{ named: string[]; isPart: boolean }> {
     const client = await TestClient.open(this.url);
-    client.say({
-      type: 'join',
-      room: 'hall',
-      id,
-      instance,
-      token: `the token of ${id}`,
-      ...(isMember !== undefined && { isMember }),
-    });
+    client.say(joinOf({ room: 'hall', id, instance, token: `the token of ${id}`, isMember }));
     const welcome = await client.hear();
     if (welcome.type !== 'welcome') throw new Error(`${welcome.type} instead of a welcome`);
     this.clients.set(id, client);
@@ -73,6 +68,7 @@ export function crowdContract(start: () => Promise<string>): void {
     const [member, visitor] = [await hall.client(idOf(0)).hear(), await hall.client(idOf(11)).hear()];
     expect(member).toMatchObject({
       type: 'welcome',
+      protocol,
       isPart: true,
       peers: [1, 2, 3, 4].map((at) => ({ id: idOf(at) })),
     });
@@ -96,7 +92,7 @@ export function crowdContract(start: () => Promise<string>): void {
     const hall = new Hall(await start());
     await hall.fill(20, 4);
     const kept = await TestClient.open(hall.url);
-    kept.say({ type: 'join', room: 'hall', id: idOf(20), instance: 'one', isMember: true, isKept: true });
+    kept.say(joinOf({ room: 'hall', id: idOf(20), instance: 'one', isMember: true, isKept: true }));
     await kept.hear();
     const others: string[] = [];
     for (let at = 21; at < 25; at++) {
@@ -149,12 +145,6 @@ export function crowdContract(start: () => Promise<string>): void {
     await hall.client(idOf(18)).closed();
     hall.client(idOf(19)).say({ type: 'signal', to: idOf(18), payload });
     expect(await hall.heard(idOf(19))).toEqual([`left ${idOf(18)}`]);
-  });
-
-  test('clients of earlier builds, which do not say whether they are members, all hear of each other', async () => {
-    const hall = new Hall(await start());
-    for (let at = 0; at < 20; at++) expect((await hall.join(idOf(at))).named).toHaveLength(at);
-    expect(await hall.heard(idOf(18))).toEqual([`joined ${idOf(19)}`]);
   });
 
   test('300 clients of one address can join within a few seconds', async () => {

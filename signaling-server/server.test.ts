@@ -1,7 +1,7 @@
 /** The Node server over real sockets: the contract of all hosts, and what only this host does. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Limits } from '../src/server/limits.ts';
-import { metric, TestClient } from '../src/server/test-client.ts';
+import { joinOf, metric, TestClient } from '../src/server/test-client.ts';
 import { crowdContract } from './crowd.contract.ts';
 import { ann, bob, cat, expectUnharmed, pair, payload } from './pair.fixture.ts';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
@@ -123,7 +123,7 @@ describe('[SIG-2] flow control', () => {
     const first = await TestClient.join(url, 'room', ann);
     await first.hear();
     const silent = await TestClient.open(url);
-    silent.say({ type: 'join', room: 'room', id: bob, instance: 'one' });
+    silent.say(joinOf({ room: 'room', id: bob, instance: 'one' }));
     await first.hear();
     silent.socket.pause();
     expect(await first.hear()).toEqual({ type: 'left', peer: { id: bob, instance: 'one' } });

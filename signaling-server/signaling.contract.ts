@@ -2,7 +2,7 @@
 import { createHmac } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import type { Limits } from '../src/server/limits.ts';
-import { TestClient } from '../src/server/test-client.ts';
+import { joinOf, TestClient } from '../src/server/test-client.ts';
 import { ann, bob, cat, expectUnharmed, pair, payload } from './pair.fixture.ts';
 import type { ServerOptions } from './server.ts';
 
@@ -38,7 +38,7 @@ export function signalingContract({ start, metric }: Host): void {
       await expectCounted(url, 'tabring_relayed_total', 1);
     });
 
-    it('a sender cannot forge its name, and fields of later builds are ignored', async () => {
+    it('a sender cannot forge its name, and unknown fields are ignored', async () => {
       const [first, second] = await pair(await start());
       const lie = { type: 'signal', to: bob, payload, from: { id: cat, instance: 'one' }, later: 1 };
       first.raw(`${JSON.stringify(lie).slice(0, -1)},"__proto__":{"from":1}}`);
@@ -106,7 +106,7 @@ export function signalingContract({ start, metric }: Host): void {
         for (const instance of ['one', 'two']) {
           for (const token of ['the token of a stranger', undefined]) {
             const claim = await TestClient.open(url);
-            claim.say({ type: 'join', room: 'room', id, instance, ...(token !== undefined && { token }) });
+            claim.say(joinOf({ room: 'room', id, instance, ...(token !== undefined && { token }) }));
             expect(await claim.closed()).toBe(4002);
           }
         }
@@ -209,15 +209,37 @@ export function signalingContract({ start, metric }: Host): void {
       const url = await start();
       for (const instance of ['one', 'two']) {
         const client = await TestClient.open(url);
-        client.say({ type: 'join', room: 'room', id: ann, instance });
+        client.say(joinOf({ room: 'room', id: ann, instance }));
         expect((await client.hear()).type).toBe('welcome');
         client.socket.close();
       }
     });
   });
 
+  describe('[SIG-47] a client of another protocol is told which side to update, and meets nobody', () => {
+    const join = joinOf({ room: 'room', id: cat, instance: 'one' });
+
+    it.each([
+      ['no number', undefined, 4004, /this page or script has an older version/, 2500],
+      ['a lower number', join.protocol - 1, 4004, /this page or script has an older version/, 2500],
+      ['a higher number', join.protocol + 1, 4005, /the server has an older version/, 0],
+    ])('%s', async (_, protocol, code, text, leastMs) => {
+      const url = await start();
+      const members = await pair(url);
+      const other = await TestClient.open(url);
+      const closed = new Promise((resolve) => other.socket.once('close', (...end) => resolve(end.map(String))));
+      const begun = performance.now();
+      other.raw(JSON.stringify({ ...join, protocol }));
+      expect(await closed).toEqual([String(code), expect.stringMatching(text)]);
+      expect(performance.now() - begun).toBeGreaterThan(leastMs);
+      expect([other, ...members].map(({ unheard }) => unheard)).toEqual([0, 0, 0]);
+      await expectUnharmed(members);
+      await expectCounted(url, `tabring_refused_total{reason="${code === 4004 ? 'older' : 'newer'}-client"}`, 1);
+    });
+  });
+
   describe('[SIG-2] a bad frame costs only its sender the connection', () => {
-    const join = JSON.stringify({ type: 'join', room: 'room', id: cat, instance: 'one' });
+    const join = JSON.stringify(joinOf({ room: 'room', id: cat, instance: 'one' }));
     const signal = { type: 'signal', to: bob, payload };
 
     it.each<[string, string | Buffer, number]>([

@@ -1,4 +1,5 @@
 /** STUN over real sockets on loopback. */
+
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -6,6 +7,7 @@ import { networkInterfaces } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
 import { attributeTypes, endpointOf, messageTypes, parse, serialize } from '../src/server/stun/message.ts';
 import { metric, TestClient } from '../src/server/test-client.ts';
+import { protocol } from '../src/wire/version.ts';
 import { serve } from './command.ts';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((addresses) =>
@@ -36,6 +38,7 @@ test('[SIG-14] a server on all addresses answers STUN on the number of its port,
   expect(notes).toContain(`STUN on UDP port ${server.port}`);
   expect(await welcomeOf(url)).toEqual({
     type: 'welcome',
+    protocol,
     peers: [],
     iceServers: [{ urls: [`stun:127.0.0.1:${server.port}`] }],
   });
@@ -56,7 +59,10 @@ test.for(loopbacks)('[SIG-14] behind a proxy, one setting lets a client at %s le
 
 test('[SIG-14] a server on loopback names no STUN server, and warns if it is behind a proxy', async () => {
   const alone = await start({});
-  expect([alone.notes.includes('STUN'), await welcomeOf(alone.url)]).toEqual([false, { type: 'welcome', peers: [] }]);
+  expect([alone.notes.includes('STUN'), await welcomeOf(alone.url)]).toEqual([
+    false,
+    { type: 'welcome', protocol, peers: [] },
+  ]);
   expect((await start({ TABRING_PROXIES: '127.0.0.1' })).notes).toContain('Set TABRING_STUN_PORT=3478');
 });
 
@@ -91,7 +97,7 @@ test('[SIG-14] if the UDP port is taken, the server says so, and introduces tabs
   const { port } = (await udpSocket('0.0.0.0')).address();
   const { url, notes } = await start({ TABRING_STUN_PORT: String(port) });
   expect(notes).toContain(`UDP port ${port} is taken`);
-  expect(await welcomeOf(url)).toEqual({ type: 'welcome', peers: [] });
+  expect(await welcomeOf(url)).toEqual({ type: 'welcome', protocol, peers: [] });
 });
 
 test('[SIG-14] requests above the rate of an address get no answer', async () => {

@@ -1,6 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
-import { TestClient } from '../src/server/test-client.ts';
+import { joinOf, TestClient } from '../src/server/test-client.ts';
 import { credentialsOf, turnFromEnvironment } from '../src/server/turn.ts';
+import { protocol } from '../src/wire/version.ts';
 import { type RunningServer, startServer } from './server.ts';
 
 const urls = ['turn:turn.shop.example:3478', 'turns:turn.shop.example:5349?transport=tcp'];
@@ -22,12 +23,16 @@ it('[NET-6] each tab gets credentials with its welcome, if there is a TURN serve
   const turn = { urls, secret: 'secret' };
   server = await startServer({ turn });
   const [first, second] = [await TestClient.join(server.url, 'room', node), await TestClient.open(server.url)];
-  expect(await first.hear()).toMatchObject({ type: 'welcome', iceServers: [{ urls, username: /:a{12}$/ }] });
-  second.say({ type: 'join', room: 'room', id: 'bbbbbbbbbbbb', instance: 'one' });
+  expect(await first.hear()).toMatchObject({ type: 'welcome', protocol, iceServers: [{ urls, username: /:a{12}$/ }] });
+  second.say(joinOf({ room: 'room', id: 'bbbbbbbbbbbb', instance: 'one' }));
   expect(await first.hear()).toEqual({ type: 'joined', peer: { id: 'bbbbbbbbbbbb', instance: 'one' } });
   await server.close();
   server = await startServer();
-  expect(await (await TestClient.join(server.url, 'room', node)).hear()).toEqual({ type: 'welcome', peers: [] });
+  expect(await (await TestClient.join(server.url, 'room', node)).hear()).toEqual({
+    type: 'welcome',
+    protocol,
+    peers: [],
+  });
 });
 
 it('[NET-6] passes a fixed user and password on to each tab', async () => {

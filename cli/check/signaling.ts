@@ -34,6 +34,10 @@ export async function checkSignaling(server: URL, page: URL): Promise<SignalingR
 
 function explain(outcome: Exclude<Outcome, { kind: 'welcome' }>): string {
   if (outcome.kind === 'unreachable') return explainConnectionError(outcome.error);
+  if (outcome.kind === 'version')
+    return outcome.server === 'older'
+      ? 'has an older version of Tabring than this command: update Tabring on the server'
+      : 'has a newer version of Tabring than this command: update Tabring here';
   if (outcome.kind === 'silent')
     return 'opens, but lets no tab in: check that this is the address of "tabring serve", and that the server is not full';
   const { status } = outcome;

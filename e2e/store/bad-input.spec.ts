@@ -5,7 +5,7 @@
 import { encode } from '@msgpack/msgpack';
 import { expect } from '@playwright/test';
 import { limits } from '../../src/core/limits.ts';
-import { TestClient } from '../../src/server/test-client.ts';
+import { joinOf, TestClient } from '../../src/server/test-client.ts';
 import { type Cluster, nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { keepLinks } from '../support/page-scripts.ts';
@@ -176,7 +176,7 @@ test('[SIG-2] a client that sends rubbish to the signaling server loses its conn
   await cluster.agreed();
   await nth(tabs, 0).put('bystander', 'safe');
   const { room } = cluster;
-  const join = { type: 'join', room, id: 'aaaaaaaaaaaa', instance: 'hostile' };
+  const join = joinOf({ room, id: 'aaaaaaaaaaaa', instance: 'hostile' });
   const frames = [
     'no json',
     'null',

@@ -2,6 +2,7 @@
  * Aborts an opening with the browser's own edges at each call that it makes of the browser, and some time after each.
  * Nothing may be left ([API-3]).
  */
+import { protocol } from '../wire/version.ts';
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openStore } from '../store/open-store.ts';
@@ -59,7 +60,9 @@ class FakeSocket extends EventTarget {
     moment('send');
     setTimeout(() => {
       if (this.readyState !== 1) return;
-      this.dispatchEvent(new MessageEvent('message', { data: JSON.stringify({ type: 'welcome', peers: [] }) }));
+      this.dispatchEvent(
+        new MessageEvent('message', { data: JSON.stringify({ type: 'welcome', protocol, peers: [] }) }),
+      );
       moment('welcome');
     });
   }

@@ -2,6 +2,7 @@
  * A page with one browser profile, for stores with the browser's own edges. The signaling server welcomes each page to an
  * empty room.
  */
+import { protocol } from '../wire/version.ts';
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, vi } from 'vitest';
 import { FakeChannel } from '../network/signaling/channel.fixture.ts';
@@ -34,7 +35,7 @@ class FakeSocket extends EventTarget {
     if (said.type !== 'join') return;
     edges.joined.push(said.room);
     edges.tokens.push(said.token);
-    const welcome = JSON.stringify({ type: 'welcome', peers: [], ...server.welcome });
+    const welcome = JSON.stringify({ type: 'welcome', protocol, peers: [], ...server.welcome });
     setTimeout(() => this.dispatchEvent(new MessageEvent('message', { data: welcome })));
   }
 

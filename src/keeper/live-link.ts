@@ -49,7 +49,7 @@ export class LiveLink implements LinkSocket {
 
   /** Whether the link would outlast a sleep that began now. */
   get maySleep(): boolean {
-    return this.#session.peer.letsSleep === true && this.#greeting !== undefined && this.connection.isEmpty;
+    return this.#greeting !== undefined && this.connection.isEmpty;
   }
 
   get isFrozen(): boolean {

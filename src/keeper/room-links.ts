@@ -70,7 +70,7 @@ export class RoomLinks {
   /** Resolves with undefined if the socket has ended, or was closed because its client has no right to the link. */
   async #shakeHands(socket: IncomingLink, node: Callee): Promise<ProvenSocket | undefined> {
     const exchange = new HelloExchange('keeper', socket, node.gate, this.#createKeyPair());
-    exchange.send({ greeting: node.greeting && toBase64Url(node.greeting), isAlone: node.isAlone(), letsSleep: true });
+    exchange.send({ greeting: node.greeting && toBase64Url(node.greeting), isAlone: node.isAlone() });
     const hello = await socket.first;
     if (hello === undefined) return undefined;
     const peer = exchange.read(hello);
@@ -120,7 +120,7 @@ export class RoomLinks {
     for (const [socket, text] of this.#takeParked()) {
       const session = parseSession(text);
       if (session?.callee !== nameOf(room, node)) socket.close();
-      else this.#adopt(socket, { ...session, peer: { ...session.peer, letsSleep: true } }, node);
+      else this.#adopt(socket, session, node);
     }
   }
 

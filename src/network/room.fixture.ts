@@ -3,8 +3,10 @@
  * needs an offer, an answer and a moment more. As in browsers, a connection fails if the network is cut while it is
  * being made.
  */
+
 import type { NodeId } from '../core/ids.ts';
 import type { PeerName } from '../wire/signaling/protocol.ts';
+import { protocol } from '../wire/version.ts';
 import type { Connection, ConnectionEvents, MakeConnection } from './links/connection.ts';
 
 /** Milliseconds of each step: to the signaling server, from it, or over a link. */
@@ -57,7 +59,7 @@ export class RoomSocket extends EventTarget {
     const others = [...network.sockets].filter((other) => other !== this && other.name !== undefined);
     if (message.type === 'join') {
       this.name = { id: message.id, instance: message.instance };
-      this.tell({ type: 'welcome', peers: others.map(({ name }) => name) });
+      this.tell({ type: 'welcome', protocol, peers: others.map(({ name }) => name) });
       for (const other of others) other.tell({ type: 'joined', peer: this.name });
     } else if (message.type === 'ping') this.tell({ type: 'pong' });
     else {

@@ -1,3 +1,4 @@
+import { protocol } from '../wire/version.ts';
 import '../browser/page.fixture.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { gateOf } from '../room/secret/gate.fixture.ts';
@@ -36,7 +37,9 @@ class Socket extends EventTarget {
 
   send(text: string): void {
     const { peers } = Socket;
-    const answer = { join: { type: 'welcome', peers }, ping: { type: 'pong' } }[String(JSON.parse(text).type)];
+    const answer = { join: { type: 'welcome', protocol, peers }, ping: { type: 'pong' } }[
+      String(JSON.parse(text).type)
+    ];
     if (answer) this.hear(answer);
   }
 

@@ -2,13 +2,11 @@ import { encode as pack } from '@msgpack/msgpack';
 import { expect, test, vi } from 'vitest';
 import { encode } from '../wire/codec.ts';
 import { encodeGreeting } from '../wire/greeting.ts';
-import { protocols } from '../wire/version.ts';
+import { protocol } from '../wire/version.ts';
 import { onMessage, peer, ping, started, turn } from './driver.fixture.ts';
 
 const stranger = 'dddddddddddd';
-const own = encodeGreeting({ ...protocols, heard: false });
-const newer = { protocol: protocols.protocol + 1, oldest: protocols.protocol };
-const unknown = pack({ type: 'of a later build', id: 1 });
+const own = encodeGreeting({ protocol, heard: false });
 
 /** A third link comes up. For each message that the node gets from its first peer, it sends one to the new one. */
 async function withStranger() {
@@ -30,12 +28,13 @@ test('[NET-5] the first message on a link is the greeting, and nothing else unti
   expect(inputs.at(-1)).toEqual({ type: 'peer-up', peer: stranger });
   receive(ping(2));
   await turn();
-  expect(wire.raw).toEqual([own, encodeGreeting({ ...protocols, heard: true }), encode(ping(3))]);
+  expect(wire.raw).toEqual([own, encodeGreeting({ protocol, heard: true }), encode(ping(3))]);
   expect(wire.sent.at(-1)).toMatchObject({ peer: stranger, lane: 'control' });
 });
 
 test('[NET-5] a foreign peer gets greetings alone, and reaches no step', async () => {
   const { driver, wire, inputs, receive, say } = await withStranger();
+  say(encodeGreeting({ protocol: protocol + 1, heard: true }));
   for (let count = 0; count < 50; count++) expect(say(encode(ping(count)))).toBe(true);
   expect(say(Uint8Array.of(1, 2, 3))).toBe(true);
   receive(ping(1));
@@ -50,13 +49,11 @@ test('[NET-5] a foreign peer gets greetings alone, and reaches no step', async (
   expect(driver.alarms()).toEqual([]);
 });
 
-test('[NET-5] an unknown type of message is an offence, unless the peer is newer', async () => {
-  const { inputs, receive, wire, say } = await withStranger();
-  say(encodeGreeting({ ...newer, heard: true }));
+test('[NET-3] an unknown type of message is an offence, as a malformed one is', async () => {
+  const { inputs, receive, say } = await withStranger();
+  say(own);
   await turn();
-  expect(say(unknown)).toBe(true);
-  expect(wire.handlers?.message(peer, unknown)).toBe(false);
-  // That holds for unknown types, and not for malformed messages.
+  expect(say(pack({ type: 'unknown', id: 1 }))).toBe(false);
   expect(say(pack({ type: 'ping' }))).toBe(false);
   expect(say(Uint8Array.of(0xc1))).toBe(false);
   expect(say(pack([]))).toBe(false);

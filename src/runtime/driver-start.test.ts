@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest';
 import { encode } from '../wire/codec.ts';
 import { encodeGreeting } from '../wire/greeting.ts';
-import { protocols } from '../wire/version.ts';
+import { protocol } from '../wire/version.ts';
 import { peer, ping, self, starting, turn } from './driver.fixture.ts';
 
 test('a new node meets peers while its storage opens, and hears them after the opening', async () => {
   const { storage, wire, inputs, start } = starting(undefined, { node: self, fresh: true });
   wire.handlers?.up(peer);
-  for (const bytes of [encodeGreeting({ ...protocols, heard: true }), encode(ping(1))])
-    wire.handlers?.message(peer, bytes);
+  for (const bytes of [encodeGreeting({ protocol, heard: true }), encode(ping(1))]) wire.handlers?.message(peer, bytes);
   await turn();
   expect(inputs).toEqual([]);
   storage.opened();

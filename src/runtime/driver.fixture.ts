@@ -11,7 +11,7 @@ import type { Found, Read, WriteBatch } from '../core/storage.ts';
 import { nothing } from '../core/version/state.ts';
 import { decode, encode } from '../wire/codec.ts';
 import { encodeGreeting } from '../wire/greeting.ts';
-import { protocols } from '../wire/version.ts';
+import { protocol } from '../wire/version.ts';
 import { Driver } from './driver.ts';
 import type { StoreHost } from './host.ts';
 import { timerClock } from './timer-clock.ts';
@@ -159,7 +159,7 @@ export async function started(...given: Parameters<typeof starting>) {
   await start;
   for (const linked of [peer, other]) {
     wire.handlers?.up(linked);
-    wire.handlers?.message(linked, encodeGreeting({ ...protocols, heard: true }));
+    wire.handlers?.message(linked, encodeGreeting({ protocol, heard: true }));
   }
   await turn();
   // A test begins with two peers that have greeted, and an empty wire.

@@ -22,7 +22,7 @@ import { WaitingSends } from '../core/step/waiting-sends.ts';
 import type { WriteBatch } from '../core/storage.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
-import { protocols } from '../wire/version.ts';
+import { protocol } from '../wire/version.ts';
 import { DriverAlarms } from './alarms.ts';
 import { Cuts } from './cuts.ts';
 import { Deadlines } from './deadlines.ts';
@@ -144,9 +144,9 @@ export class Driver {
       readPacked,
       damage,
     });
-    this.#greetings = new Greetings(protocols, this.deadlines, this.#alarms, {
+    this.#greetings = new Greetings(protocol, this.deadlines, this.#alarms, {
       send: (peer, greeting) => this.#transport.send(peer, greeting, 'control'),
-      up: (peer) => this.#inputs.feed({ type: 'peer-up', peer, ...this.#greetings.olderProtocol(peer) }),
+      up: (peer) => this.#inputs.feed({ type: 'peer-up', peer }),
       down: (peer, saidGoodbye) => this.#inputs.feed({ type: 'peer-down', peer, saidGoodbye }),
     });
   }
@@ -447,7 +447,7 @@ export class Driver {
     const message = decode(bytes, (events) => {
       unsound = events;
     });
-    if (message.type === 'rejected') return message.reason === 'unknown-type' && this.#greetings.isNewer(peer);
+    if (message.type === 'rejected') return false;
     if (message.type === 'history' || unsound > 0) this.#faults.history(peer, unsound);
     // Of a relayed message, the transport sees only the relay ([CUT-1]).
     if (message.type === 'relay' && this.cuts.drops(message.from, 'receive')) return true;
@@ -514,7 +514,6 @@ export class Driver {
     }
     if (this.#inputs.isClosed || !this.#greetings.talksWith(to)) return;
     if (message.type === 'relay' && this.cuts.drops(message.to, 'send')) return;
-    if (message.type === 'relay' && message.from !== undefined && !this.#greetings.mayRelay(message.from, to)) return;
     if (this.#encoded?.message !== message) {
       const bytes = encode(message);
       if (!isSendable(message, bytes)) return this.#faults.unsendable(message.type);

@@ -10,10 +10,10 @@ afterEach(() => void vi.useRealTimers());
 
 const peer = 'bbbbbbbbbbbb';
 const other = 'cccccccccccc';
-const own = { protocol: 5, oldest: 4 };
-const same = { ...own, heard: false };
-const older: Greeting = { protocol: 3, oldest: 3, heard: false };
-const newer: Greeting = { protocol: 7, oldest: 6, heard: false };
+const own = 5;
+const same = { protocol: own, heard: false };
+const older: Greeting = { protocol: 4, heard: false };
+const newer: Greeting = { protocol: 6, heard: false };
 const message = Uint8Array.of(0x81, 0xa1, 0x61, 1);
 
 function station() {
@@ -45,17 +45,6 @@ test('[NET-5] a link is up for the core when the peer has greeted, and down afte
   expect(greetings.talksWith(peer)).toBe(false);
 });
 
-test('[RELAY-2] a node relays only between peers whose protocols match each other', () => {
-  const { greetings, hears } = station();
-  for (const id of [peer, other]) greetings.up(id);
-  hears({ protocol: 5, oldest: 3, heard: false });
-  hears({ protocol: 6, oldest: 5, heard: false }, other);
-  expect(greetings.mayRelay(peer, other)).toBe(true);
-  hears({ protocol: 4, oldest: 3, heard: false });
-  expect([greetings.talksWith(peer), greetings.talksWith(other)]).toEqual([true, true]);
-  expect([greetings.mayRelay(peer, other), greetings.mayRelay(other, peer)]).toEqual([false, false]);
-});
-
 test('[NET-2] the core is told that a peer has said goodbye', () => {
   const { greetings, hears, told } = station();
   greetings.up(peer);
@@ -66,18 +55,16 @@ test('[NET-2] the core is told that a peer has said goodbye', () => {
 });
 
 test.each([
-  ['who says something else first, as the build before did', undefined],
   ['who is older', older],
   ['who is newer', newer],
 ])('[NET-5] %s is foreign: nothing of it is for the core, which never hears of it', (_, greeting) => {
   const { greetings, hears, told, alarm } = station();
   greetings.up(peer);
-  if (greeting === undefined) expect(greetings.isForCore(peer, message)).toBe(false);
-  else expect(hears(greeting)).toBe(false);
+  expect(hears(greeting)).toBe(false);
   for (let count = 0; count < 30; count++) expect(greetings.isForCore(peer, message)).toBe(false);
   vi.advanceTimersByTime(2000);
   expect(greetings.talksWith(peer)).toBe(false);
-  expect(new Set(told())).toEqual(new Set([`greet ${peer}`, ...(greeting ? [`answer ${peer}`] : [])]));
+  expect(new Set(told())).toEqual(new Set([`greet ${peer}`, `answer ${peer}`]));
   expect(alarm()).toContain(peer);
   greetings.down(peer);
   expect(told()).toEqual([]);
@@ -145,23 +132,6 @@ test('[NET-5] a silent peer is greeted until it answers, however long that takes
   expect(told()).toEqual([`up ${peer}`]);
 });
 
-test('[NET-5] a build without greetings does not get so many that it closes the link', () => {
-  const { greetings, hears, told, alarm } = station();
-  greetings.up(peer);
-  for (let second = 0; second < 600; second++) {
-    greetings.isForCore(peer, message);
-    vi.advanceTimersByTime(1000);
-  }
-  const greeted = told();
-  expect(greeted.length).toBeGreaterThan(1);
-  expect(greeted.length).toBeLessThan(10);
-  expect(alarm()).toContain('reload that tab');
-  // The peer has greetings after all: its first one was lost.
-  hears({ ...same, heard: true });
-  expect(alarm()).toBeUndefined();
-  expect(told()).toEqual([`up ${peer}`]);
-});
-
 test('[NET-5] a joining node waits until each linked peer has greeted, or is silent for seconds', async () => {
   const { greetings, hears } = station();
   let isSettled = false;
@@ -200,25 +170,12 @@ test('[NET-3] bytes of a peer without a link are not for the core', () => {
   expect(told()).toEqual([]);
 });
 
-test('[NET-5] only a peer with a higher protocol may send unknown messages', () => {
-  const { greetings, hears } = station();
-  greetings.up(peer);
-  expect(greetings.isNewer(peer)).toBe(false);
-  hears(same);
-  expect(greetings.isNewer(peer)).toBe(false);
-  hears({ protocol: 6, oldest: 5, heard: true });
-  expect(greetings.isNewer(peer)).toBe(true);
-  hears({ protocol: 4, oldest: 4, heard: true });
-  expect(greetings.isNewer(peer)).toBe(false);
-});
-
-test('[NET-5] a peer whose greeting was lost greets again before it counts as another version', () => {
+test('[NET-5] a peer whose greeting was lost is greeted again as soon as it speaks', () => {
   const { greetings, hears, told, alarm } = station();
   greetings.up(peer);
-  // No greeting has arrived for so long that the node takes the peer for a build without greetings.
   vi.advanceTimersByTime(60_000);
   told();
-  expect(greetings.isForCore(peer, message)).toBe(false);
+  for (let count = 0; count < 30; count++) expect(greetings.isForCore(peer, message)).toBe(false);
   expect(told()).toEqual([`greet ${peer}`]);
   expect(alarm()).toBeUndefined();
   hears({ ...same, heard: true });

@@ -9,6 +9,7 @@ import type { ServerMessage } from '../wire/signaling/protocol.ts';
 import { TokenBucket } from '../wire/signaling/token-bucket.ts';
 import type { ClientSocket } from './dispatcher.ts';
 import type { Limits } from './limits.ts';
+import { refuseVersion, type VersionRefusal } from './other-version.ts';
 
 /** Why the server refused or ended a connection: the label `reason` of the metrics. */
 export type Refusal =
@@ -23,6 +24,7 @@ export type Refusal =
   /** After the upgrade. */
   | 'frame'
   | 'join'
+  | VersionRefusal['reason']
   | 'label'
   | 'proof'
   | 'flood'
@@ -48,7 +50,9 @@ export class Connection implements ClientSocket {
   /** Limits pings, and pongs without a ping: a page sends neither. */
   readonly #unsolicited: TokenBucket;
   readonly #waiting: ClientMessage[] = [];
-  readonly #joinTimer: NodeJS.Timeout;
+  #joinTimer: NodeJS.Timeout;
+  /** Set if the client has another protocol. The socket ends after a pause, or with its next frame. */
+  #otherVersion: VersionRefusal | undefined;
   readonly #pingTimer: NodeJS.Timeout;
   #drainTimer: NodeJS.Timeout | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
@@ -176,17 +180,32 @@ export class Connection implements ClientSocket {
 
   #receive(data: RawData, isBinary: boolean): void {
     if (!this.open) return;
+    if (this.#otherVersion) return this.#refuseAs(this.#otherVersion);
     this.#heard();
     // A client with a heartbeat of its own gets no pings: each packet wakes a phone's radio.
     this.#pingTimer.refresh();
-    const message = isBinary || !Buffer.isBuffer(data) ? undefined : parseClientMessage(data.toString());
-    if (message === undefined) return this.end('frame', isBinary ? 1003 : 1008, 'bad frame');
+    if (isBinary) return this.end('frame', 1003, 'bad frame');
+    const text = data.toString();
+    const message = parseClientMessage(text);
+    if (message === undefined) return this.#refuse(text);
     if (this.#waiting.length === 0 && this.#bucket.take(performance.now())) return this.#handle(message);
     if (this.#waiting.length >= this.#limits.messagesWaiting) return this.end('flood', 1008, 'too many messages');
     this.#waiting.push(message);
     // The server stops reading until the rate allows more, so TCP slows the client down.
     this.#socket.pause();
     this.#drainTimer ??= setTimeout(() => this.#drain(), this.#bucket.wait(performance.now()));
+  }
+
+  #refuse(frame: string): void {
+    const refusal = refuseVersion(frame);
+    if (refusal === undefined) return this.end('frame', 1008, 'bad frame');
+    this.#otherVersion = refusal;
+    clearTimeout(this.#joinTimer);
+    this.#joinTimer = setTimeout(() => this.#refuseAs(refusal), refusal.pauseMs);
+  }
+
+  #refuseAs({ reason, code, text }: VersionRefusal): void {
+    this.end(reason, code, text);
   }
 
   #drain(): void {

@@ -13,7 +13,7 @@ export type Join = Extract<ClientMessage, { type: 'join' }>;
 export type KeeperMessage = Extract<ClientMessage, { type: 'keep' | 'ask-keeper' }>;
 
 /** The fields of a welcome that depend on the host and its settings. */
-export type HostFields = Omit<Extract<ServerMessage, { type: 'welcome' }>, 'type' | 'peers' | 'isPart'>;
+export type HostFields = Omit<Extract<ServerMessage, { type: 'welcome' }>, 'type' | 'protocol' | 'peers' | 'isPart'>;
 
 /**
  * One client's socket. When it ends, for whatever reason, the host MUST call `Dispatcher.leave`. No method throws if the
@@ -141,7 +141,7 @@ export class Dispatcher<Socket extends ClientSocket> {
   }
 
   #join(from: Socket, message: Join): void {
-    const { room, id, instance, token, isMember = true, isKept = false } = message;
+    const { room, id, instance, token, isMember, isKept = false } = message;
     const peer = { id, instance, ...(from.takesSockets && { takesSockets: true }) };
     const joining = { peer, proof: proofOf(token), isMember, isKept };
     const joined = this.#rooms.join(from, room, joining, this.#host.now());

@@ -9,8 +9,10 @@
  * In a small room, each client knows all others. In a crowd, members of the ring know each other, and the server names any
  * other client a few members, in turn ([SIG-13]). So a join costs no more messages the more clients are there.
  */
+
 import type { PeerName, ServerMessage, Signal } from '../wire/signaling/protocol.ts';
 import { TokenBucket } from '../wire/signaling/token-bucket.ts';
+import { protocol } from '../wire/version.ts';
 import { MemoryReservations, type ReservationBounds, type Reservations } from './reservations.ts';
 
 export interface Delivery<Socket> {
@@ -229,8 +231,8 @@ export class Rooms<Socket> {
     const peers = this.#peersFor(room, client);
     // `isPart` tells the client that the room has more peers than these.
     const message: ServerMessage = this.#isCrowd(room)
-      ? { type: 'welcome', peers, isPart: true }
-      : { type: 'welcome', peers };
+      ? { type: 'welcome', protocol, peers, isPart: true }
+      : { type: 'welcome', protocol, peers };
     return { to: client.socket, id: client.peer.id, message };
   }
 

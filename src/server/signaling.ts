@@ -200,7 +200,6 @@ export class Signaling {
     });
   }
 
-  /** Tabs of earlier builds would go on linking under a replaced secret, also with a device that was shut out ([KEEP-20]). */
   #message(from: Connection, message: ClientMessage): string | undefined {
     const upgrade = this.#connections.get(from);
     if (upgrade && message.type === 'join') {
@@ -211,6 +210,7 @@ export class Signaling {
         return undefined;
       }
     }
+    // No tab links under a replaced secret, even if it has not heard of the replacement yet ([KEEP-20]).
     const isDropped = message.type === 'signal' && this.#keeper?.isReplaced(this.#rooms.roomOf(from) ?? '');
     return isDropped ? undefined : this.#dispatcher.message(from, message);
   }

@@ -3,8 +3,18 @@ import type { EventEmitter } from 'node:events';
 import { WebSocket } from 'ws';
 import type { ClientMessage } from '../wire/signaling/client-messages.ts';
 import { parseServerMessage, type ServerMessage } from '../wire/signaling/protocol.ts';
+import { protocol } from '../wire/version.ts';
+import type { Join } from './dispatcher.ts';
 
 const tokenOf = (id: string): string => `the token of ${id}`;
+
+/** A member's join, unless the fields say otherwise. */
+export const joinOf = (fields: Pick<Join, 'room' | 'id' | 'instance'> & Partial<Join>): Join => ({
+  type: 'join',
+  protocol,
+  isMember: true,
+  ...fields,
+});
 
 export class TestClient {
   readonly socket: WebSocket;
@@ -41,7 +51,7 @@ export class TestClient {
   /** Joins as a node with its own token. */
   static async join(url: string, room: string, id: string, instance = 'one', token = tokenOf(id)): Promise<TestClient> {
     const client = await TestClient.open(url);
-    client.say({ type: 'join', room, id, instance, token, answersPings: true });
+    client.say(joinOf({ room, id, instance, token }));
     return client;
   }
 

@@ -1,7 +1,9 @@
 /** [API-15] Old libraries add enumerable methods to the prototypes of all objects and arrays. */
+
 import { expect, test } from 'vitest';
 import { parseClientMessage } from '../wire/signaling/client-messages.ts';
 import { parseServerMessage } from '../wire/signaling/protocol.ts';
+import { protocol } from '../wire/version.ts';
 import { heal, isolate, open, ring, sorted, until, within } from './store.fixture.ts';
 
 /** Some have the names of options. */
@@ -48,7 +50,7 @@ test('[API-15] stores open, talk and read their disks on a page that has added m
 });
 
 test('[API-15] messages of the signaling server are read on such a page', async () => {
-  const welcome = { type: 'welcome', peers: [{ id: 'aaaaaaaaaaaa', instance: 'one' }] };
+  const welcome = { type: 'welcome', protocol, peers: [{ id: 'aaaaaaaaaaaa', instance: 'one' }] };
   const parsed = await withAddedMethods(() => [
     parseServerMessage(JSON.stringify(welcome)),
     parseClientMessage('{"type":"ping"}'),

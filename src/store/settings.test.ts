@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoreOptions } from '../api/api.ts';
 import { createSecret } from '../room/secret/keys.ts';
+import { joinOf } from '../server/test-client.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { parseClientMessage } from '../wire/signaling/client-messages.ts';
@@ -141,7 +142,7 @@ test.each([
 
 test('[API-1] [SIG-1] a room has a name that the signaling server takes, and no other', () => {
   const join = (room: string) =>
-    parseClientMessage(JSON.stringify({ type: 'join', room, id: 'aaaaaaaaaaaa', instance: 'i' }));
+    parseClientMessage(JSON.stringify(joinOf({ room, id: 'aaaaaaaaaaaa', instance: 'i' })));
   for (const room of ['r', 'r'.repeat(128), '💡', '']) {
     const isTaken = join(room) !== undefined;
     const settings = () => settled({ ...good, room });

@@ -6,7 +6,7 @@ import type { MembershipHistory } from '../core/ring/history.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { encodeGreeting } from '../wire/greeting.ts';
-import { protocols } from '../wire/version.ts';
+import { protocol } from '../wire/version.ts';
 import { openStore } from './open-store.ts';
 import { nobody, open, optionsOn, ring, until, within } from './store.fixture.ts';
 
@@ -127,7 +127,7 @@ test('[RING-2] a peer with an unsound event is heard, and an alarm names its tab
   const removal = { stamp: [4e12 + 1, peer], kind: 'remove', node: 'abcdefgh' };
   transport.start(peer, {
     up: (other) => {
-      transport.send(other, encodeGreeting({ ...protocols, heard: true }), 'control');
+      transport.send(other, encodeGreeting({ protocol, heard: true }), 'control');
       say({ type: 'history', events: [join, removal] });
     },
     down: () => undefined,

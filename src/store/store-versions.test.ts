@@ -2,19 +2,18 @@
 import { encode as pack } from '@msgpack/msgpack';
 import { expect, test } from 'vitest';
 import type { TransportHandlers, TransportPort } from '../api/ports.ts';
-import type { Protocols } from '../core/messages/protocol.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { decode, encode } from '../wire/codec.ts';
 import { decodeGreeting, encodeGreeting } from '../wire/greeting.ts';
-import { protocols } from '../wire/version.ts';
+import { protocol } from '../wire/version.ts';
 import { openStore } from './open-store.ts';
 import { idOf, newDisk, open, optionsOn, ring, until, within } from './store.fixture.ts';
 
 const id = 'aaaaaaaaaaaa';
-const { protocol, oldest } = protocols;
+const greetingOf = (of: number): Uint8Array => encodeGreeting({ protocol: of, heard: true });
 
-/** `of`: the versions in the peer's greeting. A build without greetings (undefined) sends its status at once. */
-function peerOf(hub: MemoryHub, of: Protocols | undefined) {
+/** `of`: the peer's protocol. */
+function peerOf(hub: MemoryHub, of: number) {
   const transport: TransportPort = hub.transport();
   const heard: Uint8Array[] = [];
   const downs: string[] = [];
@@ -30,10 +29,7 @@ function peerOf(hub: MemoryHub, of: Protocols | undefined) {
     looks: ['old'],
   };
   transport.start(id, {
-    up: (peer) => {
-      if (of === undefined) say(peer, status);
-      else transport.send(peer, encodeGreeting({ ...of, heard: true }), 'control');
-    },
+    up: (peer) => transport.send(peer, greetingOf(of), 'control'),
     down: (peer) => downs.push(peer),
     message: (_, bytes) => {
       heard.push(bytes);
@@ -45,9 +41,8 @@ function peerOf(hub: MemoryHub, of: Protocols | undefined) {
 }
 
 test.each([
-  ['the build before', undefined, /^Tab aaaaaaaaaaaa has an older .* reload that tab/],
-  ['an older one', { protocol: oldest - 1, oldest: 1 }, /^Tab aaaaaaaaaaaa has an older .* reload that tab/],
-  ['a newer one', { protocol: protocol + 1, oldest: protocol + 1 }, /^This tab has an older .* reload this tab/],
+  ['an older build', protocol - 1, /^Tab aaaaaaaaaaaa has an older .* reload that tab/],
+  ['a newer build', protocol + 1, /^This tab has an older .* reload this tab/],
 ])('[NET-5] beside %s a store goes on by itself, and an alarm says which tab to reload', async (_, of, message) => {
   const hub = new MemoryHub();
   const other = peerOf(hub, of);
@@ -73,34 +68,19 @@ test.each([
 
 test('[NET-5] when the other tab is loaded again, as the same node of this build, the alarm ends', async () => {
   const hub = new MemoryHub();
-  peerOf(hub, undefined);
+  peerOf(hub, protocol - 1);
   const store = await open(hub);
   await until(() => store.view().alarms.length > 0);
-  peerOf(hub, protocols);
+  peerOf(hub, protocol);
   await until(() => store.view().alarms.length === 0);
   expect(store.view().links).toEqual([{ peer: id, state: 'open' }]);
 });
 
-test('[NET-5] a newer peer that can talk with this build may send unknown messages', async () => {
+test('[NET-3] unknown messages are counted', async () => {
   const hub = new MemoryHub();
-  const newer = peerOf(hub, { protocol: protocol + 1, oldest: protocol });
+  const same = peerOf(hub, protocol);
   const store = await open(hub);
-  for (let count = 0; count < 40; count++) {
-    newer.say(idOf(store), { type: 'of a later build', count });
-    newer.say(idOf(store), { type: 'ping', seq: count, later: { deep: [count] } });
-  }
-  const pongs = () => newer.heard.map((bytes) => decode(bytes)).filter(({ type }) => type === 'pong');
-  await until(() => pongs().length >= 40);
-  expect(pongs().slice(0, 40)).toEqual(Array.from({ length: 40 }, (_, seq) => ({ type: 'pong', seq })));
-  expect(store.view()).toMatchObject({ rejected: {}, alarms: [], links: [{ peer: id, state: 'open' }] });
-  expect(newer.downs).toEqual([]);
-});
-
-test('[NET-5] unknown messages of a peer that is not newer are counted', async () => {
-  const hub = new MemoryHub();
-  const same = peerOf(hub, protocols);
-  const store = await open(hub);
-  same.say(idOf(store), { type: 'of a later build' });
+  same.say(idOf(store), { type: 'unknown' });
   same.transport.send(idOf(store), encode({ type: 'ping', seq: 7 }), 'control');
   await until(() =>
     same.heard.map((bytes) => decode(bytes)).some((message) => message.type === 'pong' && message.seq === 7),
@@ -135,7 +115,7 @@ test('[NET-5] a member that was opened with another build is out of reach until 
   await within(b.close());
   const transport = hub.transport();
   transport.start(idOf(b), {
-    up: (peer) => transport.send(peer, pack({ type: 'status' }), 'control'),
+    up: (peer) => transport.send(peer, greetingOf(protocol - 1), 'control'),
     down: () => undefined,
     message: () => true,
     changed: () => undefined,

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { createLogger, createServer, type InlineConfig, preview } from 'vite';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { TestClient } from '../server/test-client.ts';
+import { joinOf, TestClient } from '../server/test-client.ts';
 import { tabring } from './vite.ts';
 
 let root: string;
@@ -36,7 +36,7 @@ test('introduces tabs on the port of vite dev, and leaves other sockets alone', 
     const { port } = Object(server.httpServer?.address());
     const url = `http://127.0.0.1:${port}`;
     const tab = await TestClient.open(`${url}/?room=abc`, { Origin: url });
-    tab.say({ type: 'join', room: 'r', id: 'aaaaaaaaaaaa', instance: 'one', token: 'the token of aaaaaaaaaaaa' });
+    tab.say(joinOf({ room: 'r', id: 'aaaaaaaaaaaa', instance: 'one', token: 'the token of aaaaaaaaaaaa' }));
     expect(await tab.hear()).toMatchObject({ type: 'welcome' });
     const others: string[] = [];
     server.httpServer?.on('upgrade', ({ url = '' }, socket) => {
@@ -100,7 +100,7 @@ async function listening(): Promise<{ http: Server; url: string }> {
 
 async function expectWelcome(url: string, id: string): Promise<TestClient> {
   const tab = await TestClient.open(`${url}/?room=abc`, { Origin: url });
-  tab.say({ type: 'join', room: 'r', id, instance: 'one', token: `the token of ${id}` });
+  tab.say(joinOf({ room: 'r', id, instance: 'one', token: `the token of ${id}` }));
   expect(await tab.hear()).toMatchObject({ type: 'welcome' });
   return tab;
 }

@@ -9,7 +9,7 @@ export type RejectReason =
   | 'oversized'
   /** Not one whole, shallow MessagePack map of plain data that has a `type`. */
   | 'malformed'
-  /** A map with an unknown `type`. From a newer peer, that is no fault ([NET-5]). */
+  /** A map with an unknown `type`. */
   | 'unknown-type'
   /** A known type with a field missing or out of its bounds. */
   | 'schema'

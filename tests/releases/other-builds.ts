@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
-import { protocols } from '../../src/wire/version.ts';
+import { protocol } from '../../src/wire/version.ts';
 import { bundleLibrary } from './library.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -28,14 +28,9 @@ type Release = typeof firstRelease | typeof secondRelease | typeof thirdRelease 
 export type BuildName = Release | 'this' | 'newer' | 'talks';
 
 export async function buildAll(): Promise<Readonly<Record<BuildName, string>>> {
-  const { protocol, oldest } = protocols;
   const next = protocol + 1;
-  const numbered = (oldestOfNext: number): Plugin =>
-    rewritten(
-      'src/wire/version.ts',
-      `{ protocol: ${protocol}, oldest: ${oldest} }`,
-      `{ protocol: ${next}, oldest: ${oldestOfNext} }`,
-    );
+  const numbered = (number: number): Plugin =>
+    rewritten('src/wire/version.ts', `protocol = ${protocol}`, `protocol = ${number}`);
   const sayingMore = rewritten(
     'src/wire/codec.ts',
     'pack(message satisfies WireMessage)',
@@ -48,7 +43,7 @@ export async function buildAll(): Promise<Readonly<Record<BuildName, string>>> {
     [oldestPeer]: await recorded(oldestPeer),
     this: await bundleLibrary(root),
     newer: await bundleLibrary(root, [numbered(next)]),
-    talks: await bundleLibrary(root, [numbered(oldest), sayingMore]),
+    talks: await bundleLibrary(root, [numbered(protocol), sayingMore]),
   };
 }
 

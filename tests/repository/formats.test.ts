@@ -11,7 +11,7 @@ import { databaseHashes, databaseVersion } from '../../src/browser/indexeddb/ver
 import { schemaByType } from '../../src/wire/schema.ts';
 import { names } from '../../src/wire/short-field-names.ts';
 import { storedSchemas } from '../../src/wire/stored.ts';
-import { protocolHashes, protocols } from '../../src/wire/version.ts';
+import { protocol, protocolHash } from '../../src/wire/version.ts';
 import { describeSchema } from './describe-schema.ts';
 
 const hashOf = (formats: unknown): string =>
@@ -41,10 +41,9 @@ async function objectStores(): Promise<unknown> {
 test('[NET-5] the messages are those of this protocol', () => {
   const hash = hashOf([messages, names]);
   const todo =
-    `What nodes say to each other is not what protocol ${protocols.protocol} says. In src/wire/version.ts raise the ` +
+    `What nodes say to each other is not what protocol ${protocol} says. In src/wire/version.ts raise the ` +
     `number, unless no build with it has been released, and record its hash '${hash}'.`;
-  expect(protocolHashes[protocols.protocol], todo).toBe(hash);
-  expect(Math.max(...Object.keys(protocolHashes).map(Number))).toBe(protocols.protocol);
+  expect(protocolHash, todo).toBe(hash);
 });
 
 test('[STO-4] what is stored is what this version of the database holds', async () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkInstalls } from '../../scripts/release/checks.ts';
 import { triedPackages } from '../../scripts/release/examples.ts';
 import { databaseVersion } from '../../src/browser/indexeddb/version.ts';
-import { protocols } from '../../src/wire/version.ts';
+import { protocol } from '../../src/wire/version.ts';
 import { filesIn, read } from './declarations.ts';
 
 const { version } = JSON.parse(read('package.json'));
@@ -18,7 +18,7 @@ test('the lock file, the changelog and the names of the packed file have the ver
 
 test('COMPATIBILITY has the protocol and the database of this version', () => {
   const build = read('CHANGELOG.md').includes('## [Unreleased]') ? 'unreleased' : version;
-  expect(read('docs/COMPATIBILITY.md')).toContain(`| ${build} | | ${protocols.protocol} | ${databaseVersion} |`);
+  expect(read('docs/COMPATIBILITY.md')).toContain(`| ${build} | | ${protocol} | ${databaseVersion} |`);
 });
 
 test('`release:check` has an example for each package that the manual installs', () => {

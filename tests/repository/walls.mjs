@@ -45,7 +45,7 @@ export const layers = [
 /** These import less than their layers allow: only their own files, and the given ones. */
 export const narrow = {
   // The server only introduces tabs, and knows nothing of their data.
-  'src/server': 'src/wire/{signaling,validation}',
+  'src/server': 'src/wire/{signaling,validation,version.ts}',
   'signaling-server': 'src/{server,wire/signaling}',
   // The store reaches the network by a port.
   'src/store': 'src/{core,async,wire,api,room,runtime,browser}',

@@ -1,4 +1,5 @@
 /** `--https`: one server serves the page and signaling, with a certificate that it has made itself. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { get } from 'node:https';
@@ -7,6 +8,7 @@ import { afterEach, expect, test } from 'vitest';
 import { certificateIfAsked } from '../../signaling-server/certificate.ts';
 import { startServer } from '../../signaling-server/server.ts';
 import { TestClient } from '../../src/server/test-client.ts';
+import { protocol } from '../../src/wire/version.ts';
 import { root } from '../repository/declarations.ts';
 
 const ends: (() => unknown)[] = [];
@@ -24,7 +26,7 @@ async function fetchAnyway(url: string): Promise<string> {
 
 async function introduces(url: string): Promise<void> {
   const client = await TestClient.join(url, 'room', 'aaaaaaaaaaaa');
-  expect(await client.hear()).toEqual({ type: 'welcome', peers: [] });
+  expect(await client.hear()).toEqual({ type: 'welcome', protocol, peers: [] });
   client.socket.terminate();
 }
 

@@ -1,4 +1,5 @@
 /** The keeper of `tabring serve --keep`. Nodes in this process stand for tabs. */
+
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { cp, mkdir, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
@@ -21,6 +22,7 @@ import {
 } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { keysOf } from '../../src/room/secret/keys.ts';
+import { joinOf } from '../../src/server/test-client.ts';
 import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
 import { recordedFamily, restoreFolder } from '../releases/family.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
@@ -133,7 +135,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
     await untilAsleep(server);
     const socket = new WebSocket(server.url.replace('http', 'ws'), { origin: server.url });
     await once(socket, 'open');
-    socket.send(JSON.stringify({ type: 'join', room: 'kitchen', id: 'aaaaaaaaaaaa', instance: 'a' }));
+    socket.send(JSON.stringify(joinOf({ room: 'kitchen', id: 'aaaaaaaaaaaa', instance: 'a' })));
     const welcome = JSON.parse(String(await once(socket, 'message').then(([text]) => text)));
     expect(welcome).toMatchObject({ type: 'welcome', peers: [{}], keeper: { isKept: true } });
 
@@ -263,7 +265,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
       const socket = new WebSocket(second.url.replace('http', 'ws'), { origin: second.url });
       await once(socket, 'open');
       const { room } = keysOf(old.secret, '', old.room);
-      socket.send(JSON.stringify({ type: 'join', room, id: 'aaaaaaaaaaaa', instance: 'a' }));
+      socket.send(JSON.stringify(joinOf({ room, id: 'aaaaaaaaaaaa', instance: 'a' })));
       const [welcome] = await once(socket, 'message');
       socket.close();
       expect(JSON.parse(String(welcome)).keeper).toEqual({ isKept: false, hasRoom: false, isReplaced: true });

@@ -1,9 +1,11 @@
 /** The proxies of docs/OPERATION.md, with real programs in front of two signaling servers. */
+
 import { afterEach, expect, test } from 'vitest';
 import { freePort } from '../../e2e/support/free-port.ts';
 import { ask, lackOf, type ProxyName, startProxy } from '../../e2e/support/proxies.ts';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import { TestClient } from '../../src/server/test-client.ts';
+import { joinOf, TestClient } from '../../src/server/test-client.ts';
+import { protocol } from '../../src/wire/version.ts';
 
 const servers: RunningServer[] = [];
 
@@ -22,7 +24,7 @@ async function meetings(url: string, labelOf: (room: number) => string): Promise
     let welcome: unknown;
     for (const id of ids) {
       const tab = await TestClient.open(url + labelOf(at), { Origin: url });
-      tab.say({ type: 'join', room, id, instance: 'one', token: `the token of ${id}` });
+      tab.say(joinOf({ room, id, instance: 'one', token: `the token of ${id}` }));
       welcome = await tab.hear();
       tabs.push(tab);
     }
@@ -32,7 +34,7 @@ async function meetings(url: string, labelOf: (room: number) => string): Promise
   return Promise.all(found);
 }
 
-const met = rooms.map(() => ({ type: 'welcome', peers: [{ id: ids[0], instance: 'one' }] }));
+const met = rooms.map(() => ({ type: 'welcome', protocol, peers: [{ id: ids[0], instance: 'one' }] }));
 const joinsAt = async ({ url }: RunningServer): Promise<number> =>
   Number(/^tabring_joins_total (\d+)/m.exec(await (await fetch(`${url}/metrics`)).text())?.[1]);
 

@@ -12,7 +12,7 @@ import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { Share } from '../../src/keeper/node/labels/share.ts';
 import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { openNode } from '../../src/node/open-node.ts';
-import { TestClient } from '../../src/server/test-client.ts';
+import { joinOf, TestClient } from '../../src/server/test-client.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 import { killAt } from './kill-at.fixture.ts';
 import { roomWithin } from './labels.fixture.ts';
@@ -53,7 +53,7 @@ const openTab = (room: Room, server: () => Served) =>
 
 async function joinAt({ url }: Served, room: Room): Promise<TestClient> {
   const client = await TestClient.open(url);
-  client.say({ type: 'join', room: nameAtServer({ app: '', ...room }), id: 'aaaaaaaaaaaa', instance: 'a' });
+  client.say(joinOf({ room: nameAtServer({ app: '', ...room }), id: 'aaaaaaaaaaaa', instance: 'a' }));
   return client;
 }
 

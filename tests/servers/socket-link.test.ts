@@ -1,8 +1,10 @@
 /** The socket link between a tab and its keeper, below the stores. */
+
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
 import { createSecret, keysOf } from '../../src/room/secret/keys.ts';
 import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
+import { protocol } from '../../src/wire/version.ts';
 import { keeperId, startRoom, tabId } from './socket-link.fixture.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -81,7 +83,8 @@ test('[LINK-3] a server without a keeper takes the socket for signaling, and car
 test.each([
   ['another room', protocolsOf({ room: 'other', nonce: '' })],
   ['another node', protocolsOf({ room: 'room', nonce: '', node: tabId })],
-  ['a malformed request', ['tabring', 'tabring-link.%']],
+  ['a malformed request', ['tabring', `tabring-link-${protocol}.%`]],
+  ['another protocol', protocolsOf({ room: 'room', nonce: '' }).map((each) => each.replace(`-${protocol}.`, '.'))],
 ])('[LINK-3] a socket for %s is one of signaling', async (_, protocols) => {
   await using room = await startRoom();
   const socket = room.openSocket(protocols);

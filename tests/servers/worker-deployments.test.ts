@@ -10,7 +10,7 @@ import { ann, bob, cat, payload } from '../../signaling-server/pair.fixture.ts';
 import { createSecret, openCollection, openSync, revokeInvitation, roomSpace, type Store } from '../../src/index.ts';
 import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { proofOf } from '../../src/server/dispatcher.ts';
-import { TestClient } from '../../src/server/test-client.ts';
+import { joinOf, TestClient } from '../../src/server/test-client.ts';
 import { protocolsOf, resumeProtocol } from '../../src/wire/signaling/link-request.ts';
 import { keepKeys, openTab, valuesIn } from './kept-tabs.fixture.ts';
 
@@ -42,7 +42,7 @@ async function deploy(workerd: Awaited<ReturnType<typeof run>>, bindings: object
 
 async function joinAs(url: string, id: string, isMember: boolean, room = 'kitchen') {
   const client = await TestClient.open(url);
-  client.say({ type: 'join', room, id, instance: 'one', token: `the token of ${id}`, isMember, answersPings: true });
+  client.say(joinOf({ room, id, instance: 'one', token: `the token of ${id}`, isMember }));
   return Object.assign(client, { welcome: await client.hear() });
 }
 
@@ -131,7 +131,7 @@ test('[EDGE-25] after attachments of an unknown format, only a join without a ri
   await joinAs(workerd.url, ann, true);
   await hibernate(workerd);
   const newcomer = await TestClient.open(workerd.url);
-  newcomer.say({ type: 'join', room: 'kitchen', ...peerOf(cat), isMember: false });
+  newcomer.say(joinOf({ room: 'kitchen', ...peerOf(cat), isMember: false }));
   expect((await joinAs(workerd.url, ann, true)).welcome).toMatchObject({ peers: [] });
   expect(await newcomer.hear()).toMatchObject({ type: 'welcome', peers: [peerOf(ann)] });
 });

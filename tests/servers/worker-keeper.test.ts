@@ -8,7 +8,7 @@ import { ann } from '../../signaling-server/pair.fixture.ts';
 import { createSecret, openCollection, openSync, revokeInvitation, roomSpace } from '../../src/index.ts';
 import worker, { createWorker } from '../../src/keeper/cloudflare/index.ts';
 import { labelOf, successorOf } from '../../src/room/revocation/successor.ts';
-import { TestClient } from '../../src/server/test-client.ts';
+import { joinOf, TestClient } from '../../src/server/test-client.ts';
 import { keepKeys, openTab, valuesIn } from './kept-tabs.fixture.ts';
 import { expectHookForEachRoom } from './room-hook.contract.ts';
 
@@ -195,7 +195,7 @@ test('[KEEP-51] a client cannot name its own account', async () => {
   const { url } = await run();
   const forged = JSON.stringify({ account: { owner: 'eve', quota: { roomBytes: 1e9 } } });
   const client = await TestClient.open(`${url}/?room=${labelOf('kitchen')}`, { Origin: url, 'Tabring-Caller': forged });
-  client.say({ type: 'join', room: 'kitchen', id: ann, instance: 'one' });
+  client.say(joinOf({ room: 'kitchen', id: ann, instance: 'one' }));
   await client.hear();
   client.say({ type: 'keep', id: 1, app: '', room: 'kitchen' });
   expect([await client.hear(), await client.hear()]).toMatchObject([

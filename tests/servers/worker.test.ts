@@ -1,4 +1,5 @@
 /** The Worker on workerd, over real sockets: the contract of all hosts, and what only this host does. */
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,14 +8,15 @@ import { check } from '../../cli/check/check.ts';
 import { lineOf } from '../../cli/check/finding.ts';
 import { Workerd, type WorkerdOptions } from '../../e2e/support/workerd.ts';
 import { crowdContract } from '../../signaling-server/crowd.contract.ts';
-import { ann, bob, cat, expectUnharmed, pair, payload } from '../../signaling-server/pair.fixture.ts';
+import { ann, bob, cat, expectUnharmed, pair } from '../../signaling-server/pair.fixture.ts';
 import { startServer } from '../../signaling-server/server.ts';
 import { type HostOptions, signalingContract } from '../../signaling-server/signaling.contract.ts';
 import worker from '../../src/server/cloudflare/index.ts';
 import { SqlReservations } from '../../src/server/cloudflare/sql-reservations.ts';
 import { limitsWith, variableName } from '../../src/server/limits.ts';
-import { TestClient } from '../../src/server/test-client.ts';
+import { joinOf, TestClient } from '../../src/server/test-client.ts';
 import { heartbeat } from '../../src/wire/signaling/protocol.ts';
+import { protocol } from '../../src/wire/version.ts';
 
 async function run(options: WorkerdOptions = {}): Promise<Workerd> {
   const workerd = await Workerd.start(options);
@@ -135,7 +137,7 @@ describe('[EDGE-2] after hibernation', () => {
     const workerd = await runWith({ limits: { crowdedAbove: 4 } });
     const enter = async (letter: string) => {
       const client = await TestClient.open(workerd.url);
-      client.say({ type: 'join', room: 'hall', id: letter.repeat(12), instance: 'one', isMember: false });
+      client.say(joinOf({ room: 'hall', id: letter.repeat(12), instance: 'one', isMember: false }));
       const welcome = await client.hear();
       return { client, named: welcome.type === 'welcome' ? welcome.peers.map(({ id }) => id[0]) : [] };
     };
@@ -187,7 +189,7 @@ test('[EDGE-2] if SQLite fails, no id is reserved, and the log says so once', ()
 test('[EDGE-3] a welcome asks for a new socket after an hour, and a heartbeat wakes no object', async () => {
   const workerd = await run();
   const client = await TestClient.join(workerd.url, 'room', ann);
-  expect(await client.hear()).toEqual({ type: 'welcome', peers: [], renewalMs: 3_600_000 });
+  expect(await client.hear()).toEqual({ type: 'welcome', protocol, peers: [], renewalMs: 3_600_000 });
   await workerd.hibernate();
   client.raw(heartbeat.ping);
   expect(await client.hear()).toEqual({ type: 'pong' });
@@ -213,19 +215,6 @@ describe('[EDGE-4] dead sockets', () => {
     expect(await newcomer.hear()).toMatchObject({ peers: [{ id: ann }] });
     expect(await first.hear()).toEqual({ type: 'left', peer: { id: bob, instance: 'one' } });
     expect(await closed).toBe(1001);
-  });
-
-  test('a tab of an earlier build gets no ping, and keeps its id while its heartbeat is not overdue', async () => {
-    const url = await start({ limits: { answerTimeoutMs: 10 } });
-    const earlier = await TestClient.open(url);
-    const texts: string[] = [];
-    earlier.socket.on('message', (data) => texts.push(String(data)));
-    earlier.say({ type: 'join', room: 'room', id: ann, instance: 'one', token: `the token of ${ann}` });
-    await earlier.hear();
-    expect(await (await TestClient.join(url, 'room', ann, 'two')).closed()).toBe(4002);
-    earlier.say({ type: 'signal', to: bob, payload: { ...payload, toInstance: 'one' } });
-    await earlier.hear();
-    expect(texts.map((text) => JSON.parse(text).type)).toEqual(['welcome', 'left']);
   });
 });
 

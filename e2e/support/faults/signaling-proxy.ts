@@ -3,7 +3,9 @@
  * stays silent, or lies: it presents nodes and instances that do not exist, reports that present nodes have left, and
  * mixes up and repeats what it should relay.
  */
+
 import type { Page, WebSocketRoute } from '@playwright/test';
+import { protocol } from '../../../src/wire/version.ts';
 
 type Behaviour = 'honest' | 'silent' | 'lying';
 
@@ -49,7 +51,11 @@ export class SignalingProxy {
     switch (message.type) {
       case 'welcome': {
         const peers = message.peers ?? [];
-        say({ type: 'welcome', peers: [...peers.map(({ id }, at) => ({ id, instance: `never-${at}` })), ghost] });
+        say({
+          type: 'welcome',
+          protocol,
+          peers: [...peers.map(({ id }, at) => ({ id, instance: `never-${at}` })), ghost],
+        });
         for (const peer of peers) say({ type: 'left', peer });
         for (const nonsense of ['', 'null', '[1]', '{"type":"welcome"}', '{"__proto__":1}']) say(nonsense);
         return;

@@ -24,5 +24,8 @@ export const wakingRetryDelay = (retries: number): number =>
 /** The delay before another attempt at a link that a node can do without. Each attempt costs a phone hundreds of packets. */
 export const linkRetryDelay = (retries: number): number => wakingRetryDelay(retries);
 
+/** The delay after this number of retries, if the server has another protocol. Only a deployment can end that ([SIG-47]). */
+export const versionRetryDelay = (retries: number): number => backoff({ least: lastMs, most: firstWakeMs }, retries);
+
 /** The least delay if the server has refused a tab. The tab must poll to notice that the user has logged in, which an idle user seldom does. */
 export const loginRetryDelay = (idleMs: number): number => Math.min(firstWakeMs, idleMs / 10);

@@ -24,15 +24,3 @@ export type Feature = keyof typeof firstWith;
 /** Whether a peer knows the messages of a feature. `protocol`: the peer's, if it is older than this node's. */
 export const hasFeature = (protocol: number | undefined, feature: Feature): boolean =>
   protocol === undefined || protocol >= firstWith[feature];
-
-/** The protocol of a build, and the lowest that it can talk with. */
-export interface Protocols {
-  readonly protocol: number;
-  readonly oldest: number;
-}
-
-export const isOlder = (build: Protocols, other: Protocols): boolean => build.protocol < other.protocol;
-
-export const isTooOldFor = (build: Protocols, other: Protocols): boolean => build.protocol < other.oldest;
-
-export const canTalk = (a: Protocols, b: Protocols): boolean => !isTooOldFor(a, b) && !isTooOldFor(b, a);

@@ -3,6 +3,7 @@
 import type { IncomingLink, KeeperServer, LocalEvents, LocalSocket } from '../../server/keeper-port.ts';
 import { parseClientMessage } from '../../wire/signaling/client-messages.ts';
 import { heartbeat, type PeerName, type ServerMessage } from '../../wire/signaling/protocol.ts';
+import { protocol } from '../../wire/version.ts';
 
 export class NodeSignaling implements KeeperServer {
   /** The id with which the node has last joined. */
@@ -61,6 +62,7 @@ export class NodeSignaling implements KeeperServer {
   #welcome(): string {
     return JSON.stringify({
       type: 'welcome',
+      protocol,
       peers: [...this.expected],
       isPart: this.#isCrowd(),
     } satisfies ServerMessage);

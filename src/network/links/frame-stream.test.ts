@@ -1,7 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { decodeMark } from '../../wire/marks.ts';
 import { FrameStream } from './frame-stream.ts';
-import { knowsMarks } from './link-payloads.ts';
 import { paceOfSctp, paceOfTcp } from './send-window.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -13,7 +11,6 @@ class End {
   /** When the last message of each length has arrived. */
   readonly arrivals = new Map<number, number>();
   readonly log: string[] = [];
-  readonly sent: Uint8Array[] = [];
   peer: End | undefined;
   longestQueueMs = 0;
   #freeAt = 0;
@@ -21,7 +18,6 @@ class End {
   constructor(mbits: number, roundTripMs: number, pace = paceOfTcp) {
     const send = (bytes: Uint8Array): void => {
       const frame = bytes.slice();
-      this.sent.push(frame);
       this.#freeAt = Math.max(this.#freeAt, performance.now()) + frame.length / (125 * mbits);
       this.longestQueueMs = Math.max(this.longestQueueMs, this.#freeAt - performance.now());
       setTimeout(() => this.peer?.stream.receive(frame), Math.ceil(this.#freeAt - performance.now()) + roundTripMs / 2);
@@ -41,7 +37,7 @@ class End {
 async function connection(mbits: number, roundTripMs: number, pace = paceOfTcp): Promise<[End, End]> {
   const [a, b] = [new End(mbits, roundTripMs, pace), new End(mbits, roundTripMs, pace)];
   [a.peer, b.peer] = [b, a];
-  a.stream.sendPayload(knowsMarks);
+  for (const end of [a, b]) end.stream.start();
   await vi.advanceTimersByTimeAsync(3 * roundTripMs);
   return [a, b];
 }
@@ -76,15 +72,6 @@ test.each([50, 150, 400])(
     expect(a.longestQueueMs).toBeLessThan(250);
   },
 );
-
-test('[NET-15] a peer of an earlier build gets no marks, and all messages', async () => {
-  const end = new End(10, 100);
-  end.stream.send(new Uint8Array(1_000_000), 'bulk');
-  end.stream.check(100);
-  await vi.advanceTimersByTimeAsync(5000);
-  expect(end.sent.filter(decodeMark)).toEqual([]);
-  expect([end.sent.length, end.log]).toEqual([62, []]);
-});
 
 test('[NET-15] the window stays open through an injected cut', async () => {
   const [a, b] = await connection(10, 100);

@@ -9,7 +9,7 @@
 import type { KnownLink, Lane } from '../../api/ports.ts';
 import { type FrameKind, FrameReader, FrameWriter, type Received } from '../../wire/frames.ts';
 import { decodeMark, encodeMark, type Mark } from '../../wire/marks.ts';
-import { healing, isPayload, knowsMarks } from './link-payloads.ts';
+import { healing, isPayload } from './link-payloads.ts';
 import { type Pace, SendWindow } from './send-window.ts';
 
 /** `overflow`: the peer reads so little that the send queue is full. */
@@ -46,8 +46,7 @@ export class FrameStream {
   readonly #events: StreamEvents;
   readonly #reader = new FrameReader();
   readonly #writer = new FrameWriter();
-  /** Undefined unless the peer answers marks. Builds before protocol 10 take them for malformed frames. */
-  #window: SendWindow | undefined;
+  readonly #window: SendWindow;
   /** Set from a `check` until the next frame of the peer. */
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #isFlushDue = false;
@@ -58,10 +57,7 @@ export class FrameStream {
   constructor(pipe: Pipe, events: StreamEvents) {
     this.#pipe = pipe;
     this.#events = events;
-  }
-
-  get hasWindow(): boolean {
-    return this.#window !== undefined;
+    this.#window = new SendWindow(pipe.pace);
   }
 
   /** Whether a new stream could take the place of this one, since it has no part of a message. */
@@ -69,10 +65,8 @@ export class FrameStream {
     return this.#writer.bytes === 0 && !this.#reader.isWithinMessage;
   }
 
-  /** The peer answers marks. The first one measures the round trip of the idle connection. */
-  startWindow(): void {
-    if (this.#window !== undefined) return;
-    this.#window = new SendWindow(this.#pipe.pace);
+  /** The pipe is open. The first mark measures the round trip of the idle connection. */
+  start(): void {
     this.#sendMark();
   }
 
@@ -95,17 +89,17 @@ export class FrameStream {
   flush(): void {
     this.#isFlushDue = false;
     const now = performance.now();
-    const hasRoom = (lane: Lane): boolean => this.#window?.hasRoom(lane, now) !== false;
+    const hasRoom = (lane: Lane): boolean => this.#window.hasRoom(lane, now);
     while (!this.#isClosed && !this.#isCut('send') && hasRoom('control') && this.#pipe.hasRoom?.() !== false) {
       const frame = this.#writer.next(hasRoom('bulk'));
       if (frame === undefined) return;
       this.#transmit(frame);
-      if (this.#window?.sent(frame.length, now, this.#writer.bytes === 0)) this.#sendMark();
+      if (this.#window.sent(frame.length, now, this.#writer.bytes === 0)) this.#sendMark();
     }
   }
 
   #sendMark(): void {
-    if (this.#window) this.#transmit(encodeMark({ type: 'mark', number: this.#window.mark(performance.now()) }));
+    this.#transmit(encodeMark({ type: 'mark', number: this.#window.mark(performance.now()) }));
   }
 
   #transmit(frame: Uint8Array): void {
@@ -128,17 +122,13 @@ export class FrameStream {
   }
 
   #receiveMark({ type, number }: Mark): void {
-    if (type === 'mark') {
-      this.#transmit(encodeMark({ type: 'echo', number }));
-      return this.startWindow();
-    }
-    this.#window?.echoed(number, performance.now());
+    if (type === 'mark') return this.#transmit(encodeMark({ type: 'echo', number }));
+    this.#window.echoed(number, performance.now());
     this.flush();
   }
 
   #deliver({ kind, bytes }: Received): void {
     if (this.#isClosed) return;
-    if (kind === payloadKind && isPayload(knowsMarks, bytes)) return this.startWindow();
     if (this.#isCut('receive') && !(kind === payloadKind && isPayload(healing, bytes))) return;
     if (kind === messageKind) {
       if (!this.#events.message(bytes)) this.#reject('message');
@@ -153,7 +143,7 @@ export class FrameStream {
 
   /** Asks for an echo. If no frame at all comes within a round trip and `patienceMs`, the connection is interrupted until one does. */
   check(patienceMs: number, ask = (): void => this.#sendMark()): void {
-    if (this.#isClosed || this.#window === undefined) return;
+    if (this.#isClosed) return;
     clearTimeout(this.#checkTimer);
     this.#checkTimer = setTimeout(() => this.#events.interrupted(true), this.#window.roundTripMs + patienceMs);
     ask();

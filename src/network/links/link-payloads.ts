@@ -1,4 +1,4 @@
-/** Payloads between the ends of a link, beside the core's messages. A build ignores those that it does not know ([NET-5]). */
+/** Payloads between the ends of a link, beside the core's messages. */
 import { jsonBytes } from '../../core/basics/utf8.ts';
 import type { ToldLineage } from '../../wire/signaling/protocol.ts';
 
@@ -10,10 +10,10 @@ export const goodbye: Uint8Array = payload('bye');
 /** This page freezes. The connection stays, and the link is down until the next greeting ([NET-24]). */
 export const freezing: Uint8Array = payload('freeze');
 
-/** Neither side needs this link ([NET-12]). A build that does not know this payload makes the link again. */
+/** Neither side needs this link ([NET-12]). */
 export const hangingUp: Uint8Array = payload('hang-up');
 
-/** Asks whether the other end is alive ([SIG-4]). A build that does not know this payload counts as silent. */
+/** Asks whether the other end is alive ([SIG-4]). */
 export const ping: Uint8Array = payload('ping');
 export const pong: Uint8Array = payload('pong');
 
@@ -28,9 +28,6 @@ export const revokedPayload = (voucher: string): Uint8Array => jsonBytes({ type:
 
 /** Ends an injected cut at the other end of the link. It is the only thing that passes a cut ([faults]). */
 export const healing: Uint8Array = payload('heal');
-
-/** This end of a data channel answers marks (src/wire/marks.ts). */
-export const knowsMarks: Uint8Array = payload('marks');
 
 export const isPayload = (known: Uint8Array, bytes: Uint8Array): boolean =>
   bytes.length === known.length && bytes.every((byte, at) => byte === known[at]);

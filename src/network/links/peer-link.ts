@@ -354,7 +354,7 @@ export class PeerLink {
     this.#host.changed();
   }
 
-  /** Asks the peer to end the suspension. All builds answer a greeting with their own. */
+  /** Asks the peer to end the suspension. It answers a greeting with its own. */
   greetAgain(): void {
     const greeting = this.#isSuspended && this.#host.greeting?.();
     if (greeting) this.send(greeting, 'control');

@@ -1,13 +1,14 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { closeCodes, heartbeat, joinAgain, serverStops } from '../../wire/signaling/protocol.ts';
+import { protocol } from '../../wire/version.ts';
 import { stepsMax } from '../links/negotiation-steps.ts';
 import { SignalingClient } from './client.ts';
 import { ServerAddress } from './server-address.ts';
 
 const self = { id: 'aaaaaaaaaaaa', instance: 'mine' };
-const joining = { room: 'room', ...self, token: 'known to nobody', isMember: false, answersPings: true };
+const joining = { room: 'room', ...self, token: 'known to nobody', protocol, isMember: false };
 const peer = { id: 'bbbbbbbbbbbb', instance: 'theirs' };
-const welcome = { type: 'welcome', peers: [peer] };
+const welcome = { type: 'welcome', protocol, peers: [peer] };
 
 class FakeSocket extends EventTarget {
   static readonly OPEN = 1;
@@ -356,7 +357,7 @@ describe('[SIG-6] a room that a proxy moves to another server', () => {
     socket.says({ type: 'left', peer });
     expect(events.left).toHaveBeenCalledOnce();
 
-    last().says({ type: 'welcome', peers: [] });
+    last().says({ type: 'welcome', protocol, peers: [] });
     expect(events.welcome).toHaveBeenLastCalledWith([], undefined, false);
     signaling.send(peer.id, step('[2]'));
     expect([socket.readyState, last().sent.at(-1)?.type]).toEqual([3, 'signal']);
@@ -725,3 +726,36 @@ test('[RETRY-4] a tab that the server refuses tries ever more rarely, and at onc
   expect(await socketsIn(30)).toBeGreaterThan(5);
   signaling.stop();
 });
+
+test.each([
+  ['newer', () => last().ends(closeCodes.newerServer), /has a newer version .* update Tabring here/],
+  ['older', () => last().ends(closeCodes.olderServer), /has an older version .* update Tabring on the server/],
+  ['older', () => last().says({ type: 'welcome', peers: [peer] }), /has an older version .* on the server/],
+])(
+  '[SIG-47] beside a server that is %s, a client says which side to update, and tries rarely',
+  async (server, refuse, text) => {
+    const page = new EventTarget();
+    vi.stubGlobal('document', new EventTarget());
+    vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+    const { signaling, events } = client();
+    for (let seconds = 0; seconds < 1800; seconds++) {
+      if (last().readyState === 0) {
+        last().opens();
+        refuse();
+      }
+      await vi.advanceTimersByTimeAsync(1000);
+      expect([signaling.refused, signaling.serverTrouble]).toEqual([true, server]);
+      page.dispatchEvent(new Event('pointerdown'));
+      signaling.hurry();
+    }
+    expect(signaling.trouble?.message).toMatch(text);
+    expect(events.welcome).not.toHaveBeenCalled();
+    expect(FakeSocket.all.length).toBeLessThan(12);
+
+    await vi.advanceTimersToNextTimerAsync();
+    last().opens();
+    last().says(welcome);
+    expect([signaling.state, signaling.refused, signaling.trouble]).toEqual(['open', false, undefined]);
+    signaling.stop();
+  },
+);

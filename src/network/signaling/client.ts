@@ -13,10 +13,11 @@ import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { ServerTrouble } from '../../api/server-trouble.ts';
 import { onUserActivity } from '../../async/user-activity.ts';
 import { backoff } from '../../core/basics/backoff.ts';
-import { loginRetryDelay } from '../../core/basics/retry-policy.ts';
+import { loginRetryDelay, versionRetryDelay } from '../../core/basics/retry-policy.ts';
 import { KeeperRequests } from '../../room/revocation/keeper-requests.ts';
 import { serverClock } from '../../room/revocation/server-clock.ts';
 import type { ClientMessage } from '../../wire/signaling/client-messages.ts';
+import { otherVersionOf } from '../../wire/signaling/other-version.ts';
 import {
   joinAgain,
   type PeerName,
@@ -25,10 +26,11 @@ import {
   serverStops,
 } from '../../wire/signaling/protocol.ts';
 import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
+import { protocol } from '../../wire/version.ts';
 import { stepsMax } from '../links/negotiation-steps.ts';
 import { onForbidden } from './content-security-policy.ts';
 import { Heartbeat } from './heartbeat.ts';
-import { diagnose, type Failure } from './refusal.ts';
+import { diagnose, type Failure, failureOfClose } from './refusal.ts';
 import type { ServerAddress } from './server-address.ts';
 
 /** Another use for a socket, which the server may choose instead of signaling ([LINK-1]). */
@@ -54,7 +56,7 @@ export interface SignalingEvents {
 }
 
 /** The joining node. `token`: by this, the signaling server recognizes a node that comes back ([SIG-4]). */
-type Joining = Omit<Extract<ClientMessage, { type: 'join' }>, 'type'>;
+type Joining = Omit<Extract<ClientMessage, { type: 'join' }>, 'type' | 'protocol' | 'isMember'>;
 
 /** In ms. A signaling server that has not welcomed this tab by then is as good as gone. */
 const welcomeMs = 8000;
@@ -160,9 +162,13 @@ export class SignalingClient {
   }
 
   #userActed(): void {
-    const waitsLong = this.#refusedDelayMs > retryMs.most;
+    const waitsLong = this.#refusedDelayMs > retryMs.most && !this.#isOtherVersion;
     this.#userActedAt = performance.now();
     if (waitsLong) this.check();
+  }
+
+  get #isOtherVersion(): boolean {
+    return this.#serverTrouble === 'older' || this.#serverTrouble === 'newer';
   }
 
   /** The least delay after a refusal that only a login or the operator can end ([RETRY-4]). */
@@ -178,7 +184,7 @@ export class SignalingClient {
     if (joining === undefined) return;
     this.#joinedAsMember = this.#isMember;
     const linked = this.#events.isLinked?.() && { isLinked: true };
-    transmit(this.#next, { type: 'join', ...joining, ...linked, isMember: this.#isMember, answersPings: true });
+    transmit(this.#next, { type: 'join', protocol, ...joining, ...linked, isMember: this.#isMember });
   }
 
   /** Tells the signaling server whether the node is a member of its ring. */
@@ -204,7 +210,7 @@ export class SignalingClient {
   /** Whether the signaling server has refused this tab so often that waiting is no use. The client tries again all the same. */
   get refused(): boolean {
     const { count, since } = this.#refusals;
-    if (this.#isForbidden) return true;
+    if (this.#isForbidden || this.#isOtherVersion) return true;
     if (this.#trouble instanceof NoSignalingServer) return count >= missingMin;
     return count >= refusalsMin && performance.now() - since >= refusedMs;
   }
@@ -251,7 +257,7 @@ export class SignalingClient {
   /** A link was lost, and may need the signaling server to be made again: the client tries more often for a while. */
   hurry(): void {
     this.#linkLostAt = performance.now();
-    if (!this.#address.isRefusedByHook) this.check();
+    if (!this.#address.isRefusedByHook && !this.#isOtherVersion) this.check();
   }
 
   /** Asks at once whether the socket is alive. If there is none, the next try is made now. */
@@ -328,16 +334,19 @@ export class SignalingClient {
       if (isPresent && reason === joinAgain) this.#toRepeat = this.#stillRecent.map(({ message }) => message);
       // The server closes the old socket when the new one has joined.
       if (isPresent && this.#next) this.#socket = undefined;
-      // An earlier Worker chooses no subprotocol, and the browser then fails the socket.
+      // A proxy may drop the subprotocol from the answer, and the browser then fails the socket.
       else if (socket === this.#next && otherUse && !opened) this.#connect();
       else if (isPresent || socket === this.#next)
-        this.#lost(opened ? { kind: 'closed', code, text: reason } : { kind: 'unopened' });
+        this.#lost(opened ? failureOfClose(code, reason) : { kind: 'unopened' });
     });
   }
 
   #receive(data: unknown, socket: WebSocket): void {
     const message = typeof data === 'string' ? parseServerMessage(data) : undefined;
-    if (message === undefined) return this.#events.rejected('signaling');
+    if (message === undefined) {
+      const server = typeof data === 'string' ? otherVersionOf('welcome', data) : undefined;
+      return server ? this.#lost({ kind: 'version', server }) : this.#events.rejected('signaling');
+    }
     if (message.type === 'welcome') {
       this.#renewalMs = Math.min(renewMaxMs, Math.max(renewMs, message.renewalMs ?? 0));
       // The server welcomes a client again when its room becomes a crowd.
@@ -427,7 +436,10 @@ export class SignalingClient {
     const mostMs = performance.now() - this.#serverStoppedAt < restartMs ? hurriedMs : this.#hurriedDelayMs;
     const usualMs = Math.min(mostMs, backoff(retryMs, this.#failures));
     const leastMs = this.#address.isRefusedByHook && this.#refusals.count > 0 ? hookRetryMs : 0;
-    const delay = Math.max(leastMs, withJitter(Math.max(usualMs, this.#refusedDelayMs)));
+    const delay =
+      failure.kind === 'version'
+        ? withJitter(versionRetryDelay(this.#isOtherVersion ? this.#refusals.count : 0))
+        : Math.max(leastMs, withJitter(Math.max(usualMs, this.#refusedDelayMs)));
     this.#failures = Math.min(this.#failures + 1, 10);
     this.#timer = setTimeout(() => this.#retry(), delay);
     if (!isFirst) this.#setState('connecting');
@@ -439,7 +451,7 @@ export class SignalingClient {
   /** A server without a place for signaling may still make one for the link of a kept room ([KEEP-21]). */
   #retry(): void {
     const mayBeFull = this.#trouble?.reason === 'refused' && !(this.#trouble instanceof NoSignalingServer);
-    const isShutOut = this.#isForbidden || this.#address.isRefusedByHook;
+    const isShutOut = this.#isForbidden || this.#address.isRefusedByHook || this.#isOtherVersion;
     this.#connect(mayBeFull && !isShutOut ? this.#events.otherUse?.() : undefined);
   }
 
@@ -452,7 +464,8 @@ export class SignalingClient {
     // The first failures prove nothing: a restarting server answers HTTP before it accepts sockets.
     if (isRefusal && failure.kind === 'unopened' && failures < 2) return;
     this.#trouble = trouble;
-    if (server === undefined || failures >= 2 || failure.kind === 'policy') this.#serverTrouble = server;
+    if (server === undefined || failures >= 2 || failure.kind === 'policy' || failure.kind === 'version')
+      this.#serverTrouble = server;
     this.#isAway = !isRefusal;
     this.#isForbidden = failure.kind === 'policy';
     if (!isRefusal) this.#refusals.count = 0;

@@ -1,7 +1,9 @@
 /** The signaling client behind a proxy that wants a login or a token, or redirects. */
+
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { addressFrom, type SignalingFunction } from '../../api/signaling-function.ts';
 import { probeHeaders } from '../../wire/signaling/probe.ts';
+import { protocol } from '../../wire/version.ts';
 import { SignalingClient } from './client.ts';
 import { ServerAddress } from './server-address.ts';
 
@@ -14,7 +16,7 @@ class Socket extends EventTarget {
   constructor({ href }: URL) {
     super();
     dialed.push(href);
-    const welcome = new MessageEvent('message', { data: JSON.stringify({ type: 'welcome', peers: [] }) });
+    const welcome = new MessageEvent('message', { data: JSON.stringify({ type: 'welcome', protocol, peers: [] }) });
     const events = href === admitted ? [new Event('open'), welcome] : [new Event('close')];
     for (const event of events) setTimeout(() => this.dispatchEvent(event), 10);
   }

@@ -5,6 +5,7 @@
 import { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { ServerTrouble } from '../../api/server-trouble.ts';
+import { type OtherVersion, serverVersionOf } from '../../wire/signaling/other-version.ts';
 import { closeCodes } from '../../wire/signaling/protocol.ts';
 import { originOf } from './content-security-policy.ts';
 import { askHost, findNewSite, showsApplication } from './host-answer.ts';
@@ -17,10 +18,16 @@ export type Failure =
   | { readonly kind: 'unopened' }
   | { readonly kind: 'closed'; readonly code: number; readonly text: string }
   | { readonly kind: 'silent' }
+  | { readonly kind: 'version'; readonly server: OtherVersion }
   /** The page's own Content-Security-Policy forbids it. */
   | { readonly kind: 'policy'; readonly directive: string }
   /** The browser itself refuses to make this socket. */
   | { readonly kind: 'forbidden'; readonly text: string };
+
+export function failureOfClose(code: number, text: string): Failure {
+  const server = serverVersionOf(code);
+  return server ? { kind: 'version', server } : { kind: 'closed', code, text };
+}
 
 /** A server that stops, or starts again, refuses nothing. */
 const passing: ReadonlySet<number> = new Set([1001, 1012]);
@@ -99,13 +106,14 @@ const loginAt = (url: URL): SignalingError =>
 function refusalOf(failure: Exclude<Failure, { kind: 'unopened' }>, url: URL): SignalingError | undefined {
   const refusal = (reason: SignalingError['reason'], why: string): SignalingError =>
     errorAt(url, why, reason === 'silent' || reason === 'full' ? 'down' : 'refused', reason);
+  if (failure.kind === 'version') return errorAt(url, otherVersion(failure.server), failure.server);
   if (failure.kind === 'policy') return refusal('refused', notAllowed(failure.directive, url));
   if (failure.kind === 'forbidden') return refusal('refused', forbidden(failure.text, url));
   if (failure.kind === 'silent' || wordless.has(failure.code)) return refusal('silent', silent);
   if (failure.code === closeCodes.taken || failure.code === closeCodes.replaced) return refusal('taken', taken);
   if (failure.code === closeCodes.busy) return refusal('full', full);
   if (passing.has(failure.code)) return undefined;
-  return refusal('refused', `refuses this tab (${failure.code} ${failure.text}): ${otherVersion}`);
+  return refusal('refused', `refuses this tab (${failure.code} ${failure.text}): reload the page`);
 }
 
 /**
@@ -121,7 +129,11 @@ export async function blockedByBrowser(url: URL): Promise<SignalingError | undef
   );
 }
 
-const otherVersion = 'reload the page, its server may be of another version';
+function otherVersion(server: OtherVersion): string {
+  const [client, update] = globalThis.location ? ['page', 'reload the page'] : ['program', 'update Tabring here'];
+  const cure = server === 'newer' ? update : 'update Tabring on the server';
+  return `has ${server === 'newer' ? 'a newer' : 'an older'} version of Tabring than this ${client}: ${cure}. Until then, changes stay on this device`;
+}
 
 const silent = 'takes connections, and does not welcome this tab: restart it, and see whether it is a signaling server';
 

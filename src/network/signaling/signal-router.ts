@@ -1,7 +1,8 @@
 /**
  * Carries signals between nodes that have no link yet ([SIG-1], [SIG-7], [SIG-8]): straight, through the signaling server or this browser, or one
  * hop through a peer that has links to both. The invariant: a relay sets `from`, never the sender. Only the standby links of a
- * group carry a signal further, for a bounded number of hops ([GROUP-7]). Payloads of a later build may have unknown fields or types: both are left out ([NET-5]).
+ * group carry a signal further, for a bounded number of hops ([GROUP-7]).
+ * A link with a tab of another protocol stays open for its greetings, so payloads of unknown types are ignored ([NET-5]).
  *
  *     A ──{to: C, payload}──► B ──{from: A, payload}──► C
  */

@@ -18,8 +18,6 @@ const hello = v.object({
   instance,
   /** Of a tab: as in its join ([SIG-4]). */
   token: v.optional(v.pipe(v.string(), v.maxLength(64))),
-  /** A tab keeps its link while the keeper's node sleeps ([SLEEP-1]). A keeper's server answers heartbeats on the link. */
-  letsSleep: v.optional(v.boolean()),
   /** Of a keeper: its first message, in base64url. The tab need not wait a round trip for it. */
   greeting: v.optional(v.string()),
   /** Of a keeper: whether the room has no other node at present. */

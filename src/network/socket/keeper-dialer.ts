@@ -129,7 +129,7 @@ export class KeeperDialer {
     const link = this.#links.linkTo(keeper.id);
     // The old socket may have answered meanwhile.
     if (link === undefined || link.hasWorkingSocket) return false;
-    exchange.send({ token: token(), letsSleep: true });
+    exchange.send({ token: token() });
     link.isKeeper = true;
     const greeting = keeper.greeting === undefined ? undefined : fromBase64Url(keeper.greeting);
     link.adopt(keeper.instance, (events) => new SocketConnection('tab', exchange.finish(keeper), events), greeting);

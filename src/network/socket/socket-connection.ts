@@ -36,7 +36,7 @@ export class SocketConnection implements Connection {
     };
     const pace = end === 'keeper' ? paceOfKeeper : paceOfTcp;
     this.#stream = new FrameStream({ pace, send, failed: (why) => this.#fail(why) }, { ...events, payload });
-    this.#stream.startWindow();
+    this.#stream.start();
     if (end === 'tab') this.#silence = new SilenceTimer(() => this.check(patienceMs.afterSilence));
     socket.listen({
       message: (bytes) => this.#receive(bytes),
@@ -90,8 +90,7 @@ export class SocketConnection implements Connection {
   }
 
   check(ms = patienceMs.afterWaking): void {
-    const { peer, socket } = this.#proven;
-    this.#stream.check(ms, peer.letsSleep ? socket.ping : undefined);
+    this.#stream.check(ms, this.#proven.socket.ping);
   }
 
   cut(direction: KnownLink['cut']): void {

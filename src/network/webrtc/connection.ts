@@ -12,13 +12,12 @@ import type { LinkProof } from '../../room/secret/link-proof.ts';
 import type { Gate } from '../../room/secret/open-gate.ts';
 import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from '../links/connection.ts';
 import { FrameStream } from '../links/frame-stream.ts';
-import { knowsMarks } from '../links/link-payloads.ts';
 import type { SignalStep } from '../links/negotiation-steps.ts';
 import { paceOfSctp } from '../links/send-window.ts';
 import { DataPeer, type DataPeerOptions } from './data-peer.ts';
 
-/** The most bytes in the channel's own buffer. With a peer that answers no marks, only this keeps small messages from waiting long. */
-const bufferBytes = { withWindow: 262_144, without: 32_768 };
+/** The most bytes in the channel's own buffer. */
+const bufferBytes = 262_144;
 /** In ms. How long the answer to a check may take beyond a round trip. A busy page answers late. */
 const patienceMs = 1000;
 
@@ -211,18 +210,15 @@ class WebRtcConnection implements Connection {
     const channel = peer?.channel;
     if (!peer || !channel) return;
     this.#state = 'open';
-    const hasRoom = (): boolean => {
-      const mostBytes = stream.hasWindow ? bufferBytes.withWindow : bufferBytes.without;
-      if (channel.bufferedAmountLowThreshold !== mostBytes / 2) channel.bufferedAmountLowThreshold = mostBytes / 2;
-      return channel.bufferedAmount < mostBytes;
-    };
+    channel.bufferedAmountLowThreshold = bufferBytes / 2;
+    const hasRoom = (): boolean => channel.bufferedAmount < bufferBytes;
     const stream = new FrameStream(
       { pace: paceOfSctp, send: (frame) => peer.send(frame), hasRoom, failed: (why) => this.#fail(why) },
       this.#events,
     );
     this.#stream = stream;
     channel.addEventListener('bufferedamountlow', () => stream.flush());
-    stream.sendPayload(knowsMarks);
+    stream.start();
     this.#events.open();
   }
 

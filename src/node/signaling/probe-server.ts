@@ -4,12 +4,15 @@ import { WebSocket } from 'ws';
 import { onAbort } from '../../async/on-abort.ts';
 import { nodeIdOf } from '../../runtime/random-id.ts';
 import type { ClientMessage } from '../../wire/signaling/client-messages.ts';
+import { type OtherVersion, otherVersionOf, serverVersionOf } from '../../wire/signaling/other-version.ts';
 import { parseServerMessage } from '../../wire/signaling/protocol.ts';
+import { protocol } from '../../wire/version.ts';
 
 export type Outcome =
   | { readonly kind: 'welcome'; readonly iceServers: unknown; readonly hasKeeper?: boolean }
   /** The server has answered the upgrade with this HTTP status. */
   | { readonly kind: 'refused'; readonly status: number }
+  | { readonly kind: 'version'; readonly server: OtherVersion }
   /** The socket has opened, and no welcome has come. */
   | { readonly kind: 'silent' }
   | { readonly kind: 'unreachable'; readonly error: unknown };
@@ -39,14 +42,26 @@ export async function probeServer(server: URL, { origin, timeoutMs, signal }: Pr
     return await new Promise<Outcome>((resolve) => {
       socket.on('error', (error) => resolve({ kind: 'unreachable', error }));
       socket.on('unexpected-response', (_, { statusCode = 0 }) => resolve({ kind: 'refused', status: statusCode }));
-      socket.on('close', () => resolve({ kind: 'silent' }));
+      socket.on('close', (code) => {
+        const server = serverVersionOf(code);
+        resolve(server ? { kind: 'version', server } : { kind: 'silent' });
+      });
       socket.on('open', () => {
         const name = randomUUID();
-        const message: ClientMessage = { type: 'join', room: `check-${name}`, id: nodeIdOf(name), instance: 'check' };
+        const message: ClientMessage = {
+          type: 'join',
+          protocol,
+          room: `check-${name}`,
+          id: nodeIdOf(name),
+          instance: 'check',
+          isMember: true,
+        };
         socket.send(JSON.stringify(message));
         timer = setTimeout(() => resolve({ kind: 'silent' }), timeoutMs);
       });
       socket.on('message', (data) => {
+        const server = otherVersionOf('welcome', data.toString());
+        if (server) return resolve({ kind: 'version', server });
         const message = parseServerMessage(data.toString());
         if (message?.type === 'welcome')
           resolve({ kind: 'welcome', iceServers: message.iceServers, hasKeeper: message.keeper !== undefined });

@@ -3,13 +3,15 @@
  * may be at /shop/lists/, at /shop/ or at /. The one nearest to the page counts.
  */
 import { onAbort } from '../../async/on-abort.ts';
-import { type ProbeOptions, probeServer } from './probe-server.ts';
+import { type Outcome, type ProbeOptions, probeServer } from './probe-server.ts';
 import { serverOf } from './server-address.ts';
 
 /** In ms. Once a server has answered, a nearer one has this long. Hosts such as Vite never answer a socket at a wrong path. */
 const graceMs = 1000;
 /** Of the folders above the page's own, counted from the root. */
 const foldersMax = 5;
+
+const isFound = ({ kind }: Outcome): boolean => kind === 'welcome' || kind === 'version';
 
 /** Nearest first. */
 function candidatesFor(page: URL): URL[] {
@@ -28,14 +30,14 @@ export async function findServer(page: URL, options: ProbeOptions): Promise<URL 
   let grace: NodeJS.Timeout | undefined;
   const probes = candidates.map(async (server) => {
     const outcome = await probeServer(server, { ...options, signal: ending.signal });
-    if (outcome.kind === 'welcome') grace ??= setTimeout(() => ending.abort(), graceMs);
+    if (isFound(outcome)) grace ??= setTimeout(() => ending.abort(), graceMs);
     return { server, outcome };
   });
   try {
     /** If no server welcomes this origin, the caller should report the one that refuses it. */
     let refusing: URL | undefined;
     for await (const { server, outcome } of probes) {
-      if (outcome.kind === 'welcome') return server;
+      if (isFound(outcome)) return server;
       if (outcome.kind === 'refused' && outcome.status === 403) refusing ??= server;
     }
     return refusing;

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { joinOf } from '../../server/test-client.ts';
 import { parseClientMessage } from '../../wire/signaling/client-messages.ts';
 import { gateOf } from './gate.fixture.ts';
 import { createSecret, keysOf } from './keys.ts';
@@ -24,7 +25,7 @@ describe('[SEC-1] the name of a page load in a closed room', () => {
   });
 
   test('suits any signaling server, and is another one after each load', () => {
-    const join = { type: 'join', room: keys.room, ...a.self };
+    const join = joinOf({ room: keys.room, ...a.self });
     expect(parseClientMessage(JSON.stringify(join))).toEqual(join);
     expect(gateOf(ids[0], keys).self.instance).not.toBe(a.self.instance);
   });

@@ -1,31 +1,22 @@
 /** Cases that take too long on workerd, or cannot be caused there. tests/servers/worker.test.ts has the rest. */
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { limitsWith } from '../limits.ts';
+import { joinOf } from '../test-client.ts';
 import { Connection } from './connection.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** A client of an earlier build, in its room. */
+/** A client in its room. */
 function connect() {
   const socket = { send: vi.fn(), close: vi.fn(), serializeAttachment: vi.fn(), deserializeAttachment: () => null };
   const handlers = { message: () => undefined, flooded: vi.fn(), ended: vi.fn(), heartbeatAt: () => 0 };
-  const attachment = { address: '', heardAt: Date.now(), answersPings: false };
+  const attachment = { address: '', heardAt: Date.now() };
   const connection = new Connection(socket, attachment, limitsWith({}), handlers);
-  connection.joined({ type: 'join', room: 'room', id: 'aaaaaaaaaaaa', instance: 'one' });
+  connection.joined(joinOf({ room: 'room', id: 'aaaaaaaaaaaa', instance: 'one' }));
   return { connection, socket, handlers };
 }
-
-test.each([
-  { silentMs: 10_000, isThere: true },
-  { silentMs: 15_000, isThere: false },
-])('[EDGE-4] a tab of an earlier build after $silentMs ms of silence: $isThere', async ({ silentMs, isThere }) => {
-  const { connection } = connect();
-  vi.advanceTimersByTime(silentMs);
-  const probe = connection.probe();
-  vi.runAllTimers();
-  expect(await probe).toBe(isThere);
-});
 
 test('[SIG-2] a broken socket throws nothing at the sender of a signal, and leaves its room once', () => {
   const { connection, socket, handlers } = connect();

@@ -9,6 +9,7 @@ import { TokenBucket } from '../../wire/signaling/token-bucket.ts';
 import type { SocketAccount } from '../admit.ts';
 import type { ClientSocket, Join } from '../dispatcher.ts';
 import type { Limits } from '../limits.ts';
+import { refuseVersion, type VersionRefusal } from '../other-version.ts';
 import type { SavedClient } from '../rooms.ts';
 import type { Stamp } from './deployment.ts';
 import type { HibernatingSocket } from './platform.ts';
@@ -23,7 +24,6 @@ export interface Attachment extends Stamp {
   handle?: string | undefined;
   /** When the object itself last got a message of the client, in ms since 1970. */
   heardAt: number;
-  answersPings: boolean;
   /** Undefined before the join. */
   client?: SavedClient;
 }
@@ -37,9 +37,6 @@ export interface ConnectionHandlers {
   heartbeatAt(): number;
 }
 
-/** A tab in the foreground sends a heartbeat every 10 s. */
-const heartbeatOverdueMs = 15_000;
-
 export class Connection implements ClientSocket {
   readonly #socket: HibernatingSocket;
   readonly attachment: Attachment;
@@ -47,6 +44,8 @@ export class Connection implements ClientSocket {
   readonly #handlers: ConnectionHandlers;
   readonly #bucket: TokenBucket;
   #joinTimer: ReturnType<typeof setTimeout> | undefined;
+  /** Set if the client has another protocol. The socket ends after a pause, or with its next frame. */
+  #otherVersion: VersionRefusal | undefined;
   #isOpen = true;
   /** The probe that waits for an answer, and the function that ends it. */
   #probe: Promise<boolean> | undefined;
@@ -78,18 +77,18 @@ export class Connection implements ClientSocket {
     this.#attach();
   }
 
-  joined({ answersPings = false, handle }: Join): void {
+  joined({ handle }: Join): void {
     this.attachment.handle = handle;
     clearTimeout(this.#joinTimer);
-    this.attachment.answersPings = answersPings;
     this.#attach();
   }
 
   receive(data: string | ArrayBuffer): void {
+    if (this.#otherVersion) return this.close(this.#otherVersion.code, this.#otherVersion.text);
     if (typeof data !== 'string') return this.close(1003, 'bad frame');
     if (isLonger(data, this.#limits.frameBytes)) return this.close(1009, 'frame too long');
     const message = parseClientMessage(data);
-    if (message === undefined) return this.close(1008, 'bad frame');
+    if (message === undefined) return this.#refuse(data);
     if (!this.#bucket.take(Date.now())) {
       this.#handlers.flooded();
       return this.close(1008, 'too many messages');
@@ -101,22 +100,25 @@ export class Connection implements ClientSocket {
     if (violation !== undefined) this.close(1008, violation);
   }
 
-  /**
-   * A Worker cannot send the pings of the WebSocket protocol, so it asks by a message. A tab of an earlier build would
-   * not answer: it counts as present unless its socket closes meanwhile, or its heartbeat is overdue ([EDGE-4]).
-   */
+  #refuse(frame: string): void {
+    const refusal = refuseVersion(frame);
+    if (refusal === undefined) return this.close(1008, 'bad frame');
+    this.#otherVersion = refusal;
+    clearTimeout(this.#joinTimer);
+    this.#joinTimer = setTimeout(() => this.close(refusal.code, refusal.text), refusal.pauseMs);
+  }
+
+  /** A Worker cannot send the pings of the WebSocket protocol, so it asks by a message ([EDGE-4]). */
   probe(): Promise<boolean> {
     if (!this.#isOpen) return Promise.resolve(false);
-    const { answersPings } = this.attachment;
     this.#probe ??= new Promise<boolean>((resolve) => {
-      const timeOut = () => this.#settleProbe(!answersPings && this.silentMs < heartbeatOverdueMs);
-      const timer = setTimeout(timeOut, this.#limits.answerTimeoutMs);
+      const timer = setTimeout(() => this.#settleProbe(false), this.#limits.answerTimeoutMs);
       this.#settleProbe = (isThere) => {
         clearTimeout(timer);
         this.#probe = undefined;
         resolve(isThere);
       };
-      if (answersPings) this.relay({ type: 'ping' });
+      this.relay({ type: 'ping' });
     });
     return this.#probe;
   }

@@ -94,13 +94,7 @@ export class SignalingObject<Keeper extends LabelKeeperPort | undefined> {
     // A browser that has asked for subprotocols fails the socket unless one is chosen.
     const protocol = request.headers.has('Sec-WebSocket-Protocol') ? signalingProtocol : undefined;
     const [socket, response] = accept(this.#state, protocol);
-    const attachment = {
-      ...this.#deployment.stamp(worker),
-      address,
-      account,
-      heardAt: Date.now(),
-      answersPings: false,
-    };
+    const attachment = { ...this.#deployment.stamp(worker), address, account, heardAt: Date.now() };
     socket.serializeAttachment(attachment);
     this.#add(socket, attachment);
     return response;
@@ -185,7 +179,7 @@ export class SignalingObject<Keeper extends LabelKeeperPort | undefined> {
     const connection = new Connection(socket, attachment, this.#limits, {
       message: (from, message) => {
         if (message.type === 'join' && !mayEnter(attachment.account, message.room)) return otherRoom;
-        // Tabs of earlier builds would go on linking under a replaced secret ([KEEP-20]).
+        // No tab links under a replaced secret, even if it has not heard of the replacement yet ([KEEP-20]).
         const isDropped = message.type === 'signal' && this.#keeper?.isReplaced(this.#rooms.roomOf(from) ?? '');
         return isDropped ? undefined : this.#dispatcher.message(from, message);
       },

@@ -4,6 +4,7 @@
  */
 import { parseJson } from '../validation/parse.ts';
 import * as v from '../validation/valibot.ts';
+import { protocol } from '../version.ts';
 import { addressedSignal, id, instance, lineageMax, requestId, shortKey } from './protocol.ts';
 
 /** The options of `openStore` that name a room, and the token of `keep()`. */
@@ -26,18 +27,17 @@ const clientMessage = v.variant('type', [
   /**
    * The first frame. `instance` is new at every page load. `token` is the node's own, and secret:
    * by it, the signaling server recognizes a node that comes back ([SIG-4]). `isMember`: whether the node is a member of its
-   * ring ([SIG-13]). `isKept`: whether it runs outside of a browser ([RELAY-11]). `answersPings`: whether it knows the
-   * signaling server's `ping`. `handle`: that of the room's secret ([SEC-25]). Earlier builds have none of these.
+   * ring ([SIG-13]). `isKept`: whether it runs outside of a browser ([RELAY-11]). `handle`: that of the room's secret ([SEC-25]).
    */
   v.object({
     type: v.literal('join'),
+    protocol: v.literal(protocol),
     room: v.pipe(v.string(), v.minLength(1), v.maxLength(128)),
     id,
     instance,
     token: v.optional(v.pipe(v.string(), v.minLength(16), v.maxLength(64))),
-    isMember: v.optional(v.boolean()),
+    isMember: v.boolean(),
     isKept: v.optional(v.boolean()),
-    answersPings: v.optional(v.boolean()),
     handle: v.optional(shortKey),
     /** The tab has its link to the keeper, so this join need not wake the room ([SLEEP-3]). */
     isLinked: v.optional(v.boolean()),

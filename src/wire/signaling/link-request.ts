@@ -2,17 +2,18 @@
  * How a tab asks the server for a socket link to its keeper ([LINK-1]). It names two subprotocols in the WebSocket's upgrade, and
  * the server's choice says what the socket is for. That header costs no round trip, and proxies neither log it nor route by it.
  *
- *   tabring                  signaling. It comes first, since an earlier server chooses the first one
- *   tabring-link.REQUEST     a link. REQUEST is JSON in base64url
+ *   tabring                  signaling. It comes first, since a server that makes no link chooses the first one
+ *   tabring-link-N.REQUEST   a link. REQUEST is JSON in base64url. N is the protocol, so a server of another one chooses signaling ([SIG-47])
  *   tabring-resume           in addition to both: the socket is to continue the link that has made this request ([EDGE-26])
  */
 import { jsonBytes } from '../../core/basics/utf8.ts';
 import { fromBase64Url, toBase64Url } from '../base64-url.ts';
 import { parseJson } from '../validation/parse.ts';
 import * as v from '../validation/valibot.ts';
+import { protocol as protocolNumber } from '../version.ts';
 import { id, signalingProtocol } from './protocol.ts';
 
-const prefix = 'tabring-link.';
+const prefix = `tabring-link-${protocolNumber}.`;
 
 export const resumeProtocol = 'tabring-resume';
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { protocol } from '../version.ts';
 import { type ClientMessage, parseClientMessage } from './client-messages.ts';
 import { parseServerMessage, type ServerMessage } from './protocol.ts';
 
@@ -8,7 +9,7 @@ fc.configureGlobal({ seed: 20_071_014 });
 const id = 'abcdefgh2345';
 const peer = { id, instance: 'load-1' };
 const payload = { toInstance: '', attempt: 'a1', data: '{"type":"offer"}' };
-const join: ClientMessage = { type: 'join', room: 'r', id, instance: 'load-1' };
+const join: ClientMessage = { type: 'join', protocol, room: 'r', id, instance: 'load-1', isMember: true };
 const signal: ClientMessage = { type: 'signal', to: id, payload };
 
 describe('[SIG-1] the signaling protocol', () => {
@@ -17,7 +18,7 @@ describe('[SIG-1] the signaling protocol', () => {
   });
 
   it.each<ServerMessage>([
-    { type: 'welcome', peers: [peer] },
+    { type: 'welcome', protocol, peers: [peer] },
     { type: 'joined', peer },
     { type: 'left', peer },
     { type: 'signal', from: peer, payload },
@@ -27,7 +28,8 @@ describe('[SIG-1] the signaling protocol', () => {
 
   it.each<[string, unknown]>([
     ['an unknown type', { ...join, type: 'list' }],
-    ['a missing key', { type: 'join', room: 'r', id }],
+    ['a missing key', { type: 'join', protocol, room: 'r', id }],
+    ['another protocol', { ...join, protocol: protocol + 1 }],
     ['an empty room', { ...join, room: '' }],
     ['a long room', { ...join, room: 'r'.repeat(129) }],
     ['a short id', { ...join, id: 'abc' }],
@@ -44,12 +46,12 @@ describe('[SIG-1] the signaling protocol', () => {
     expect(parseClientMessage(JSON.stringify(value))).toBeUndefined();
   });
 
-  it('[NET-5] leaves out fields of later builds, and the sender that a client names', () => {
+  it('leaves out unknown fields, and the sender that a client names', () => {
     const later = { ...signal, from: peer, later: [1], payload: { ...payload, later: { deep: true } } };
     expect(parseClientMessage(JSON.stringify(later))).toEqual(signal);
     expect(parseClientMessage(JSON.stringify({ ...join, admin: true }))).toEqual(join);
-    const welcome = { type: 'welcome', later: 1, peers: [{ ...peer, later: 1 }] };
-    expect(parseServerMessage(JSON.stringify(welcome))).toEqual({ type: 'welcome', peers: [peer] });
+    const welcome = { type: 'welcome', protocol, later: 1, peers: [{ ...peer, later: 1 }] };
+    expect(parseServerMessage(JSON.stringify(welcome))).toEqual({ type: 'welcome', protocol, peers: [peer] });
   });
 
   it('leaves out keys that reach for the prototype', () => {

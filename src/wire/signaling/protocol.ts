@@ -1,11 +1,12 @@
 /**
  * The messages between a tab and the signaling server ([SIG-1]), as JSON text frames. The signaling server relays `signal` within a room and
- * knows nothing else. It sets `from` itself. Introductions come before any greeting, so all builds must understand each other
- * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-5]).
+ * knows nothing else. It sets `from` itself. The invariant: a message has all the fields it must have, and unknown ones are left out.
+ * other-version.ts has the part that all protocols share.
  * client-messages.ts has those that only the signaling server reads.
  */
 import { parseJson } from '../validation/parse.ts';
 import * as v from '../validation/valibot.ts';
+import { protocol } from '../version.ts';
 
 /** Close codes of the signaling server that a tab understands. */
 export const closeCodes = {
@@ -15,6 +16,9 @@ export const closeCodes = {
   taken: 4002,
   /** Of a sleeping link: the keeper has handled no frame since its own last one, and waits for the tab on a new socket ([EDGE-26]). */
   resume: 4003,
+  /** The server has a higher protocol than the join names, or a lower one ([SIG-47]). These two codes never change. */
+  newerServer: 4004,
+  olderServer: 4005,
   /** Of the standard: the room is full, or the server is. */
   busy: 1013,
 } as const;
@@ -91,7 +95,7 @@ const keeperWelcome = v.object({
   hasRoom: v.optional(v.boolean()),
   /** The keeper has followed the room to another secret ([KEEP-20]). */
   isReplaced: v.optional(v.boolean()),
-  /** The keeper's nodes answer questions about snapshots ([DAY-4]). Earlier builds expect this name. */
+  /** The keeper's nodes answer questions about snapshots ([DAY-4]). */
   keepsDays: v.optional(v.boolean()),
   /** The room is another account's, so this client must not replace its secret ([KEEP-83]). */
   isGuest: v.optional(v.boolean()),
@@ -108,6 +112,7 @@ const serverMessage = v.variant('type', [
    */
   v.object({
     type: v.literal('welcome'),
+    protocol: v.literal(protocol),
     peers: v.pipe(v.array(peerName), v.maxLength(1000)),
     isPart: v.optional(v.boolean()),
     iceServers: v.optional(v.unknown()),
@@ -158,5 +163,5 @@ export const parseLineage = (text: string): ToldLineage | undefined => parseJson
 /** Undefined if a peer's notice of a revocation has no voucher. */
 export const parseVoucher = (text: string): string | undefined => parseJson(revocation, text)?.voucher;
 
-/** The type that the text names, of this or another build; undefined if it names none. */
+/** The type that the text names; undefined if it names none. */
 export const typeOf = (text: string): string | undefined => parseJson(typed, text)?.type;

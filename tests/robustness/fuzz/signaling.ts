@@ -3,6 +3,7 @@
  * other clients get only messages that they accept ([SIG-1], [SIG-2]). A stranger who repeats or changes the messages
  * of members does not get into a room with a secret ([SEC-1]).
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import type { Neighbour } from '../../../src/network/links/link-state.ts';
@@ -10,10 +11,12 @@ import { SignalRouter } from '../../../src/network/signaling/signal-router.ts';
 import { gateOf } from '../../../src/room/secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../../../src/room/secret/keys.ts';
 import { Rooms } from '../../../src/server/rooms.ts';
+import { joinOf } from '../../../src/server/test-client.ts';
 import { decodePayload } from '../../../src/wire/digest-messages.ts';
 import { mutated } from '../../../src/wire/mutated.fixture.ts';
 import { parseClientMessage } from '../../../src/wire/signaling/client-messages.ts';
 import { parseServerMessage, typeOf } from '../../../src/wire/signaling/protocol.ts';
+import { protocol } from '../../../src/wire/version.ts';
 import { wrong } from './mutations.ts';
 import { type Target, targetOf } from './property.ts';
 
@@ -23,16 +26,10 @@ const peer = { id: ids[0], instance: 'i' };
 /** A node's report about another one ([MON-3]). */
 const seen = { id: ids[0], status: 'up', to: 'open', from: 'cut' };
 const samples: readonly unknown[] = [
-  ...ids.map((id) => ({ type: 'join', room: 'r', id, instance: 'i' })),
-  ...ids.map((id) => ({
-    type: 'join',
-    room: 'r',
-    id,
-    instance: 'j',
-    token: `the token of ${id}`,
-  })),
+  ...ids.map((id) => joinOf({ room: 'r', id, instance: 'i' })),
+  ...ids.map((id) => joinOf({ room: 'r', id, instance: 'j', token: `the token of ${id}` })),
   ...ids.map((to) => ({ type: 'signal', to, payload })),
-  { type: 'welcome', peers: [peer] },
+  { type: 'welcome', protocol, peers: [peer] },
   { type: 'joined', peer },
   { type: 'left', peer },
   { type: 'signal', from: peer, payload },

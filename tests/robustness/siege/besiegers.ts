@@ -3,9 +3,11 @@
  * clients that join and leave all the time. If the server cuts a connection, they open another one, so the siege does
  * not end by itself.
  */
+
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
+import { joinOf } from '../../../src/server/test-client.ts';
 
 export interface Siege {
   /** Sockets that have joined and do nothing, 120 for each address. */
@@ -46,16 +48,16 @@ let joined = 0;
 let tried = 0;
 
 const addressOf = (group: number, at: number): string => `10.${group}.${Math.floor(at / 250)}.${1 + (at % 250)}`;
-const joinOf = (room: string): string => {
+const joinFrame = (room: string): string => {
   const id = Array.from({ length: 12 }, () => 'abcdefghijklmnopqrstuvwxyz234567'.charAt(Math.random() * 32)).join('');
-  return JSON.stringify({ type: 'join', room, id, instance: 'x' });
+  return JSON.stringify(joinOf({ room, id, instance: 'x' }));
 };
 
 function member(address: string, room: string): WebSocket {
   const headers = { Origin: url, 'X-Forwarded-For': address };
   const socket = new WebSocket(url.replace('http', 'ws'), { headers, perMessageDeflate: false });
   socket.on('error', () => undefined);
-  socket.on('open', () => socket.send(joinOf(room)));
+  socket.on('open', () => socket.send(joinFrame(room)));
   return socket;
 }
 
@@ -133,7 +135,7 @@ function churn(address: string, ended: () => void): void {
     'Sec-WebSocket-Version: 13',
     'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==',
   ];
-  const join = Buffer.from(joinOf('churn'));
+  const join = Buffer.from(joinFrame('churn'));
   const frame = Buffer.concat([Buffer.of(0x81, 0x80 | join.length, 0, 0, 0, 0), join]);
   const said = (socket: Socket, data: Buffer): void => {
     if (data.includes('welcome')) joined++;

@@ -2,7 +2,7 @@
  * An honest room during the siege: two tabs relay signals to each other, and newcomers join. Measures how long that
  * takes.
  */
-import { TestClient } from '../../../src/server/test-client.ts';
+import { joinOf, TestClient } from '../../../src/server/test-client.ts';
 
 /** In milliseconds. `failed`: joins that were refused at every attempt. */
 export interface Times {
@@ -32,13 +32,7 @@ async function join(url: string, id: string): Promise<TestClient> {
 
 async function tryToJoin(url: string, id: string): Promise<TestClient> {
   const client = await TestClient.open(url, { Origin: url, 'X-Forwarded-For': '192.0.2.1' });
-  client.say({
-    type: 'join',
-    room: 'honest',
-    id,
-    instance: 'one',
-    token: `the token of ${id}`,
-  });
+  client.say(joinOf({ room: 'honest', id, instance: 'one', token: `the token of ${id}` }));
   while ((await client.hear()).type !== 'welcome');
   return client;
 }

@@ -20,6 +20,8 @@ export function whyUnsynced(state: SyncState, cut: 'offline' | 'partial' | undef
   if (state.slowDisk) return 'This tab’s disk does not respond. Edits are saved when it does.';
   if (state.replaced) return 'The invitation was revoked. Open the room with the new link.';
   if (state.server === 'login') return 'The server asks for a login. Log in again.';
+  if (state.server === 'newer') return 'The server has a newer version of Tabring. Reload the page.';
+  if (state.server === 'older') return 'The server has an older version of Tabring. Update the server.';
   if (cut && reach !== (keeper === 'none' ? 'devices' : 'keeper'))
     return 'This tab’s links are cut. Press “Go online”.';
   if (reach === 'offline') return 'This tab reaches neither the server nor another device.';

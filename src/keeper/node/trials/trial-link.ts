@@ -13,6 +13,7 @@ import { openGate } from '../../../room/secret/open-gate.ts';
 import { nodeIdOf } from '../../../runtime/random-id.ts';
 import type { ClientMessage } from '../../../wire/signaling/client-messages.ts';
 import { type PeerName, parseServerMessage } from '../../../wire/signaling/protocol.ts';
+import { protocol } from '../../../wire/version.ts';
 import { trialEvents } from '../../trial.ts';
 
 export const newTrialRoom = (): string => `keeper-trial-${randomUUID()}`;
@@ -91,7 +92,7 @@ export async function runTrial({ natives, server, room, role, signal }: TrialEnd
     } else if (message?.type === 'left') end();
   }
 
-  socket.addEventListener('open', () => say({ type: 'join', room, ...gate.self }));
+  socket.addEventListener('open', () => say({ type: 'join', protocol, room, ...gate.self, isMember: true }));
   socket.addEventListener('message', ({ data }) => ended.signal.aborted || hear(String(data)));
   socket.addEventListener('close', end);
   await new Promise((resolve) => onAbort([signal, ended.signal], resolve));
