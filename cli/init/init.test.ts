@@ -87,6 +87,19 @@ test('[INIT-1] a new folder gets the template, a .gitignore, and a name that npm
   ]);
 });
 
+test.each(Object.keys(templates))('[INIT-5] two applications from %s name their rooms differently', async (name) => {
+  const namesIn = async (project: string): Promise<string[]> => {
+    await write({ [`${project}/package.json`]: { dependencies: { tabring: '2.0.0' } } });
+    await createProject(repository, name, join(folder, project));
+    const texts = (await contents()).flatMap(([path = '', text]) => (path.startsWith(project) ? text : []));
+    const found = texts.join().matchAll(/pageInvitation\((.+?)[,)]|<tabring-room-menu[^>]* name=(\S+?)[ >]/g);
+    return Array.from(found, ([, ofCall, ofMenu]) => (ofCall ?? ofMenu ?? '').slice(1, -1));
+  };
+  const [one, two] = [await namesIn('one/app'), await namesIn('two/app')];
+  expect(one).toEqual([one[0], one[0]]);
+  expect(two).not.toContain(one[0]);
+});
+
 test('[INIT-1] the package.json of "npm init" and "npm install" keeps what the user has chosen', async () => {
   const root = await fromTarball();
   const own = {

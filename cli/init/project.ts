@@ -8,6 +8,7 @@ import { dependencyOn, isGitUrl, scriptPolicyFor } from './dependency.ts';
 import { createFiles, hasCode, obstaclesIn, realFolder } from './folder.ts';
 import { type Manifest, mergeManifests, packageNameOf, readManifest, versionIn } from './manifest.ts';
 import { managerFiles, type PackageManager } from './package-manager.ts';
+import { giveOwnRoomName } from './room-name.ts';
 import { filesOfTemplate } from './templates.ts';
 
 /** `root`: the folder of the running package. Returns what the user should know beside the new files. */
@@ -20,6 +21,7 @@ export async function createProject(
 ): Promise<string[]> {
   const folder = await realFolder(resolve(named));
   const files = await filesOfTemplate(root, template);
+  giveOwnRoomName(files);
   if (isForCloudflare) addCloudflare(files, packageNameOf(folder), manager);
   await refuseObstacles(folder, files.keys());
 

@@ -69,7 +69,7 @@ const withoutTimings = (warnings: string): string => warnings.replace(/^.*\[\w+_
 /** The list also has a search. */
 const passedIn = (template: string): string => (template === 'list' ? '2 passed' : '1 passed');
 
-const invitation = /#\/r\/~\w+\?check=\w+&s=sealed\.[\w-]+$/;
+const invitation = /#\/r\/~\w+-\w+\?check=\w+&s=sealed\.[\w-]+$/;
 
 async function start(folder: string) {
   if (!existsSync(join(folder, 'dist'))) await run(folder, 'npm', 'run', 'build');

@@ -18,6 +18,7 @@ import {
 import { chooseFile } from './choose-file.ts';
 import type { TextName } from './english.ts';
 import { removalPicker, restorePicker } from './restore-picker.ts';
+import { enterRoom } from './room-views.ts';
 import { saveBackup } from './save-backup.ts';
 import type { Menu, View } from './view.ts';
 import { otherFiles, type Words } from './words.ts';
@@ -165,7 +166,7 @@ async function fillNewRoom(
   });
   await store.close();
   const link = formatInvitation(invitation, location.href);
-  const enter = () => menu.reload(() => history.replaceState(history.state, '', link));
+  const enter = () => enterRoom(menu, link);
   if (report.problems.length === 0) await enter();
   else menu.show(result(backup, report, { enter }));
 }

@@ -8,7 +8,7 @@ import { labelOf } from './room-labels.ts';
 import type { Menu, View } from './view.ts';
 
 /** The address is replaced, so that "Back" does not change the room. */
-const enter = (menu: Menu, link: string) =>
+export const enterRoom = (menu: Menu, link: string) =>
   menu.reload(() => {
     history.replaceState(history.state, '', link);
     noteFollowed(location.href);
@@ -23,7 +23,7 @@ export const paste: View = {
       // Only the room is taken from the text, so no link leads away from this page.
       const link = formatInvitation(readInvitation(text), location.href);
       const hosts = Array.from(text.toLowerCase().matchAll(/https?:\/\/([^/?#\s]{1,260})/g), ([, host = '']) => host);
-      if (hosts[0] === undefined || hosts.includes(location.host)) await enter(menu, link);
+      if (hosts[0] === undefined || hosts.includes(location.host)) await enterRoom(menu, link);
       else menu.show(otherSite(hosts[0], link));
     };
     return html`<p>${say('pasteNote')}</p>
@@ -35,7 +35,7 @@ export const paste: View = {
 const otherSite = (host: string, link: string): View => ({
   title: 'paste',
   content: (menu) =>
-    html`<p>${menu.words.say('otherSite', { host })}</p>${menu.button(menu.words.say('join'), () => enter(menu, link))}`,
+    html`<p>${menu.words.say('otherSite', { host })}</p>${menu.button(menu.words.say('join'), () => enterRoom(menu, link))}`,
 });
 
 /** Unused rooms are one press further: the user may have sent their invitation to somebody who has written since. */
@@ -52,7 +52,7 @@ export const rooms = (all: readonly PageRoom[]): View => {
         const time =
           room.openedAt > 0 ? say('roomOpenedAt', { time: words.dayAndTime(room.openedAt) }) : say('earlierRoom');
         return button(html`<span><bdi>${labelOf(room, all)}</bdi> <small>${time}</small></span>`, () =>
-          enter(menu, room.link),
+          enterRoom(menu, room.link),
         );
       };
       const list = (listed: readonly PageRoom[]) =>
