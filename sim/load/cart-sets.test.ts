@@ -9,7 +9,7 @@ const added = written(world, 'ok');
 const removed = written(world, 'ok', { seen: [added] });
 /** Before its edit, the writer had read all writes that the edit has seen. */
 const edit = (kind: Edit['kind'], item: string, quantity: number, write: Edit['write']): Edit => {
-  return { kind, item, quantity, write, seen: write.token.past };
+  return { kind, item, quantity, write, seen: write.token.past, tagsSeen: [...write.token.past].length };
 };
 const apple = edit('add', 'apple', 1, added);
 const holding = (items: readonly string[], quantity: number) =>

@@ -13,6 +13,7 @@ import {
   remove,
   setQuantity,
 } from '../../src/reconcile/add-wins-map.ts';
+import { sizeOf } from '../../src/reconcile/seen-tags.ts';
 import type { Past } from '../world/causal-past.ts';
 import type { WriteOperation } from '../world/operation-log.ts';
 import { textOf } from '../world/text.ts';
@@ -27,6 +28,8 @@ export interface Edit {
   readonly write: WriteOperation;
   /** The writes that are in the changed map. A write that was replaced before any reader saw it is not among them. */
   readonly seen: Past;
+  /** How many edits with a tag the map had. */
+  readonly tagsSeen: number;
 }
 
 /** Merges all siblings of a cart into one map. */
@@ -67,7 +70,7 @@ export class Carts {
       const write = session.put(key, () => JSON.stringify(changed), { token }, done);
       const edits = this.edits.get(key) ?? [];
       this.edits.set(key, edits);
-      edits.push({ ...edit, write, seen });
+      edits.push({ ...edit, write, seen, tagsSeen: sizeOf(cart.seen) });
       this.#within.set(write.index, seen);
     });
   }
@@ -77,7 +80,7 @@ export class Carts {
     session: ClientSession,
     key: string,
     cart: AddWinsMap,
-  ): Omit<Edit, 'write' | 'seen'> & { changed: AddWinsMap } {
+  ): Omit<Edit, 'write' | 'seen' | 'tagsSeen'> & { changed: AddWinsMap } {
     const items = entries(cart).map(({ item }) => item);
     const known = this.#world.random.chance(0.6) ? this.#world.random.pick(items) : undefined;
     const less = known !== undefined && this.#world.random.chance(0.6);

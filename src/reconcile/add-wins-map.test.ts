@@ -14,81 +14,115 @@ import {
 
 fc.configureGlobal({ seed: 20_071_014 });
 
-/** A naive map: a list of all edits ever made, and the ones that were ever taken away. */
-interface Oracle {
-  readonly edits: ReadonlyMap<string, { readonly item: string; readonly added?: number; readonly typed?: number }>;
+/** The model: each unit that was ever added, each unit that was subtracted with the units that its editor saw, and what was removed. */
+interface Model {
+  /** `typedBy`: the edit that has typed the unit's number. */
+  readonly units: ReadonlyMap<string, { readonly item: string; readonly typedBy?: string }>;
+  readonly subtractions: ReadonlyMap<string, { readonly item: string; readonly saw: readonly string[] }>;
   readonly gone: ReadonlySet<string>;
 }
 interface Pair {
   readonly map: AddWinsMap;
-  readonly oracle: Oracle;
+  readonly model: Model;
 }
 
-const nothing: Pair = { map: emptyMap(), oracle: { edits: new Map(), gone: new Set() } };
+const nothing: Pair = { map: emptyMap(), model: { units: new Map(), subtractions: new Map(), gone: new Set() } };
 const mergePairs = (a: Pair, b: Pair): Pair => ({
   map: merge(a.map, b.map),
-  oracle: {
-    edits: new Map([...a.oracle.edits, ...b.oracle.edits]),
-    gone: new Set([...a.oracle.gone, ...b.oracle.gone]),
+  model: {
+    units: new Map([...a.model.units, ...b.model.units]),
+    subtractions: new Map([...a.model.subtractions, ...b.model.subtractions]),
+    gone: new Set([...a.model.gone, ...b.model.gone]),
   },
 });
-function without({ edits, gone }: Oracle, item: string): Oracle {
-  const tags = [...edits].filter(([, edit]) => edit.item === item).map(([tag]) => tag);
-  return { edits, gone: new Set([...gone, ...tags]) };
+const live = <T extends { item: string }>(all: ReadonlyMap<string, T>, { gone }: Model, item: string) =>
+  [...all].filter(([id, each]) => each.item === item && !gone.has(id));
+const idsOf = (pairs: readonly (readonly [string, unknown])[]) => pairs.map(([id]) => id);
+const singles = <T>(tag: string, length: number, each: T) =>
+  Array.from({ length }, (_, index) => [`${tag}/${index}`, each] as const);
+
+function without(model: Model, item: string): Model {
+  const seen = idsOf([...live(model.units, model, item), ...live(model.subtractions, model, item)]);
+  return { ...model, gone: new Set([...model.gone, ...seen]) };
 }
-const withEdit = ({ edits, gone }: Oracle, tag: string, edit: { item: string; added?: number; typed?: number }) => ({
-  edits: new Map([...edits, [tag, edit]]),
-  gone,
+const withUnits = (model: Model, tag: string, quantity: number, unit: { item: string; typedBy?: string }): Model => ({
+  ...model,
+  units: new Map([...model.units, ...singles(tag, quantity, unit)]),
 });
-function sumOf({ edits, gone }: Oracle, item: string): number {
-  const live = [...edits].filter(([tag, edit]) => edit.item === item && !gone.has(tag)).map(([, edit]) => edit);
-  const typed = Math.max(0, ...live.map((edit) => edit.typed ?? 0));
-  return live.reduce((sum, { added = 0 }) => sum + added, typed);
+function added(model: Model, item: string, present: number, quantity: number, tag: string): Model {
+  if (present + quantity <= 0) return without(model, item);
+  if (quantity > 0) return withUnits(present === 0 ? without(model, item) : model, tag, quantity, { item });
+  const saw = idsOf(live(model.units, model, item));
+  return { ...model, subtractions: new Map([...model.subtractions, ...singles(tag, -quantity, { item, saw })]) };
 }
-function added(oracle: Oracle, item: string, quantity: number, tag: string): Oracle {
-  const present = Math.max(0, sumOf(oracle, item));
-  const left = present + quantity;
-  const kept = present === 0 || left <= 0 ? without(oracle, item) : oracle;
-  return left > 0 ? withEdit(kept, tag, { item, added: quantity }) : kept;
+
+/** The units that are left if as many subtractions as possible each take a unit that they saw: a maximum matching. */
+function leftOf(units: ReadonlySet<string>, subtractions: readonly (readonly string[])[]): number {
+  const takers = new Map<string, readonly string[]>();
+  const take = (saw: readonly string[], tried: Set<string>): boolean =>
+    saw.some((unit) => {
+      if (!units.has(unit) || tried.has(unit)) return false;
+      tried.add(unit);
+      const taker = takers.get(unit);
+      if (taker && !take(taker, tried)) return false;
+      takers.set(unit, saw);
+      return true;
+    });
+  return units.size - subtractions.filter((saw) => take(saw, new Set())).length;
 }
-function expected(oracle: Oracle): { item: string; quantity: number }[] {
-  const items = new Set([...oracle.edits.values()].map(({ item }) => item));
-  return [...items]
-    .map((item) => ({ item, quantity: sumOf(oracle, item) }))
-    .filter(({ quantity }) => quantity > 0)
-    .sort((a, b) => (a.item < b.item ? -1 : 1));
+
+/** One typed number holds, so each is tried. */
+function boundsOf(model: Model, item: string): { least: number; most: number } {
+  const units = live(model.units, model, item);
+  const subtractions = live(model.subtractions, model, item).map(([, { saw }]) => saw);
+  const exposed = new Set([...model.subtractions.values()].flatMap(({ saw }) => saw));
+  const choices = [undefined, ...new Set(units.map(([, { typedBy }]) => typedBy))].map((holds) =>
+    idsOf(units.filter(([, { typedBy }]) => typedBy === undefined || typedBy === holds)),
+  );
+  const least = choices.flatMap((ids) => [
+    ids.filter((id) => !exposed.has(id)).length,
+    ids.length - [...model.subtractions.values()].filter((each) => each.item === item).length,
+  ]);
+  return {
+    least: Math.max(...least),
+    most: Math.max(...choices.map((ids) => leftOf(new Set(ids), subtractions))),
+  };
 }
+
+const quantityOf = (map: AddWinsMap, item: string): number =>
+  entries(map).find((line) => line.item === item)?.quantity ?? 0;
+const items = ['apple', '__proto__', ''];
 
 /** Edits start from any version ever made, also from one that lacks the editor's own last edit. */
 const anyAction = fc.record({
-  kind: fc.constantFrom('add' as const, 'add' as const, 'set' as const, 'remove' as const, 'merge' as const),
+  kind: fc.constantFrom('add', 'add', 'add', 'add', 'set', 'remove', 'merge', 'merge'),
   /** How many versions before the last one. */
   base: fc.oneof(fc.constant(0), fc.nat(3), fc.nat()),
   other: fc.nat(),
   editor: fc.constantFrom('ann', 'bob', 'a#b'),
-  item: fc.constantFrom('apple', 'apple', '__proto__', ''),
+  item: fc.constantFrom('apple', 'apple', 'apple', ...items),
   quantity: fc.integer({ min: 1, max: 5 }),
   isLess: fc.boolean(),
 });
-const anyVersions = fc.array(anyAction, { minLength: 1, maxLength: 40 }).map((actions) => {
+const anyVersions = fc.array(anyAction, { minLength: 1, maxLength: 40, size: 'max' }).map((actions) => {
   const versions: Pair[] = [nothing];
   const counters = new Map<string, number>();
   const pick = (n: number) => versions[n % versions.length] ?? nothing;
   for (const { kind, base, other, editor, item, quantity, isLess } of actions) {
     const from = pick(versions.length - 1 - (base % versions.length));
-    const { map, oracle } = from;
+    const { map, model } = from;
     if (kind === 'merge') versions.push(mergePairs(from, pick(other)));
-    if (kind === 'remove') versions.push({ map: remove(map, item), oracle: without(oracle, item) });
+    if (kind === 'remove') versions.push({ map: remove(map, item), model: without(model, item) });
     if (kind === 'merge' || kind === 'remove') continue;
     const counter = (counters.get(editor) ?? 0) + 1;
     counters.set(editor, counter);
     const tag = `${editor}#${counter}`;
-    const delta = isLess ? -quantity : quantity;
     if (kind === 'add') {
-      versions.push({ map: add(map, item, delta, tag), oracle: added(oracle, item, delta, tag) });
+      const [present, delta] = [quantityOf(map, item), isLess ? -Math.ceil(quantity / 2) : quantity];
+      versions.push({ map: add(map, item, delta, tag), model: added(model, item, present, delta, tag) });
     } else {
-      const set = withEdit(without(oracle, item), tag, { item, typed: quantity });
-      versions.push({ map: setQuantity(map, item, quantity, tag), oracle: set });
+      const set = withUnits(without(model, item), tag, quantity, { item, typedBy: tag });
+      versions.push({ map: setQuantity(map, item, quantity, tag), model: set });
     }
   }
   return versions;
@@ -96,14 +130,33 @@ const anyVersions = fc.array(anyAction, { minLength: 1, maxLength: 40 }).map((ac
 const runs = { numRuns: 500 };
 
 describe('an add-wins map', () => {
-  test('[MAP-1] shows the sum of all edits that were not seen and taken away', () => {
+  test('[MAP-1] [MAP-2] keeps each unit that no subtraction has seen, and each subtraction takes a unit if it can', () => {
     fc.assert(
       fc.property(anyVersions, (versions) => {
-        for (const { map, oracle } of versions) expect(entries(map)).toEqual(expected(oracle));
-        const all = versions.reduce(mergePairs, nothing);
-        expect(entries(all.map)).toEqual(expected(all.oracle));
+        const merged = versions.slice(1).map((version, index) => mergePairs(version, versions[index] ?? nothing));
+        for (const { map, model } of [...versions, ...merged, versions.reduce(mergePairs, nothing)])
+          for (const item of items) {
+            const { least, most } = boundsOf(model, item);
+            expect(quantityOf(map, item)).toBeGreaterThanOrEqual(least);
+            expect(quantityOf(map, item)).toBeLessThanOrEqual(most);
+          }
       }),
-      { numRuns: 1500 },
+      runs,
+    );
+  });
+
+  test('[MAP-2] after any merge, an edit changes the quantity by exactly its amount', () => {
+    fc.assert(
+      fc.property(anyVersions, (versions) => {
+        let map = emptyMap();
+        for (const version of versions) {
+          map = merge(map, version.map);
+          const present = quantityOf(map, 'apple');
+          for (const by of [-2, -1, 1])
+            expect(quantityOf(add(map, 'apple', by, 'eve#1'), 'apple')).toBe(Math.max(0, present + by));
+        }
+      }),
+      runs,
     );
   });
 
@@ -172,6 +225,10 @@ describe('an add-wins map', () => {
   const type = (quantity: number, editor: string) => (map: AddWinsMap) =>
     setQuantity(map, 'apple', quantity, `${editor}#1`);
   const takeAway = (map: AddWinsMap): AddWinsMap => remove(map, 'apple');
+  const inTurn =
+    (...edits: ((map: AddWinsMap) => AddWinsMap)[]) =>
+    (map: AddWinsMap) =>
+      edits.reduce((map, edit) => edit(map), map);
 
   /**
    * The table of docs/design/data-types.md: two people change five apples at the same time, and then there are
@@ -183,9 +240,15 @@ describe('an add-wins map', () => {
     ['+ and −', press(1, 'ann'), press(-1, 'bob'), 5],
     ['3 typed, and 4 typed', type(3, 'ann'), type(4, 'bob'), 4],
     ['3 typed, and +', type(3, 'ann'), press(1, 'bob'), 4],
-    ['3 typed, and −', type(3, 'ann'), press(-1, 'bob'), 2],
+    ['3 typed, and −', type(3, 'ann'), press(-1, 'bob'), 3],
     ['removed, and +', takeAway, press(1, 'bob'), 1],
     ['removed, and −', takeAway, press(-1, 'bob'), 0],
+    ['removed then +, and −', inTurn(takeAway, press(1, 'ann')), press(-1, 'bob'), 1],
+    ['removed then + + −, and −', inTurn(takeAway, press(2, 'ann'), press(-1, 'eve')), press(-1, 'bob'), 1],
+    ['removed, and − then +', takeAway, inTurn(press(-1, 'bob'), press(1, 'bob', 2)), 1],
+    ['removed, and + then −', takeAway, inTurn(press(1, 'bob'), press(-1, 'bob', 2)), 0],
+    ['− − − then +, and − − −', inTurn(press(-3, 'ann'), press(1, 'ann', 2)), press(-3, 'bob'), 1],
+    ['4 typed then − − −, and 3 typed', inTurn(type(4, 'ann'), press(-3, 'ann', 2)), type(3, 'bob'), 3],
     ['removed, and 3 typed', takeAway, type(3, 'bob'), 3],
     ['removed, and removed', takeAway, takeAway, 0],
     ['all taken by −, and +', press(-5, 'ann'), press(1, 'bob'), 1],
@@ -247,6 +310,39 @@ describe('an add-wins map', () => {
     expect(apples(merge(takeAway(old), old))).toBe(0);
   });
 
+  test('[MAP-2] maps of 1.8.0 keep their quantities, and later additions to them are safe', () => {
+    // Zoe typed 5. Ann added 3 and took 1, and Bob took 3.
+    const stored: unknown = JSON.parse(
+      '{"entries":[["apple",[["ann#1",[2,2,0,0]],["bob#1",[1,-3,0,0]],["zoe#1",{"typed":5}]]]],' +
+        '"seen":[["ann",[[1,2]]],["bob",[[1,1]]],["zoe",[[1,1]]]]}',
+    );
+    if (!isAddWinsMap(stored)) throw new Error('a map of 1.8.0 is a map');
+    expect(apples(stored)).toBe(4);
+    expect(addWins([stored, stored])).toEqual(stored);
+    expect(apples(merge(press(-1, 'ann', 3)(stored), press(-1, 'eve')(stored)))).toBe(2);
+    expect(apples(merge(press(1, 'ann', 3)(takeAway(stored)), press(-1, 'eve')(stored)))).toBe(1);
+    expect(
+      apples(addWins([press(-3, 'ann', 3), press(-3, 'bob', 2), press(1, 'eve')].map((edit) => edit(stored)))),
+    ).toBe(1);
+  });
+
+  test('a merge reads each line a bounded number of times', () => {
+    function readsFor(length: number): number {
+      let reads = 0;
+      const counting = <T extends object>(list: T): T =>
+        new Proxy(list, { get: (...access) => ++reads && Reflect.get(...access) });
+      const names = Array.from({ length }, (_, index) => `${index}`).sort();
+      const mapOf = (editor: string): AddWinsMap => ({
+        entries: counting(names.map((name) => [name, [[`${editor}${name}#1`, [1, 1, 0, 0, 0, 0, 1]]]] as const)),
+        seen: counting(names.map((name) => [editor + name, [[1, 1]]] as const)),
+      });
+      const [one, other] = [mapOf('ann'), mapOf('bob')];
+      expect([entries(one).length, entries(addWins([one, other])).length]).toEqual([length, length]);
+      return reads;
+    }
+    expect(readsFor(2000)).toBeLessThan(15 * readsFor(200));
+  });
+
   test('a repeated edit changes nothing, before and after its item was removed', () => {
     const once = add(emptyMap(), 'apple', 1, 'ann#1');
     expect(add(once, 'apple', 1, 'ann#1')).toBe(once);
@@ -254,12 +350,12 @@ describe('an add-wins map', () => {
     expect(setQuantity(removed, 'apple', 1, 'ann#1')).toBe(removed);
   });
 
-  test('[MAP-1] does not grow with presses, nor with removals: it has one count per editor and item', () => {
+  test('[MAP-1] does not grow with presses, nor with removals: it has two counts per editor and item', () => {
     const size = (map: AddWinsMap): number => JSON.stringify(map).length;
     let map = five;
     for (let i = 1; i <= 1000; i++) map = press(i % 3 === 0 ? -1 : 1, i % 2 ? 'ann' : 'bob', Math.ceil(i / 2))(map);
     expect(apples(map)).toBe(5 + 667 - 333);
-    expect(size(map)).toBeLessThan(180);
+    expect(map.entries.map(([, shares]) => shares.length)).toEqual([1 + 2 * 2]);
     for (let i = 501; i <= 1000; i++) {
       map = takeAway(map);
       for (const editor of ['ann', 'bob'])

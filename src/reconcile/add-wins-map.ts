@@ -1,13 +1,15 @@
 /**
  * A map from items to quantities, such as a cart, that several writers can edit while they are disconnected ([MAP-1]). All additions count.
- * A removal, and a quantity that was set, replace only what their writer had seen.
+ * A removal, and a quantity that was set, replace only what their writer had seen. A subtraction never takes an addition that no
+ * subtracting writer had seen.
  *
- * It is an observed-remove map of resettable PN-counters, as a plain JSON value; equal maps have equal texts. Its size grows with the
+ * It is an observed-remove map of resettable counters, as a plain JSON value; equal maps have equal texts. Its size grows with the
  * number of editors, not of edits. The invariant: an edit in `seen` that is not among the entries was taken away.
  *
  * @module
  */
 
+import { lifeOf, quantityOf, settled } from './quantity.ts';
 import type { SeenTags, Tag, TagParts } from './seen-tags.ts';
 import {
   hasSeen,
@@ -17,9 +19,10 @@ import {
   isWhole,
   mergeSeen,
   parseTag,
+  sizeOf,
   sortedByKey,
 } from './seen-tags.ts';
-import { isCount, isEnded, isShares, joinShares, type Share, sumOf, takenAway } from './shares.ts';
+import { type Count, exposedShare, isCount, isEnded, isShares, joinShares, type Share, takenAway } from './shares.ts';
 
 export type { Tag } from './seen-tags.ts';
 
@@ -49,21 +52,22 @@ export function emptyMap(): AddWinsMap {
  */
 export function add(map: AddWinsMap, item: string, quantity: number, tag: Tag): AddWinsMap {
   checkItem(item);
-  const present = Math.max(0, sumOf(valuesOf(map, item)));
+  const present = quantityOf(valuesOf(sharesOf(map, item)));
   if (quantity === 0 || !isWhole(quantity))
     throw new RangeError(`an addition is a whole number, and not 0; it is ${quantity}`);
   if (quantity > 0 && !isWhole(present + quantity))
     throw new RangeError(`there are ${present} already: with ${quantity} more they cannot be counted exactly`);
   const edit = partsOf(tag);
   if (hasSeen(map.seen, edit.editor, edit.counter)) return map;
-  const left = present + quantity;
-  const kept = forgetEnded(present === 0 || left <= 0 ? remove(map, item) : map, edit);
-  return noted(left <= 0 ? kept : counted(kept, item, quantity, tag, edit), edit);
+  if (present + quantity <= 0) return noted(forgetEnded(remove(map, item), edit), edit);
+  const life = present === 0 ? newLife(map) : lifeOf(valuesOf(sharesOf(map, item)));
+  const prepared = present === 0 ? remove(map, item) : quantity < 0 ? exposed(map, item) : map;
+  return noted(counted(forgetEnded(prepared, edit), item, { quantity, life, tag, edit }), edit);
 }
 
 /**
- * Sets the quantity of an item, a whole number from 1. Concurrent additions count on top of it. Of several quantities set at the same time,
- * the largest holds.
+ * Sets the quantity of an item, a whole number from 1. Concurrent additions count on top of it, and concurrent subtractions take nothing
+ * of it. Of several quantities set at the same time, the largest holds.
  *
  * Throws a RangeError for other quantities, and a TypeError for a wrong item or tag.
  */
@@ -73,24 +77,22 @@ export function setQuantity(map: AddWinsMap, item: string, quantity: number, tag
   const edit = partsOf(tag);
   if (hasSeen(map.seen, edit.editor, edit.counter)) return map;
   const kept = forgetEnded(remove(map, item), edit);
-  return noted(withShares(kept, item, [...sharesOf(kept, item), [tag, { typed: quantity }]]), edit);
+  const typed = { typed: quantity, life: newLife(map), isExposed: false };
+  return noted(withShares(kept, item, [...sharesOf(kept, item), [tag, typed]]), edit);
 }
 
 /** Removes an item. Additions that this map has not seen survive. */
 export function remove(map: AddWinsMap, item: string): AddWinsMap {
-  const left = sharesOf(map, item).flatMap(([tag, share]) => {
-    const rest = takenAway(share);
-    return rest === undefined ? [] : [[tag, rest] as const];
-  });
-  return withShares(map, item, left);
+  return withShares(map, item, changed(sharesOf(map, item), takenAway));
 }
 
 /** Merges two maps. The operation is commutative, associative and idempotent. */
 export function merge(a: AddWinsMap, b: AddWinsMap): AddWinsMap {
-  const items = new Set([...a.entries, ...b.entries].map(([item]) => item));
+  const [inA, inB] = [new Map(a.entries), new Map(b.entries)];
+  const items = new Set([...inA.keys(), ...inB.keys()]);
   const entries = [...items].map((item): AddWinsMap['entries'][number] => {
-    const left = sharesOf(a, item);
-    const right = sharesOf(b, item);
+    const left = inA.get(item) ?? [];
+    const right = inB.get(item) ?? [];
     const others = new Map(right);
     const shared = left.flatMap(([tag, share]) => {
       const other = others.get(tag);
@@ -116,26 +118,43 @@ export function addWins(siblings: readonly AddWinsMap[]): AddWinsMap {
 /** The items of the map, with their quantities. */
 export function entries(map: AddWinsMap): { item: string; quantity: number }[] {
   return map.entries
-    .map(([item]) => ({ item, quantity: sumOf(valuesOf(map, item)) }))
+    .map(([item, shares]) => ({ item, quantity: quantityOf(valuesOf(shares)) }))
     .filter(({ quantity }) => quantity > 0);
 }
 
-/** Whether a value of unknown origin is an add-wins map. Those of version 0.1.0 are. */
+/** Whether a value of unknown origin is an add-wins map. Those that earlier versions have stored are. */
 export function isAddWinsMap(value: unknown): value is AddWinsMap {
   if (typeof value !== 'object' || value === null || !('entries' in value) || !('seen' in value)) return false;
   const { entries, seen } = value;
   return isSeenTags(seen) && isSortedPairs(entries, (shares): shares is Shares => isShares(shares, seen));
 }
 
-/** Adds to the editor's own count of the item, or begins one. */
-function counted(map: AddWinsMap, item: string, quantity: number, tag: Tag, edit: TagParts): AddWinsMap {
+const newLife = ({ seen }: AddWinsMap): number => sizeOf(seen) + 1;
+
+/** The map after a subtraction has seen the item. */
+function exposed(map: AddWinsMap, item: string): AddWinsMap {
   const shares = sharesOf(map, item);
-  const own = shares.find(([began, share]) => isOwn(map, began, share, edit) && hasRoomFor(quantity, share));
-  if (own === undefined) return withShares(map, item, [...shares, [tag, [edit.counter, quantity, 0, 0]]]);
-  const [began, share] = own;
-  const [, sum, goneUpTo, gone] = isCount(share) ? share : [0, 0, 0, 0];
+  return withShares(map, item, changed(changed(shares, settled(valuesOf(shares))), exposedShare));
+}
+
+interface Press {
+  readonly quantity: number;
+  readonly life: number;
+  readonly tag: Tag;
+  readonly edit: TagParts;
+}
+
+/** Goes on with the editor's own count of additions or of subtractions, or begins one. */
+function counted(map: AddWinsMap, item: string, press: Press): AddWinsMap {
+  const { quantity, life, tag, edit } = press;
+  const shares = sharesOf(map, item);
+  const own = shares.find(
+    (pair): pair is readonly [Tag, Count] => isOwn(map, ...pair, edit) && hasRoomFor(press, pair[1]),
+  );
+  const [began, [, sum, ...marks]] = own ?? [tag, [0, 0, 0, 0, 0, 0, life] as const];
+  const count: Count = [edit.counter, sum + quantity, ...marks];
   const others = shares.filter(([other]) => other !== began);
-  return withShares(map, item, [...others, [began, [edit.counter, sum + quantity, goneUpTo, gone]]]);
+  return withShares(map, item, [...others, [began, quantity < 0 ? exposedShare(count) : count]]);
 }
 
 /**
@@ -148,8 +167,9 @@ function isOwn({ seen }: AddWinsMap, began: Tag, share: Share, { editor, counter
   return hasSeen(seen, editor, first.counter, counter - 1);
 }
 
-/** If a count would get too long for exact numbers, the editor begins another one. */
-const hasRoomFor = (quantity: number, share: Share): boolean => isCount(share) && isWhole(share[1] + quantity);
+/** A count has one sign and one life, and stays within the exact numbers. */
+const hasRoomFor = ({ quantity, life }: Press, share: Share): boolean =>
+  isCount(share) && share[6] === life && Math.sign(share[1]) === Math.sign(quantity) && isWhole(share[1] + quantity);
 
 /** An editor's own counts that were taken away are forgotten: it does not go on with them. */
 function forgetEnded(map: AddWinsMap, edit: TagParts): AddWinsMap {
@@ -173,7 +193,14 @@ function sharesOf(map: AddWinsMap, item: string): Shares {
   return map.entries.find(([other]) => other === item)?.[1] ?? [];
 }
 
-const valuesOf = (map: AddWinsMap, item: string): Share[] => sharesOf(map, item).map(([, share]) => share);
+const valuesOf = (shares: Shares): Share[] => shares.map(([, share]) => share);
+
+/** A share for which `change` returns undefined is dropped. */
+const changed = (shares: Shares, change: (share: Share) => Share | undefined): Shares =>
+  shares.flatMap(([tag, share]) => {
+    const rest = change(share);
+    return rest === undefined ? [] : [[tag, rest] as const];
+  });
 
 function unseenBy(seen: SeenTags, shares: Shares): Shares {
   return shares.filter(([tag]) => {

@@ -25,8 +25,29 @@ export function parseTag(tag: Tag): TagParts | undefined {
 
 /** Whether all of an editor's edits from one to another are in the set. */
 export function hasSeen(seen: SeenTags, editor: string, first: number, last = first): boolean {
-  const counters = seen.find(([other]) => other === editor)?.[1] ?? [];
-  return counters.some(([from, to]) => from <= first && last <= to);
+  const [name, counters = []] = lastUpTo(seen, editor) ?? [];
+  const range = name === editor ? lastUpTo(counters, first) : undefined;
+  return range !== undefined && last <= range[1];
+}
+
+/** A binary search for the last of the sorted pairs whose key is at most `key`. */
+function lastUpTo<Pair extends readonly [string | number, unknown]>(
+  pairs: readonly Pair[],
+  key: Pair[0],
+): Pair | undefined {
+  let [low, high] = [0, pairs.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((pairs[middle]?.[0] ?? key) <= key) low = middle + 1;
+    else high = middle;
+  }
+  return pairs[low - 1];
+}
+
+/** How many edits the set has. */
+export function sizeOf(seen: SeenTags): number {
+  const size = seen.flatMap(([, counters]) => counters).reduce((size, [from, to]) => size + to - from + 1, 0);
+  return Math.min(size, Number.MAX_SAFE_INTEGER - 1);
 }
 
 export function mergeSeen(a: SeenTags, b: SeenTags): SeenTags {
