@@ -5,7 +5,6 @@ import { serve } from '../signaling-server/command.ts';
 import type { Keeper } from '../src/keeper/node/keeper.ts';
 import { openKeeper } from '../src/keeper/node/open-keeper.ts';
 import { keepHeapSmall } from '../src/keeper/node/upkeep/heap.ts';
-import { publicAddressNote } from '../src/node/commands/network.ts';
 import { counted } from '../src/node/commands/output.ts';
 import { UsageError } from '../src/node/commands/usage-error.ts';
 import { readArguments } from './arguments.ts';
@@ -25,8 +24,6 @@ Runs the signaling server, which lets tabs find each other. Without --keep, it n
                    store.keep(). The server can read rooms that are not sealed. Requires Node.js 22.13
   --keep-days N    with --keep, store daily snapshots for N days, which members can restore.
                    Deleted data stays on disk for that long
-  --udp-port PORT  with --keep, the UDP port or range (50000-50200) for old tabs that reach the keeper
-                   over WebRTC. Requires the node-datachannel package. Default: any free port
 
 Environment variables:
   PORT, HOST, TABRING_ORIGINS      same as --port, --host and --origin
@@ -38,8 +35,7 @@ Environment variables:
   TABRING_STUN                     other STUN servers to use instead, or "off"
   TABRING_TURN                     a TURN server for the tabs. Also set TABRING_TURN_SECRET, or
                                    TABRING_TURN_USER and TABRING_TURN_PASSWORD
-  TABRING_UDP_HOST                 bind STUN and the keeper's UDP port to one address
-  TABRING_PUBLIC_ADDRESS           the public address, for --udp-port behind a NAT (most clouds)
+  TABRING_UDP_HOST                 bind STUN to one address
 
 With --keep:
   TABRING_KEEPER_DAYS              same as --keep-days
@@ -98,8 +94,8 @@ export async function run(args: readonly string[], demo?: string): Promise<void>
     : [`Tabring is at ${server.url}`];
   const kept = keeper === undefined ? [] : [`It keeps ${counted(keeper.size, 'room')} in ${values.keep}`];
   if (keeper?.days) kept.push(`Members can go back by up to ${counted(keeper.days, 'day')}`);
-  const unreachable = values['udp-port'] && publicAddressNote(environment);
-  console.log([...lines, ...kept, ...(unreachable ? [unreachable] : []), ...notes].join('\n'));
+  const unused = values['udp-port'] === undefined ? [] : [udpPortNote];
+  console.log([...lines, ...kept, ...unused, ...notes].join('\n'));
   // The server stops admitting tabs at once, so none arrives in a room whose node has closed.
   onShutdown(() => Promise.all([server.close(), keeper?.close()]));
 }
@@ -109,9 +105,8 @@ async function keeperIfAsked(
   values: ReturnType<typeof optionsIn>,
   page: string | undefined,
 ): Promise<Keeper | undefined> {
-  const { keep: folder, 'keep-days': days, 'udp-port': ports } = values;
+  const { keep: folder, 'keep-days': days } = values;
   if (folder === undefined) {
-    if (ports !== undefined) throw new UsageError('--udp-port is the port of the keeper: it needs --keep DIR');
     if (days !== undefined) throw new UsageError('--keep-days is a setting of the keeper: it needs --keep DIR');
     return undefined;
   }
@@ -120,7 +115,7 @@ async function keeperIfAsked(
   if (page !== undefined && isWithin(folder, page))
     throw new UsageError('--keep names a folder within the page, which would publish the secrets: choose another');
   keepHeapSmall();
-  return openKeeper(folder, { ...process.env, ...(days && { TABRING_KEEPER_DAYS: days }) }, ports);
+  return openKeeper(folder, { ...process.env, ...(days && { TABRING_KEEPER_DAYS: days }) });
 }
 
 function isWithin(inner: string, outer: string): boolean {
@@ -133,5 +128,8 @@ function realPath(path: string): string {
   if (existsSync(path)) return realpathSync(path);
   return dirname(path) === path ? path : join(realPath(dirname(path)), basename(path));
 }
+
+const udpPortNote =
+  '--udp-port has no effect, since tabs reach the keeper by WebSocket: remove the option, and close that port in the firewall unless STUN uses it.';
 
 const originNote = 'Pages of other origins cannot use it yet: allow them, as in --origin http://localhost:5173.';

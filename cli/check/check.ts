@@ -11,14 +11,12 @@ import { checkIce } from './ice.ts';
 import { checkKeeper } from './keeper.ts';
 import { checkPage } from './page.ts';
 import { checkSignaling } from './signaling.ts';
-import { trySocketLink } from './socket-trial.ts';
 
 export const help = `Usage: tabring check URL [OPTIONS]
 
 Tests a deployment from outside: the page, its build, the WebSocket, the origin, STUN, TURN and the keeper.
 Prints one line per check, with a fix for each problem, and exits with code 1 if a check fails.
-Run it from a machine other than the server. It leaves no room behind on the keeper. If the
-node-datachannel package is installed, it also tests WebRTC to the keeper.
+Run it from a machine other than the server. It leaves no room behind on the keeper.
 
   URL              the URL that your users open, such as https://shop.example
   --signaling URL  the signaling server, if the page sets its own in openStore`;
@@ -49,9 +47,9 @@ export async function* check(address: URL, signaling?: URL): AsyncGenerator<Find
   yield* findings;
   if (signaling === undefined) yield* await checkOtherPaths(page, server, findings[0]?.verdict === 'ok');
   if (iceServers !== undefined) {
-    const bySocket = hasKeeper ? await trySocketLink(withLabel(server), page) : undefined;
-    yield* await checkIce(iceServers, page, bySocket === 'returned');
-    if (bySocket !== undefined) yield* checkKeeper(bySocket, withLabel(server), page, iceServers);
+    const keeper = hasKeeper ? await checkKeeper(withLabel(server), page) : undefined;
+    yield* await checkIce(iceServers, page, keeper?.verdict === 'ok');
+    if (keeper !== undefined) yield keeper;
     if (hasKeeper) yield* await checkHealth(server);
     return;
   }

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { Replica } from '../../src/core/replica/replica.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { Keeper } from '../../src/keeper/node/keeper.ts';
-import { keeperSettings } from '../../src/keeper/node/settings.ts';
 import { OpenRooms } from '../../src/keeper/open-rooms.ts';
+import { keeperSettings } from '../../src/keeper/settings.ts';
 import { limitsWith } from '../../src/server/limits.ts';
 import { Proxies } from '../../src/server/proxies.ts';
 import { Signaling } from '../../src/server/signaling.ts';
@@ -140,7 +140,7 @@ export class Server implements Machine {
     this.program = program;
     servers.set(program, this);
     await program.do(async () => {
-      const keeper = this.hasKeeper ? await Keeper.open(this.folder, keeperSettings(this.environment), {}) : undefined;
+      const keeper = this.hasKeeper ? Keeper.open(this.folder, keeperSettings(this.environment)) : undefined;
       const rule = { origins: [pageOrigin], hosts: [], allowNoOrigin: false };
       const signaling = new Signaling(limitsWith({}), rule, new Proxies([]), () => [], keeper);
       listening.set(host, {

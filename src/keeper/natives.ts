@@ -1,22 +1,11 @@
 /** Connects a node of the keeper to the server of its own host. */
 
-import type { Callee, Natives } from '../network/webrtc/connection.ts';
-import type { KeyPair } from '../room/secret/noise.ts';
+import { type Callee, type Natives, webRtcConnections } from '../network/webrtc/connection.ts';
 import type { KeeperServer, LocalSocket } from '../server/keeper-port.ts';
-import { RoomLinks } from './room-links.ts';
-
-export interface HostNatives extends Natives {
-  /** Of a host whose X25519 is quicker than that of pages. */
-  readonly createKeyPair?: () => KeyPair;
-}
+import type { RoomLinks } from './room-links.ts';
 
 /** `answered`: called when the server has welcomed or refused one of the node's sockets. */
-export function keeperNatives(
-  natives: HostNatives,
-  server: KeeperServer,
-  answered: () => void,
-  links = new RoomLinks(natives),
-): Natives {
+export function keeperNatives(server: KeeperServer, answered: () => void, links: RoomLinks): Natives {
   /** By room. A node is in several while its secret is replaced. */
   const callees = new Map<string, Callee>();
 
@@ -69,7 +58,8 @@ export function keeperNatives(
     });
   };
   return {
-    ...natives,
+    // A client that signals to the keeper gets a failed attempt, and makes it contact no address ([KEEP-8]).
+    connections: (_, gate) => webRtcConnections(() => Promise.reject(new Error('the keeper has no WebRTC')), gate),
     listen,
     WebSocket: Socket as unknown as Natives['WebSocket'],
   };

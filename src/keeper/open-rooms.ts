@@ -139,7 +139,7 @@ export class OpenRooms<Room extends Openable = Openable> {
     const [room = wanted] = largest;
     const hasMore = !largest.includes(wanted) && largest.length > this.#shares()(wanted) + 1;
     if (!hasMore && performance.now() - (this.#open.get(room) ?? 0) < times.busy) return false;
-    // A tab of an earlier version loses its link, and may not call again.
+    // This sleep costs a tab its link, so the room waits for its next turn.
     if (room.silentMs === undefined && room.hasTabs()) this.#enqueue(room);
     this.sleep(room);
     this.#displaced();

@@ -3,11 +3,17 @@
  * that secret before the keeper knew which room it continues. The invariant: only one of them opens, and it takes over the others.
  */
 import { handleOf, keysIn } from '../room/revocation/lineage.ts';
+import { invitationIdFor } from '../wire/signaling/invitation-id.ts';
 import type { ListedRoom, RoomRecord } from './record.ts';
 import { derivedOf, keyOf, lineageIn, nameAtServer } from './same-room.ts';
 
 /** 'replaced' has the names and the handles of earlier secrets. */
-type Term = `${'name' | 'handle' | 'replaced' | 'token' | 'owner'} ${string}`;
+type Term = `${'name' | 'handle' | 'replaced' | 'invitation' | 'token' | 'owner'} ${string}`;
+
+const namesAtServer = ({ name, record }: ListedRoom): string[] => [
+  name,
+  ...(record.former ?? []).map((each) => each.name),
+];
 
 export class RoomIndex<Room extends ListedRoom> {
   /** Names and handles of earlier secrets whose rooms are at another keeper ([KEEP-55]). */
@@ -21,6 +27,7 @@ export class RoomIndex<Room extends ListedRoom> {
     const { record, name } = room;
     const earlier = [...(record.former ?? []).map((former) => former.name), ...keysIn(lineageIn(record)).map(handleOf)];
     const terms: Term[] = [`name ${name}`, ...earlier.map((each): Term => `replaced ${each}`)];
+    for (const each of namesAtServer(room)) terms.push(`invitation ${invitationIdFor(each)}`);
     if (record.secret !== undefined) terms.push(`handle ${derivedOf(record).handle}`);
     if (record.token !== undefined) terms.push(`token ${record.token}`);
     if (record.owner !== undefined) terms.push(`owner ${record.owner}`);
@@ -46,6 +53,12 @@ export class RoomIndex<Room extends ListedRoom> {
     const rank = ({ record }: Room): number => (record.secret ? 0 : 2) + (record.doubtedSince ? 0 : 1);
     const rooms = this.#find(`name ${name}`).toSorted((a, b) => rank(a) - rank(b));
     return rooms.filter((room) => rooms.find(({ record }) => record.secret === room.record.secret) === room);
+  }
+
+  /** Also an earlier name: a node stays under that while its room changes to a new secret. */
+  nameWith(invitationId: string): string | undefined {
+    const names = this.#find(`invitation ${invitationId}`).flatMap(namesAtServer);
+    return names.find((name) => invitationIdFor(name) === invitationId);
   }
 
   roomsOf(owner: string): number {

@@ -11,7 +11,6 @@ import type { ConnectionEvents } from '../network/links/connection.ts';
 import { timings } from '../network/links/link-state.ts';
 import { HelloExchange, type ProvenSocket } from '../network/socket/hello.ts';
 import type { Callee } from '../network/webrtc/connection.ts';
-import { createKeyPair } from '../room/secret/key-pair.ts';
 import type { KeyPair } from '../room/secret/noise.ts';
 import type { IncomingLink } from '../server/keeper-port.ts';
 import { toBase64Url } from '../wire/base64-url.ts';
@@ -35,8 +34,8 @@ export class RoomLinks {
   /** When a link has last become live, or has ended, by `performance.now()`. */
   changedAt = 0;
 
-  constructor(natives: { readonly createKeyPair?: () => KeyPair }, events?: LinkEvents) {
-    this.#createKeyPair = natives.createKeyPair ?? createKeyPair;
+  constructor(createKeyPair: () => KeyPair, events?: LinkEvents) {
+    this.#createKeyPair = createKeyPair;
     this.#events = events;
   }
 

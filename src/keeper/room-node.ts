@@ -8,10 +8,11 @@ import type { TransportPort } from '../api/ports.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { keeperZone } from '../core/ring/kept.ts';
 import { transportOf } from '../network/room-transport.ts';
+import type { KeyPair } from '../room/secret/noise.ts';
 import type { KeeperServer } from '../server/keeper-port.ts';
 import type { SqlStorage } from '../sqlite/storage.ts';
 import { openStore } from '../store/open-store.ts';
-import { type HostNatives, keeperNatives } from './natives.ts';
+import { keeperNatives } from './natives.ts';
 import type { RoomRecord } from './record.ts';
 import { type LinkEvents, RoomLinks } from './room-links.ts';
 
@@ -38,7 +39,7 @@ const times = {
 };
 
 export interface NodeHost {
-  readonly natives: HostNatives;
+  readonly createKeyPair: () => KeyPair;
   server(): KeeperServer;
   /** How long the node stays open without tabs, in ms; undefined to go by the room's size. */
   readonly idleMs?: number | undefined;
@@ -76,7 +77,7 @@ export class RoomNode {
   constructor(host: NodeHost, events: NodeEvents) {
     this.#events = events;
     this.#host = host;
-    this.links = new RoomLinks(host.natives, events);
+    this.links = new RoomLinks(host.createKeyPair, events);
   }
 
   /** A tab has joined the room or has asked for it, and its link may follow. */
@@ -89,8 +90,7 @@ export class RoomNode {
     const { live, isShakingHands, changedAt } = this.links;
     const [transport, now] = [this.#transport, performance.now()];
     if (transport === undefined || isShakingHands || !live.every(({ maySleep }) => maySleep)) return undefined;
-    const hasOtherLinks = transport.links().filter(({ state }) => state === 'open').length > live.length;
-    if (hasOtherLinks || (transport.unlinked?.().length && now - this.#calledAt < times.arrival)) return undefined;
+    if (transport.unlinked?.().length && now - this.#calledAt < times.arrival) return undefined;
     return now - Math.max(this.#calledAt, changedAt, ...live.map(({ usedAt }) => usedAt));
   }
 
@@ -99,7 +99,7 @@ export class RoomNode {
     const isRestless = this.links.hasParked && performance.now() - this.#closedAt < times.nap;
     const { app, room, secret } = record;
     const place = { app, room, signaling };
-    const natives = keeperNatives(this.#host.natives, this.#host.server(), joined, this.links);
+    const natives = keeperNatives(this.#host.server(), joined, this.links);
     const transport = transportOf(
       { ...place, ...(secret !== undefined && { secret, onSecret }), natives },
       () => token,

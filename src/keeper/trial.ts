@@ -10,6 +10,9 @@ export const trialsMax = 4;
 /** In ms. */
 export const trialMs = 15_000;
 
+/** A trial has a room of its own, without a node or a file. */
+export const newTrialRoom = (): string => `keeper-trial-${crypto.randomUUID()}`;
+
 export const isTrialRoom = (name: string): boolean => /^keeper-trial-[\da-f-]{36}$/.test(name);
 
 /** The events of a connection that only carries the message of a trial. */

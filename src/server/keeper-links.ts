@@ -9,7 +9,7 @@ import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocketServer } from 'ws';
 import { largestGroup } from '../wire/signaling/largest-group.ts';
-import { type LinkRequest, linkRequestIn } from '../wire/signaling/link-request.ts';
+import { type LinkRequest, linkProtocolOf, linkRequestIn } from '../wire/signaling/link-request.ts';
 import { AddressLimiter } from './address-limiter.ts';
 import { mayEnter, type SocketAccount } from './admit.ts';
 import type { Refusal } from './connection.ts';
@@ -27,7 +27,7 @@ const wakeMs = 2000;
 /** In ms. A link that has taken the place of another socket keeps it for this long. Displaced tabs call again at once. */
 const turnMs = 10_000;
 
-const requestOf = ({ headers }: IncomingMessage) => linkRequestIn(headers['sec-websocket-protocol']);
+const requestOf = ({ url = '', headers }: IncomingMessage) => linkRequestIn(url, headers['sec-websocket-protocol']);
 
 /** A socket that has one of the server's places. */
 export interface Occupant {
@@ -69,7 +69,7 @@ export class KeeperLinks {
       perMessageDeflate: false,
       maxPayload: linkMessageBytes,
       maxFragments: limits.fragments,
-      handleProtocols: (_, request) => requestOf(request)?.protocol ?? false,
+      handleProtocols: (_, request) => requestOf(request)?.subprotocol ?? false,
     });
     this.#sockets.on('wsClientError', (_, socket) => socket.destroy());
   }
@@ -86,7 +86,7 @@ export class KeeperLinks {
     address: string,
     account?: SocketAccount,
   ): Promise<boolean> {
-    const asked = requestOf(request);
+    const asked = this.#askedBy(request);
     if (asked === undefined || !mayEnter(account, asked.room)) return false;
     if (this.#addresses.admit(address, performance.now()) !== undefined) return false;
     const node = await this.#nodeFor(asked, address);
@@ -97,7 +97,7 @@ export class KeeperLinks {
     }
     socket.once('close', () => this.#addresses.release(address));
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      const connection: LinkConnection = new LinkConnection(webSocket, this.#limits, {
+      const connection: LinkConnection = new LinkConnection(webSocket, linkProtocolOf(asked), this.#limits, {
         claim: (id, token) => this.#claim(connection, asked.room, id, token),
         refused: this.#server.refused,
       });
@@ -115,6 +115,12 @@ export class KeeperLinks {
       node.link(asked.room, connection);
     });
     return true;
+  }
+
+  #askedBy(request: IncomingMessage): LinkRequest | undefined {
+    const asked = requestOf(request);
+    const room = asked && (asked.room ?? this.#keeper.nameWith(asked.invitationId));
+    return asked && room !== undefined ? { ...asked, room } : undefined;
   }
 
   /** Links get no more than half of the places, since each tab needs a socket for signaling as well. */

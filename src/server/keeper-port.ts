@@ -16,6 +16,8 @@ export interface KeeperPort {
   visit?(room: string, account: Account | undefined): boolean;
   /** Whether the room is kept, open or not. */
   has(room: string): boolean;
+  /** The present or earlier name of a kept room that has this invitation id. */
+  nameWith(invitationId: string): string | undefined;
   /** Whether the room has another secret by now ([KEEP-20]). */
   isReplaced(room: string): boolean;
   /** The keeper's news for each client of the room. `handle`: as in its join. */

@@ -36,8 +36,8 @@ export class LinkConnection implements IncomingLink {
   readonly #inbox = new LinkInbox();
   #missed = 0;
 
-  constructor(socket: WebSocket, limits: Limits, handlers: Handlers) {
-    this.protocol = socket.protocol;
+  constructor(socket: WebSocket, protocol: string, limits: Limits, handlers: Handlers) {
+    this.protocol = protocol;
     this.claim = handlers.claim;
     this.#socket = socket;
     this.#limits = limits;

@@ -108,9 +108,7 @@ export class Signaling {
   }
 
   #welcomeFields(to: ClientSocket, node: string): HostFields {
-    // A kept node finds this server's STUN by a name that the operator has given, never by one that a client has sent.
-    const hostHeader = to instanceof Connection ? this.#upgradeOf(to)?.hostHeader : this.originRule.hosts[0];
-    const iceServers = this.#iceServersFor(node, hostHeader);
+    const iceServers = to instanceof Connection ? this.#iceServersFor(node, this.#upgradeOf(to)?.hostHeader) : [];
     const room = this.#rooms.roomOf(to) ?? '';
     return {
       ...(iceServers.length > 0 && { iceServers }),

@@ -76,7 +76,7 @@ async function startKeeper(folder: string, { logger }: KeeperConfig): Promise<Ke
   try {
     hideFromGit(folder);
     // Each test makes a room, and all come from one address.
-    return await openKeeper(folder, { TABRING_KEEPER_ROOMS_PER_HOUR: '100000', ...process.env }, false);
+    return await openKeeper(folder, { TABRING_KEEPER_ROOMS_PER_HOUR: '100000', ...process.env });
   } catch (error) {
     logger?.warnOnce(`[tabring] Running without a keeper: ${messageOf(error)}`);
     return undefined;

@@ -4,7 +4,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { Doc } from 'yjs';
-import { trySocketLink } from '../../cli/check/socket-trial.ts';
+import { checkKeeper } from '../../cli/check/keeper.ts';
 import { openFiles } from '../../src/files/index.ts';
 import {
   createSealedSecret,
@@ -17,6 +17,7 @@ import {
   revokeInvitation,
   roomSpace,
 } from '../../src/index.ts';
+import { withLabel } from '../../src/node/signaling/probe-server.ts';
 import { RevokingTransport } from '../../src/room/revocation/revoking-transport.ts';
 import { successorOf } from '../../src/room/revocation/successor.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';
@@ -144,7 +145,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     await expect(keepKeys(host, old, [])).rejects.toThrow('was replaced');
   });
 
-  test('[KEEP-9] the keeper follows rotations, also to another label, as tabs of 1.2.0 make them', async () => {
+  test('[KEEP-9] the keeper follows rotations, also to another label', async () => {
     const old = newRoom();
     await keepKeys(host, old, ['tea']);
     await using tab = await openTab(host, old);
@@ -191,6 +192,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
   });
 
   test('[SIG-16] tabring check links to the keeper', async () => {
-    expect(await trySocketLink(new URL(host.url.replace('http', 'ws')), new URL(host.url))).toBe('returned');
+    const server = withLabel(new URL(host.url.replace('http', 'ws')));
+    expect(await checkKeeper(server, new URL(host.url))).toMatchObject({ verdict: 'ok' });
   });
 }

@@ -1,13 +1,18 @@
 /** A real server with the transports of a keeper's node and of tabs, all in this process, without stores and without WebRTC. */
+import type { ClientRequest } from 'node:http';
 import { WebSocket } from 'ws';
 import { startServer } from '../../signaling-server/server.ts';
 import { keeperNatives } from '../../src/keeper/natives.ts';
+import { RoomLinks } from '../../src/keeper/room-links.ts';
+import { addressOf } from '../../src/network/namespace.ts';
 import { LinkTransport } from '../../src/network/transport.ts';
 import { type Connections, type Natives, webRtcConnections } from '../../src/network/webrtc/connection.ts';
 import { gateOf } from '../../src/room/secret/gate.fixture.ts';
+import { createKeyPair } from '../../src/room/secret/key-pair.ts';
 import { createSecret, keysOf, type RoomKeys } from '../../src/room/secret/keys.ts';
 import type { KeeperPort } from '../../src/server/keeper-port.ts';
 import type { Limits } from '../../src/server/limits.ts';
+import { invitationIdFor } from '../../src/wire/signaling/invitation-id.ts';
 
 export const keeperId = 'kkkkkkkkkkkk';
 export const tabId = 'tttttttttttt';
@@ -65,17 +70,23 @@ function startNode(
   return { transport, log, say };
 }
 
-export async function startRoom({ limits = {} as Partial<Limits>, hasSecret = true, hasKeeper = true } = {}) {
+export async function startRoom({
+  limits = {} as Partial<Limits>,
+  hasSecret = true,
+  hasKeeper = true,
+  dropsSubprotocols = false,
+} = {}) {
   const keys = hasSecret ? keysOf(createSecret(), '', 'room') : undefined;
   const nodes: ReturnType<typeof startNode>[] = [];
   const allSockets: TappedSocket[] = [];
   const port: KeeperPort = {
     attach(server) {
-      const natives = keeperNatives({ WebSocket: globalThis.WebSocket, connections }, server, () => undefined);
+      const natives = keeperNatives(server, () => undefined, new RoomLinks(createKeyPair));
       nodes.push(startNode('ws://keeper.invalid/', natives, { id: keeperId, keys }));
     },
     wake: () => undefined,
     has: () => true,
+    nameWith: (invitationId) => (invitationId === invitationIdFor('room') ? 'room' : undefined),
     isReplaced: () => false,
     welcome: () => ({ isKept: true }),
     keep: () => ({}),
@@ -85,11 +96,17 @@ export async function startRoom({ limits = {} as Partial<Limits>, hasSecret = tr
   const server = await startServer({ limits, keeper: hasKeeper ? port : undefined });
   const address = server.url.replace('http', 'ws');
 
+  /** The socket still expects a subprotocol in the answer, and fails without one, as a browser's does. */
+  function finishRequest(request: ClientRequest): void {
+    if (dropsSubprotocols) request.removeHeader('Sec-WebSocket-Protocol');
+    request.end();
+  }
+
   function openTab(options: NodeOptions = {}) {
     const sockets: TappedSocket[] = [];
     class Socket extends TappedSocket {
       constructor(url: URL, protocols?: string[]) {
-        super(url, protocols, { origin: server.url });
+        super(url, protocols, { origin: server.url, finishRequest });
         this.on('error', () => undefined);
         for (const list of [sockets, allSockets]) list.push(this);
       }
@@ -106,7 +123,9 @@ export async function startRoom({ limits = {} as Partial<Limits>, hasSecret = tr
   return {
     keeper: nodes[0] as ReturnType<typeof startNode>,
     openTab,
-    openSocket: (protocols: string[]) => new WebSocket(address, protocols, { origin: server.url }),
+    address: addressOf({ signaling: address, room: 'room' }),
+    openSocket: (protocols: string[], url: string | URL = address) =>
+      new WebSocket(url, protocols, { origin: server.url }),
     metrics: async () => (await fetch(`${server.url}/metrics`)).text(),
     async [Symbol.asyncDispose]() {
       for (const { transport } of nodes) transport.stop();

@@ -2,8 +2,13 @@
 
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
+import { HelloExchange } from '../../src/network/socket/hello.ts';
+import { KeeperCall } from '../../src/network/socket/keeper-call.ts';
+import { createKeyPair } from '../../src/room/secret/key-pair.ts';
 import { createSecret, keysOf } from '../../src/room/secret/keys.ts';
-import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
+import { openGate } from '../../src/room/secret/open-gate.ts';
+import { protocolsOf, withLinkRequest } from '../../src/wire/signaling/link-request.ts';
+import { heartbeat } from '../../src/wire/signaling/protocol.ts';
 import { protocol } from '../../src/wire/version.ts';
 import { keeperId, startRoom, tabId } from './socket-link.fixture.ts';
 
@@ -90,6 +95,47 @@ test.each([
   const socket = room.openSocket(protocols);
   await once(socket, 'open');
   expect(socket.protocol).toBe('tabring');
+});
+
+test('[LINK-6] behind a proxy that drops subprotocols, a tab links by a URL that does not name its room', async () => {
+  await using room = await startRoom({ dropsSubprotocols: true });
+  const tab = await linkedTab(room);
+  tab.say('buy tea');
+  await expect.poll(() => room.keeper.log.at(-1)).toBe('buy tea');
+  const [first, signaling, link] = tab.sockets.map(({ url }) => new URL(url));
+  expect(signaling).toEqual(first);
+  expect(link?.search).toMatch(/^\?tabring-id=\w+&tabring-link=[\w-]+&room=\w{3}$/);
+  const sent = JSON.parse(Buffer.from(link?.searchParams.get('tabring-link') ?? '', 'base64url').toString());
+  expect(Object.keys(sent)).toEqual(['nonce', 'node']);
+});
+
+test.each([
+  ['room', true],
+  ['a guess', false],
+])(
+  '[LINK-6] in a room without a secret, the logged URL of a link admits the client of "%s": %s',
+  async (name, isIn) => {
+    await using room = await startRoom({ hasSecret: false });
+    const read = vi.fn();
+    const call = new KeeperCall(name, keeperId, {
+      answered: (socket, hello) =>
+        read(new HelloExchange('tab', socket, openGate(tabId), createKeyPair()).read(hello)?.id),
+      failed: vi.fn(),
+    });
+    call.waitOnOwn(room.openSocket([], withLinkRequest(room.address, { ...call.request, room: undefined })) as never);
+    await expect.poll(() => read.mock.calls).toEqual([[isIn ? keeperId : undefined]]);
+    call.cancel();
+  },
+);
+
+test('[LINK-3] a call by URL ends at the first answer of a server that has taken it for signaling', async () => {
+  await using room = await startRoom({ hasKeeper: false });
+  const failed = vi.fn();
+  const call = new KeeperCall('room', keeperId, { answered: vi.fn(), failed });
+  const socket = room.openSocket([], withLinkRequest(room.address, call.request));
+  call.waitOnOwn(socket as never);
+  expect(String((await once(socket, 'message'))[0])).toBe(heartbeat.pong);
+  expect(failed).toHaveBeenCalledOnce();
 });
 
 test('[LINK-4] an upload above the rate is slowed down, and arrives whole', async () => {

@@ -17,7 +17,10 @@ export interface Listing {
 }
 
 /** Leads a link to the object of its room. */
-export type Ticket = Pick<Listing, 'id' | 'version'>;
+export interface Ticket extends Pick<Listing, 'id' | 'version'> {
+  /** The room's name at the server. */
+  readonly name: string;
+}
 
 export interface Report extends Listing {
   /** The id of the room's node; undefined if that has not opened. */
@@ -27,8 +30,8 @@ export interface Report extends Listing {
 }
 
 export interface LabelCalls {
-  /** Undefined if no kept room has this name. `node`: the node that the tab asks for. */
-  locate(asked: { name: string; node: string | undefined }): Promise<Ticket | undefined>;
+  /** Undefined if no kept room has this invitation id. `node`: the node that the tab asks for. */
+  locate(asked: { invitationId: string; node: string | undefined }): Promise<Ticket | undefined>;
   /** The room's object may have news. */
   refresh(id: string): Promise<void>;
   /** The room has got a secret with this label. */

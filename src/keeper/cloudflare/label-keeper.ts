@@ -148,9 +148,11 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
 
   // For other objects, and the Worker
 
-  async locate({ name, node }: { name: string; node: string | undefined }): Promise<Ticket | undefined> {
+  async locate({ invitationId, node }: Parameters<LabelCalls['locate']>[0]): Promise<Ticket | undefined> {
+    const name = this.#rooms.index.nameWith(invitationId);
+    if (name === undefined) return undefined;
     const room = (await this.#readyRooms(name)).find((each) => node === undefined || each.node === node);
-    return room && { id: room.id, version: room.version };
+    return room && { id: room.id, version: room.version, name };
   }
 
   async refresh(id: string): Promise<void> {

@@ -6,6 +6,7 @@ import type { Settings } from '../../server/cloudflare/settings.ts';
 import { accept, type Caller, endSocket } from '../../server/cloudflare/upgrade.ts';
 import { proofOf } from '../../server/dispatcher.ts';
 import type { Limits } from '../../server/limits.ts';
+import { type AskedLink, linkProtocolOf } from '../../wire/signaling/link-request.ts';
 import { closeCodes } from '../../wire/signaling/protocol.ts';
 import { type LinkAttachment, ObjectLink } from './object-link.ts';
 import type { BinarySocket, KeeperState } from './platform.ts';
@@ -18,6 +19,9 @@ interface Events {
   claimed(): void;
   ended(link: ObjectLink): void;
 }
+
+/** A request for a link, with the room that the Worker has found for it. */
+export type RoomRequest = AskedLink & { readonly room: string };
 
 export class ObjectLinks {
   readonly #state: KeeperState;
@@ -48,15 +52,15 @@ export class ObjectLinks {
   }
 
   /** Undefined above a limit. */
-  accept(caller: Caller, protocol: string): [ObjectLink, Response] | undefined {
-    const admitted = this.#admit(caller, protocol);
+  accept(caller: Caller, asked: RoomRequest): [ObjectLink, Response] | undefined {
+    const admitted = this.#admit(caller, asked);
     return admitted && [this.#add(admitted.socket, admitted.attachment), admitted.response];
   }
 
   /** Gives a waiting link its new socket. Undefined if no link waits for it, and above a limit. */
-  resume(caller: Caller, protocol: string): Response | undefined {
-    const waiting = [...this.#waiting].find(([link]) => link.protocol === protocol);
-    const admitted = waiting && this.#admit(caller, protocol);
+  resume(caller: Caller, asked: RoomRequest): Response | undefined {
+    const waiting = [...this.#waiting].find(([link]) => link.protocol === linkProtocolOf(asked));
+    const admitted = waiting && this.#admit(caller, asked);
     if (waiting === undefined || admitted === undefined) return undefined;
     const [link, endWait] = waiting;
     endWait();
@@ -66,11 +70,17 @@ export class ObjectLinks {
     return admitted.response;
   }
 
-  #admit({ address, account, worker }: Caller, protocol: string) {
+  #admit({ address, account, worker }: Caller, asked: RoomRequest) {
     if (this.#links.size >= this.#limits.connections || this.#addresses.admit(address, Date.now())) return undefined;
-    const [socket, response] = accept<BinarySocket>(this.#state, protocol);
+    const [socket, response] = accept<BinarySocket>(this.#state, asked.subprotocol);
     const stamp = this.#deployment.stamp(worker);
-    const attachment = { ...stamp, protocol, address, owner: account?.owner, heardAt: Date.now() };
+    const attachment = {
+      ...stamp,
+      protocol: linkProtocolOf(asked),
+      address,
+      owner: account?.owner,
+      heardAt: Date.now(),
+    };
     return { socket, response, attachment };
   }
 

@@ -3,15 +3,14 @@
  * The invariant: while the node sleeps, the object has no timer, and needs nothing that is only in memory ([EDGE-7]).
  */
 
-import { webRtcConnections } from '../../network/webrtc/connection.ts';
 import { labelOf } from '../../room/revocation/successor.ts';
+import { createKeyPair } from '../../room/secret/key-pair.ts';
 import { type Caller, callerOf } from '../../server/cloudflare/upgrade.ts';
 import { moveInlineValues } from '../../sqlite/inline-values.ts';
 import { fileVersion } from '../../sqlite/sqlite.ts';
 import { linkRequestIn } from '../../wire/signaling/link-request.ts';
 import type { PeerName } from '../../wire/signaling/protocol.ts';
 import { KeeperRoom } from '../keeper-room.ts';
-import type { HostNatives } from '../natives.ts';
 import type { ReadPage, RoomDescription, StagedBackup } from '../operator-calls.ts';
 import type { RoomRecord } from '../record.ts';
 import { RoomLinks } from '../room-links.ts';
@@ -22,7 +21,7 @@ import type { Listing, Report, RoomCalls } from './calls.ts';
 import { mergeStaged } from './merging.ts';
 import { NodeSignaling } from './node-signaling.ts';
 import { ObjectDisk } from './object-disk.ts';
-import { ObjectLinks } from './object-links.ts';
+import { ObjectLinks, type RoomRequest } from './object-links.ts';
 import { ObjectSqlite } from './object-sqlite.ts';
 import { logFailure, type Objects } from './objects.ts';
 import type { KeeperState } from './platform.ts';
@@ -33,11 +32,6 @@ const repeatMs = 10_000;
 
 /** The statuses by which the object declines a link. */
 export const declined = { outdated: 409, busy: 503 };
-
-const natives: HostNatives = {
-  WebSocket: globalThis.WebSocket,
-  connections: (_, gate) => webRtcConnections(() => Promise.reject(new Error('Workers have no WebRTC')), gate),
-};
 
 const needsNewNode = (a: RoomRecord, b: RoomRecord): boolean =>
   a.secret !== b.secret || a.doubtedSince !== b.doubtedSince || a.roomBytes !== b.roomBytes;
@@ -85,7 +79,7 @@ export class RoomObject implements RoomCalls {
   #host(disk: ObjectDisk): Kept {
     const { roomBytes, days, idleMs } = this.#objects.settings;
     const room: KeeperRoom = new KeeperRoom(disk.listing.id, disk.listing.record, {
-      natives,
+      createKeyPair,
       roomBytes,
       days,
       idleMs,
@@ -157,15 +151,17 @@ export class RoomObject implements RoomCalls {
   /** Takes an upgrade that asks for a link. */
   async upgrade(request: Request): Promise<Response> {
     const caller = callerOf(request);
-    const asked = linkRequestIn(request.headers.get('Sec-WebSocket-Protocol') ?? '');
-    const { room: name = '', protocol = '', resumes = false } = asked ?? {};
-    if (isTrialRoom(name)) return this.#trial(caller, name, protocol) ?? new Response(null, { status: declined.busy });
+    const { name } = caller;
+    const sent = linkRequestIn(request.url, request.headers.get('Sec-WebSocket-Protocol'));
+    if (sent === undefined || name === undefined) return new Response(null, { status: declined.busy });
+    const asked = { ...sent, room: name };
+    if (isTrialRoom(name)) return this.#trial(caller, asked) ?? new Response(null, { status: declined.busy });
     const room = this.#roomFor(caller, name);
     if (room === undefined) return new Response(null, { status: declined.outdated });
-    if (resumes) return this.links.resume(caller, protocol) ?? new Response(null, { status: declined.busy });
+    if (asked.resumes) return this.links.resume(caller, asked) ?? new Response(null, { status: declined.busy });
     await this.#wake(room);
     const isOpen = this.#roomFor(caller, name) === room && room.isAwake && this.#signaling.hasNode(name);
-    const [link, response] = (isOpen && this.links.accept(caller, protocol)) || [];
+    const [link, response] = (isOpen && this.links.accept(caller, asked)) || [];
     if (link !== undefined) this.#signaling.link(name, link);
     return response ?? new Response(null, { status: declined.busy });
   }
@@ -176,13 +172,13 @@ export class RoomObject implements RoomCalls {
   }
 
   /** All trials of `tabring check` share one object, which has no room ([SIG-16]). */
-  #trial(caller: Caller, name: string, protocol: string): Response | undefined {
-    const [link, response] = (this.links.all.length < trialsMax && this.links.accept(caller, protocol)) || [];
+  #trial(caller: Caller, asked: RoomRequest): Response | undefined {
+    const [link, response] = (this.links.all.length < trialsMax && this.links.accept(caller, asked)) || [];
     if (link === undefined) return undefined;
     const stop = new AbortController();
     const timer = setTimeout(() => stop.abort(), trialMs);
     stop.signal.addEventListener('abort', () => clearTimeout(timer));
-    void new RoomLinks(natives).answer(link, name, echoFor(name, stop));
+    void new RoomLinks(createKeyPair).answer(link, asked.room, echoFor(asked.room, stop));
     return response;
   }
 

@@ -72,14 +72,17 @@ async function toLabel(request: Request, objects: Objects, vouched: Vouched): Pr
 }
 
 async function toRoom(request: Request, objects: Objects, vouched: Vouched): Promise<Routed | undefined> {
-  const asked = linkRequestIn(request.headers.get('Sec-WebSocket-Protocol') ?? '');
-  if (asked === undefined || !mayEnter(vouched.account, asked.room)) return undefined;
-  const { room: name, node } = asked;
-  const label = objects.of('label', labelOf(name));
-  const ticket = isTrialRoom(name) ? { id: 'trials', version: 0 } : await label.locate({ name, node });
+  const asked = linkRequestIn(request.url, request.headers.get('Sec-WebSocket-Protocol'));
+  if (asked === undefined || (asked.room !== undefined && !mayEnter(vouched.account, asked.room))) return undefined;
+  const { room, invitationId, node } = asked;
+  const label = objects.of('label', room === undefined ? labelIn(request) : labelOf(room));
+  const ticket =
+    room !== undefined && isTrialRoom(room)
+      ? { id: 'trials', version: 0, name: room }
+      : await label.locate({ invitationId, node });
   if (ticket === undefined) return undefined;
-  const { id, version } = ticket;
-  const response = await objects.stub('room', id).fetch(forObject(request, { ...vouched, version }));
+  const { id, version, name } = ticket;
+  const response = await objects.stub('room', id).fetch(forObject(request, { ...vouched, version, name }));
   if (response.status === declined.outdated) await label.refresh(id);
   return response.status === 101 ? [['room', id], response] : undefined;
 }

@@ -2,9 +2,8 @@ import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { Admission } from '../admission.ts';
+import { keeperSettings } from '../settings.ts';
 import { tokenRefusal } from '../token.ts';
-import { isPublicCandidate, withPublicCandidates } from './natives.ts';
-import { keeperSettings } from './settings.ts';
 
 const secret = 'the secret of the backend';
 
@@ -61,24 +60,4 @@ test.each([
 
 test.each(['-1', '1.5', '367', 'week'])('[DAY-1] %s is refused as a number of days', (days) => {
   expect(() => keeperSettings({ TABRING_KEEPER_DAYS: days })).toThrow('--keep-days');
-});
-
-test('[KEEP-8] the keeper takes only candidates with a public address', () => {
-  const candidate = (address: string, transport = 'udp') => `candidate:1 1 ${transport} 21 ${address} 5000 typ host`;
-  const others = [
-    '127.0.0.1',
-    '10.0.0.1',
-    '169.254.1.1',
-    '224.0.0.1',
-    '::1',
-    'fd00::1',
-    '::ffff:10.0.0.1',
-    'a.local',
-    '1',
-  ];
-  expect(others.filter((address) => isPublicCandidate(candidate(address)))).toEqual([]);
-  const lines = [candidate('11.0.0.1'), candidate('2a00::1', 'UDP'), candidate('11.0.0.1', 'tcp')];
-  expect(lines.map(isPublicCandidate)).toEqual([true, true, false]);
-  const kept = ['v=0', `a=${candidate('11.0.0.1')}`, 'a=end-of-candidates', ''];
-  expect(withPublicCandidates([`a=${candidate('10.0.0.1')}`, ...kept].join('\r\n'))).toBe(kept.join('\r\n'));
 });

@@ -6,6 +6,7 @@ import { KeeperRoom } from '../keeper-room.ts';
 import { OpenRooms } from '../open-rooms.ts';
 import { newRoomId } from '../record.ts';
 import { KeeperFolder } from './folder.ts';
+import { createKeyPair } from './key-pair.ts';
 import { listingOf } from './listing.ts';
 import { RoomFiles } from './room-files.ts';
 import { ClockWatch } from './upkeep/clock-watch.ts';
@@ -26,7 +27,7 @@ function brokenRoom(hasClients: boolean) {
   const failed = vi.fn();
   const room = new KeeperRoom(newRoomId(), record, {
     diskOf: (id) => new RoomFiles(folder, id, vi.fn()),
-    natives: Object(),
+    createKeyPair,
     clock: new ClockWatch(undefined),
     roomBytes: 100_000,
     server: () => ({ connect: vi.fn(), hasClients: () => hasClients, disconnect: vi.fn() }),

@@ -6,7 +6,6 @@
 import { fileError, messageOf, printable } from '../../node/commands/output.ts';
 import { isProbeRoom } from '../../node/signaling/probe-server.ts';
 import { sqliteOfNode } from '../../node/sqlite/sqlite.ts';
-import type { NodeNetwork } from '../../node/webrtc/ice-config.ts';
 import type { Account } from '../../server/admit.ts';
 import type { KeeperPort, KeeperServer } from '../../server/keeper-port.ts';
 import { keepError, refusalError } from '../../store/keeper/keeper-errors.ts';
@@ -15,20 +14,19 @@ import type { KeepAnswer, KeeperWelcome } from '../../wire/signaling/protocol.ts
 import { Admission } from '../admission.ts';
 import { Directory } from '../directory.ts';
 import { KeeperRoom, type RoomHost } from '../keeper-room.ts';
-import type { HostNatives } from '../natives.ts';
 import { OpenRooms } from '../open-rooms.ts';
 import { afterVisit, ownedBy } from '../ownership.ts';
 import { newRoomId, type RoomRecord } from '../record.ts';
 import { RoomIndex } from '../room-index.ts';
+import type { KeeperSettings } from '../settings.ts';
 import { isTrialRoom } from '../trial.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport } from './folder.ts';
+import { createKeyPair } from './key-pair.ts';
 import { OwnLabels } from './labels/own-labels.ts';
-import { createKeyPair, nativesOfKeeper } from './natives.ts';
 import { damagedFiles, healRecord } from './repair/healing.ts';
 import { adopt, asideBytes, replacementsIn } from './repair/replacements.ts';
 import { RoomFiles } from './room-files.ts';
-import type { KeeperSettings } from './settings.ts';
-import { Trials } from './trials/trials.ts';
+import { Trials } from './trials.ts';
 import { ClockWatch } from './upkeep/clock-watch.ts';
 import { atLimit, diskProblem, roomsProblem } from './upkeep/health.ts';
 import { Patrol } from './upkeep/patrol.ts';
@@ -47,7 +45,7 @@ export class Keeper implements KeeperPort {
   readonly #settings: KeeperSettings;
   readonly #admission: Admission;
   readonly #labels: OwnLabels;
-  readonly #trials: Trials;
+  readonly #trials = new Trials();
   readonly #unlock: () => void;
   readonly #host: RoomHost;
   readonly #rooms = new Map<string, KeeperRoom>();
@@ -78,45 +76,37 @@ export class Keeper implements KeeperPort {
   #failedRooms = 0;
   #healedRooms = 0;
 
-  /** Rejects with an error that says what to do if this Node.js cannot run a keeper, or the folder cannot be used. */
-  static async open(path: string, settings: KeeperSettings, network: NodeNetwork | false): Promise<Keeper> {
-    const keeper = (await Keeper.prepare(path, settings, network))(lockMs);
+  /** Throws an error that says what to do if this Node.js cannot run a keeper, or the folder cannot be used. */
+  static open(path: string, settings: KeeperSettings): Keeper {
+    const keeper = Keeper.tryOpen(path, settings, lockMs);
     if (keeper !== undefined) return keeper;
     throw new Error(`another server keeps its rooms in ${path}: stop it, or give this one another folder`);
   }
 
-  /** Returns a function that opens the keeper, or returns undefined if another process still has the folder after `waitMs`. */
-  static async prepare(
-    path: string,
-    settings: KeeperSettings,
-    network: NodeNetwork | false,
-  ): Promise<(waitMs: number) => Keeper | undefined> {
+  /** As `open`, but returns undefined if another process still has the folder after `waitMs`. */
+  static tryOpen(path: string, settings: KeeperSettings, waitMs: number): Keeper | undefined {
     sqliteOfNode();
-    const natives = await nativesOfKeeper(network);
     const folder = new KeeperFolder(path);
-    return (waitMs) => {
-      let unlock: (() => void) | undefined;
-      try {
-        unlock = folder.lock(waitMs);
-        return unlock && new Keeper(folder, settings, natives, unlock);
-      } catch (error) {
-        unlock?.();
-        throw fileError(error, 'write', path);
-      }
-    };
+    let unlock: (() => void) | undefined;
+    try {
+      unlock = folder.lock(waitMs);
+      return unlock && new Keeper(folder, settings, unlock);
+    } catch (error) {
+      unlock?.();
+      throw fileError(error, 'write', path);
+    }
   }
 
-  private constructor(folder: KeeperFolder, settings: KeeperSettings, natives: HostNatives, unlock: () => void) {
+  private constructor(folder: KeeperFolder, settings: KeeperSettings, unlock: () => void) {
     this.#unlock = unlock;
     this.#folder = folder;
     this.#settings = settings;
     this.#admission = new Admission(settings);
     this.#open = new OpenRooms(settings.openRooms, () => this.#countRefusal('open-rooms'));
     this.#labels = new OwnLabels(folder, this.#index.replacedElsewhere);
-    this.#trials = new Trials(natives);
     this.#host = {
       diskOf: (id) => new RoomFiles(folder, id, log),
-      natives,
+      createKeyPair,
       roomBytes: settings.roomBytes,
       days: settings.days,
       clock: new ClockWatch(folder.report),
@@ -179,6 +169,10 @@ export class Keeper implements KeeperPort {
 
   has(name: string): boolean {
     return this.#index.named(name).length > 0;
+  }
+
+  nameWith(invitationId: string): string | undefined {
+    return this.#index.nameWith(invitationId);
   }
 
   visit(name: string, account: Account | undefined): boolean {

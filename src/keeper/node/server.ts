@@ -15,9 +15,9 @@ import { optionsFromEnvironment } from '../../server/service.ts';
 import { sharePort } from '../../server/shared-port.ts';
 import { invitationIdFor } from '../../wire/signaling/invitation-id.ts';
 import { derivedOf } from '../same-room.ts';
+import { keeperSettings } from '../settings.ts';
 import { KeeperFolder } from './folder.ts';
 import { forgetRoom } from './forgetting.ts';
-import { loadKeeper } from './open-keeper.ts';
 import { Standby } from './standby.ts';
 
 export type { Account, Admit, Admitted, KeptRoom, Quota } from '../../server/admit.ts';
@@ -67,10 +67,11 @@ export async function attachKeeper(server: Server, options: KeeperOptions): Prom
   checkArguments(server, options);
   const { folder, path = '/', admit } = options;
   const environment = { ...process.env, ...options.environment };
-  // A link by WebRTC would pass no hook.
-  const { Keeper, settings, network } = await loadKeeper(environment, admit && false);
-  const open = await Keeper.prepare(folder, settings, network);
-  const standby = new Standby({ ...optionsFromEnvironment(environment), admit }, () => open(0));
+  const settings = keeperSettings(environment);
+  // The store is large, and an application may import this entry only for `invitationIdOf`.
+  const { Keeper } = await import('./keeper.ts');
+  const open = () => Keeper.tryOpen(folder, settings, 0);
+  const standby = new Standby({ ...optionsFromEnvironment(environment), admit }, open);
   const stopSharing = sharePort(server, path, () => standby.service);
   let closed: Promise<void> | undefined;
   const close = (): Promise<void> => {

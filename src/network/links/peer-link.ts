@@ -36,8 +36,6 @@ const idle: PeerLinkState = { kind: 'idle' };
 const queued: PeerLinkState = { kind: 'queued' };
 /** An attempt's number that is further ahead of the known one is forged: no peer makes this many attempts unnoticed. */
 const attemptsAheadMax = 1_000_000;
-/** Of so many failing attempts to reach the keeper, one is by WebRTC: a proxy may pass signaling, and no socket link. */
-const attemptsPerFallback = 4;
 
 export class PeerLink {
   readonly peer: NodeId;
@@ -126,7 +124,7 @@ export class PeerLink {
     if (!this.#isWanted || this.#state !== idle) return;
     this.#paths = this.#host.paths(this.peer, this.failures);
     if (this.#isCallDue(this.#paths)) return this.#call();
-    if (this.#paths.length === 0) return this.#fail();
+    if (this.isKeeper || this.#paths.length === 0) return this.#fail();
     const isAlive = this.#instances.isHeard && this.failures === 0 && this.#paths.some(isDirect);
     if (this.#isInitiator && isAlive) this.#initiate();
     else this.#ask();
@@ -151,9 +149,9 @@ export class PeerLink {
     this.#instances.isHeard = true;
     if (attempt > this.#attempt + attemptsAheadMax) return this.#host.rejected('signal');
 
-    if (this.#hasSocket || this.#state.kind === 'calling') return;
     if (this.#state === idle && this.#isCallDue([path])) this.#call();
-    else if (signal.data === '') this.#receiveAsk(attempt, path);
+    if (this.isKeeper || this.#hasSocket) return;
+    if (signal.data === '') this.#receiveAsk(attempt, path);
     else if (attempt === this.#attempt) this.#receiveSteps(signal.data, path);
     else if (attempt > this.#attempt && !this.#isInitiator) this.#receiveOffer(attempt, signal.data, path);
   }
@@ -305,8 +303,7 @@ export class PeerLink {
 
   /** After a failure, the tab calls only a keeper that the server lists: signaling finds out when the server is back. */
   #isCallDue(paths: readonly Path[]): boolean {
-    if (!this.isKeeper || (this.failures + 1) % attemptsPerFallback === 0) return false;
-    return this.failures === 0 || paths.includes('room');
+    return this.isKeeper && (this.failures === 0 || paths.includes('room'));
   }
 
   #call(): void {

@@ -2,10 +2,12 @@
 import type { NodeId } from '../../core/ids.ts';
 import { createSecret } from '../../room/secret/keys.ts';
 import {
+  type LinkRequest,
   type LinkSocket,
   protocolsOf,
   resumeProtocol,
   type SocketListener,
+  withLinkRequest,
 } from '../../wire/signaling/link-request.ts';
 import { closeCodes, heartbeat } from '../../wire/signaling/protocol.ts';
 import { openState } from '../signaling/client.ts';
@@ -27,6 +29,7 @@ interface CallEvents {
 
 export class KeeperCall {
   readonly protocols: ReturnType<typeof protocolsOf>;
+  readonly request: LinkRequest;
   #socket: WebSocket | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #events: CallEvents;
@@ -37,11 +40,12 @@ export class KeeperCall {
   #unanswered: Uint8Array[] = [];
 
   constructor(room: string, node: NodeId | undefined, events: CallEvents) {
-    this.protocols = protocolsOf({ room, nonce: createSecret(), node });
+    this.request = { room, nonce: createSecret(), node };
+    this.protocols = protocolsOf(this.request);
     this.#events = events;
   }
 
-  /** Whether the server has taken this open socket for the link, and not for signaling. */
+  /** Whether the server has taken an open socket that has asked for `protocols` for the link, and not for signaling. */
   isAccepted(socket: WebSocket): boolean {
     return socket.protocol === this.protocols[1];
   }
@@ -50,22 +54,22 @@ export class KeeperCall {
   dial(server: Server): void {
     this.#connect(
       server,
-      this.protocols,
-      (socket) => this.waitOn(socket, server),
+      (url) => [withLinkRequest(url, { ...this.request, room: undefined })],
+      (socket) => this.waitOnOwn(socket, server),
       () => this.#fail(),
     );
   }
 
   #connect(
     { address, natives }: Server,
-    protocols: string[],
+    upgradeAt: (url: URL) => [url: URL, protocols?: string[]],
     use: (socket: WebSocket) => void,
     fail: () => void,
   ): void {
     address.next(this.#cancelled.signal, (url) => {
       if (url === undefined) return fail();
       try {
-        use(new natives.WebSocket(url, protocols));
+        use(new natives.WebSocket(...upgradeAt(url)));
       } catch {
         // The browser forbids this address. The signaling client says why.
         fail();
@@ -73,19 +77,23 @@ export class KeeperCall {
     });
   }
 
-  /** Waits for the keeper on a socket that has asked for `protocols`. Without a `server`, the link ends with that socket. */
+  /** Waits on a socket whose URL has the request. The keeper's hello comes first, so an earlier pong is that of signaling ([LINK-3]). */
+  waitOnOwn(socket: WebSocket, server?: Server): void {
+    this.waitOn(socket, server);
+    socket.addEventListener('open', () => this.#transmit(heartbeat.ping));
+  }
+
+  /** Waits for the keeper's hello. Without a `server`, the link ends with this socket. */
   waitOn(socket: WebSocket, server?: Server): void {
-    this.#timer = setTimeout(() => this.#fail(), callMs);
-    this.#listener = { message: (hello) => this.#answered(socket.protocol, hello), closed: () => this.#fail() };
+    const fail = (): void => this.#fail();
+    this.#timer = setTimeout(fail, callMs);
+    this.#listener = { message: (hello) => this.#answered(hello), pong: fail, closed: fail };
     this.#listenTo(socket, server);
   }
 
   #listenTo(socket: WebSocket, server: Server | undefined): void {
     this.#socket = socket;
     socket.binaryType = 'arraybuffer';
-    socket.addEventListener('open', () => {
-      if (!this.isAccepted(socket)) this.#listener?.closed();
-    });
     socket.addEventListener('message', ({ data }) => {
       if (data === heartbeat.pong) return this.#listener?.pong?.();
       this.#unanswered = [];
@@ -105,17 +113,18 @@ export class KeeperCall {
     const use = (socket: WebSocket): void => {
       this.#listenTo(socket, server);
       socket.addEventListener('open', () => {
+        if (!this.isAccepted(socket)) return fail();
         clearTimeout(this.#timer);
         for (const frame of this.#unanswered) this.#transmit(frame);
       });
     };
-    this.#connect(server, [...this.protocols, resumeProtocol], use, fail);
+    this.#connect(server, (url) => [url, [...this.protocols, resumeProtocol]], use, fail);
   }
 
-  #answered(protocol: string, hello: Uint8Array): void {
+  #answered(hello: Uint8Array): void {
     clearTimeout(this.#timer);
     const linkSocket: LinkSocket = {
-      protocol,
+      protocol: this.protocols[1],
       listen: (listener) => {
         this.#listener = listener;
       },

@@ -6,9 +6,7 @@ import { createSocket } from 'node:dgram';
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { isIP, isIPv6 } from 'node:net';
-import { networkInterfaces } from 'node:os';
 import { iceServersIn, iceServersRule } from '../../api/ice-servers.ts';
-import { isPrivate } from '../webrtc/addresses.ts';
 import { type NodeNetwork, type PortRange, parsePortRange } from '../webrtc/ice-config.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -65,14 +63,6 @@ async function refusalOf(port: number, host = '0.0.0.0'): Promise<string | undef
   } finally {
     await once(socket.close(), 'close');
   }
-}
-
-/** Warns a server that is set up for the internet if its keeper may not learn its public address. */
-export function publicAddressNote(environment: Environment): string | undefined {
-  if (environment.TABRING_PUBLIC_ADDRESS || !environment.TABRING_HOSTS || environment.TABRING_STUN) return undefined;
-  const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
-  if (own.some(({ family, address }) => family === 'IPv4' && !isPrivate(address))) return undefined;
-  return 'This machine has no public IPv4 address of its own. If tabs of earlier versions come from the internet, set TABRING_PUBLIC_ADDRESS, so that they reach the keeper.';
 }
 
 /** STUN and TURN servers from the environment, as options of a node. */

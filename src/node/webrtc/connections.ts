@@ -24,11 +24,10 @@ function warnOnce(url: string, what: string): void {
 
 export function nodeConnections(network: NodeNetwork): Connections {
   const stun = new StunChoice();
-  const warn = network.isQuiet ? () => undefined : warnOnce;
   const hasOnePort = isSinglePort(network.udpPorts);
 
   async function fitted(config: RTCConfiguration, givesWay: boolean): Promise<RTCConfiguration> {
-    const own = nodeIceConfig(config, givesWay ? { ...network, udpPorts: undefined } : network, warn);
+    const own = nodeIceConfig(config, givesWay ? { ...network, udpPorts: undefined } : network, warnOnce);
     return { ...own, iceServers: await stun.narrow(own.iceServers) };
   }
 

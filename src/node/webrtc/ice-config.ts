@@ -18,8 +18,6 @@ export interface NodeNetwork {
   readonly publicAddress?: string | undefined;
   /** They replace the servers that the signaling server names. */
   readonly iceServers?: RTCIceServer[] | undefined;
-  /** Whether to skip the warnings of ICE servers that cannot be used. */
-  readonly isQuiet?: boolean;
 }
 
 export interface NodeIceConfig extends RTCConfiguration {

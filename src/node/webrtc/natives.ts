@@ -24,14 +24,12 @@ export interface NativesOptions {
 
 export async function nativesOf(
   page: URL,
-  /** False: no WebRTC, as if the package were missing. */
-  network: NodeNetwork | false = {},
+  network: NodeNetwork = {},
   options: NativesOptions = {},
 ): Promise<Natives & { readonly missing?: UnsupportedError }> {
   const { redirect, onWebRtcMissing } = options;
   const Socket = socketsOf(page, redirect);
   try {
-    if (network === false) throw new UnsupportedError(library, 'this server admits links only by WebSocket');
     return { WebSocket: Socket, webRtc: await loadWebRtc(), connections: nodeConnections(network) };
   } catch (error) {
     if (onWebRtcMissing === undefined || !(error instanceof UnsupportedError)) throw error;

@@ -13,7 +13,8 @@ export interface Vouched {
   /** The name of the Worker that has admitted the socket. */
   readonly worker?: string | undefined;
   readonly account?: SocketAccount | undefined;
-  /** Of a link: the version of the room's record by which the Worker has found the object. */
+  /** Of a link: the room's name at the server, and the version of the record by which the Worker has found the object. */
+  readonly name?: string | undefined;
   readonly version?: number | undefined;
 }
 

@@ -14,7 +14,10 @@ export const invitationParameterFor = (name: string): string => `tabring-id=${in
 
 const parameter = /([?&])tabring-id=([\da-f]{32})&/;
 
+/** See link-request.ts. */
+export const linkParameter = /([?&])tabring-link=([\w-]+)&/;
+
 export const invitationIdIn = (url: string): string | undefined => parameter.exec(url)?.[2];
 
 /** The URL as a hook gets it. The hook may check a signature of the query. */
-export const withoutInvitationId = (url: string): string => url.replace(parameter, '$1');
+export const withoutInvitationId = (url: string): string => url.replace(parameter, '$1').replace(linkParameter, '$1');
