@@ -53,7 +53,7 @@ export const cutStories: Readonly<Record<string, Story>> = {
     const rule = { cuts: () => isCut };
     const setCut = (isSo: boolean): void => {
       isCut = isSo;
-      for (const { tab, store } of pages) tab.call(() => faultPortOf(store)?.follow(rule));
+      for (const { tab, store } of pages) tab.call(() => faultPortOf(store).follow(rule));
     };
     for (let cutMs = 3000; cutMs < 9000; cutMs += 290) {
       world.onlooker.excuse(cutMs + 20_000);

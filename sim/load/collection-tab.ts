@@ -155,8 +155,8 @@ export class CollectionTab {
   }
 
   #put(put: ItemPut): void {
-    const { id, key, value } = put;
-    const edits = this.#editsOf.get(put) ?? [...this.#queued].filter((edit) => edit.id === id);
+    const { key, value } = put;
+    const edits = this.#editsOf.get(put) ?? this.#queuedFor(put);
     this.#editsOf.set(put, edits);
     for (const edit of edits) this.#queued.delete(edit);
     if (this.status === 'offline') this.#world.mark('item edited offline');
@@ -169,6 +169,13 @@ export class CollectionTab {
         ? this.#session.delete(key, options, then)
         : this.#session.put(key, () => textOf(value), options, then);
     this.#listener.put?.(this, write, edits);
+  }
+
+  /** A put has all queued edits of its item, unless it is the delete that precedes their first write ([COLL-34]). */
+  #queuedFor({ id, precedesWrite }: ItemPut): ItemEdit[] {
+    const queued = [...this.#queued].filter((edit) => edit.id === id);
+    const firstWrite = queued.findIndex(({ edit }) => edit.kind !== 'delete');
+    return precedesWrite ? queued.slice(0, firstWrite) : queued;
   }
 
   #pastOf(key: string, context: KeyContext) {

@@ -31,8 +31,8 @@ export interface Edit {
 }
 
 interface PendingEdit extends Edit {
-  /** Its place among the calls of the store. Undefined for a stand-in for a store. */
-  readonly number: number | undefined;
+  /** Its place among the calls of the store. */
+  readonly number: number;
   readonly resolve: (receipt: Receipt) => void;
   readonly reject: (error: unknown) => void;
   /** Whether the edit needs a write of its own. */
@@ -79,15 +79,15 @@ export class KeyEdits {
 
   /** A delete may wait here, and must still leave the store's later writes alone ([DEL-13]). */
   add(edit: Edit): Promise<Receipt> {
-    const deletes = attachmentsOf(this.#store)?.pendingDeletes?.();
-    const number = deletes?.nextCall();
-    const end = edit.change === undefined && number !== undefined ? deletes?.begin(this.#key, number) : undefined;
+    const deletes = attachmentsOf(this.#store).pendingDeletes();
+    const number = deletes.nextCall();
+    const end = edit.change === undefined ? deletes.begin(this.#key, number) : undefined;
     const receipt = this.#add(edit, number);
     if (end) receipt.then(end, end);
     return receipt;
   }
 
-  #add({ change, options }: Edit, number: number | undefined): Promise<Receipt> {
+  #add({ change, options }: Edit, number: number): Promise<Receipt> {
     return new Promise((resolve, reject) => {
       const isAlone = change === undefined || options !== undefined;
       const edit: PendingEdit = { change, options, number, resolve, reject, isAlone };

@@ -50,11 +50,8 @@ import {
   type CollectionStore,
   editOrderOf,
   followSurroundings,
-  isDiskFailing,
   maySkip,
   newEditorOf,
-  pendingDeletesOf,
-  receiptOfStored,
 } from './surroundings.ts';
 
 type Conflicts = Readonly<Record<string, readonly unknown[]>>;
@@ -75,7 +72,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #lens: ItemLens<T>;
   readonly #onError: CollectionOptions<T>['onError'];
   readonly #order: EditOrder;
-  readonly #deletes: PendingDeletes | undefined;
+  readonly #deletes: PendingDeletes;
   readonly #driver: CollectionDriver;
   readonly #list: ItemList<T>;
   readonly #markers: MarkerWriter;
@@ -109,7 +106,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   static async open<T>(store: CollectionStore, prefix: string, options: CollectionOptions<T>) {
     const collection = new LiveCollection(store, prefix, options);
     try {
-      await collection.#driver.start(() => isDiskFailing(store));
+      await collection.#driver.start(attachmentsOf(store).isDiskFailing);
       await Promise.all(collection.#list.checks);
       return collection;
     } catch (error) {
@@ -121,19 +118,20 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   private constructor(store: CollectionStore, prefix: string, options: CollectionOptions<T>) {
     this.#prefix = prefix;
     this.#onError = options.onError;
-    this.#deleteListeners = attachmentsOf(store)?.deleteListeners() ?? [];
+    const attachments = attachmentsOf(store);
+    this.#deleteListeners = attachments.deleteListeners();
     this.#log = consoleReport(prefix);
-    const bytes = attachmentsOf(store)?.borrowing(store.bytes) ?? store.bytes;
+    const bytes = attachments.borrowing(store.bytes);
     this.#order = editOrderOf(store);
-    this.#deletes = pendingDeletesOf(store);
-    const model = new CollectionModel<Ticket>(prefix, newEditorOf(store), this.#deletes !== undefined);
+    this.#deletes = attachments.pendingDeletes();
+    const model = new CollectionModel<Ticket>(prefix, newEditorOf(store));
     this.#driver = new CollectionDriver(bytes, prefix, model, this.#order, {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
       isInvalid: (id) => this.#lens.isInvalid(id),
       siblingLeftOut: (error, id) => this.#report(error, id),
       maySkip: (key) => maySkip(store, key),
-      unchanged: (key, context) => receiptOfStored(store, key, context),
+      unchanged: (key, context) => ({ ...attachments.receiptOfStored(key), context }),
     });
     this.#lens = new ItemLens(model, options.schema, options.migrate);
     this.#list = new ItemList(this.#lens, {
@@ -149,7 +147,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       this.#ender.signal,
       () => this.#subscribers.announceSoon(),
     );
-    this.#unsynced = new UnsyncedIds(attachmentsOf(store)?.unsynced(), prefix, () => this.#subscribers.announceSoon());
+    this.#unsynced = new UnsyncedIds(attachments.unsynced(), prefix, () => this.#subscribers.announceSoon());
     followSurroundings(store, this.#ender.signal, {
       storeClosing: () => this.#flushBeforeEnd(),
       pageMayEnd: () => void this.#flushBeforeEnd(),
@@ -159,10 +157,10 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       storeClosed: (reason) => this.#stop(reason),
     });
     bindMethods(this);
-    this.#register(attachmentsOf(store)?.collections());
+    this.#register(attachments.collections());
   }
 
-  #register(all: Set<OpenCollection> | undefined): void {
+  #register(all: Set<OpenCollection>): void {
     const open: OpenCollection = {
       prefix: this.#prefix,
       snapshot: this.snapshot,
@@ -179,8 +177,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
         return this.#pending.size > 0;
       },
     };
-    all?.add(open);
-    onAbort([this.#ender.signal], () => all?.delete(open));
+    all.add(open);
+    onAbort([this.#ender.signal], () => all.delete(open));
   }
 
   snapshot(): CollectionSnapshot<T> {
@@ -409,7 +407,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     this.#pending.add(ended.promise);
     this.#unsynced.count(id, 1);
     const turn = this.#order.begin();
-    const number = this.#deletes?.nextCall();
+    const number = this.#deletes.nextCall();
     let endDelete: (() => void) | undefined;
     const end = (): void => {
       turn.end();
@@ -423,7 +421,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       turn,
       number,
       deletes: () => {
-        if (number !== undefined) endDelete = this.#deletes?.begin(this.#prefix + id, number);
+        endDelete = this.#deletes.begin(this.#prefix + id, number);
       },
       succeed: (result) => {
         end();

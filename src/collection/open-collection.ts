@@ -43,15 +43,14 @@ export async function openLiveCollection(
   prefix: string,
   options: CollectionOptions<unknown>,
 ): Promise<LiveCollection<unknown>> {
-  if (typeof store?.bytes?.watchPrefix !== 'function')
-    throw new TypeError('openCollection: the first argument is no store: pass the result of `await openStore(…)`');
+  const { collections } = attachmentsOf(store, 'openCollection');
   if (typeof prefix !== 'string')
     throw new TypeError(`openCollection: the prefix must be a string, such as 'todo/', not ${describeValue(prefix)}`);
   if (prefix !== '') checkKey(prefix);
   const checked = checkedOptions(options);
   store.closed.throwIfAborted();
   // Each collection has a prefix watch ([PREFIX-9]), whose refusal would come only after the opening.
-  if ((attachmentsOf(store)?.collections().size ?? 0) >= limits.prefixWatches)
+  if (collections().size >= limits.prefixWatches)
     throw new OverloadedError(`${limits.prefixWatches} collections of this store are open: close some, or share them`);
   warnOfOverlap(store, prefix);
   return LiveCollection.open(store, prefix, checked);

@@ -1,10 +1,8 @@
 /** What a collection needs of its store and its page beside requests: a warning before they close ([COLL-12]). */
-import type { Receipt, Store } from '../api/api.ts';
-import type { Context } from '../api/request-options.ts';
+import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { attachmentsOf } from '../store/internals.ts';
-import type { PendingDeletes } from '../store/requests/pending-deletes.ts';
 import { EditOrder } from './editing/edit-order.ts';
 import { editorName } from './item/stamp.ts';
 
@@ -23,7 +21,7 @@ export interface SurroundingEvents {
 
 /** The device is named after the storage, not the node: a node whose storage was cleared lacks its earlier edits. */
 export function newEditorOf(store: CollectionStore): string {
-  const device = nodeIdOf(attachmentsOf(store)?.storeId() ?? randomId());
+  const device = nodeIdOf(attachmentsOf(store).storeId());
   return editorName(device.slice(0, 8), randomId().slice(0, 8));
 }
 
@@ -31,30 +29,16 @@ const editOrders = new WeakMap<object, EditOrder>();
 
 /** The same for all collections of a store, also behind a Proxy. */
 export function editOrderOf(store: CollectionStore): EditOrder {
-  const owner = attachmentsOf(store)?.collections() ?? store;
+  const owner = attachmentsOf(store).collections();
   const order = editOrders.get(owner) ?? new EditOrder();
   editOrders.set(owner, order);
   return order;
 }
 
-/** A stand-in for a store cannot say how its disk is, so a collection does not wait long for it. */
-export const isDiskFailing = (store: CollectionStore): boolean => attachmentsOf(store)?.isDiskFailing() ?? true;
-
-/** Undefined for a stand-in for a store, and for the store of an older copy of the package. */
-export const pendingDeletesOf = (store: CollectionStore): PendingDeletes | undefined =>
-  attachmentsOf(store)?.pendingDeletes?.();
-
 /** Whether a set that changes nothing needs no put: neither a delete nor a plain put of its key is pending ([COLL-32]). */
 export function maySkip(store: CollectionStore, key: string): boolean {
-  const [deletes, writes] = [pendingDeletesOf(store), attachmentsOf(store)?.unsynced().writesOf(key) ?? 0];
-  return deletes !== undefined && !deletes.has(key) && writes <= editOrderOf(store).putsOf(key);
-}
-
-/** The receipt of a set that `maySkip` has allowed. */
-export function receiptOfStored(store: CollectionStore, key: string, context: Context): Receipt {
-  const receipt = attachmentsOf(store)?.receiptOfStored?.(key);
-  if (receipt === undefined) throw new Error('only a store with receipts skips a set');
-  return { ...receipt, context };
+  const { pendingDeletes, unsynced } = attachmentsOf(store);
+  return !pendingDeletes().has(key) && unsynced().writesOf(key) <= editOrderOf(store).putsOf(key);
 }
 
 const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';
@@ -63,7 +47,7 @@ export const isPageHidden = (): boolean => typeof document !== 'undefined' && do
 
 /** Calls the events until `signal` aborts. */
 export function followSurroundings(store: CollectionStore, signal: AbortSignal, events: SurroundingEvents): void {
-  const stops = [onAbort([store.closed], events.storeClosed), attachmentsOf(store)?.beforeClose(events.storeClosing)];
+  const stops = [onAbort([store.closed], events.storeClosed), attachmentsOf(store).beforeClose(events.storeClosing)];
   if (hasPage()) {
     stops.push(listen(document, 'visibilitychange', () => document.hidden && events.pageMayEnd()));
     stops.push(listen(globalThis, 'pageshow', () => events.pageLeft(false)));
@@ -75,7 +59,7 @@ export function followSurroundings(store: CollectionStore, signal: AbortSignal, 
     );
   }
   onAbort([signal], () => {
-    for (const stop of stops) stop?.();
+    for (const stop of stops) stop();
   });
 }
 

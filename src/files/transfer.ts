@@ -20,9 +20,7 @@ export interface Transfer {
 }
 
 export function attached(store: Store<unknown>): Attachments {
-  const attachments = attachmentsOf(Object(store));
-  if (attachments === undefined) throw new TypeError('this is no store: pass the result of `await openStore(…)`');
-  return attachments;
+  return attachmentsOf(store, 'tabring/files');
 }
 
 export function beginTransfer(store: Store<unknown>, { signal, onProgress }: TransferOptions = {}): Transfer {

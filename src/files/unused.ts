@@ -37,7 +37,7 @@ export async function freeUnusedFiles(
     free: (now, signal) => freeUnusedFiles(store, prefixes, { afterMs, now, signal }),
   };
   // Applications call this at their start, and their list comes first ([STO-40]).
-  await attachmentsOf(store)?.starting();
+  await attachmentsOf(store).starting();
   return withTransfer(store, { signal }, async (transfer) => {
     const { whole, search, isSure } = await survey(transfer, prefixes);
     const marks = await keysOf(transfer, allRecords);

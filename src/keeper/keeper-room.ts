@@ -158,7 +158,7 @@ export class KeeperRoom {
   /** Undefined unless the node is open. */
   view(): Condition | undefined {
     const store = this.#run?.store;
-    return store?.closed.aborted === false ? attachmentsOf(store)?.condition() : undefined;
+    return store?.closed.aborted === false ? attachmentsOf(store).condition() : undefined;
   }
 
   /** The reason why the room cannot be stored, apart from its limit. */

@@ -59,8 +59,8 @@ export class RoomSnapshots {
 
   /** Only a peer that has proved the room's secret has a link to the store. `isRevoked`: whether that secret has ended. */
   serve(store: object, storage: SqlStorage, isRevoked: () => boolean): void {
-    const port = attachmentsOf(store)?.days();
-    port?.listen((peer, text) => {
+    const port = attachmentsOf(store).snapshots();
+    port.listen((peer, text) => {
       const question = parseSnapshotQuestion(text);
       if (question === undefined || isRevoked() || !storage.isOpen) return;
       if (question.restores) this.#restoredAt = Date.now();

@@ -100,7 +100,7 @@ test('[PRES-6] a state that is too large, or no JSON object, is refused at once,
 test('[PRES-7] a bad state of a peer is left out, and its next good one is shown', async () => {
   const { a, b } = await ring(2);
   const people = openPresence<Person>(b, { accepts: ({ name }) => name.trim() !== '' });
-  const port = internalsOf(a).presence?.() ?? expect.unreachable();
+  const port = internalsOf(a).presence();
   const good = '[["",{"name":"Ada","__proto__":{"isAdmin":true}}]]';
   for (const bad of ['{', '7', '[7,[""],["",null]]', '[["",{"name":7}]]', '[["",{"name":" "}]]']) {
     port.set(new TextEncoder().encode(good));

@@ -1,9 +1,11 @@
 /** Presence as an application uses it: who is here, and what each tab says of itself ([PRES-1]). */
+
 import type { NodeId, Store } from '../api/api.ts';
 import { checkedCopyOf } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
+import { internalsOf } from '../store/internals.ts';
 import { encodeStates, isState } from './states.ts';
 import { type Participant, TabPresence } from './tab-presence.ts';
 
@@ -53,9 +55,8 @@ export function openPresence<T extends object = Record<string, unknown>>(
   return new OpenPresence(store, options);
 }
 
-function checkArguments<T>(store: Partial<Store<unknown>> | undefined, options: PresenceOptions<T>): void {
-  if (typeof store?.view !== 'function')
-    throw new TypeError('openPresence: the first argument is no store: pass the result of `await openStore(…)`');
+function checkArguments<T>(store: unknown, options: PresenceOptions<T>): void {
+  internalsOf(store, 'openPresence');
   if (!isState(options)) throw new TypeError("openPresence: options must be an object, such as { name: 'cursors' }");
   const { name = '', accepts, ...others } = options;
   const [unknown] = Object.keys(others);

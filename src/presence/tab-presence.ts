@@ -4,8 +4,7 @@
  */
 import type { Store } from '../api/api.ts';
 import type { NodeId } from '../core/ids.ts';
-import { plain } from '../room/sealed/sealing.ts';
-import { PresencePort } from '../runtime/presence-port.ts';
+import type { PresencePort } from '../runtime/presence-port.ts';
 import { internalsOf, selfOf } from '../store/internals.ts';
 import { decodeStates, encodeStates, type States } from './states.ts';
 
@@ -29,9 +28,8 @@ export class TabPresence {
   #others = new Map<NodeId, { readonly bytes: Uint8Array; readonly states: States }>();
   #isSendDue = false;
 
-  /** A made-up store, as in a test, has no port. Its tab is alone. */
   static of(store: Pick<Store<unknown>, 'view'>): TabPresence {
-    const port = internalsOf(store).presence?.() ?? new PresencePort(plain, () => undefined);
+    const port = internalsOf(store).presence();
     port.user ??= new TabPresence(selfOf(store), port);
     return port.user as TabPresence;
   }

@@ -99,7 +99,6 @@ export class StoreWait {
     this.#hadStore = hadStore;
   }
 
-  /** A stand-in for a store, as in a test, has no room. */
   isFor({ closed }: HasClosed): boolean {
     return this.#isForRoom(roomsOfStores.get(closed) ?? '');
   }

@@ -5,7 +5,7 @@
  * and Playwright sends the source of its functions into the page. A copy of the store, such as a component's, has the same internals.
  */
 
-import type { Store, StoreOptions } from '../api/api.ts';
+import type { StoreOptions } from '../api/api.ts';
 import type { FaultPort } from '../api/fault-port.ts';
 import type { Revocation } from '../api/ports.ts';
 import type { ClientRequest } from '../core/client-requests.ts';
@@ -17,8 +17,12 @@ import { OutdatedDocuments } from './extensions/outdated-documents.ts';
 import type { StepPort } from './monitoring/step-port.ts';
 import type { Sync } from './sync/api.ts';
 
-/** Its members are closures, so that no Proxy such as Vue's wraps their results. */
+/** Two copies of the package work together only if they have the same number. Raise it when a release changes anything that is reached from here. */
+export const internalsVersion = 1;
+
+/** Its functions are closures, so that no Proxy such as Vue's wraps their results. */
 export interface StoreInternals {
+  readonly version: number;
   attachments(): Attachments;
   sync(): Sync;
   presence(): PresencePort;
@@ -57,23 +61,26 @@ export interface ForElements {
   outdated?: OutdatedDocuments;
 }
 
-/** A stand-in for a store, as in a test, has only some internals, or none. */
 export interface WithInternals {
-  readonly '~internals'?: Partial<StoreInternals>;
+  readonly '~internals': StoreInternals;
 }
 
-/** Takes any value, so that the caller can say that its argument is no store. */
-export function internalsOf(store: unknown): Partial<StoreInternals> {
-  const given: WithInternals = Object(store);
-  return given['~internals'] ?? {};
+/** Throws a TypeError that names `caller` if the value is no store, or the store of another version of the package. */
+export function internalsOf(store: unknown, caller = 'Tabring'): StoreInternals {
+  const { '~internals': internals }: Partial<WithInternals> = Object(store);
+  if (internals === undefined)
+    throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
+  if (internals.version !== internalsVersion)
+    throw new TypeError(
+      `${caller}: another version of Tabring has opened this store: import all of Tabring from one version (\`npm ls tabring\` lists them)`,
+    );
+  return internals;
 }
 
-export const attachmentsOf = (store: object): Attachments | undefined => internalsOf(store).attachments?.();
-export const faultPortOf = (store: object): FaultPort | undefined => internalsOf(store).faults?.();
-export const forElementsOf = (store: object): ForElements => internalsOf(store).forElements?.() ?? {};
-
-export const selfOf = (store: Pick<Store<unknown>, 'view'>): string =>
-  attachmentsOf(store)?.self() ?? store.view().self.id;
+export const attachmentsOf = (store: object, caller?: string): Attachments => internalsOf(store, caller).attachments();
+export const faultPortOf = (store: object): FaultPort => internalsOf(store).faults();
+export const forElementsOf = (store: object): ForElements => internalsOf(store).forElements();
+export const selfOf = (store: object): string => attachmentsOf(store).self();
 
 export function outdatedOf(store: object): OutdatedDocuments {
   const shared = forElementsOf(store);

@@ -86,14 +86,13 @@ async function open(options: StoreOptions<unknown>, settings: StoreSettings): Pr
   onWaiting('storage');
   const creating = hostOf(options).then((host) => ({
     host,
-    store: new NodeStore(options.codec ?? raw, host, sealingOf(options), options.readOnly),
+    store: new NodeStore(options.codec ?? raw, host, sealingOf(options), () => identityOf(options), options.readOnly),
   }));
   const { host, store } = await abortable(creating, signal).catch((error: unknown) => {
     // If the store comes later, it has no user, and is closed.
     creating.then(({ store }) => store.close()).catch(() => undefined);
     throw error;
   });
-  store['~internals'].attachments().room = () => identityOf(options);
   store['~internals'].forElements().prefixes = host.prefixes;
   try {
     const isMember = await abortable(store.enter(settings, settings.zone ?? host.zone ?? '', onWaiting), signal);

@@ -73,7 +73,7 @@ export class StoreParts {
   orphanHandoff: OrphanHandoff | undefined;
   setAside: SetAside | undefined;
 
-  constructor(host: StoreHost, sealing: Sealing, isReadOnly: boolean, events: Events) {
+  constructor(host: StoreHost, sealing: Sealing, room: Attachments['room'], isReadOnly: boolean, events: Events) {
     this.#events = events;
     this.cipher = sealing.values;
     this.host = host;
@@ -96,6 +96,7 @@ export class StoreParts {
     const { deadlines, closed } = this.driver;
     this.attachments = createAttachments(
       () => this.opened,
+      room,
       this.driver,
       () =>
         createFilePort(
@@ -183,7 +184,7 @@ export class StoreParts {
 
   /** Lets collections send the edits that a read of this key or prefix must see ([COLL-3]). */
   beforeRead(prefix: string): void {
-    for (const collection of this.attachments.collections()) collection.beforeRead?.(prefix);
+    for (const collection of this.attachments.collections()) collection.beforeRead(prefix);
   }
 
   /**
@@ -193,7 +194,7 @@ export class StoreParts {
   deleteAfterEdits(key: string, start: () => Promise<Receipt>): Promise<Receipt> {
     const collections = [...this.attachments.collections()];
     if (key.startsWith(allDocuments) || collections.some(({ prefix }) => key.startsWith(prefix))) return start();
-    const editing = collections.filter((collection) => collection.beforeDelete?.());
+    const editing = collections.filter((collection) => collection.beforeDelete());
     if (editing.length === 0) return start();
     const deleting = start();
     return deleting.finally(this.attachments.beforeClose(() => deleting.catch(() => undefined)));

@@ -39,7 +39,8 @@ import type { Sealing } from '../room/sealed/sealing.ts';
 import type { StoreHost } from '../runtime/host.ts';
 import { sizeOfRequest } from '../runtime/pending-requests.ts';
 import { enterRoom } from './enter-room.ts';
-import type { ForElements, RevokePort, StoreInternals } from './internals.ts';
+import type { RoomIdentity } from './extensions/room-identity.ts';
+import { type ForElements, internalsVersion, type RevokePort, type StoreInternals } from './internals.ts';
 import { type KeepHost, keepersIn, keepRoom, meetKeeper } from './keeper/keep.ts';
 import { unconfirmed } from './keeper/keeper-errors.ts';
 import { createFaultPort, faultsOf } from './monitoring/faults.ts';
@@ -84,11 +85,11 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly bytes: ByteStore = bytesOf(this as NodeStore<unknown> as NodeStore<Uint8Array>);
   readonly '~internals': StoreInternals;
 
-  constructor(codec: Codec<T>, host: StoreHost, sealing: Sealing, isReadOnly = false) {
+  constructor(codec: Codec<T>, host: StoreHost, sealing: Sealing, room: () => RoomIdentity, isReadOnly = false) {
     super();
     this.#codec = codec;
     this.#isReadOnly = isReadOnly;
-    const parts = new StoreParts(host, sealing, isReadOnly, {
+    const parts = new StoreParts(host, sealing, room, isReadOnly, {
       change: (key) => {
         if (!isHidden(key)) this.emit('change', { key });
       },
@@ -102,6 +103,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.closed = parts.driver.closed;
     const forElements: ForElements = { copied: host.copied };
     this['~internals'] = {
+      version: internalsVersion,
       attachments: () => parts.attachments,
       sync: () => parts.sync.api,
       presence: () => parts.presence,

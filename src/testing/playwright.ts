@@ -25,19 +25,18 @@ import {
   groupsOfHeal,
   hasGroups,
   keeper,
-  obstacleIn,
   type PathFault,
   type RingNode,
   withKeeper,
 } from './tabs/groups.ts';
 import { roomMismatch } from './tabs/open-stores.ts';
 import { play } from './tabs/play.ts';
-import { nodeNotesOf, syncStateOf, unsyncedKeysOf } from './tabs/readings.ts';
+import { isWrapped, nodeNotesOf, syncStateOf, unsyncedKeysOf } from './tabs/readings.ts';
 import { RingFaults } from './tabs/ring-faults.ts';
 import { RingLog } from './tabs/ring-log.ts';
 import { newProfile } from './tabs/saved-login.ts';
 import { runningTest, step, unlisted } from './tabs/steps.ts';
-import { isTab, type NamedTab, type RingTab, tabOf } from './tabs/tab.ts';
+import { isTab, type NamedTab, type RingTab, tabOf, tabOfThisVersion } from './tabs/tab.ts';
 import { Videos } from './tabs/videos.ts';
 import { answerMs, listed, untilAgreed, untilConverged, untilSynced } from './tabs/waiting.ts';
 
@@ -449,7 +448,7 @@ export class TabRing<T extends RingTab = RingTab> {
       const fault = { ...given, groups: given.groups.map((group) => [...group]) };
       const { method, groups } = fault;
       await this.#checkOneRoom(method, groups.flat());
-      await this.#checkAble(method, groups);
+      if (method === 'slow') await this.#checkWrapped(groups);
       this.#log.add(actionOf(fault), ...withKeeper(method, groups));
       const earlier = this.#faults.paths.filter((other) => other.method === 'slow' && hasGroups(other, groups));
       await this.#faults.begin(fault, method === 'slow' ? earlier : []);
@@ -465,7 +464,6 @@ export class TabRing<T extends RingTab = RingTab> {
       const advice = paths.length > 0 ? listed('Pass those of one of these:', present) : 'No path is cut or slow';
       throw new Error(`ring.heal would heal nothing: no fault has these groups. ${advice}`);
     }
-    await this.#checkAble('heal', groups);
     return faults;
   }
 
@@ -530,14 +528,16 @@ export class TabRing<T extends RingTab = RingTab> {
     if (mismatch) throw new Error(`ring.${method}: ${mismatch}`);
   }
 
-  async #checkAble(method: PathFault['method'] | 'heal', groups: Groups): Promise<void> {
+  async #checkWrapped(groups: Groups): Promise<void> {
     const pages = groups
       .flat()
       .filter(isTab)
       .map(({ page }) => page);
     for (const tab of this.#running.filter(({ page }) => pages.includes(page))) {
-      const obstacle = await obstacleIn(tab, method);
-      if (obstacle) throw new Error(`ring.${method}: ${this.#log.nameOf(tab)} ${obstacle}`);
+      if ((await unlessGone(tab.page, tab.store.evaluate(isWrapped))) === false)
+        throw new Error(
+          `ring.slow: ${this.#log.nameOf(tab)} has opened its store before the ring knew the page. Call ring.reload first`,
+        );
     }
   }
 
@@ -565,7 +565,7 @@ class RecordedRing extends TabRing {
   readonly #videos: Videos;
 
   constructor(browser: Browser, videos: Videos) {
-    super(browser, tabOf);
+    super(browser, tabOfThisVersion);
     this.#videos = videos;
   }
 

@@ -1,19 +1,15 @@
 import type { ByteStore, PrefixChanges } from '../index.ts';
 import { allDocuments } from '../store/extensions/document-tools.ts';
+import { internalsOf } from '../store/internals.ts';
 import { limits } from './limits.ts';
 
 /** Throws a TypeError for wrong arguments. `call`: how the caller should have written it. */
-export function prefixOf(
-  store: { bytes?: ByteStore } | undefined,
-  name: unknown,
-  caller: string,
-  call: string,
-): string {
-  const usage = `write \`${call}\`, with the result of \`await openStore(…)\``;
-  if (typeof store?.bytes?.watchPrefix !== 'function')
-    throw new TypeError(`${caller}: the first argument is no store: ${usage}`);
+export function prefixOf(store: unknown, name: unknown, caller: string, call: string): string {
+  internalsOf(store, caller);
   if (typeof name !== 'string' || name === '' || name.length > limits.nameLength)
-    throw new TypeError(`${caller}: the second argument is no name of 1 to ${limits.nameLength} characters: ${usage}`);
+    throw new TypeError(
+      `${caller}: the second argument is no name of 1 to ${limits.nameLength} characters: write \`${call}\``,
+    );
   // No prefix may begin with that of another document.
   return `${allDocuments}${name.replace(/[%/]/g, encodeURIComponent)}/`;
 }

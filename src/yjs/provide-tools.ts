@@ -1,7 +1,6 @@
 /** Importing this module lets restores, `freeUnusedFiles` and the inspector read documents. package.json lists it and its importers in `sideEffects`. */
 
 import { provideDocumentTools } from '../store/extensions/document-tools.ts';
-import { deleteDocument } from './delete-document.ts';
 import { lacksMigration, loadMigration } from './migration/on-demand.ts';
 import { plainTextOf } from './plain-text.ts';
 import { compareDocument } from './restore-document.ts';
@@ -14,7 +13,6 @@ provideDocumentTools({
     if (lacksMigration(logOf(prefix, values).updates())) await loadMigration();
   },
   compare: compareDocument,
-  delete: deleteDocument,
   contentOf(prefix, values) {
     const log = logOf(prefix, values);
     const doc = docOf(log.updates());

@@ -1,6 +1,9 @@
 /** A device with an open editor. Its store is only a list of versions, so a test decides which of them arrive, and when. */
+
 import { Doc } from 'yjs';
 import type { DocumentValues } from '../store/extensions/document-tools.ts';
+import { internalsVersion } from '../store/internals.ts';
+import { UnsyncedKeys } from '../store/sync/unsynced-keys.ts';
 import { deleteDocument } from './delete-document.ts';
 import { plainTextOf } from './plain-text.ts';
 import { TabringProvider } from './provider.ts';
@@ -87,8 +90,19 @@ export class Device {
   readonly errors: Error[] = [];
   readonly #bytes = new ListStore();
   readonly #id = `device ${++count}`;
+  readonly #attachments = {
+    self: () => this.#id,
+    beforeClose: () => () => undefined,
+    unsynced: () => new UnsyncedKeys(),
+    files: () => ({ keeper: () => undefined }),
+  };
   readonly #store = {
-    '~internals': { presence: () => ({ seal: () => new Uint8Array(), set: () => undefined, close: () => undefined }) },
+    '~internals': {
+      version: internalsVersion,
+      presence: () => ({ seal: () => new Uint8Array(), set: () => undefined, close: () => undefined }),
+      attachments: () => this.#attachments,
+      forElements: () => ({}),
+    },
     bytes: this.#bytes,
     view: () => ({ self: { id: this.#id }, members: [], visitors: [] }),
     closed: new AbortController().signal,

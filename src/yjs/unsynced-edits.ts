@@ -1,4 +1,4 @@
-/** A document's part in the sync state of its store. A test double of a store has no such state. */
+/** A document's part in the sync state of its store. */
 import type { Store } from '../index.ts';
 import { attachmentsOf } from '../store/internals.ts';
 
@@ -16,22 +16,22 @@ export class UnsyncedEdits {
   begin(flush: () => Promise<void>): void {
     if (this.#stopFlushing) return;
     const attachments = attachmentsOf(this.#store);
-    this.#stopFlushing = attachments?.beforeClose(flush);
-    attachments?.unsynced().count(this.#prefix, 1, 'edit');
+    this.#stopFlushing = attachments.beforeClose(flush);
+    attachments.unsynced().count(this.#prefix, 1, 'edit');
   }
 
   end(): void {
     if (!this.#stopFlushing) return;
     this.#stopFlushing();
     this.#stopFlushing = undefined;
-    attachmentsOf(this.#store)?.unsynced().count(this.#prefix, -1, 'edit');
+    attachmentsOf(this.#store).unsynced().count(this.#prefix, -1, 'edit');
   }
 
   /** Whether no write of this device to the document waits for another device or the keeper. */
   readonly areNone = (): boolean => {
     const { self, members } = this.#store.view();
     if (!members.some(({ id, zone, status }) => id !== self.id && zone !== self.zone && status !== 'left')) return true;
-    const keys = attachmentsOf(this.#store)?.unsynced().keys();
-    return keys !== undefined && ![...keys].some((key) => key.startsWith(this.#prefix));
+    const keys = attachmentsOf(this.#store).unsynced().keys();
+    return ![...keys].some((key) => key.startsWith(this.#prefix));
   };
 }

@@ -56,7 +56,7 @@ export abstract class RoomElement extends LitElement implements RoomProperties {
     if (!this.isConnected) return;
     const { signal } = this.#listening;
     // A look at the store would start its node before the page has painted its list ([STO-40]).
-    const starting = store ? attachmentsOf(store)?.starting() : undefined;
+    const starting = store ? attachmentsOf(store).starting() : undefined;
     this.listen(starting ? undefined : store, signal);
     void starting?.then(() => {
       if (!signal.aborted) this.listenAgain();

@@ -488,8 +488,8 @@ test('[INSP-14] a refused put is no version, and recording ends with the last in
 test('[INSP-14] an error of the recording does not stop the store', async () => {
   const { a } = await ring(1);
   const complaint = vi.spyOn(console, 'error').mockImplementation(() => undefined);
-  const steps = () => ({ ...(internalsOf(a).steps?.() ?? nobody()), state: nobody });
-  Histories.of(Object.assign({ closed: a.closed }, { '~internals': { steps } }), a.closed);
+  const steps = () => ({ ...internalsOf(a).steps(), state: nobody });
+  Histories.of(Object.assign({ closed: a.closed }, { '~internals': { ...internalsOf(a), steps } }), a.closed);
   await within(a.put('list', ['tea']));
   expect((await within(a.get('list'))).values).toEqual([['tea']]);
   expect(complaint).toHaveBeenCalledOnce();

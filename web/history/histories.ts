@@ -48,30 +48,30 @@ function statesIn(message: Message): readonly KeyedState[] {
 
 export class Histories {
   readonly #recent = new RecentHistories();
-  readonly #port: StepPort | undefined;
+  readonly #port: StepPort;
   /** The gets, puts and inspections without a reply. `dot`: of a put that has got its name. */
   readonly #requests = new Map<number, { readonly request: ClientRequest & { readonly key: string }; dot?: Dot }>();
-  readonly #stop: (() => void) | undefined;
+  readonly #stop: () => void;
   #users = 0;
   #reads = 0;
 
   /** A store has one, which records until the signals of all callers have aborted. */
   static of(store: Pick<Store<unknown>, 'closed'>, signal: AbortSignal): Histories {
-    const shared = byStore.get(store.closed) ?? new Histories(internalsOf(store).steps?.());
+    const shared = byStore.get(store.closed) ?? new Histories(internalsOf(store).steps());
     byStore.set(store.closed, shared);
     shared.#users += 1;
     onAbort([signal, store.closed], () => {
       shared.#users -= 1;
       if (shared.#users > 0) return;
       byStore.delete(store.closed);
-      shared.#stop?.();
+      shared.#stop();
     });
     return shared;
   }
 
-  private constructor(port: StepPort | undefined) {
+  private constructor(port: StepPort) {
     this.#port = port;
-    this.#stop = port?.read({
+    this.#stop = port.read({
       before: (input) => this.#guarded(() => this.#before(input)),
       after: (ready) => this.#guarded(() => this.#after(ready)),
     });
@@ -94,7 +94,7 @@ export class Histories {
   /** Undefined if the value cannot be decrypted. */
   decode(key: string, stored: Uint8Array): unknown {
     try {
-      return this.#port?.decode(key, stored);
+      return this.#port.decode(key, stored);
     } catch {
       return undefined;
     }
@@ -105,7 +105,7 @@ export class Histories {
     try {
       record();
     } catch (error) {
-      this.#stop?.();
+      this.#stop();
       console.error('Tabring: the inspector has stopped recording the histories of keys. Please report this.', error);
     }
   }
@@ -114,8 +114,8 @@ export class Histories {
   #record(key: string, record: (history: KeyHistory) => void): void {
     if (!hasHistory(key)) return;
     const known = this.get(key);
-    const history = known ?? new KeyHistory((stored) => this.#port?.isText(key, stored, tombstone) === true);
-    if (!known && this.#port) history.whole(this.#port.state(key));
+    const history = known ?? new KeyHistory((stored) => this.#port.isText(key, stored, tombstone));
+    if (!known) history.whole(this.#port.state(key));
     const { revision } = history;
     record(history);
     if (known && revision === history.revision) return;
@@ -140,7 +140,7 @@ export class Histories {
     for (const told of statesIn(message))
       this.#record(told.key, (history) => {
         // A shortened clock that this tab cannot complete would look like a smaller context.
-        const state = wholeOf(told, this.#port?.state(told.key).seen ?? []) ?? wholeOf(told, history.state.seen);
+        const state = wholeOf(told, this.#port.state(told.key).seen) ?? wholeOf(told, history.state.seen);
         if (!state) return;
         if (isPut) history.put(state, from);
         else if (message.type === 'changed') history.whole(state);
@@ -179,7 +179,7 @@ export class Histories {
     });
     if (dots.length === 0 || this.#reads >= readsMax) return;
     this.#reads += 1;
-    const values = await this.#port?.values(key, dots).catch(() => undefined);
+    const values = await this.#port.values(key, dots).catch(() => undefined);
     this.#reads -= 1;
     if (this.get(key) !== history) return;
     this.#record(key, () => dots.forEach((dot, at) => void history.setValue(dot, values?.[at])));

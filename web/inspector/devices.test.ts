@@ -10,7 +10,7 @@ import { whyBack } from './data/reasons.ts';
 
 async function inspect<T>(store: Store<T>, signal = store.closed) {
   const cards = await within(openCollection<{ title: string }>(store, 'card/'));
-  const [collection = nobody()] = attachmentsOf(store)?.collections() ?? [];
+  const [collection = nobody()] = attachmentsOf(store).collections();
   const devices = new KnownDevices(store, signal);
   const look = () => {
     devices.note(store.view(), new Map());

@@ -5,8 +5,9 @@
  * @module
  */
 import type { Store } from '../../src/index.ts';
+import { internalsOf } from '../../src/store/internals.ts';
 import type { InspectorElement, InspectorOptions } from './api.ts';
-import { defineInspector, isStore } from './element.ts';
+import { defineInspector } from './element.ts';
 import { addFloatingPanel } from './floating-panel.ts';
 
 export type { InspectorElement, InspectorOptions };
@@ -22,8 +23,7 @@ defineInspector(() => Promise.all([import('./frame.ts'), import('./data/data-vie
  */
 export function mountInspector(store: Store<unknown> | null | undefined, options: InspectorOptions = {}): () => void {
   if (store === undefined || store === null || typeof document === 'undefined') return () => undefined;
-  if (!isStore(store))
-    throw new TypeError('mountInspector: the first argument is no store: pass the result of `await openStore(…)`');
+  internalsOf(store, 'mountInspector');
   return addFloatingPanel(store, options);
 }
 

@@ -57,7 +57,7 @@ export class OwnCuts {
 
   goOffline(): void {
     this.isOffline = true;
-    faultPortOf(this.#store)?.follow(this.#rule);
+    faultPortOf(this.#store).follow(this.#rule);
     // A link may be cut in one direction so far.
     if (this.#nodes.size > 0) this.cut([...this.#nodes]);
     this.#stayOffline();
@@ -75,7 +75,7 @@ export class OwnCuts {
   #endOffline(): void {
     if (!this.isOffline) return;
     this.isOffline = false;
-    faultPortOf(this.#store)?.unfollow(this.#rule);
+    faultPortOf(this.#store).unfollow(this.#rule);
     noteOffline(selfOf(this.#store), false);
   }
 

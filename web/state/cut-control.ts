@@ -121,7 +121,7 @@ export class CutControl {
     if (note === undefined) return;
     note.listen(() => this.#followNote(false), this.#closing.signal);
     this.#followNote(true);
-    faultPortOf(store)?.unfollow(note);
+    faultPortOf(store).unfollow(note);
   }
 
   /** Whether a teacher has split the room, and this tab is a pupil's: then its links stay as they are. */
@@ -219,11 +219,11 @@ export class CutControl {
 
   /** For a store that goes on after `dispose`: it cuts off no further tab. */
   release(): void {
-    faultPortOf(this.#store)?.unfollow(this.#rule);
+    faultPortOf(this.#store).unfollow(this.#rule);
   }
 
   #enforce(): void {
-    faultPortOf(this.#store)?.follow(this.#rule);
+    faultPortOf(this.#store).follow(this.#rule);
   }
 
   #heal(): void {

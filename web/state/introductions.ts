@@ -87,7 +87,7 @@ export class Introductions {
   async #start(store: Store<unknown>): Promise<void> {
     const { signal } = this.#closing;
     // A view would make the node start before the page's first paint.
-    await attachmentsOf(store)?.starting();
+    await attachmentsOf(store).starting();
     if (signal.aborted || store.closed.aborted) return;
     const presence = openPresence<object>(store, { name: inspectorPresence });
     onAbort([signal], presence.close);
@@ -115,10 +115,10 @@ export class Introductions {
       deletions = latestOf([...deletions, deletionOf(key, siblings)]);
       tell();
     };
-    const listeners = attachmentsOf(store)?.deleteListeners().add(deleted);
+    const listeners = attachmentsOf(store).deleteListeners().add(deleted);
     const unsubscribe = user.subscribe(tell);
     onAbort([this.#closing.signal], () => {
-      listeners?.delete(deleted);
+      listeners.delete(deleted);
       unsubscribe();
     });
   }

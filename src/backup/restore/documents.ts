@@ -24,8 +24,7 @@ const needsYjs =
   "a document that was edited since comes back only with Yjs: import 'tabring/yjs', or for the command, run `npm install yjs`";
 
 export interface DocumentTarget {
-  /** All optional, since `importRoom` also accepts a test double without these members. */
-  readonly store: Partial<Pick<Store<unknown>, 'bytes' | 'view' | 'closed' | 'keys' | 'getCopy'>>;
+  readonly store: Pick<Store<unknown>, 'bytes' | 'view' | 'closed' | 'keys' | 'getCopy'>;
   readonly signal: AbortSignal | undefined;
   /** Stores a value beside the key's others. */
   readonly add: Store<unknown>['bytes']['put'];
@@ -64,9 +63,9 @@ export class SavedDocuments {
     if (parts < (this.#parts.get(prefix) ?? 0)) throw damaged();
     if (saved === undefined || parts === 0) return undefined;
     if (this.#damaged.has(prefix)) throw damaged();
-    const present = await valuesInRoom(prefix, saved, target);
-    const [tools, bytes, node] = [documentTools(), target.store.bytes, target.store.view?.().self.id];
-    if (!tools || !bytes || node === undefined) return compareWithoutYjs(saved, present, target);
+    const present = await valuesInRoom(prefix, target);
+    const tools = documentTools();
+    if (!tools) return compareWithoutYjs(saved, present, target);
     for (const values of [saved, present]) await tools.prepare(prefix, values);
     const { state, isWhole, content, words, write } = tools.compare(prefix, saved, present);
     // The backup has all lines, but its room could not read some updates. Such content may fill a missing document, but replaces nothing.
@@ -76,7 +75,7 @@ export class SavedDocuments {
       content,
       shown: { excerpt: shortened(words) },
       flaw: isWhole ? undefined : damaged(),
-      write: () => write({ ...bytes, put: target.add }, node),
+      write: () => write({ ...target.store.bytes, put: target.add }, target.store.view().self.id),
     };
   }
 }
@@ -102,15 +101,11 @@ function compareWithoutYjs(saved: DocumentValues, present: DocumentValues, { add
   };
 }
 
-export async function valuesInRoom(
-  prefix: string,
-  saved: DocumentValues,
-  { store, signal }: Omit<DocumentTarget, 'add'>,
-) {
+export async function valuesInRoom(prefix: string, { store, signal }: Omit<DocumentTarget, 'add'>) {
   const [stored, options] = [new Map<string, Uint8Array[]>(), signal && { signal }];
-  if (store.bytes === undefined || documentTools() === undefined) {
-    for await (const key of store.keys?.({ prefix, ...options }) ?? saved.keys())
-      stored.set(key, (await store.getCopy?.(key, options))?.values ?? []);
+  if (documentTools() === undefined) {
+    for await (const key of store.keys({ prefix, ...options }))
+      stored.set(key, (await store.getCopy(key, options)).values);
     return stored;
   }
   const watch = store.bytes.watchPrefix(prefix, { hold: true, within: allDocuments, ...options });
@@ -118,5 +113,5 @@ export async function valuesInRoom(
     for (const [key, { values }] of changes) stored.set(key, values);
     if (status !== 'loading') return new Map([...stored].filter(([, values]) => values.length > 0));
   }
-  throw signal?.reason ?? store.closed?.reason;
+  throw signal?.reason ?? store.closed.reason;
 }

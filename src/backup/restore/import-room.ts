@@ -43,9 +43,6 @@ export type LineOutcome<R = Receipt> = { line: number; key: string | undefined }
   | PromiseRejectedResult
 );
 
-/** Without `getCopy`, the effect of each line is reported as if the room were empty, and nothing can be restored. */
-type Target<T> = Pick<Store<T>, 'putCopy'> & Partial<Pick<Store<T>, 'getCopy'>>;
-
 type Place = Pick<LineOutcome, 'line' | 'key'>;
 
 interface Done {
@@ -63,27 +60,27 @@ const againMs = 100;
  * `restore`, so has an empty backup, and the outcomes of Yjs documents come last.
  */
 export function importRoom<T>(
-  store: Target<T>,
+  store: Store<T>,
   file: FileSource,
   options?: ImportOptions & { dryRun?: false },
 ): AsyncGenerator<LineOutcome, undefined>;
 export function importRoom<T>(
-  store: Target<T>,
+  store: Store<T>,
   file: FileSource,
   options: ImportOptions,
 ): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined>;
 export async function* importRoom<T>(
-  store: Target<T>,
+  store: Store<T>,
   file: FileSource,
   options: ImportOptions = {},
 ): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined> {
+  const { saving } = attachmentsOf(store, 'importRoom').unsynced();
   const outcomes = importLines(store, file, options);
-  const saving = options.dryRun ? undefined : attachmentsOf(store)?.unsynced().saving;
-  yield* saving?.importing(outcomes) ?? outcomes;
+  yield* options.dryRun ? outcomes : saving.importing(outcomes);
 }
 
 async function* importLines<T>(
-  store: Target<T>,
+  store: Store<T>,
   file: FileSource,
   options: ImportOptions,
 ): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined> {
@@ -91,8 +88,6 @@ async function* importLines<T>(
   if (typeof prefix !== 'string' || typeof restore !== 'boolean' || typeof dryRun !== 'boolean')
     throw new TypeError('importRoom: prefix must be a string, and restore and dryRun must be true or false');
   if (typeof onIncomplete !== 'function') throw new TypeError('importRoom: onIncomplete must be a function');
-  if (store.getCopy === undefined && (restore || dryRun))
-    throw new TypeError('importRoom: restore and dryRun need a store with getCopy');
   // If exports were concatenated, a key has several lines. Each is compared with the room only after the previous one is done.
   const turns = new KeyedQueue(Number.POSITIVE_INFINITY);
   const files = new ImportedFiles(async (key) => (await read(store, key, options.signal)).values ?? []);
@@ -138,7 +133,7 @@ async function* importLines<T>(
     },
   });
 
-  if (restore && !dryRun) await announceRestore(Object(store), options.signal);
+  if (restore && !dryRun) await announceRestore(store, options.signal);
   const outcomes = outcomesOf(lines(), {
     signals: [options.signal],
     requests: { isBusy: false, room: () => new Promise((resolve) => setTimeout(resolve, againMs)) },
@@ -167,7 +162,7 @@ function warnOfIncompleteFile(): void {
 
 /** Only a warning: a user may restore a backup into another room on purpose ([BACK-9]). */
 function warnOfOtherRoom(store: object, { room }: ParsedLine): void {
-  const own = room && attachmentsOf(store)?.room?.();
+  const own = room && attachmentsOf(store).room();
   if (own === undefined || own.id === room?.id) return;
   const verb = own.isLasting ? 'is' : 'may be';
   console.warn(`Warning: this backup ${verb} from another room. All members of this room will see what you restore.`);
@@ -175,8 +170,7 @@ function warnOfOtherRoom(store: object, { room }: ParsedLine): void {
 
 const sizeOf = (values: readonly Uint8Array[]): number => values.reduce((sum, { length }) => sum + length, 0);
 
-async function read<T>(store: Target<T>, key: string, signal: AbortSignal | undefined): Promise<Present> {
-  if (store.getCopy === undefined) return { context: nothing, values: [] };
+async function read<T>(store: Store<T>, key: string, signal: AbortSignal | undefined): Promise<Present> {
   try {
     const { context, values } = await store.getCopy(key, signal && { signal });
     return { context: decodeToken(context, key) ?? nothing, values };

@@ -39,9 +39,7 @@ export async function restoreRoom(
   backup: FileSource | FetchedDay,
   options: RestoreOptions = {},
 ): Promise<RestoreReport> {
-  const attachments = attachmentsOf(Object(store));
-  if (attachments === undefined)
-    throw new TypeError('restoreRoom: the first argument is no store: pass the result of `await openStore(…)`');
+  const attachments = attachmentsOf(store, 'restoreRoom');
   if (typeof backup !== 'string' && Object(backup) !== backup)
     throw new TypeError(
       'restoreRoom: the second argument is no file: pass a File, a stream, or the lines of an export',
@@ -170,9 +168,9 @@ function linkEntries({ references, chosen, report }: Run, documents: string[]): 
 function noteRoom({ store, report: { room } }: Run, parsed: ParsedLine): void {
   if (parsed.key === nameKey && 'content' in parsed) room.name ??= latestName(parsed.content.values)[0] || undefined;
   if (parsed.room === undefined || room.isOther) return;
-  const own = attachmentsOf(store)?.room?.();
+  const own = attachmentsOf(store).room();
   if (typeof parsed.room.name === 'string') room.name = shortened(parsed.room.name);
-  room.isOther = parsed.room.id === own?.id ? false : own?.isLasting || undefined;
+  room.isOther = parsed.room.id === own.id ? false : own.isLasting || undefined;
 }
 
 function noteDamage({ report, chosen }: Run, parsed: ParsedLine & { problem: unknown }): void {

@@ -79,7 +79,7 @@ export async function readThing(run: Run, { kind, key }: Thing): Promise<RoomThi
 
 async function readDocument(run: Run, key: string): Promise<RoomThing> {
   const [tools, name] = [documentTools(), documentNameOf(key)];
-  const values = await valuesInRoom(key, new Map(), run);
+  const values = await valuesInRoom(key, run);
   await tools?.prepare(key, values);
   const content = tools?.contentOf(key, values);
   const excerpt = shortened(tools?.textOf(key, values) ?? '');

@@ -23,11 +23,9 @@ import { type SnapshotContent, snapshotContent } from './snapshot-content.ts';
 const nameBytes = 50;
 
 function partsOf(caller: string, store: Pick<Store<unknown>, 'closed'>) {
-  const attachments = attachmentsOf(Object(store));
-  if (attachments === undefined)
-    throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
+  const attachments = attachmentsOf(store, caller);
   store.closed.throwIfAborted();
-  return { reader: new SnapshotReader(attachments, store.closed), port: attachments.days() };
+  return { reader: new SnapshotReader(attachments, store.closed), port: attachments.snapshots() };
 }
 
 /**

@@ -3,7 +3,7 @@
  * The invariant: each key has a line of its own, in order. The lines for the missing chunks of files come last.
  */
 import type { NodeId, Store } from '../../api/api.ts';
-import type { KeyListing, KeysOptions } from '../../api/request-options.ts';
+import type { KeysOptions } from '../../api/request-options.ts';
 import { withRoomKeys } from '../../api/room-keys.ts';
 import { isChunk } from '../../core/ring/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
@@ -41,11 +41,6 @@ export interface DetailedExport {
   copiedFiles(): number;
 }
 
-/** A store, or a wrapper or test double of one, whose list may lack `coverage`. */
-interface Source<T> extends Pick<Store<T>, 'getCopy'> {
-  keys(options?: KeysOptions): Omit<KeyListing, 'coverage'> & { readonly coverage?: number };
-}
-
 /** The keys that are read at once, and the length of all their values: no line may come out of turn. */
 const atOnce = 128;
 const bytesAtOnce = 16_777_216;
@@ -54,15 +49,16 @@ const bytesAtOnce = 16_777_216;
  * Exports all keys of a room, deleted ones as well, as lines of JSON that people can read and edit. The loop throws a ClosedError or the
  * signal's reason.
  */
-export function exportRoom<T>(store: Source<T>, options: Omit<KeysOptions, 'deleted'> = {}): RoomExport {
+export function exportRoom<T>(store: Store<T>, options: Omit<KeysOptions, 'deleted'> = {}): RoomExport {
   return exportInDetail(store, options).lines;
 }
 
 export function exportInDetail<T>(
-  store: Source<T>,
+  store: Store<T>,
   { prefix = '', signal }: Omit<KeysOptions, 'deleted'>,
   spareChunks?: SpareChunks,
 ): DetailedExport {
+  const identity = attachmentsOf(store, 'exportRoom').room();
   const listed = { prefix, deleted: true, [withRoomKeys]: prefix === '', ...(signal && { signal }) };
   const keys = store.keys(listed);
   let count = 0;
@@ -153,22 +149,21 @@ export function exportInDetail<T>(
     yield* linesForPartialFiles(files, holes);
   }
 
-  /** The first line names the room, and the last one says whether the export is complete ([BACK-9]). A test double has no room. */
+  /** The first line names the room, and the last one says whether the export is complete ([BACK-9]). */
   async function* framedLines(): AsyncGenerator<string, undefined> {
     count = 0;
-    const identity = attachmentsOf(store)?.room?.();
     let held: string | undefined;
     for await (const line of withParts(lines())) {
       if (held !== undefined) yield held;
       count += 1;
       held = line;
-      if (count > 1 || identity === undefined) continue;
+      if (count > 1) continue;
       const stored = await store.getCopy(nameKey, signal && { signal }).catch(() => undefined);
       const name = latestName(stored?.values ?? [])[0] || identity.room.replace(/^~/, '');
       held = withMembers(line, { room: { name, id: identity.id, ...(prefix && { prefix }) } });
     }
     const end = lacksKeys() ? { incomplete: true } : { keys: count - repeated, last: true };
-    if (held !== undefined) yield identity ? withMembers(held, end) : held;
+    if (held !== undefined) yield withMembers(held, end);
   }
 
   const exported: RoomExport = {
@@ -186,7 +181,7 @@ export function exportInDetail<T>(
       return keys.unreached;
     },
     get coverage() {
-      return keys.coverage ?? (keys.unreached.length === 0 ? 1 : 0);
+      return keys.coverage;
     },
   };
   return { lines: exported, lacksKeys, missingFiles: () => missingFiles, copiedFiles: () => copiedFiles };

@@ -143,12 +143,6 @@ describe('a backup', () => {
     expect(await fileOf(room)).toBe('');
   });
 
-  test('[FILE-2] goes into a store that has only putCopy', async () => {
-    const room = await newRoom();
-    await all(importRoom({ putCopy: room.putCopy }, '{"key":"a","value":1}'));
-    expect(await textsOf(room, 'a')).toEqual(['1']);
-  });
-
   test.each([
     ['108 siblings', 108, 1],
     ['six siblings of 0.9 MB', 6, 900_000],

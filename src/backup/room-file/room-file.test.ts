@@ -1,9 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { Receipt, Versions } from '../../api/api.ts';
+import type { Receipt, Store, Versions } from '../../api/api.ts';
 import type { KeyCopy } from '../../api/request-options.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { dotName } from '../../core/ids.ts';
 import { type KeyContext, type KeyState, merge, nothing } from '../../core/version/state.ts';
+import { internalsVersion } from '../../store/internals.ts';
+import { UnsyncedKeys } from '../../store/sync/unsynced-keys.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 import { importRoom } from '../restore/import-room.ts';
 import { exportRoom } from './export-room.ts';
@@ -13,6 +15,10 @@ type Held = KeyState<{ dot: readonly [string, number]; value: Uint8Array }>;
 /** The store of one node, as far as files need it. It merges like a replica. */
 class Room {
   readonly held = new Map<string, Held>();
+  readonly '~internals' = {
+    version: internalsVersion,
+    attachments: () => ({ room: () => ({ room: 'shop', id: 'shop' }), unsynced: () => new UnsyncedKeys() }),
+  };
   #writes = 0;
 
   /** Writes like a client that has seen this much of the key. */
@@ -52,16 +58,19 @@ class Room {
   }
 }
 
+const asStore = (room: object): Store<unknown> => Object(room);
+
+/** Without the members by which the first line names the room, and the last one ends the file. */
 const fileOf = async (room: Room): Promise<string> => {
   const lines: string[] = [];
-  for await (const line of exportRoom(room)) lines.push(line);
-  return lines.join('');
+  for await (const line of exportRoom(asStore(room))) lines.push(line);
+  return lines.join('').replace(/,"room":\{.*?\}|,"keys":\d+,"last":true/g, '');
 };
 
 /** Imports a file, and returns the errors by line number. */
 async function take(room: Room, file: Parameters<typeof importRoom>[1]): Promise<Record<number, string>> {
   const problems: Record<number, string> = {};
-  for await (const outcome of importRoom(room, file))
+  for await (const outcome of importRoom(asStore(room), file))
     if (outcome.status === 'rejected') problems[outcome.line] = String(outcome.reason.message);
   return problems;
 }
@@ -77,14 +86,6 @@ const shop = (): Room =>
     .write('empty', '')
     .write('old', '1')
     .write('old', undefined, { seen: [['aaaaaaaaaa', 1, [1, 99]]], live: [] });
-
-test('[FILE-1] the export of a list without `coverage` counts as covered only if all nodes were reached', () => {
-  const { keys, getCopy } = new Room();
-  const { coverage: _, ...listing } = keys();
-  const coverageWith = (unreached: string[]) =>
-    exportRoom({ getCopy, keys: () => ({ ...listing, unreached }) }).coverage;
-  expect([coverageWith([]), coverageWith(['aaaaaaaaaaaa'])]).toEqual([1, 0]);
-});
 
 describe('a room’s file', () => {
   test('[FILE-1] has a line for each key, with values that a person can read', async () => {
@@ -213,7 +214,7 @@ describe('a room’s file', () => {
       if (key === 'list') throw new Error('too many siblings');
       return room.getCopy(key);
     };
-    const exported = exportRoom({ keys: room.keys, getCopy });
+    const exported = exportRoom(asStore({ ...room, getCopy }));
     const lines: string[] = [];
     for await (const line of exported) lines.push(line);
     expect(lines[2]).toBe('{"key":"list","error":"too many siblings"}\n');

@@ -106,7 +106,6 @@ interface Editing<Ticket> {
 export class CollectionModel<Ticket> {
   readonly #prefix: string;
   readonly #editor: string;
-  readonly #sparesLaterPuts: boolean;
   readonly #stored = new Map<string, StoredItem>();
   readonly #editing = new Map<string, Editing<Ticket>>();
   /** Items with queued edits, except those in the backlog. */
@@ -124,9 +123,8 @@ export class CollectionModel<Ticket> {
   readonly #refused: { ticket: Ticket; error: unknown }[] = [];
   #pending = 0;
 
-  /** `editor`: a name that no other model has, ever. `sparesLaterPuts`: whether the store's deletes do that ([DEL-13]). */
-  constructor(prefix: string, editor: string, sparesLaterPuts = false) {
-    this.#sparesLaterPuts = sparesLaterPuts;
+  /** `editor`: a name that no other model has, ever. */
+  constructor(prefix: string, editor: string) {
     this.#prefix = prefix;
     this.#editor = editor;
   }
@@ -372,7 +370,7 @@ export class CollectionModel<Ticket> {
   #send(id: string, now: number): ItemPut[] {
     const queue = this.#editingOf(id).queue.splice(0);
     const firstWrite = queue.findIndex(({ edit }) => edit.kind !== 'delete');
-    if (firstWrite <= 0 || this.#stored.has(id) || !this.#sparesLaterPuts) return this.#putOf(id, queue, now);
+    if (firstWrite <= 0 || this.#stored.has(id)) return this.#putOf(id, queue, now);
     const deletes = queue.splice(0, firstWrite);
     return [...this.#putOf(id, deletes, now, true), ...this.#putOf(id, queue, now)];
   }
@@ -420,8 +418,8 @@ export class CollectionModel<Ticket> {
     };
     // The watch shows no delete that replaces nothing.
     if (isSavedIn(stored ?? { texts: [], dots: [] }, flight)) flight.stage = 'saved';
-    // The store reads the key before such a delete, which needs the network. Later puts do not wait for that.
-    if (isBlindDelete(put) && this.#sparesLaterPuts) flight.stage = 'saved';
+    // The store reads the key before such a delete, which needs the network. Later puts do not wait for that, and the delete spares them ([DEL-13]).
+    if (isBlindDelete(put)) flight.stage = 'saved';
     editing.flights.push(flight);
     editing.pause.begin(now);
     return [put];

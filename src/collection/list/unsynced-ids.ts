@@ -7,7 +7,7 @@ import { type LazyMap, SortedItems } from './sorted-items.ts';
 const placeDigits = 16;
 
 export class UnsyncedIds {
-  readonly #keys: UnsyncedKeys | undefined;
+  readonly #keys: UnsyncedKeys;
   readonly #prefix: string;
   /** By their place: a text that sorts in the order in which they became unsynced. */
   readonly #ids = new SortedItems<string>();
@@ -16,15 +16,13 @@ export class UnsyncedIds {
   #version: (() => ReadonlySet<string>) | undefined;
   readonly stop: () => void;
 
-  /** `keys`: undefined for a test double of a store. */
-  constructor(keys: UnsyncedKeys | undefined, prefix: string, changed: () => void) {
+  constructor(keys: UnsyncedKeys, prefix: string, changed: () => void) {
     this.#keys = keys;
     this.#prefix = prefix;
-    for (const key of keys?.keys() ?? []) this.#take(key, true);
-    this.stop =
-      keys?.listen((key, isUnsynced) => {
-        if (this.#take(key, isUnsynced)) changed();
-      }) ?? (() => undefined);
+    for (const key of keys.keys()) this.#take(key, true);
+    this.stop = keys.listen((key, isUnsynced) => {
+      if (this.#take(key, isUnsynced)) changed();
+    });
   }
 
   /** The ids as they are now. It is the same function until they change. */
@@ -35,7 +33,7 @@ export class UnsyncedIds {
 
   /** An edit begins or ends. It counts from its call, though its put may wait. */
   count(id: unknown, change: 1 | -1): void {
-    if (typeof id === 'string') this.#keys?.count(this.#prefix + id, change, 'edit');
+    if (typeof id === 'string') this.#keys.count(this.#prefix + id, change, 'edit');
   }
 
   #take(key: string, isUnsynced: boolean): boolean {

@@ -20,8 +20,8 @@ import { ItemReads } from './item-reads.ts';
 /** An edit, as its caller waits for it. */
 export interface Ticket {
   readonly turn: Turn;
-  /** Its place among the calls of the store. Undefined if the store does not number them. */
-  readonly number: number | undefined;
+  /** Its place among the calls of the store. */
+  readonly number: number;
   succeed(receipt: Receipt): void;
   fail(error: unknown): void;
 }

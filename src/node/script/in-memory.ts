@@ -45,7 +45,7 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
   store.close = () => {
     // Collections first send the edits that wait.
     const end = () => handOverAndClose(store, closeAtOnce, whenAlone, wish);
-    closing ??= attachmentsOf(store)?.flushThen(end) ?? end();
+    closing ??= attachmentsOf(store).flushThen(end);
     return closing;
   };
   const answer = await askKeeper(store, wish);
@@ -82,7 +82,7 @@ async function tokenOf(wish: KeepWish): Promise<string | undefined> {
 
 /** A deleted room looks like a new one. The keeper tells them apart only when it is asked to keep the room. */
 async function askKeeper(store: Store<unknown>, wish: KeepWish): Promise<KeeperAnswer | undefined> {
-  const keeper = attachmentsOf(store)?.files().keeper();
+  const keeper = attachmentsOf(store).files().keeper();
   if (!wish || wish === 'auto') return undefined;
   if (keeper?.state !== 'offered') return keeper?.state === 'kept' ? {} : undefined;
   return tokenOf(wish)
@@ -106,7 +106,7 @@ async function handOverAndClose(
   if (store.closed.aborted) return closeAtOnce();
   const before = store.view();
   // The chunks of an upload count as keys only once the node leaves.
-  const hasData = before.keys > 0 || [...(attachmentsOf(store)?.unsynced().keys() ?? [])].some(isChunk);
+  const hasData = before.keys > 0 || [...attachmentsOf(store).unsynced().keys()].some(isChunk);
   const isIdleVisitor = before.self.visits && !hasData;
   // Without data, only nodes within reach need to hear that this member is gone.
   const isUnmissed = !hasData && isAlone(before);
@@ -155,7 +155,7 @@ function warnOfOpenStores(): void {
 
 function causeOfLoss(store: Store<unknown>): string | undefined {
   const view = store.view();
-  const isDropped = keepersIn(view).length > 0 && attachmentsOf(store)?.files().keeper()?.state === 'offered';
+  const isDropped = keepersIn(view).length > 0 && attachmentsOf(store).files().keeper()?.state === 'offered';
   const dropped = isDropped
     ? 'the server no longer keeps this room: ask its operator whether it was deleted'
     : undefined;

@@ -21,7 +21,7 @@ export function waitForPrefixes<T>(store: Store<T>, patienceMs: number): void {
   const { watchPrefix } = store;
   const loaded = new Set<string>();
 
-  const isKept = (): boolean => attachmentsOf(store)?.files().keeper()?.state === 'kept';
+  const isKept = (): boolean => attachmentsOf(store).files().keeper()?.state === 'kept';
   // The transport does not know this while the server is down.
   const wasKept = isKept();
 

@@ -5,12 +5,7 @@ import { internalsOf, type RevokePort } from '../internals.ts';
 
 type AnyStore = Pick<Store<unknown>, 'closed'>;
 
-function portOf(caller: string, store: AnyStore): RevokePort {
-  const port = internalsOf(store).revocations;
-  if (port === undefined)
-    throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
-  return port();
-}
+const portOf = (caller: string, store: AnyStore): RevokePort => internalsOf(store, caller).revocations();
 
 /**
  * Shuts all other devices out of the room, as after the loss of a phone. Resolves with the new secret, which `onSecret` gets too. Unlike

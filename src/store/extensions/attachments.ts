@@ -24,8 +24,7 @@ export interface Attachments {
   storeId(): string;
   /** The id of the node. Unlike `view()`, it lets the node wait for the page's first paint ([STO-40]). */
   self(): string;
-  /** `openStore` sets it. */
-  room?: () => RoomIdentity;
+  room(): RoomIdentity;
   /** Resolves when such a node has started. Undefined if the node does not wait. */
   starting(): Promise<void> | undefined;
   /** Whether the database is closed or refuses work. One that is only slow is not failing. */
@@ -33,13 +32,11 @@ export interface Attachments {
   /** As in `view()`, without the work for all else. */
   condition(): Condition;
   unsynced(): UnsyncedKeys;
-  /** A receipt for the known copies of a key that this node stores ([COLL-32]). A copy of 1.5.0 lacks this method. */
-  receiptOfStored?(key: string): Omit<Receipt, 'context'>;
-  /** A copy of 1.6.0 lacks this method, and its deletes remove later writes too ([DEL-13]). */
-  pendingDeletes?(): PendingDeletes;
+  /** A receipt for the known copies of a key that this node stores ([COLL-32]). */
+  receiptOfStored(key: string): Omit<Receipt, 'context'>;
+  pendingDeletes(): PendingDeletes;
   files(): FilePort;
-  /** Another version's copy of an entry calls it by this name. */
-  days(): SnapshotPort;
+  snapshots(): SnapshotPort;
   borrowing: typeof borrowing;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush): () => void;
@@ -52,6 +49,7 @@ export interface Attachments {
 
 export function createAttachments(
   opened: () => { readonly storeId: string; readonly self: string },
+  room: () => RoomIdentity,
   driver: Pick<Driver, 'closed' | 'alarms' | 'starting'>,
   files: () => FilePort,
   snapshots: SnapshotPort,
@@ -67,6 +65,7 @@ export function createAttachments(
   return {
     storeId: () => opened().storeId,
     self: () => opened().self,
+    room,
     starting: () => driver.starting,
     isDiskFailing: () => alarms().some(({ code }) => code === 'storage-lost' || code === 'storage-failed'),
     unsynced: () => unsynced,
@@ -74,7 +73,7 @@ export function createAttachments(
     receiptOfStored,
     pendingDeletes,
     files,
-    days: () => snapshots,
+    snapshots: () => snapshots,
     borrowing,
     beforeClose(flush) {
       flushes.add(flush);

@@ -1,5 +1,6 @@
 /** The work on Yjs documents that restores, files and the inspector need. `tabring/yjs` provides it when it loads, so that no other entry needs Yjs. */
 import type { Store } from '../../api/api.ts';
+import { internalsVersion } from '../internals.ts';
 
 export const allDocuments = 'yjs/';
 
@@ -26,26 +27,17 @@ interface DocumentTools {
   contentOf(prefix: string, values: DocumentValues): string | undefined;
   /** The content as plain text, for people. */
   textOf(prefix: string, values: DocumentValues): string;
-  /** Only a copy of 1.5.0 in the page calls it. */
-  delete(store: Store<unknown>, name: string): Promise<void>;
 }
 
-/** It is global, since the inspector has its own copy of the package. Tools with other methods need another key. */
-const key = Symbol.for('tabring.documents.2');
-/** A copy of 1.5.0 in the page overwrites `key` with tools that drop the text of some clients. They serve only if there are no others. */
-const preferredKey = Symbol.for('tabring.documents.3');
-/** A copy of 1.4.0 in the page reads this key, and overwrites it with tools that lack `prepare` and `delete`. */
-const olderKey = Symbol.for('tabring.documents');
-const page: typeof globalThis & { [key]?: DocumentTools; [preferredKey]?: DocumentTools; [olderKey]?: unknown } =
-  globalThis;
+/** It is global, since the inspector has its own copy of the package. */
+const key: unique symbol = Symbol.for(`tabring.document-tools.${internalsVersion}`);
+const page: typeof globalThis & { [key]?: DocumentTools } = globalThis;
 
 export function provideDocumentTools(tools: DocumentTools): void {
-  page[preferredKey] = tools;
   page[key] = tools;
-  page[olderKey] ??= tools;
 }
 
-export const documentTools = (): DocumentTools | undefined => page[preferredKey] ?? page[key];
+export const documentTools = (): DocumentTools | undefined => page[key];
 
 /** The prefix of the document, if the key has a form that a provider writes. */
 export const documentOf = (key: string): string | undefined =>

@@ -3,6 +3,6 @@ import { attachmentsOf } from '../internals.ts';
 
 /** Whether the room's keeper keeps snapshots, as its server has last said. */
 export function keepsSnapshots(store: object): boolean {
-  const keeper = attachmentsOf(store)?.files().keeper();
+  const keeper = attachmentsOf(store).files().keeper();
   return keeper?.state === 'kept' && keeper.nodeWithDays !== undefined;
 }

@@ -23,11 +23,8 @@ export interface OpenCollection {
   /** An undefined value removes its field. Of the fields in `arraysBefore`, it writes only the added and removed elements. */
   patch(id: string, fields: Fields, arraysBefore: Fields): Promise<unknown>;
   delete(id: string): Promise<unknown>;
-  /** The store is about to read keys with this prefix, and must not overtake the backlog ([COLL-3]). A copy of 1.4.0 has none. */
-  beforeRead?(prefix: string): void;
-  /**
-   * The store is about to delete a plain key, and must not overtake the edits that are ready ([COLL-33]). Returns whether edits are pending.
-   * A copy of 1.5.0 has none.
-   */
-  beforeDelete?(): boolean;
+  /** The store is about to read keys with this prefix, and must not overtake the backlog ([COLL-3]). */
+  beforeRead(prefix: string): void;
+  /** The store is about to delete a plain key, and must not overtake the edits that are ready ([COLL-33]). Returns whether edits are pending. */
+  beforeDelete(): boolean;
 }

@@ -12,8 +12,7 @@ import type { FilePort } from './file-port.ts';
 const gatherMs = 250;
 
 export class ReadRetries {
-  /** Undefined for a stand-in of a store, which reports no events. */
-  readonly #port: FilePort | undefined;
+  readonly #port: FilePort;
   readonly #stopped = new AbortController();
   /** By key, the function that ends its watch. */
   readonly #watches = new Map<string, () => void>();
@@ -23,24 +22,22 @@ export class ReadRetries {
   #attempt: (() => void) | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(store: object) {
-    this.#port = attachmentsOf(store)?.files();
-    this.#reached = this.#port?.reached() ?? [];
-    if (this.#port === undefined) return;
-    const real = store as Store<unknown>;
+  constructor(store: Pick<Store<unknown>, 'addEventListener' | 'closed'>) {
+    this.#port = attachmentsOf(store).files();
+    this.#reached = this.#port.reached();
     const { signal } = this.#stopped;
-    real.addEventListener('membership', () => this.#peersChanged(), { signal });
+    store.addEventListener('membership', () => this.#peersChanged(), { signal });
     // The next attempt then fails for good, and no timer keeps a process alive.
     signal.addEventListener(
       'abort',
-      onAbort([real.closed], () => this.#news()),
+      onAbort([store.closed], () => this.#news()),
     );
   }
 
   /** Calls `attempt` when one of the keys changes at any owner, when a node arrives, or after the policy's delay. */
   schedule(keys: readonly string[], attempt: () => void): void {
     this.#attempt = attempt;
-    const delay = this.#port?.reachesKeeper() ? wakingRetryDelay : retryDelay;
+    const delay = this.#port.reachesKeeper() ? wakingRetryDelay : retryDelay;
     this.#attemptIn(this.#hasNews ? gatherMs : delay(this.#retries));
     this.#retries += 1;
     this.#watch(keys);
@@ -56,7 +53,7 @@ export class ReadRetries {
   #watch(keys: readonly string[]): void {
     for (const [key, unwatch] of this.#watches) if (!keys.includes(key) && this.#watches.delete(key)) unwatch();
     for (const key of keys)
-      if (this.#port && !this.#watches.has(key))
+      if (!this.#watches.has(key))
         this.#watches.set(
           key,
           this.#port.onChange(key, () => this.#news()),
@@ -66,7 +63,7 @@ export class ReadRetries {
   /** A node that has just arrived may still be reading its disk, so the quick retries begin anew. */
   #peersChanged(): void {
     const before = this.#reached;
-    this.#reached = this.#port?.reached() ?? [];
+    this.#reached = this.#port.reached();
     if (this.#reached.every((node) => before.includes(node))) return;
     this.#retries = 0;
     this.#news();

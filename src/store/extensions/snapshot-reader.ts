@@ -67,7 +67,7 @@ export class SnapshotReader {
   }
 
   async #answerTo(question: Question, signal: AbortSignal | undefined): Promise<SnapshotAnswer> {
-    const port = this.#attachments.days();
+    const port = this.#attachments.snapshots();
     const id = port.nextId();
     let asked: { readonly node: NodeId; readonly at: number } | undefined;
     let stop: (() => void) | undefined;

@@ -14,7 +14,7 @@ export async function isUpToDate(store: Store<unknown>, signal: AbortSignal): Pr
   const isAlone = (): boolean => devices().length === 0 && !snapshot().waiting;
   const isCatchingUp = (): boolean =>
     snapshot().freshness === 'receiving' || (snapshot().keeper === 'connecting' && !isAlone());
-  await attachmentsOf(store)?.files().waitForFirstLinks(signal);
+  await attachmentsOf(store).files().waitForFirstLinks(signal);
   for (let waited = 0; waited < catchUpMs && isCatchingUp(); waited += lookMs)
     await abortable(new Promise((resolve) => setTimeout(resolve, lookMs)), signal, store.closed);
   return snapshot().freshness === 'current' || isAlone();

@@ -19,9 +19,7 @@ export async function roomSpace(
   store: Pick<Store<unknown>, 'closed'>,
   { signal }: RequestOptions = {},
 ): Promise<RoomSpace | undefined> {
-  const attachments = attachmentsOf(Object(store));
-  if (attachments === undefined)
-    throw new TypeError('roomSpace: the first argument is no store: pass the result of `await openStore(…)`');
+  const attachments = attachmentsOf(store, 'roomSpace');
   store.closed.throwIfAborted();
   const keeper = attachments.files().keeper();
   // In any other state, the question would make the server keep the room.

@@ -7,8 +7,5 @@ import type { Sync } from './api.ts';
  * Each call for a store returns the same object, which needs no closing. Throws a TypeError if the argument is no store.
  */
 export function openSync(store: Pick<Store<unknown>, 'closed'>): Sync {
-  const port = internalsOf(store).sync;
-  if (port === undefined)
-    throw new TypeError('openSync: the first argument is no store: pass the result of `await openStore(…)`');
-  return port();
+  return internalsOf(store, 'openSync').sync();
 }

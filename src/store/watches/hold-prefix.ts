@@ -27,9 +27,7 @@ export async function releasePrefix(store: AnyStore, prefix: string): Promise<vo
 }
 
 function portOf(caller: string, store: AnyStore, prefix: string): HoldPort {
-  const port = internalsOf(store).hold;
-  if (port === undefined)
-    throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
+  const port = internalsOf(store, caller).hold;
   if (prefix !== '') checkKey(prefix);
   return port;
 }

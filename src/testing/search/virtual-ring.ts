@@ -250,7 +250,7 @@ class VirtualRing implements World {
   readonly #isSynced = (key: string): boolean => {
     const clocks = this.#tabs.map((tab) => stateOf(tab, key).seen);
     const isBehind = (at: number) => !clocks.every((seen) => includes(clocks[at] ?? [], seen));
-    return this.#tabs.every(({ store }, at) => store && !(isBehind(at) && faultPortOf(store)?.versions(key)));
+    return this.#tabs.every(({ store }, at) => store && !(isBehind(at) && faultPortOf(store).versions(key)));
   };
 
   #failWaiting(): void {
@@ -284,4 +284,4 @@ class VirtualRing implements World {
 }
 
 const stateOf = ({ store }: VirtualTab, key: string): KeyState =>
-  internalsOf(store).steps?.().state(key) ?? { seen: [], live: [] };
+  store ? internalsOf(store).steps().state(key) : { seen: [], live: [] };

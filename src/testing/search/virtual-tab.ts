@@ -75,7 +75,7 @@ export class VirtualTab {
   /** Makes the store follow the present cuts. */
   followCuts(): void {
     const { time, ports } = this.#world;
-    time.post(this.page, 0, () => this.store && faultPortOf(this.store)?.follow(ports.cuts));
+    time.post(this.page, 0, () => this.store && faultPortOf(this.store).follow(ports.cuts));
   }
 
   /** `begin` makes the call once the page is able to. */
@@ -124,7 +124,7 @@ export class VirtualTab {
     try {
       const store = await openStore({ ...application.store, room: 'search', signaling: false, ports: own });
       this.store = store;
-      faultPortOf(store)?.follow(ports.cuts);
+      faultPortOf(store).follow(ports.cuts);
       store.addEventListener('change', () => this.#world.changed());
       followWrites(Object(store), 'decoded', (write) => {
         this.#world.wrote(this, write);

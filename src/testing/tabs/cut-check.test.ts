@@ -39,7 +39,7 @@ test('neither an earlier write nor its copy is a leak', async () => {
   const check = new CutCheck(new Sides([[idOf(a)], [idOf(b)]]));
   for (const store of [a, b]) {
     const node = idOf(store);
-    faultPortOf(store)?.observe((event) => check.take({ ...event, node }));
+    faultPortOf(store).observe((event) => check.take({ ...event, node }));
   }
   await within(a.put('earlier', ['tea']));
   check.begin();

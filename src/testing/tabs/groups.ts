@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../api/api.ts';
 import { unlessGone } from './crash.ts';
-import { abilitiesOf, lacksKeeper, peersOf } from './readings.ts';
+import { lacksKeeper, peersOf } from './readings.ts';
 import { isTab, type RingTab } from './tab.ts';
 
 /** A node in a group of `cut`: a tab, `ring.keeper`, or `{ id }` for a node outside of the browser, such as a script. */
@@ -111,15 +111,4 @@ export async function checkFault({ method, groups }: PathFault, running: readonl
   // Only tabs enforce a fault. A keeper in a group of its own reaches no tab, so it carries nothing.
   if (pairsApart(method === 'cutOneWay' ? withKeeper(method, groups) : groups).some((pair) => !pair.some(isTab)))
     throw hitsNothing('scripts and the keeper still reach each other. Put them on the same side');
-}
-
-/** Says why the tab's store cannot take part in the call. */
-export async function obstacleIn({ page, store }: RingTab, method: Method | 'heal'): Promise<string | undefined> {
-  const able = method === 'cut' ? undefined : await unlessGone(page, store.evaluate(abilitiesOf));
-  if (able === undefined) return undefined;
-  if (!(method === 'heal' ? able.followsRules : able.isCurrent))
-    return 'has an older version of Tabring than the test. Build the page again';
-  if (method === 'slow' && !able.isWrapped)
-    return 'has opened its store before the ring knew the page. Call ring.reload first';
-  return undefined;
 }

@@ -16,14 +16,13 @@ interface OpenStore extends NamedTab {
 /** Runs in a page. A store without signaling shares nothing with other devices. */
 function othersOf(exposed: Store<unknown>): Store<unknown>[] {
   const reporter: Reporter | undefined = Reflect.get(globalThis, Symbol.for('tabring.reporter'));
-  const stores = [...(reporter?.ports ?? [])].flatMap((port) => port.store?.() ?? []);
+  const stores = [...(reporter?.ports ?? [])].flatMap((port) => port.store() ?? []);
   return stores.filter((store) => store.closed !== exposed.closed && store.view().signaling !== 'off');
 }
 
 /** Runs in a page. */
 function factsOf(store: Store<unknown> & WithInternals) {
-  const internals = store['~internals'];
-  const { id, room } = internals?.attachments?.().room?.() ?? {};
+  const { id, room } = store['~internals'].attachments().room();
   const { self, members } = store.view();
   const isWitness = ({ zone, status }: (typeof members)[number]): boolean =>
     zone.startsWith('tabring-kept:') || (zone !== self.zone && (status === 'up' || status === 'hidden'));

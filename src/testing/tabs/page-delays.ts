@@ -3,14 +3,14 @@
  * and direction keep their order, whatever their delays. Playwright sends the source of the function, so it uses no import.
  */
 import type { NodeId } from '../../api/api.ts';
+import type { FaultPort } from '../../api/fault-port.ts';
 import type { TransportHandlers, TransportPort } from '../../api/ports.ts';
-import type { PagePort } from './page-reports.ts';
 
 export type Way = 'send' | 'receive';
 
 export interface Delays {
   /** The stores whose transport is wrapped. One that has opened before this script is not. */
-  readonly ports: WeakSet<PagePort>;
+  readonly ports: WeakSet<FaultPort>;
   /** In ms. The present delay of a message. */
   msOf(self: NodeId, peer: NodeId, way: Way): number;
   /** Whether a cut has begun that drops a message which has waited. */
@@ -121,8 +121,8 @@ function delaysOf(): Delays {
   }
 
   addEventListener('tabring-fault-port', (event) => {
-    const port = (event as CustomEvent<PagePort>).detail;
-    if (port.transport === undefined || Object.isFrozen(port.transport)) return;
+    const port = (event as CustomEvent<FaultPort>).detail;
+    if (Object.isFrozen(port.transport)) return;
     wrap(port.transport, port.closed);
     delays.ports.add(port);
   });

@@ -1,9 +1,9 @@
 /** The part of the fixture that runs in a page, before the page's own scripts. Playwright sends its source, so it uses no import. */
-import type { NodeId, Store } from '../../api/api.ts';
-import type { CutPeer, CutRule } from '../../api/fault-port.ts';
+import type { NodeId } from '../../api/api.ts';
+import type { CutPeer, CutRule, FaultPort } from '../../api/fault-port.ts';
 import type { WithInternals } from '../../store/internals.ts';
 import type { Delays, Way } from './page-delays.ts';
-import type { PagePort, Reporter } from './page-reports.ts';
+import type { Reporter } from './page-reports.ts';
 
 /** A fault hits the messages between two nodes that share none of its groups. The id `keeper` is in at least one. */
 interface Paths {
@@ -45,7 +45,7 @@ export function applyFaults(
 
   let faults: typeof given = { ...given, isOffline: false };
   /** Ends the reports of each port. */
-  const stops = new WeakMap<PagePort, (() => void) | undefined>();
+  const stops = new WeakMap<FaultPort, (() => void) | undefined>();
   const sockets = new Set<WebSocket>();
   /** The peers for which a page has called `store.faults.heal`. */
   const healed = new Set<NodeId>();
@@ -60,7 +60,6 @@ export function applyFaults(
     const isHit = (node: NodeId): boolean => {
       const near = sidesOf(node);
       if (near.length === 0 || far.length === 0 || near.some((side) => far.includes(side))) return false;
-      // A store of an older version names no way, and could cut only both.
       return !paths.isOneWay || peer.way === (near.includes(0) ? 'send' : 'receive');
     };
     if (faults.nodes.includes(self)) return isHit(self);
@@ -95,31 +94,23 @@ export function applyFaults(
     healed: (peer) => void healed.add(peer),
   };
 
-  function follow(port: PagePort): void {
+  function follow(port: FaultPort): void {
     reporter.ports.add(port);
     if (faults.cutCount === 0) {
       stops.get(port)?.();
       stops.delete(port);
     } else if (!stops.has(port)) {
-      const stop = port.observe?.((event) => reporter.report({ ...event, node: port.self?.() ?? '' }));
+      const stop = port.observe((event) => reporter.report({ ...event, node: port.self() }));
       stops.set(port, stop);
     }
     port.follow(rule);
   }
 
-  /** The store may have opened before this script, or be of a version that follows no rule. */
+  /** The store may have opened before this script. */
   function cutExposedStore(): void {
-    const store: Partial<Store<unknown>> & WithInternals = Object(Reflect.get(globalThis, 'tabring'));
-    const port = store['~internals']?.faults?.();
-    if (port) return port.closed?.aborted ? undefined : follow(port);
-    if (!store.view || faults.cuts.length === 0) return;
-    const { self, members } = store.view();
-    // These cuts cannot be taken back, so they wait until the node has its side.
-    if (!faults.nodes.includes(self.id)) return;
-    const kept = members.filter(({ zone }) => zone.startsWith('tabring-kept:')).map(({ id }) => id);
-    const named = faults.cuts.flatMap(({ groups }) => groups.flat());
-    const peers = [...named.filter((id) => id !== 'keeper' && id !== self.id), ...kept];
-    store.faults?.cut(peers.filter((id) => rule.cuts(self.id, { id, kept: kept.includes(id) ? 'node' : undefined })));
+    const store: Partial<WithInternals> = Object(Reflect.get(globalThis, 'tabring'));
+    const port = store['~internals']?.faults();
+    if (port && !port.closed.aborted) follow(port);
   }
 
   /** Tabring's sockets name their room. A development server would reload the page if it lost its own socket. */
@@ -159,7 +150,7 @@ export function applyFaults(
     return true;
   }
 
-  addEventListener('tabring-fault-port', (event) => follow((event as CustomEvent<PagePort>).detail));
+  addEventListener('tabring-fault-port', (event) => follow((event as CustomEvent<FaultPort>).detail));
   // The sockets of an adopted page are older than this script.
   WebSocket.prototype.send = new Proxy(WebSocket.prototype.send, {
     apply: (send, socket, parameters) => Reflect.apply(send, track(socket), parameters),

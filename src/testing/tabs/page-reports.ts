@@ -12,12 +12,9 @@ export type Report =
   | { readonly kind: 'delayed'; readonly fault: number }
   | { readonly kind: 'service-worker'; readonly isControlled: boolean };
 
-/** The page may have an older version of Tabring than the test. */
-export type PagePort = Pick<FaultPort, 'follow'> & Partial<FaultPort>;
-
 export interface Reporter {
   /** Of the stores that are not closed. */
-  readonly ports: Set<PagePort>;
+  readonly ports: Set<FaultPort>;
   /** The reports that are not sent again, as JSON. */
   readonly sent: Set<string>;
   report(report: Report): void;
@@ -64,13 +61,14 @@ function reporterOf(binding: string, follow: typeof followWrites, mostWrites: nu
   };
 
   /** The port has no store until that is open. `openStore` then listens to `closed`, just before the page can write. */
-  function reportWrites(port: PagePort, closed: AbortSignal): void {
+  function reportWrites(port: FaultPort): void {
+    const { closed } = port;
     let writes = 0;
     closed.addEventListener = (...listening: Parameters<AbortSignal['addEventListener']>) => {
-      const store = port.store?.();
+      const store = port.store();
       if (store && Reflect.deleteProperty(closed, 'addEventListener'))
         follow(Object(store), 'stored', (write) => {
-          reporter.report({ kind: 'own-write', node: port.self?.() ?? '', write, isLast: ++writes === mostWrites });
+          reporter.report({ kind: 'own-write', node: port.self(), write, isLast: ++writes === mostWrites });
           return writes < mostWrites;
         });
       EventTarget.prototype.addEventListener.apply(closed, listening);
@@ -78,14 +76,14 @@ function reporterOf(binding: string, follow: typeof followWrites, mostWrites: nu
   }
 
   addEventListener('tabring-fault-port', (event) => {
-    const port = (event as CustomEvent<PagePort>).detail;
+    const port = (event as CustomEvent<FaultPort>).detail;
     reporter.ports.add(port);
-    port.closed?.addEventListener('abort', () => reporter.ports.delete(port));
-    if (port.closed) reportWrites(port, port.closed);
-    port.observeSiblings?.((event) => reporter.report({ ...event, node: port.self?.() ?? '' }));
+    port.closed.addEventListener('abort', () => reporter.ports.delete(port));
+    reportWrites(port);
+    port.observeSiblings((event) => reporter.report({ ...event, node: port.self() }));
     // Another tab may have had the node since this page last opened it.
     reporter.sent.clear();
-    const node = port.self?.();
+    const node = port.self();
     if (node) reporter.opened(node);
   });
   if (globalThis.top === globalThis.self && origin !== 'null') {

@@ -2,10 +2,9 @@
 import type { NodeId, Store } from '../../api/api.ts';
 import type { Sibling } from '../../api/fault-port.ts';
 import type { WithInternals } from '../../store/internals.ts';
-import type { Sync, SyncState } from '../../store/sync/api.ts';
+import type { SyncState } from '../../store/sync/api.ts';
 import type { Delays } from './page-delays.ts';
 
-/** A store of 1.3.0 has no internals, and its sync state is under a symbol. */
 type PageStore = Store<unknown> & WithInternals;
 
 /** The whole view is too large to fetch from each tab at each poll. */
@@ -22,8 +21,8 @@ export function ringOf(store: PageStore, withinMs: number) {
 
 /** True only if the server has said so. */
 export function lacksKeeper(store: PageStore): boolean {
-  const port = store['~internals']?.faults?.();
-  return port?.hasKeeper() === false && !store.view().members.some(({ zone }) => zone.startsWith('tabring-kept:'));
+  const port = store['~internals'].faults();
+  return port.hasKeeper() === false && !store.view().members.some(({ zone }) => zone.startsWith('tabring-kept:'));
 }
 
 export function peersOf(store: PageStore): NodeId[] {
@@ -32,18 +31,17 @@ export function peersOf(store: PageStore): NodeId[] {
 }
 
 export function syncStateOf(store: PageStore): SyncState {
-  const sync: Sync = store['~internals']?.sync?.() ?? Object(store)[Symbol.for('tabring.sync')]();
-  return sync.snapshot();
+  return store['~internals'].sync().snapshot();
 }
 
 export function unsyncedKeysOf(store: PageStore): string[] {
-  const sync: Sync = store['~internals']?.sync?.() ?? Object(store)[Symbol.for('tabring.sync')]();
+  const sync = store['~internals'].sync();
   return [...sync.keys()];
 }
 
 /** The sync state of an idle tab notices a cut late. */
 export function isCutFromWitnesses(store: PageStore): boolean {
-  const sync: Sync = store['~internals']?.sync?.() ?? Object(store)[Symbol.for('tabring.sync')]();
+  const sync = store['~internals'].sync();
   const reached = sync.devices().filter(({ isReached }) => isReached);
   const keepers = reached.filter(({ isKeeper }) => isKeeper);
   const witnesses = (keepers.length > 0 ? keepers : reached).flatMap(({ nodes }) => nodes);
@@ -52,21 +50,18 @@ export function isCutFromWitnesses(store: PageStore): boolean {
 }
 
 export async function readOtherTabs(store: PageStore): Promise<void> {
-  const port = store['~internals']?.faults?.();
-  await port?.readOtherTabs();
+  await store['~internals'].faults().readOtherTabs();
 }
 
 export function keysOf(store: PageStore): string[] {
-  const port = store['~internals']?.faults?.();
-  if (port === undefined) throw new Error('the page has an older version of Tabring than the test: build it again');
-  return port.keys();
+  return store['~internals'].faults().keys();
 }
 
 /** A get repairs replicas, which would hide a difference. So it is used only for keys that the tab does not store. */
 export function versionsOf(store: PageStore, keys: readonly string[]): Promise<string[]> {
-  const port = store['~internals']?.faults?.();
+  const port = store['~internals'].faults();
   return Promise.all(
-    keys.map(async (key) => (port?.versions(key) ?? (await store.getCopy(key)).dots).sort().join(', ')),
+    keys.map(async (key) => (port.versions(key) ?? (await store.getCopy(key)).dots).sort().join(', ')),
   );
 }
 
@@ -81,11 +76,11 @@ export async function valuesOf(store: PageStore, key: string): Promise<Sibling[]
 
 /** The keys that the tab should store, and of which the room has other versions. It may have missed them in a cut that it never noticed. */
 export async function staleKeysOf(store: PageStore): Promise<string[]> {
-  const port = store['~internals']?.faults?.();
-  const keys = new Set(port?.keys());
+  const port = store['~internals'].faults();
+  const keys = new Set(port.keys());
   for await (const key of store.keys()) if (!key.startsWith('tabring.files/chunk/')) keys.add(key);
   const stale = [...keys].map(async (key) => {
-    const own = port?.versions(key)?.sort().join();
+    const own = port.versions(key)?.sort().join();
     return own === undefined || own === (await store.getCopy(key)).dots.sort().join() ? [] : [key];
   });
   return (await Promise.all(stale)).flat();
@@ -102,13 +97,8 @@ export function nodeNotesOf(store: PageStore): [string, string][] {
   }
 }
 
-/** What the fixture can do to the store's messages. */
-export function abilitiesOf(store: PageStore) {
-  const port = store['~internals']?.faults?.();
+/** Whether the fixture can delay the store's messages. */
+export function isWrapped(store: PageStore): boolean {
   const delays: Delays | undefined = Reflect.get(globalThis, Symbol.for('tabring.delays'));
-  return {
-    followsRules: port !== undefined,
-    isCurrent: port?.transport !== undefined,
-    isWrapped: port !== undefined && delays?.ports.has(port) === true,
-  };
+  return delays?.ports.has(store['~internals'].faults()) === true;
 }

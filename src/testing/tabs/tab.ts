@@ -1,6 +1,7 @@
 /** A page with its store. */
 import type { JSHandle, Page } from '@playwright/test';
 import type { NodeId, Store } from '../../api/api.ts';
+import { internalsVersion, type WithInternals } from '../../store/internals.ts';
 import { hasCrashed, isGone, untilCrash, watchForCrash } from './crash.ts';
 import { unlisted } from './steps.ts';
 
@@ -22,6 +23,15 @@ export async function tabOf(page: Page): Promise<RingTab> {
   watchForCrash(page);
   const store = await lastingHandle(page);
   return { page, store, id: await store.evaluate((store) => store.view().self.id) };
+}
+
+/** The fixture reads the store's internals, so the page must have the test's version of them. */
+export async function tabOfThisVersion(page: Page): Promise<RingTab> {
+  const tab = await tabOf(page);
+  const version = await tab.store.evaluate((store) => (store as Partial<WithInternals>)['~internals']?.version);
+  if (version !== internalsVersion)
+    throw new Error('The page has another version of Tabring than the test. Build the page again');
+  return tab;
 }
 
 const callsIntoPage: readonly unknown[] = ['evaluate', 'evaluateHandle', 'getProperties', 'getProperty', 'jsonValue'];

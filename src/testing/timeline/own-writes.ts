@@ -26,7 +26,7 @@ export function followWrites(
 ): void {
   const mostValueBytes = 16_384;
   const internals = store['~internals'];
-  const port = internals?.steps?.();
+  const port = internals.steps();
   const puts = new Map<number, Extract<ClientRequest, { kind: 'put' }>>();
 
   function plain(_: string, value: unknown): unknown {
@@ -47,7 +47,7 @@ export function followWrites(
     if (stored.length > mostValueBytes) return undefined;
     try {
       const value =
-        form === 'decoded' ? port?.decode(key, stored) : internals?.attachments?.().days?.().open(key, stored);
+        form === 'decoded' ? port.decode(key, stored) : internals.attachments().snapshots().open(key, stored);
       const text = value instanceof Uint8Array ? new TextDecoder('utf-8', { fatal: true }).decode(value) : value;
       if (typeof text !== 'string') return JSON.stringify(text, plain);
       if (/[^\P{Cc}\s]/u.test(text)) return undefined;
@@ -57,7 +57,7 @@ export function followWrites(
     }
   }
 
-  const stop = port?.read({
+  const stop = port.read({
     before(input) {
       if (input.type !== 'request') return;
       if (input.request.kind === 'put') puts.set(input.id, input.request);
@@ -68,9 +68,9 @@ export function followWrites(
         const put = notice.kind === 'named' && !notice.isCopy && puts.get(notice.request);
         if (!put) continue;
         const { key, context, deleted, value } = put;
-        const room = internals?.attachments?.().room?.().id ?? '';
+        const room = internals.attachments().room().id;
         const json = deleted ? undefined : jsonOf(key, value);
-        if (!tell({ room, key, dot: notice.dot, context: context.seen, isDelete: deleted, json })) stop?.();
+        if (!tell({ room, key, dot: notice.dot, context: context.seen, isDelete: deleted, json })) stop();
       }
       for (const { id } of replies) puts.delete(id);
     },

@@ -26,8 +26,8 @@ async function goingBack() {
   await until(() => provider.conflicts.length > 0);
 
   const [attachments, [conflict]] = [attachmentsOf(store), provider.conflicts];
-  if (!attachments || !conflict) throw new Error('the store has no conflict');
-  const [files, snapshots, node] = [attachments.files(), attachments.days(), store.view().self.id];
+  if (!conflict) throw new Error('the store has no conflict');
+  const [files, snapshots, node] = [attachments.files(), attachments.snapshots(), store.view().self.id];
   const keeper = () => ({ state: 'kept', nodeWithDays: () => node }) as never;
   vi.spyOn(attachments, 'files').mockReturnValue({ ...files, keeper });
   const send = vi.spyOn(snapshots, 'send').mockReturnValue();

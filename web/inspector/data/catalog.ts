@@ -50,14 +50,14 @@ export class Catalog implements ReactiveController {
 
   /** The page's collections, then the documents and files, then the other prefixes of which this node stores keys. */
   tables({ store, view }: Session): Table[] {
-    const open = new Map(Array.from(attachmentsOf(store)?.collections() ?? [], (each) => [each.prefix, each]));
+    const open = new Map(Array.from(attachmentsOf(store).collections(), (each) => [each.prefix, each]));
     const taken = [...open.keys()];
     const news = [view.keys, ...taken].join();
     if (news !== this.#found.news || performance.now() > this.#found.at + searchMs) {
       const keys = faultPortOf(store)
-        ?.keys()
+        .keys()
         .filter((key) => !taken.some((prefix) => key.startsWith(prefix)));
-      this.#found = { at: performance.now(), news, prefixes: new Set(keys?.map(prefixOf)) };
+      this.#found = { at: performance.now(), news, prefixes: new Set(keys.map(prefixOf)) };
     }
     const { prefixes } = this.#found;
     const others = [...prefixes].filter(isOfApplication).sort().slice(0, prefixesMax);

@@ -15,7 +15,7 @@ export async function copiesOf(store: Store<unknown>, key: string, file?: FileRe
 async function copiesOfKey(store: Store<unknown>, key: string): Promise<Copies> {
   const replicas = await store.inspect(key);
   const { siblings, holders, behind } = holdingOf(replicas);
-  const [self, own] = [selfOf(store), faultPortOf(store)?.versions(key)];
+  const [self, own] = [selfOf(store), faultPortOf(store).versions(key)];
   const deletion = isDeletedEverywhere(replicas) && { isDeleted: true };
   if (!own || replicas.some(({ node }) => node === self)) return { holders, behind, ...deletion };
   const dots = siblings.filter(({ deleted }) => !deleted).map(({ dot }) => dot);

@@ -18,7 +18,7 @@ async function apart(isSet: boolean, tags: unknown[] = ['a', 'b']) {
   if (isSet) await within(here.add('1', 'tags', 'b'));
   await vi.advanceTimersByTimeAsync(1000);
   isolate(opened, store);
-  const [open = nobody()] = attachmentsOf(store)?.collections() ?? [];
+  const [open = nobody()] = attachmentsOf(store).collections();
   const draft = new Draft(open, '1');
   const save = (change: object) => within(draft.save(JSON.stringify({ ...draft.before, ...change })));
   const mergedTags = async () => {
@@ -90,7 +90,7 @@ test.each([
   const [store = nobody()] = (await ring(1)).opened;
   const migrate = ({ labels, ...rest }: Record<string, unknown>) => (labels ? { ...rest, tags: labels } : rest);
   const cards = await within(openCollection(store, 'card/', { schema, migrate, onError() {} }));
-  const [open = nobody()] = attachmentsOf(store)?.collections() ?? [];
+  const [open = nobody()] = attachmentsOf(store).collections();
   const old = await within(openCollection<Record<string, unknown[]>>(store, 'card/'));
   for (const isSet of [false, true])
     for (const note of ['hot', undefined])
@@ -109,7 +109,7 @@ test.each([
 test('a save names the fields that are not stored as typed', async () => {
   const [store = nobody()] = (await ring(1)).opened;
   await within(openCollection(store, 'card/', { schema: v.object({ size: v.number() }) }));
-  const [open = nobody()] = attachmentsOf(store)?.collections() ?? [];
+  const [open = nobody()] = attachmentsOf(store).collections();
   await within((await within(openCollection(store, 'card/'))).set('1', { size: 2, hidden: true }));
   await until(() => open.input('1') !== undefined);
   expect(await within(new Draft(open, '1').save('{"size": 3}'))).toBe('hidden is now true');

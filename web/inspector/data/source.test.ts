@@ -31,7 +31,7 @@ const schema = v.object({
 
 async function cardsOf(store: Store<unknown>) {
   const cards = await within(openCollection(store, 'card/', { schema, onError: () => undefined }));
-  const [open = nobody()] = attachmentsOf(store)?.collections() ?? [];
+  const [open = nobody()] = attachmentsOf(store).collections();
   return { cards, open, source: new CollectionSource(open) };
 }
 

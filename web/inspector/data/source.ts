@@ -97,7 +97,7 @@ export class WatchedSource implements Source {
   /** Never rejects. */
   async follow(store: Store<unknown>, signal: AbortSignal, statusChanged: () => void): Promise<void> {
     try {
-      const hold = faultPortOf(store)?.holds(this.prefix) === true;
+      const hold = faultPortOf(store).holds(this.prefix);
       for await (const { changes, status } of store.bytes.watchPrefix(this.prefix, { hold, signal })) {
         for (const [key, change] of changes) this.#take(key, change);
         if (this.#reader.prepare) await this.#prepare();
