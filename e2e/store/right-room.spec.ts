@@ -82,8 +82,8 @@ test(`[BIND-9] each edit is in its own room or has failed, through switches, fet
     if (random.below(4) === 0) {
       await page.reload();
       for (const { id } of edits) if ((await outcomeOf(id)) === 'pending') abandoned.add(id);
-    } else if (network !== 'stalled') {
-      // The user stays in the last room, so its edit must not fail.
+    } else if (network !== 'stalled' && !stops[2]?.way.passesStore) {
+      // The user stays in the last room, so its edit must not fail. An undefined `store` names no room, though.
       await expect.poll(() => outcomeOf(`edit ${round}.2`)).toBe('saved');
     }
   }

@@ -70,6 +70,11 @@ export interface StoreOptions<T> {
    * With a secret of `createSealedSecret()`, the store also encrypts values and presence, so that a keeper cannot read them ([SEAL-2]).
    */
   secret?: string;
+  /**
+   * Default false: `openStore` rejects with a TypeError if `secret` is there but undefined, or is left out although the room's name
+   * begins with ~. With true, it opens the public room of that name ([SEC-40]).
+   */
+  allowPublic?: boolean;
   /** Called with the new secret after a tab has replaced it ([SEC-3]). Keep it for the next `openStore`. */
   onSecret?: (secret: string) => void;
   /**

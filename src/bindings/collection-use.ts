@@ -4,21 +4,18 @@
  *
  * At each render, the component calls `next`, which returns a new *use* if the store, the room or the prefix has changed. Once that render is
  * shown, it sets `options`. If the component passes an opening, its early edits wait in that room's shared store, whatever becomes of the
- * component. If it passes `undefined`, its use queues them, and the use that replaces it takes over those for its own room and prefix.
+ * component. If it passes `undefined`, they have no room, and fail.
  *
  * The invariant: each edit reaches the collection of its own room in the order of the calls, or fails visibly ([BIND-9]).
  */
-import { ClosedError } from '../api/errors.ts';
+import type { ClosedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
-import { nextTask } from '../async/next-task.ts';
-import { editGuardOf } from '../browser/edit-guard.ts';
 import type { Collection, CollectionOptions } from '../collection/api.ts';
 import { newId } from '../collection/editing/new-id.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
-import { onMoment, StoreWait } from '../store/awaited-rooms.ts';
 import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import { keepFunctions } from './kept-functions.ts';
-import { isSameRoom, type NamedRoom, roomNamedBy } from './named-room.ts';
+import { isSameRoom, type NamedRoom, noStoreError, roomNamedBy } from './named-room.ts';
 import { copyOf } from './same.ts';
 import {
   type CollectionName,
@@ -48,13 +45,6 @@ export type CollectionMethods<T, Input = T> = Pick<
 
 type Fields = Record<string, unknown>;
 
-/** Why an edit reaches no collection. */
-const refusals = {
-  left: 'the component had gone, or had another room or prefix, before its store was open; repeat the edit once its store is ready',
-  unnamed:
-    'the component had no store, and the edit may have been meant for another room; repeat it. To name the room while it opens, pass the result of useStore or the StoreController in place of `store`',
-};
-
 export class CollectionUse implements CollectionUser {
   options: CollectionOptions<unknown>;
   changed = (): void => undefined;
@@ -68,19 +58,12 @@ export class CollectionUse implements CollectionUser {
   #reached: CollectionName | undefined;
   /** The number of edits that wait in the room. */
   #inRoom = 0;
-  #isFollowed = false;
   /** The use without a store that this one replaces. */
   #before: CollectionUse | undefined;
   /** The use that has replaced this one. Set only if this one has no store. */
   #after: CollectionUse | undefined;
   /** The replaced uses whose edits belong to this one's room and prefix. */
   #earlier: CollectionUse[] = [];
-  #hadStore = false;
-  /** Infers the awaited room if the component passes `undefined` instead of an opening (awaited-rooms.ts). */
-  #wait: StoreWait | undefined;
-  /** The edits that wait for a store whose room no opening names. */
-  readonly #early: (() => void)[] = [];
-  readonly #guardEdits = editGuardOf();
   #withoutStore: CollectionValues<unknown> = notOpen;
   /** Why an edit has reached no collection, until the next edit. */
   #refusal: ClosedError | undefined;
@@ -98,8 +81,7 @@ export class CollectionUse implements CollectionUser {
   /** Returns this use if the store, the prefix and the awaited room are the same, and otherwise a new one. */
   next(source: StoreSource<CollectionStore>, prefix: string, options: CollectionOptions<unknown>): CollectionUse {
     const store = storeOf(source);
-    if (store === undefined) this.#wait?.narrow();
-    const hasSameRoom = store !== undefined || (isSameRoom(this.#room, roomNamedBy(source)) && !this.#wait?.isOutdated);
+    const hasSameRoom = store !== undefined || isSameRoom(this.#room, roomNamedBy(source));
     if (store === this.#store && prefix === this.#prefix && hasSameRoom) {
       this.#room = roomNamedBy(source);
       return this;
@@ -107,10 +89,9 @@ export class CollectionUse implements CollectionUser {
     const next = new CollectionUse(source, prefix, options);
     if (store && store.closed === this.#reached?.store.closed && prefix === this.#prefix)
       next.#name = { ...this.#reached, store };
-    next.#hadStore = this.#hadStore || this.#store !== undefined;
     if (this.#store !== undefined) return next;
     next.#before = this;
-    if (store && !next.#hasLeftRoomOf(this) && next.#mayTakeEditsOf(this)) keepFunctions(this, next);
+    if (store && next.#continues(this)) keepFunctions(this, next);
     return next;
   }
 
@@ -126,15 +107,9 @@ export class CollectionUse implements CollectionUser {
   /** Calls `changed` when the state changes. Returns a function that ends the use. */
   readonly follow = (changed: () => void): (() => void) => {
     this.changed = changed;
-    this.#isFollowed = true;
-    const remove = this.#name ? SharedCollection.of(this.#name).add(this) : this.#followWait();
+    const remove = this.#name && SharedCollection.of(this.#name).add(this);
     this.#takeOver();
-    return () => {
-      this.#isFollowed = false;
-      remove();
-      // The waiting edits fail only in the next task: until then, StrictMode may subscribe again, or a use with a store may take them over.
-      if (this.#early.length > 0) void nextTask().then(() => this.#isFollowed || this.#endWaiting());
-    };
+    return () => remove?.();
   };
 
   readonly methods: CollectionMethods<unknown, Fields> = {
@@ -154,13 +129,6 @@ export class CollectionUse implements CollectionUser {
     conflicts: (id) => this.#opened()?.conflicts(id) ?? {},
     newId: () => this.#opened()?.newId() ?? newId(),
   };
-
-  /** If the page changes its room, a component that has passed no opening renders again, and gets methods for the new room. */
-  #followWait(): () => void {
-    if (this.#room !== undefined) return () => undefined;
-    this.#wait ??= new StoreWait(this.#hadStore);
-    return onMoment(() => this.#wait?.isOutdated && this.#showWaiting());
-  }
 
   #opened(): SharedCollection['collection'] {
     return this.#latest.#find()?.collection;
@@ -191,12 +159,10 @@ export class CollectionUse implements CollectionUser {
     if (this.#after !== undefined) return this.#after.#edit(id, call, madeIn);
     this.#takeOver();
     const isForThis = madeIn === this || this.#earlier.includes(madeIn);
-    if (madeIn.#room && !(isForThis && this.#name))
-      return (isForThis ? this : madeIn).#editInRoom(madeIn.#room, id, call, this);
-    if (!isForThis) return this.#refuse(id, madeIn.#prefix === this.#prefix ? 'unnamed' : 'left');
-    if (this.#name === undefined) return this.#waitForStore(id, call, madeIn);
     if (madeIn === this) this.#showRefusal(undefined);
-    return SharedCollection.of(this.#name).edit(call);
+    if (isForThis && this.#name) return SharedCollection.of(this.#name).edit(call);
+    if (madeIn.#room === undefined) return this.#fail(id, noStoreError());
+    return (isForThis ? this : madeIn).#editInRoom(madeIn.#room, id, call, this);
   }
 
   /** `latest`: the use that shows a refusal, unless it is replaced by then. */
@@ -231,20 +197,6 @@ export class CollectionUse implements CollectionUser {
     return this.#after ? this.#after.#latest : this;
   }
 
-  #waitForStore<Result>(id: string | undefined, call: EditCall<Result>, madeIn: CollectionUse): Promise<Result> {
-    if (this.#room === undefined) this.#wait ??= new StoreWait(this.#hadStore);
-    this.#wait?.narrow();
-    const receipt = new Promise<Result>((resolve) => {
-      this.#early.push(() => resolve(this.#after ? this.#edit(id, call, madeIn) : this.#refuse(id, 'left')));
-    });
-    // The collection or `#refuse` reports a failure.
-    receipt.catch(() => undefined);
-    this.#guardEdits(true);
-    this.#showWaiting();
-    if (!this.#isFollowed) void nextTask().then(() => this.#isFollowed || this.#endWaiting());
-    return receipt;
-  }
-
   #takeOver(): void {
     const before = this.#before;
     if (before === undefined) return;
@@ -252,30 +204,13 @@ export class CollectionUse implements CollectionUser {
     // React may have replaced `before` without ever subscribing to it, so `before` may not have taken over from its own predecessor.
     before.#takeOver();
     before.#after = this;
-    const earlier = this.#hasLeftRoomOf(before) ? [] : [...before.#earlier, before];
-    this.#earlier = earlier.filter((use) => this.#mayTakeEditsOf(use));
+    this.#earlier = this.#continues(before) ? [...before.#earlier, before] : [];
     this.#showRefusal(before.#refusal);
-    before.#endWaiting();
   }
 
-  #hasLeftRoomOf(use: CollectionUse): boolean {
-    return use.#room !== undefined && !isSameRoom(use.#room, this.#room);
-  }
-
-  #mayTakeEditsOf(use: CollectionUse): boolean {
-    if (use.#prefix !== this.#prefix) return false;
-    return use.#room !== undefined || this.#store === undefined || use.#wait?.isFor(this.#store) === true;
-  }
-
-  /** Passes the waiting edits to the use that has replaced this one. If there is none, they fail. */
-  #endWaiting(): void {
-    for (const start of this.#early.splice(0)) start();
-    this.#guardEdits(false);
-    this.#withoutStore = notOpen;
-  }
-
-  #refuse(id: string | undefined, reason: keyof typeof refusals): Promise<never> {
-    return this.#fail(id, new ClosedError(`nothing was written: ${refusals[reason]}`));
+  /** Whether an opening has named the same room to both uses, and they have the same prefix. */
+  #continues(use: CollectionUse): boolean {
+    return use.#prefix === this.#prefix && use.#room !== undefined && isSameRoom(use.#room, this.#room);
   }
 
   #fail(id: string | undefined, error: ClosedError): Promise<never> {
@@ -288,7 +223,7 @@ export class CollectionUse implements CollectionUser {
   }
 
   #showWaiting(): void {
-    this.#withoutStore = { ...notOpen, pending: this.#early.length + this.#inRoom };
+    this.#withoutStore = { ...notOpen, pending: this.#inRoom };
     this.changed();
   }
 

@@ -166,10 +166,7 @@ class Board extends LitElement {
   name = 'Ada';
   readonly ports: ReturnType<typeof portsOf>;
   readonly opening = new StoreController(this, () => ({ room: 'kitchen', signaling, ports: this.ports }));
-  readonly cards = new CollectionController<{ title: string; tags?: string[] }>(this, () => [
-    this.opening.store,
-    'card/',
-  ]);
+  readonly cards = new CollectionController<{ title: string; tags?: string[] }>(this, () => [this.opening, 'card/']);
   readonly people = new PresenceController(this, () => [this.opening.store, { name: this.name }]);
   readonly sync = new SyncController(this, () => this.opening.store);
 

@@ -84,7 +84,7 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
  * and all calls have ended. `options` is called at each update of the host, so a component can change its room.
  *
  * Pass the controller to the other controllers, also those of other elements. It opens nothing and stays 'opening' while `options` returns
- * undefined, or while a room whose name begins with ~ has a property `secret` that is undefined.
+ * undefined, or a property `secret` that is undefined.
  */
 export class StoreController<T = Uint8Array> extends Following<StoreUse<T>> {
   readonly #readers = new Set<SourceReader>();
@@ -204,7 +204,8 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
 
 /**
  * Follows the items under a prefix while its host is connected, as `openCollection` does. `what` is called at each update of the host, and
- * returns a `StoreController` or a store, and the prefix. Edits wait until the store is open.
+ * returns a `StoreController` or a store, and the prefix. The edits for a `StoreController` wait until its store is open, and those for an
+ * undefined store fail.
  */
 export class CollectionController<T = Record<string, unknown>, Input = T>
   extends Following<CollectionUse>

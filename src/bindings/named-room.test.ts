@@ -66,7 +66,7 @@ test('[BIND-11] of two rooms that are opening, each edit reaches its own', async
   await until(() => expect([...now().items.keys()]).toEqual(['late', 'private']));
 });
 
-const useEdits = (source: Opening<number> | Opening<number>['store']) => {
+const useEdits = (source: Opening<number>) => {
   const [key, list, presence] = [useKey(source, 'count'), useCollection(source, 'todo/', quiet), usePresence(source)];
   const [{ update }, { set }] = [key, list];
   useEffect(() => void update(([count = 0]) => count + 1).catch(() => undefined), [update]);
@@ -76,12 +76,9 @@ const useEdits = (source: Opening<number> | Opening<number>['store']) => {
 
 const counting = (room: Room) => ({ ...room.options, codec: json<number>() });
 
-test.each([
-  ['an opening', (opening: Opening<number>) => opening, 2],
-  ['a store', (opening: Opening<number>) => opening.store, 1],
-])('[BIND-14] an effect does not edit again when %s opens, unless its edit was refused', async (_, sourceOf, count) => {
+test('[BIND-14] an effect does not edit again when its store opens', async () => {
   const room = slowRoom();
-  const { component, now } = using(() => useEdits(sourceOf(useStore(counting(room)))));
+  const { component, now } = using(() => useEdits(useStore(counting(room))));
   await render(component, {});
   const early = now();
   act(() => early.presence.set({ reads: 'list' }));
@@ -89,7 +86,7 @@ test.each([
   await until(() => expect(now()).toMatchObject({ key: { state: 'ready' }, list: { status: 'live', pending: 0 } }));
   await act(() => now().key.update(([count = 0]) => count));
   // StrictMode runs the effects of the first render twice.
-  expect([now().key.values, now().list.items.size]).toEqual([[count], 2]);
+  expect([now().key.values, now().list.items.size]).toEqual([[2], 2]);
   expect([now().list.undo, now().presence.set]).toEqual([early.list.undo, early.presence.set]);
   act(() => early.presence.set({ reads: 'diary' }));
   await until(() => expect([...now().presence.states.values()]).toEqual([{ reads: 'diary' }]));
@@ -240,14 +237,13 @@ test('[BIND-11] a wrapper with the members of an opening is a store', async () =
 });
 
 test.each([
-  ['options', () => undefined, 0],
+  ['options', () => undefined],
   // biome-ignore lint/suspicious/noExplicitAny: only `exactOptionalPropertyTypes` forbids this.
-  ['secret', (options: object): any => ({ ...options, secret: undefined }), 1],
-])('[BIND-12] without its %s, a component opens nothing, and its edits fail', async (_, without, warnings) => {
-  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  ['secret', (options: object): any => ({ ...options, secret: undefined })],
+])('[BIND-12] without its %s, a component opens nothing, and its edits fail', async (_, without) => {
   const room = slowRoom();
   room.admit();
-  const options = { ...room.options, room: '~list', secret: createSealedSecret() };
+  const options = { ...room.options, secret: createSealedSecret() };
   const open = vi.spyOn(options.ports.storage, 'open');
   const { component, now } = using(({ isLoaded }: { isLoaded: boolean }) =>
     useList(useStore(isLoaded ? options : without(options))),
@@ -265,25 +261,63 @@ test.each([
   const { store } = now().opening;
   await show({ isLoaded: false });
   await until(() => expect([now().opening.store, store?.closed.aborted]).toEqual([undefined, true]));
-  const advice = [expect.stringMatching(/"~list" is undefined.*waits.*leave out the property "secret"/)];
-  expect(warn.mock.calls).toEqual(Array(2 * warnings).fill(advice));
 });
 
-test.each([
-  [{ room: '~list', secret: undefined }, 1],
-  [{ room: '~list' }, 0],
-  [{ room: 'list', secret: undefined }, 0],
-])('[BIND-12] openStore opens %o, with %i warnings', async (given: object, warnings) => {
-  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+test('[SEC-40] [BIND-12] an undefined secret opens the public room only on purpose', async () => {
   const room = slowRoom();
   room.admit();
-  await (await openStore({ ...room.options, ...given })).close();
-  expect(warn).toHaveBeenCalledTimes(warnings);
-  if (warnings > 0) return;
-  const { component, now } = using(() => useStore({ ...room.newOptions(), ...given }));
+  const missing: object = { secret: undefined };
+  await expect(openStore({ ...room.options, ...missing })).rejects.toThrow(TypeError);
+  const { component, now } = using(() => useStore({ ...room.options, ...missing, allowPublic: true }));
   await render(component, {});
   await until(() => expect(now().state).toBe('ready'));
 });
+
+test.each([
+  ['an opening without options', (opening: Opening<unknown>) => opening],
+  ['an undefined store', (opening: Opening<unknown>) => opening.store],
+])('[BIND-9] an effect that seeds %s ends with its item stored, and no error', async (_, sourceOf) => {
+  const room = slowRoom();
+  const { component, now } = using(({ options }: Partial<Room>) => {
+    const list = useCollection(sourceOf(useStore(options)), 'todo/', quiet);
+    const { seed } = list;
+    useEffect(() => void seed('main', { theme: 'light' }), [seed]);
+    return list;
+  });
+  const { show } = await render<Partial<Room>>(component, {});
+  expect(now().error).toBeInstanceOf(ClosedError);
+  await show(room);
+  room.admit();
+  await until(() => expect(now()).toMatchObject({ status: 'live', pending: 0, items: { size: 1 } }));
+  expect(now().error).toBeUndefined();
+});
+
+test('[BIND-9] [BIND-10] nothing that was meant for an undefined store reaches the store that comes', async () => {
+  const room = slowRoom();
+  const { component, now } = using(() => {
+    const { store } = useStore(room.options);
+    return { ...useCollection(store, 'todo/', quiet), presence: usePresence(store) };
+  });
+  await render(component, {});
+  const { set, presence } = now();
+  await act(() => expect(set('early', {})).rejects.toThrow('pass the result of useStore'));
+  act(() => presence.set({ reads: 'diary' }));
+  room.admit();
+  await until(() => expect(now().status).toBe('live'));
+  const refused = { error: expect.any(ClosedError) };
+  expect(now()).toMatchObject({ ...refused, items: { size: 0 }, presence: { ...refused, states: { size: 0 } } });
+  await act(() => expect(set('late', {})).rejects.toThrow(ClosedError));
+
+  act(() => now().presence.set({ reads: 'list' }));
+  await act(() => now().set('next', {}));
+  expect([[...now().items.keys()], now().error, now().presence.error]).toEqual([['next'], undefined, undefined]);
+});
+
+/** A collection of its own, which is still opening when the effect runs. */
+function useEarlySet(opening: Opening<unknown>): void {
+  const { set } = useCollection(opening, 'todo/', { version: 1 });
+  useEffect(() => void set('a', { title: 'default' }), [set]);
+}
 
 test('[BIND-13] `conflicts` is another function when its answer changes, and only then', async () => {
   const room = slowRoom();
@@ -300,10 +334,7 @@ test('[BIND-13] `conflicts` is another function when its answer changes, and onl
   expect(now().conflicts).toBe(conflicts);
 
   // A set that could not see the item leaves a conflict.
-  const blind = using(({ store }: Partial<Opening<unknown>>) => useCollection(store, 'todo/'));
-  const { show } = await render<Partial<Opening<unknown>>>(blind.component, {});
-  act(() => void blind.now().set('a', { title: 'default' }));
-  await show(opening);
+  await render(using(() => useEarlySet(opening)).component, {});
   await until(() => expect(now().memoized).toEqual({ title: ['mine'] }));
   await act(() => now().patch('a', { title: 'ours' }));
   expect(now().memoized).toEqual({});

@@ -33,6 +33,12 @@ export const noRoom: NamedRoom = {
     ),
 };
 
+/** For an edit of a component that has passed `undefined`, which names no room ([BIND-9]). */
+export const noStoreError = (): ClosedError =>
+  new ClosedError(
+    'nothing was written: the store is not open yet; wait until its state is ready, or pass the result of useStore or the StoreController in place of `store`',
+  );
+
 /**
  * The room of each opening, keyed by its `retry` function, which copies of the opening share. The names contain the secret, so they are not
  * exposed as a field.

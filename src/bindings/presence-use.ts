@@ -1,15 +1,14 @@
 /**
  * Ties a presence state to the lifetime of one component, for `usePresence` and `PresenceController` ([BIND-10]). A state that is set before the
- * store is open waits here, and is published only in the room for which it was set.
+ * store is open waits here, and is published only in the room that the component's opening has named.
  *
  * The invariant: the presence is open while the component is subscribed, and has the state that the component has set last.
  */
 import type { NodeId, Store } from '../api/api.ts';
 import { openPresence, type Presence, type PresenceOptions } from '../presence/open-presence.ts';
-import { StoreWait } from '../store/awaited-rooms.ts';
 import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import { keepFunctions } from './kept-functions.ts';
-import { isSameRoom, type NamedRoom, roomNamedBy } from './named-room.ts';
+import { isSameRoom, type NamedRoom, noStoreError, roomNamedBy } from './named-room.ts';
 import { isSame } from './same.ts';
 
 /** Presence in a component. */
@@ -36,9 +35,8 @@ export class PresenceUse<T extends object> {
   #state: T | undefined;
   /** The state that the component has passed at its last render. */
   #declared: T | undefined;
-  /** Infers the room for which the state is meant, if `set` was last called with neither a store nor an opening (awaited-rooms.ts). */
-  #wait: StoreWait | undefined;
-  #hadStore = false;
+  /** Why the last `set` has reached no room. It outlasts the store's opening, until the next state. */
+  #refusal: unknown;
   #now: PresenceValues<T> = nobody;
   #changed = (): void => undefined;
 
@@ -55,22 +53,21 @@ export class PresenceUse<T extends object> {
     const hasSameRoom = store !== undefined || isSameRoom(this.#room, roomNamedBy(source));
     if (store === this.#store && hasSameName && hasSameRoom) return this;
     const next = new PresenceUse(source, options);
-    next.#hadStore = this.#hadStore || this.#store !== undefined;
+    if (this.#refusal) {
+      next.#refusal = this.#refusal;
+      next.#now = { ...nobody, error: this.#refusal };
+    }
     // A state that was set for one room or name is not shown in another.
     if (hasSameName && this.#mayWaitFor(next)) {
       next.#state = this.#state;
       next.#declared = this.#declared;
-      if (store === undefined) next.#wait = this.#wait;
-      else keepFunctions(this, next);
+      if (store !== undefined) keepFunctions(this, next);
     }
     return next;
   }
 
   #mayWaitFor(next: PresenceUse<T>): boolean {
-    if (this.#store !== undefined) return false;
-    if (this.#room !== undefined && !isSameRoom(this.#room, next.#room)) return false;
-    if (this.#wait === undefined) return this.#room !== undefined;
-    return next.#store === undefined || this.#wait.isFor(next.#store);
+    return this.#store === undefined && this.#room !== undefined && isSameRoom(this.#room, next.#room);
   }
 
   /** An inline state is a new object at each render, so it is set again only if its contents have changed. */
@@ -78,7 +75,7 @@ export class PresenceUse<T extends object> {
     this.#options = options;
     if (isSame(state, this.#declared)) return;
     this.#declared = state;
-    this.set(state);
+    this.#publish(state);
   }
 
   /** Returns the same object until the values change. */
@@ -92,7 +89,8 @@ export class PresenceUse<T extends object> {
     const presence = openPresence<T>(this.#store, { ...this.#options, accepts });
     const stop = presence.subscribe(() => this.#show(this.#now.error));
     this.#presence = presence;
-    this.set(this.#state);
+    if (this.#state === undefined) this.#show(this.#refusal);
+    else this.#publish(this.#state);
     return () => {
       stop();
       presence.close();
@@ -100,9 +98,15 @@ export class PresenceUse<T extends object> {
     };
   };
 
-  /** As `Presence.set`, but it may be called before the store has opened, and a refusal becomes `error`. */
+  /** As `Presence.set`, but it may be called while an opening waits for its store, and a refusal becomes `error`. */
   readonly set = (state: T | undefined): void => {
-    this.#wait = this.#store === undefined && this.#room === undefined ? new StoreWait(this.#hadStore) : undefined;
+    if (state === undefined || this.#store || this.#room) return this.#publish(state);
+    this.#refusal ??= noStoreError();
+    this.#show(this.#refusal);
+  };
+
+  #publish(state: T | undefined): void {
+    this.#refusal = undefined;
     try {
       if (!this.#store?.closed.aborted) this.#presence?.set(state);
       this.#state = state;
@@ -110,13 +114,12 @@ export class PresenceUse<T extends object> {
     } catch (error) {
       this.#show(String(error) === String(this.#now.error) ? this.#now.error : error);
     }
-  };
+  }
 
   #show(error: unknown): void {
-    if (this.#presence === undefined) return;
-    const states = this.#presence.snapshot();
+    const states = this.#presence?.snapshot() ?? this.#now.states;
     if (states === this.#now.states && error === this.#now.error) return;
-    this.#now = { states, self: this.#presence.self, error };
+    this.#now = { states, self: this.#presence?.self ?? this.#now.self, error };
     this.#changed();
   }
 }

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Store } from '../api/api.ts';
 import { json } from '../api/codec.ts';
-import { ClosedError, ValueTooLargeError } from '../api/errors.ts';
+import { ValueTooLargeError } from '../api/errors.ts';
 import { InvalidItemError, OutdatedError } from '../collection/errors.ts';
 import { openPresence } from '../presence/open-presence.ts';
 import { openStore } from '../store/open-store.ts';
@@ -103,11 +103,11 @@ test('[BIND-8] a schema may be written within a component, which follows its sto
 test('[BIND-1] [BIND-9] edits wait for the opening, and are written after their component has gone', async () => {
   const { other, options } = await room();
   const app = using(() => {
-    const { store } = useStore(options);
-    const todos = useCollection(store, 'todo/', { schema: todo() });
+    const opening = useStore(options);
+    const todos = useCollection(opening, 'todo/', { schema: todo() });
     // biome-ignore lint/correctness/useExhaustiveDependencies: only the first render, which has no store.
     useEffect(() => void todos.set('a', { title: 'tea' }), []);
-    return { store, ...todos };
+    return { store: opening.store, ...todos };
   });
   const { unmount } = await render(app.component, {});
   await until(() => expect(app.now()).toMatchObject({ status: 'live', pending: 0, items: { size: 1 } }));
@@ -119,18 +119,6 @@ test('[BIND-1] [BIND-9] edits wait for the opening, and are written after their 
   await unmount();
   await until(() => expect(store?.closed.aborted).toBe(true));
   expect((await other.get('todo/a')).values).toMatchObject([{ title: 'rum', likes: 2 }]);
-});
-
-test('[BIND-9] an edit rejects if its component goes before the store has opened', async () => {
-  const warn = vi.spyOn(console, 'warn').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  const app = using(() => useCollection(undefined, 'todo/'));
-  const { unmount } = await render(app.component, {});
-  const edits: Promise<unknown>[] = [];
-  act(() => void edits.push(app.now().set(app.now().newId(), { title: 'tea' })));
-  expect(app.now().pending).toBe(1);
-  await unmount();
-  await expect(edits[0]).rejects.toThrow(ClosedError);
 });
 
 test('[COLL-4] a refused edit, an invalid item and a wrong prefix are reported to the component', async () => {
@@ -207,10 +195,12 @@ test('[COLL-20] a set from before the opening keeps the values that the componen
   const first = using(() => useCollection(store, 'todo/'));
   await render(first.component, {});
   await act(() => first.now().set('a', { title: 'mine', owner: 'Ada' }));
-  const late = using((props: Pick<Props, 'store'>) => useCollection(props.store, 'todo/'));
-  const { show } = await render<Pick<Props, 'store'>>(late.component, { store: undefined });
-  act(() => void late.now().set('a', { title: 'default' }));
-  await show({ store });
+  const late = using(() => {
+    // With a version, it has a collection of its own, which is still opening when the effect runs.
+    const { set } = useCollection(store, 'todo/', { version: 1 });
+    useEffect(() => void set('a', { title: 'default' }), [set]);
+  });
+  await render(late.component, {});
   await until(() => expect(first.now().conflicts('a')).toEqual({ title: ['mine'] }));
   expect(first.now().items.get('a')).toEqual({ title: 'default', owner: 'Ada' });
 });

@@ -34,8 +34,8 @@ export type UsedKey<T> = KeyValues<T> & Pick<WatchedKey<T>, 'update' | 'delete'>
  * Opens the store of a room. Components with the same `room`, `app`, `signaling` and `secret` share one store, and each uses it with its own
  * codec. The first component sets the store's other options. The store closes after the last component has unmounted and all calls have ended.
  *
- * Pass the result to the other hooks. The hook opens nothing and stays 'opening' while `options` is undefined, or while a room whose name begins
- * with ~ has a property `secret` that is undefined.
+ * Pass the result to the other hooks. The hook opens nothing and stays 'opening' while `options` is undefined, or has a property `secret`
+ * that is undefined.
  */
 export function useStore<T = Uint8Array>(options: SharedStoreOptions<T> | undefined): Opening<T> {
   const [held, hold] = useState(() => new StoreUse(options));
@@ -72,8 +72,8 @@ export function useKey<T>(source: StoreSource<Store<T>>, key: string, merge?: (s
 export type UsedCollection<T, Input = T> = CollectionValues<T> & CollectionMethods<T, Input>;
 
 /**
- * Follows the items under a prefix, as `openCollection` does. `source` is the result of `useStore`, or a store. Edits wait until the store is
- * open. The options may be written inline. The hook keeps the schema, `migrate` and the versions of the first render with this store and prefix.
+ * Follows the items under a prefix, as `openCollection` does. `source` is the result of `useStore`, or a store. The edits for an opening wait
+ * until its store is open, and those for an undefined store fail. The options may be written inline. The hook keeps the schema, `migrate` and the versions of the first render with this store and prefix.
  */
 export function useCollection<Schema extends StandardSchemaV1>(
   source: StoreSource<Store<unknown>>,

@@ -10,7 +10,6 @@ import { raw } from '../api/codec.ts';
 import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort } from '../async/on-abort.ts';
-import { awaitRoom, roomKeyOf } from '../store/awaited-rooms.ts';
 import { forElementsOf } from '../store/internals.ts';
 import { openStore } from '../store/open-store.ts';
 import { serverOfPage } from '../store/server-of-page.ts';
@@ -96,8 +95,6 @@ export class SharedStore {
   readonly #end = new AbortController();
   #options: Options;
   #opening: State = notYet;
-  /** While the store has failed, its room still counts as awaited (awaited-rooms.ts), since `retry` may open it. This function ends that wait. */
-  #endWait: (() => void) | undefined;
   /** The state for each codec, each with its own handle of the store. */
   #openingBySlot = new WeakMap<CodecSlot, Opening<unknown>>();
   /** The `retry` of each codec, which also names the room for its early edits (named-room.ts). */
@@ -113,10 +110,6 @@ export class SharedStore {
     this.names = new Set([nameOf(options)]);
     this.#options = options;
     shared.add(this);
-  }
-
-  get room(): string {
-    return roomKeyOf(this.#options);
   }
 
   /** Returns the same object until the state changes. */
@@ -177,7 +170,6 @@ export class SharedStore {
 
   close(): void {
     this.#end.abort();
-    this.#endWait?.();
   }
 
   async #open(): Promise<void> {
@@ -231,8 +223,6 @@ export class SharedStore {
   #set(opening: State): void {
     if (this.#end.signal.aborted) return;
     this.#opening = opening;
-    this.#endWait?.();
-    if (opening.state === 'failed') this.#endWait = awaitRoom(this.room);
     this.#openingBySlot = new WeakMap();
     // The waiting edits begin before a component can make a later one.
     this.#settleEarly();

@@ -3,12 +3,11 @@
  * part that `useStore` and `StoreController` have in common.
  *
  * React may discard a render, so there are two steps: the component calls `next` with its options at each render, and `commit` once that render
- * is shown. Without options, or while their secret is missing, it has no room and opens nothing ([BIND-12]).
+ * is shown. Without options, or while their secret is undefined, it has no room and opens nothing ([BIND-12]).
  */
 import type { Codec } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
-import { awaitRoom, roomKeyOf, turnToRoom } from '../store/awaited-rooms.ts';
-import { lacksSecret, warnOfMissingSecret } from '../store/missing-secret.ts';
+import { hasUndefinedSecret } from '../store/missing-secret.ts';
 import { isCodec } from '../store/settings.ts';
 import { CodecSlot } from './codec-slot.ts';
 import { type EarlyEdit, naming, noRoom } from './named-room.ts';
@@ -18,13 +17,13 @@ type Options = SharedStoreOptions<unknown>;
 
 const noOptions = { room: '' };
 
-/** The store name and the room key of a component without a room. It matches no real store or room. */
+/** The store name of a component without a room. It matches no real store. */
 const nameless = 'no room';
 
 const codecOf = ({ codec }: Options): Codec<unknown> => (isCodec(codec) ? codec : raw);
 
 const nameIn = (options: Options | undefined): string =>
-  options && !lacksSecret(options) ? nameOf(options) : nameless;
+  options && !hasUndefinedSecret(options) ? nameOf(options) : nameless;
 
 export class StoreUse<T> implements StoreUser {
   options: SharedStoreOptions<T>;
@@ -35,9 +34,6 @@ export class StoreUse<T> implements StoreUser {
   /** The ports with which the component has found its store. Later ones are ignored, since inline ports are new objects at each render. */
   #ports: SharedStoreOptions<T>['ports'];
   #slot: CodecSlot;
-  /** True from the render in which the component changes its room until the commit of that render. */
-  #changesRoom = false;
-  #hasWarned = false;
 
   constructor(options: SharedStoreOptions<T> | undefined) {
     this.options = options || noOptions;
@@ -57,11 +53,7 @@ export class StoreUse<T> implements StoreUser {
     const name = nameIn(options);
     const codec = codecOf(options || noOptions);
     const isSameStore = name === this.#name || this.#find()?.names.has(name);
-    if (!isSameStore || this.#slot.differsFrom(codec)) {
-      const next = new StoreUse(options);
-      next.#changesRoom = !isSameStore;
-      return next;
-    }
+    if (!isSameStore || this.#slot.differsFrom(codec)) return new StoreUse(options);
     // This render hands out the `store` that will have the new codec.
     this.#slot = this.#slot.ownFor(codec);
     return this;
@@ -70,12 +62,6 @@ export class StoreUse<T> implements StoreUser {
   commit(options: SharedStoreOptions<T> | undefined): void {
     this.options = options || noOptions;
     this.#name = nameIn(options);
-    if (this.#changesRoom) turnToRoom(this.#roomKey());
-    this.#changesRoom = false;
-    if (lacksSecret(this.options) && !this.#hasWarned) {
-      this.#hasWarned = true;
-      warnOfMissingSecret(this.options, 'the component waits for it and opens nothing');
-    }
     const codec = codecOf(this.options);
     const slot = this.#slot.ownFor(codec);
     // Another component has begun to share the slot since `next`.
@@ -87,23 +73,13 @@ export class StoreUse<T> implements StoreUser {
   /** Opens or joins the shared store, and calls `changed` when its state changes. Returns a function that releases the store. */
   readonly follow = (changed: () => void): (() => void) => {
     this.changed = changed;
-    if (this.#name === nameless) {
-      // Records that the page awaits no room, so that an edit of a component which passes `store` reaches no room that opens later. The wait ends
-      // at once, so that it does not affect components that mount later (awaited-rooms.ts).
-      awaitRoom(nameless)();
-      return () => undefined;
-    }
-    return this.#findOrAdd().add(this);
+    return this.#name === nameless ? () => undefined : this.#findOrAdd().add(this);
   };
 
   /** Returns the same object until the state changes. */
   readonly now = (): Opening<T> =>
     // The slot has this component's codec, whose values are of its type.
     (this.#find()?.openingFor(this.#slot) as Opening<T> | undefined) ?? this.unopened;
-
-  #roomKey(): string {
-    return this.#name === nameless ? nameless : (this.#find()?.room ?? roomKeyOf(this.options));
-  }
 
   #findOrAdd(): SharedStore {
     if (!this.#find()?.hasBegun) this.#ports = this.options.ports;

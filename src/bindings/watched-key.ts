@@ -5,7 +5,7 @@
  * The invariant: an unchanged value stays the same object, so that it causes no render.
  */
 import type { Codec, Receipt, Store } from '../api/api.ts';
-import { ClosedError, DecodeError } from '../api/errors.ts';
+import { type ClosedError, DecodeError } from '../api/errors.ts';
 import { type StoreSource, storeOf } from '../store/extensions/store-source.ts';
 import { decoded } from '../store/requests/answers.ts';
 import { encodedBy } from '../store/validation.ts';
@@ -13,7 +13,7 @@ import type { SlotReader } from './codec-slot.ts';
 import { decodeReading, readsDifferently } from './decoded-reading.ts';
 import { keepFunctions } from './kept-functions.ts';
 import type { Edit, WriteOptions } from './key-edits.ts';
-import { isSameRoom, type NamedRoom, roomNamedBy } from './named-room.ts';
+import { isSameRoom, type NamedRoom, noStoreError, roomNamedBy } from './named-room.ts';
 import { isSame } from './same.ts';
 import { editKey, listenToKey, type Reading } from './shared-watch.ts';
 import { type HandleParts, partsOf } from './store-handle.ts';
@@ -166,10 +166,7 @@ export class WatchedKey<T> {
   /** Only an opening says for which store an edit may wait ([BIND-9]). */
   #whenOpen(edit: (opened: WatchedKey<T>) => Promise<Receipt>): Promise<Receipt> {
     const room = this.#room;
-    if (room === undefined)
-      throw new ClosedError(
-        'nothing was written: the store is not open yet; wait until its state is ready, or pass the result of useStore or the StoreController in place of `store`',
-      );
+    if (room === undefined) throw noStoreError();
     return new Promise((resolve, reject) => {
       // The handle has this component's codec, whose values are of its type.
       const start = (store: Store<unknown>): void => resolve(edit(new WatchedKey(store as Store<T>, this.#key)));

@@ -13,9 +13,8 @@ import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { type BrowserHost, browserHost } from '../browser/ports.ts';
 import { sealingOf } from '../room/sealed/sealing.ts';
 import { givenHost } from '../runtime/host.ts';
-import { awaitRoom, noteRoomOf, roomKeyOf } from './awaited-rooms.ts';
 import { identityOf } from './extensions/room-identity.ts';
-import { lacksSecret, warnOfMissingSecret } from './missing-secret.ts';
+import { checkHasSecret } from './missing-secret.ts';
 import { KeyedQueue } from './requests/keyed-queue.ts';
 import { checkBrowser } from './required-features.ts';
 import { asGiven, checkPorts, type StoreSettings, settingsOf } from './settings.ts';
@@ -27,27 +26,19 @@ import { NodeStore } from './store.ts';
  * of reach, only those of this browser ([SIG-7]).
  *
  * Rejects with a SignalingError if the server refuses this tab, with a StorageError or an UnsupportedError, with a TypeError for wrong
- * options, and with the signal's reason. Unless the signal has aborted, the window also gets the error as the `detail` of an event
+ * options or a missing secret, and with the signal's reason. Unless the signal has aborted, the window also gets the error as the `detail` of an event
  * `tabring-open-failed`.
  */
 export function openStore<T = Uint8Array>(options: StoreOptions<T>): Promise<Store<T>>;
 export async function openStore(given: StoreOptions<unknown>): Promise<Store<unknown>> {
   // An earlier failure no longer counts.
   takeFailure();
-  let endWait: (() => void) | undefined;
   try {
-    const opening = openInTurn(given);
-    const room = roomKeyOf(given);
-    endWait = awaitRoom(room);
-    const store = await opening;
-    noteRoomOf(store, room);
-    return store;
+    return await openInTurn(given);
   } catch (error) {
     // A badge has no store yet, and the caller may catch the error ([API-30]).
     if (!given?.signal?.aborted) announceFailure(error);
     throw error;
-  } finally {
-    endWait?.();
   }
 }
 
@@ -56,9 +47,9 @@ function openInTurn(given: StoreOptions<unknown>): Promise<Store<unknown>> {
   const options = asGiven(given);
   const settings = settingsOf(options);
   checkPorts(options);
+  checkHasSecret(given);
   const { signal } = options;
   throwIfAborted(signal);
-  if (lacksSecret(given)) warnOfMissingSecret(given, 'openStore opens the public room of that name');
   const opened = async (): Promise<Store<unknown>> => {
     let store: Store<unknown> | undefined;
     while (store === undefined) store = await open(options, settings);

@@ -87,6 +87,7 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
     isSecret,
     'a result of createSecret(), 43 characters, or of createSealedSecret(): a password would be guessed',
   ],
+  allowPublic: oneOf(true, false),
   onSecret: callable,
   invited: oneOf(true, false),
   readOnly: oneOf(true, false),

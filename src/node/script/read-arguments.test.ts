@@ -1,15 +1,21 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { createInvitation, formatInvitation } from '../../room/invitations/invitation.ts';
 import { readArguments } from './read-arguments.ts';
 
-test('[BIND-12] openStore warns of an undefined secret, unless the link has one', async () => {
-  const warn = vi.spyOn(console, 'warn').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  const missing: object = { secret: undefined };
-  const room = { room: '~list', signaling: 'ws://127.0.0.1:7420' };
-  await readArguments(room, undefined);
-  await readArguments(formatInvitation(createInvitation('list'), 'http://127.0.0.1:7420/'), missing);
-  expect(warn).not.toHaveBeenCalled();
-  await readArguments({ ...room, ...missing }, undefined);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('opens the public room')]]);
+const signaling = 'ws://127.0.0.1:7420';
+const missing: object = { secret: undefined };
+
+test.each([{ room: '~list' }, { room: 'list', ...missing }])(
+  '[SEC-40] a script opens %o only on purpose',
+  async (room) => {
+    await expect(readArguments({ ...room, signaling }, undefined)).rejects.toThrow('is missing');
+    const { invitation } = await readArguments({ ...room, signaling, allowPublic: true }, undefined);
+    expect(invitation).toEqual({ room: room.room, page: expect.any(URL) });
+  },
+);
+
+test('[SEC-40] an undefined secret does not replace that of a link', async () => {
+  const made = createInvitation('list');
+  const { invitation } = await readArguments(formatInvitation(made, 'http://127.0.0.1:7420/'), missing);
+  expect(invitation.secret).toBe(made.secret);
 });

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { addressFrom, type SignalingFunction, throwUnanswered } from '../../api/signaling-function.ts';
 import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
-import { lacksSecret, warnOfMissingSecret } from '../../store/missing-secret.ts';
+import { checkHasSecret } from '../../store/missing-secret.ts';
 import { asGiven, optionNames, settingsOf } from '../../store/settings.ts';
 import { checkNames, isObject } from '../../store/validation.ts';
 import { type Invitation, readInvitation } from '../invitation.ts';
@@ -61,8 +61,8 @@ async function read<T>(invited: Invitation | undefined, given: Options<T>): Prom
     invited && shared.signaling === undefined ? serverOf(invited.page) : readSignaling(shared.signaling);
   const closed = secret === undefined ? {} : { secret };
   settingsOf(asGiven({ ...shared, ...closed, room, signaling }));
-  if (lacksSecret({ ...given, ...closed, room }))
-    warnOfMissingSecret({ room }, 'openStore opens the public room of that name');
+  // A link says itself whether its room has a secret.
+  if (invited === undefined) checkHasSecret({ ...given, room });
   const page = invited?.page ?? pageOf(await firstAddressOf(signaling, signalingTimeoutMs, shared.signal));
   return {
     invitation: { room, ...closed, page },
