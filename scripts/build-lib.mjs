@@ -1,8 +1,8 @@
 /**
  * `npm run build:lib`: compiles the package's modules into lib/, with types and maps. Browsers cannot import
  * simple-peer, since it is no ES module. So the package contains it as one (simple-peer/build.mjs), and its only user
- * imports it by a relative path: an import map needs no entry for it. The same goes for X25519 of @noble/curves, which
- * existing import maps do not name.
+ * imports it by a relative path: an import map needs no entry for it. The same goes for X25519 of @noble/curves and base64
+ * of @scure/base, which existing import maps do not name.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -24,16 +24,10 @@ if (status !== 0) process.exit(1);
 buildSimplePeer('lib/src/network/simple-peer.js');
 importBundled('lib/src/network/webrtc/data-peer.js', simplePeer, '../simple-peer.js');
 const curves = '@noble/curves/ed25519.js';
-buildSync({
-  stdin: { contents: `export { x25519 } from '${curves}';`, resolveDir: process.cwd() },
-  absWorkingDir: process.cwd(),
-  outfile: 'lib/src/room/secret/x25519.js',
-  bundle: true,
-  format: 'esm',
-  external: ['@noble/hashes'],
-  sourcemap: true,
-});
+bundleParts(curves, 'x25519', 'lib/src/room/secret/x25519.js');
 importBundled('lib/src/room/secret/key-pair.js', curves, './x25519.js');
+bundleParts('@scure/base', 'base64, base64url', 'lib/src/wire/scure-base.js');
+for (const name of ['base64', 'base64-url']) importBundled(`lib/src/wire/${name}.js`, '@scure/base', './scure-base.js');
 await buildOneFile('lib/tabring.min.js');
 
 // Of the server's modules, those stay that the Worker or `tabring/node` imports.
@@ -70,4 +64,22 @@ function importBundled(module, library, file) {
   const parts = readFileSync(module, 'utf8').split(`'${library}'`);
   if (parts.length !== 2) throw new Error(`${module} does not import ${library} once`);
   writeFileSync(module, parts.join(`'${file}'`));
+}
+
+/**
+ * Writes some exports of a library into a module of the package.
+ * @param {string} library
+ * @param {string} names
+ * @param {string} outfile
+ */
+function bundleParts(library, names, outfile) {
+  buildSync({
+    stdin: { contents: `export { ${names} } from '${library}';`, resolveDir: process.cwd() },
+    absWorkingDir: process.cwd(),
+    outfile,
+    bundle: true,
+    format: 'esm',
+    external: ['@noble/hashes'],
+    sourcemap: true,
+  });
 }

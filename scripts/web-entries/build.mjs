@@ -83,7 +83,9 @@ export async function buildWebEntries() {
     entryPoints: ['web/offline/application-worker.ts'],
     outdir: 'lib/cli',
     minify: true,
-    banner: { js: '/*! Contains Workbox: Copyright 2018 Google LLC, MIT License. */' },
+    banner: {
+      js: '/*! Contains Workbox: Copyright 2018 Google LLC, and @noble/hashes: Copyright (c) 2022 Paul Miller. MIT License. */',
+    },
   });
   for (const { path, text } of types) writeFileSync(path, text);
 }

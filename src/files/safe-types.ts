@@ -2,6 +2,8 @@
  * An object URL has the page's origin, and a browser runs the scripts of an HTML or XML document that it opens from one. A file's type
  * is the uploader's text. So only types that are known to be passive reach a Blob ([BLOB-7]).
  */
+import { toBase64 } from '../wire/base64.ts';
+
 const passive = /^(?:(?:image|audio|video|font)\/[a-z0-9.-]+|text\/(?:plain|csv)|application\/(?:pdf|json|zip))$/;
 
 /** The type without its parameters. */
@@ -23,11 +25,5 @@ export function safeTypeOf(type: string): string {
 /** An `img` shows SVG only under its own type. It therefore gets a `data:` URL, which has no origin. */
 export async function urlOf(file: File, type: string): Promise<string> {
   if (essenceOf(type) !== 'image/svg+xml') return URL.createObjectURL(file);
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  // Three bytes are four characters, so parts of such a length can be joined.
-  const partBytes = 3 * 4096;
-  let url = 'data:image/svg+xml;base64,';
-  for (let at = 0; at < bytes.length; at += partBytes)
-    url += btoa(String.fromCharCode(...bytes.subarray(at, at + partBytes)));
-  return url;
+  return `data:image/svg+xml;base64,${toBase64(new Uint8Array(await file.arrayBuffer()))}`;
 }

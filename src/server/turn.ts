@@ -2,9 +2,11 @@
  * A TURN server for the tabs of this signaling server ([NET-6]). With a secret, each tab gets its own credentials, which
  * expire: coturn calls this scheme `use-auth-secret`. Only this server and the TURN server know the secret.
  */
+
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
+import { toBase64 } from '../wire/base64.ts';
 import { parseIceUrl } from '../wire/signaling/ice-url.ts';
 import { listOf } from './origins.ts';
 
@@ -70,5 +72,5 @@ export function credentialsOf(turn: TurnOptions, node: string, now = Date.now())
   const { urls, secret } = turn;
   const username = `${Math.floor(now / 1000) + lifetimeSeconds}:${node}`;
   const signature = hmac(sha1, utf8ToBytes(secret), utf8ToBytes(username));
-  return { urls, username, credential: btoa(String.fromCharCode(...signature)) };
+  return { urls, username, credential: toBase64(signature) };
 }

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { KeyError, ValueTooLargeError } from '../api/errors.ts';
 import { checkKey, checkQuorums, checkValue, describeValue } from './validation.ts';
 
-test.each(['a', '\0', 'k'.repeat(1024), '💡'.repeat(256), '\ufeffbom', 'ключ'])(
+test.each(['a', '\0', 'k'.repeat(1024), '💡'.repeat(256), '\ufeffbom', `\ufeff${'k'.repeat(200)}`, 'ключ'])(
   '[KEY-1] a key of 1–1024 bytes passes: %j',
   (key) => expect(() => checkKey(key)).not.toThrow(),
 );
 
-test.each(['', 'k'.repeat(1025), 'é'.repeat(513), '\ud800', 'a\udc00b', '\udc00\ud800', `\ufeff${'k'.repeat(200)}`])(
+test.each(['', 'k'.repeat(1025), 'é'.repeat(513), '\ud800', 'a\udc00b', '\udc00\ud800'])(
   '[KEY-1] any other key is a KeyError: %j',
   (key) => expect(() => checkKey(key)).toThrow(KeyError),
 );

@@ -99,10 +99,7 @@ export function checkSignal(signal: unknown): void {
 export function checkKey(key: unknown): asserts key is string {
   if (typeof key !== 'string') throw new KeyError(`a key is a string, not ${typeof key}`);
   if (key === '') throw new KeyError('a key has at least one character');
-  if (!isWellFormed(key))
-    throw new KeyError(
-      'a key is well-formed text: this one has a lone surrogate, or is long and begins with a byte order mark',
-    );
+  if (!isWellFormed(key)) throw new KeyError('a key is well-formed text: this one has a lone surrogate');
   // A character has at most three bytes.
   if (3 * key.length <= limits.keyBytes) return;
   // A character has at least one byte: a key with too many of them is refused without being encoded.

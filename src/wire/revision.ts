@@ -2,6 +2,7 @@
  * Tells the files of a build from other answers of its host ([APP-20]). The build, the service worker and `tabring check` share these rules.
  * A file's revision is the beginning of its SHA-256. Hosts add scripts to HTML and minify it, so a page also names its revision in a stamp.
  */
+import { bytesToHex } from '@noble/hashes/utils.js';
 
 export interface BuiltFile {
   /** Relative to the service worker. */
@@ -20,7 +21,7 @@ export const isPage = (path: string): boolean => /\.html?$/i.test(path);
 
 export async function revisionOf(content: ArrayBuffer): Promise<string> {
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', content), 0, revisionLength / 2);
-  return Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return bytesToHex(hash);
 }
 
 export async function isContentOf({ url, revision }: BuiltFile, content: ArrayBuffer): Promise<boolean> {

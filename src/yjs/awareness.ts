@@ -7,6 +7,7 @@ import {
   removeAwarenessStates,
 } from 'y-protocols/awareness';
 import { openPresence, type Presence, ValueTooLargeError } from '../index.ts';
+import { fromBase64, toBase64 } from '../wire/base64.ts';
 import { limits } from './limits.ts';
 
 interface State {
@@ -128,7 +129,7 @@ export class SharedAwareness {
     const client = this.#awareness.clientID;
     const bytes = state && encodeAwarenessUpdate(this.#awareness, [client], new Map([[client, state]]));
     try {
-      this.#presence.set(bytes ? { client, update: base64Of(bytes), lasts: true } : undefined);
+      this.#presence.set(bytes ? { client, update: toBase64(bytes), lasts: true } : undefined);
       return true;
     } catch (error) {
       if (error instanceof ValueTooLargeError) return false;
@@ -151,7 +152,7 @@ export class SharedAwareness {
       const meta = this.#awareness.meta.get(state.client);
       if (meta) meta.clock = -1;
       try {
-        applyAwarenessUpdate(this.#awareness, bytesOf(state.update), this.#origin);
+        applyAwarenessUpdate(this.#awareness, fromBase64(state.update), this.#origin);
         const applied = this.#awareness.meta.get(state.client);
         if (applied) applied.lastUpdated = Number.POSITIVE_INFINITY;
       } catch (error) {
@@ -162,5 +163,3 @@ export class SharedAwareness {
 }
 
 const lengthOf = (value: unknown): number => JSON.stringify(value)?.length ?? 0;
-const base64Of = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-const bytesOf = (base64: string): Uint8Array => Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));

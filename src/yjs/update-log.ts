@@ -9,6 +9,7 @@
  * Other keys, such as the `restored-…` of earlier versions, are left alone.
  */
 
+import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { ByteStore, Context, KeyChange } from '../index.ts';
 import { contains, type Extent, extentOf, unionOf } from './extent.ts';
 import { limits } from './limits.ts';
@@ -243,8 +244,7 @@ const onlyIn = (entry: Entry | undefined, other: Entry | undefined): Uint8Array[
 
 const partKey = (base: string, at: number, count: number): string => `${base}/${at + 1}-of-${count}`;
 
-const randomName = (): string =>
-  Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+const randomName = (): string => bytesToHex(randomBytes(12));
 
 function slotEntry(name: string, key: string, { values, dots, context, error }: KeyChange<Uint8Array>): Entry {
   const extent = onDemand(() => (error ? undefined : unionOf(values.map(extentOf))));

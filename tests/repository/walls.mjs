@@ -45,7 +45,7 @@ export const layers = [
 /** These import less than their layers allow: only their own files, and the given ones. */
 export const narrow = {
   // The server only introduces tabs, and knows nothing of their data.
-  'src/server': 'src/wire/{signaling,validation,version.ts}',
+  'src/server': 'src/wire/{signaling,validation,version.ts,base64.ts}',
   'signaling-server': 'src/{server,wire/signaling}',
   // The store reaches the network by a port.
   'src/store': 'src/{core,async,wire,api,room,runtime,browser}',
@@ -59,8 +59,9 @@ export const narrow = {
 
 /** Each library with the folders that may import it. Users of other entries need not install an optional peer. */
 export const libraries = {
-  '@noble/hashes pure-rand': 'src sim',
+  '@noble/hashes pure-rand': 'src sim web/words/value-text.ts',
   '@noble/ciphers @noble/curves': 'src/{room,keeper}',
+  '@scure/base': 'src/wire/{base64,base64-url}.ts',
   valibot: 'src/wire/validation cli sim/run',
   'simple-peer': 'src/network/webrtc',
   idb: 'src/browser/indexeddb sim/histories',

@@ -2,7 +2,9 @@
  * Any value that a codec may return, as text. Invariant: the text is no longer than is asked for, also of values that contain
  * themselves.
  */
+
 import { msg } from '@lit/localize';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { readFields } from '../../src/collection/item/item-format.ts';
 import { isItem } from '../../src/history/contents.ts';
 import { addWinsMap } from '../../src/index.ts';
@@ -54,7 +56,7 @@ export function mergedItem(siblings: readonly unknown[]): Readonly<Record<string
 function bytesText(bytes: Uint8Array, most: number, hasLines: boolean): ValueText {
   const text = textIn(bytes);
   if (text === undefined) {
-    const pairs = Array.from(bytes.subarray(0, most), (byte) => byte.toString(16).padStart(2, '0'));
+    const pairs = bytesToHex(bytes.subarray(0, most)).match(/../g) ?? [];
     return { kind: 'binary', ...firstOf([pairs.join(' ')], most) };
   }
   const json = jsonIn(text);

@@ -17,6 +17,7 @@ import type { KeyCopy } from '../../api/request-options.ts';
 import { md5Of, utf8Of } from '../../core/basics/utf8.ts';
 import { isChunk } from '../../core/ring/file-keys.ts';
 import { type KeyContext, nothing } from '../../core/version/state.ts';
+import { fromBase64, toBase64 } from '../../wire/base64.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 
 /** The bytes of a value: as JSON if `JSON.stringify` writes the same ones, else as text, else in base64. */
@@ -27,9 +28,7 @@ export const isRecord = (data: unknown): data is Readonly<Record<string, unknown
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-const inBase64 = (bytes: Uint8Array): Entry => ({
-  base64: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')),
-});
+const inBase64 = (bytes: Uint8Array): Entry => ({ base64: toBase64(bytes) });
 
 function entryOf(bytes: Uint8Array): Entry {
   try {
@@ -57,7 +56,7 @@ function bytesIn(entry: Readonly<Record<string, unknown>>): Uint8Array {
   if (typeof text === 'string') return utf8Of(text);
   if (typeof base64 !== 'string') throw new TypeError('it has no "value", and is not "deleted" either');
   try {
-    return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+    return fromBase64(base64);
   } catch {
     throw new TypeError('its "base64" is not valid');
   }

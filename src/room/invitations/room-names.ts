@@ -5,6 +5,7 @@
  *   kitchen   caf%C3%A9   our%20flat   names as they are
  *   :6b69746368656e20                  by its bytes, a name that would be read as another one: "kitchen " from an earlier build
  */
+import { bytesToHex } from '@noble/hashes/utils.js';
 
 /** No font shows these characters. Joiners, variants and tags are not among them: scripts and emoji need them. */
 const invisible =
@@ -28,7 +29,7 @@ export const tidied = (name: string): string =>
 export function segmentOf(name: string, read: (segment: string) => string): string {
   const plain = encodeURIComponent(name);
   if (nameIn(plain, read) === name) return plain;
-  return `:${Array.from(new TextEncoder().encode(name), (byte) => byte.toString(16).padStart(2, '0')).join('')}`;
+  return `:${bytesToHex(new TextEncoder().encode(name))}`;
 }
 
 export function nameIn(segment: string, read: (segment: string) => string): string {
