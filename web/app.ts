@@ -258,7 +258,9 @@ export class App extends LitElement {
       ${open ? this.#status(open, route) : nothing}
       <main id="main" tabindex="-1" @add-helpers=${this.#addHelpers}>
         ${open ? nothing : this.#newer.notice()}
-        ${'room' in route ? lessons : this.#arrived(route.page === 'replay' ? html`<tb-replay .packed=${route.packed}></tb-replay>` : lessons)}${'room' in route ? this.#main(route) : nothing}
+        ${'room' in route ? lessons : this.#arrived(route.page === 'replay' ? html`<tb-replay .packed=${route.packed}></tb-replay>` : lessons)}
+        ${open ? this.#shop(open, route.page === 'cart') : nothing}
+        ${'room' in route ? this.#main(route) : nothing}
       </main>
       ${'room' in route ? about(this.rest && this.arrival === 'there') : nothing}
       <tb-announcer></tb-announcer>`;
@@ -354,7 +356,7 @@ export class App extends LitElement {
     return this.#arrived(html`<tb-ring .session=${session} .route=${route}></tb-ring>`);
   }
 
-  /** The shop stays while the ring is shown, so that the receipt of the last change is kept. It gets no new views meanwhile. */
+  /** The shop stays while other pages are shown, because only it knows the receipt, the cut and the merge. It gets no new views meanwhile. */
   #shop(session: OpenSession, isShown: boolean) {
     const given = guard([isShown ? session : session.store], () => session);
     const shown = this.hash === undefined ? { room: session.room, cart: this.#cart } : undefined;
@@ -386,8 +388,7 @@ export class App extends LitElement {
         </section>`;
       case 'open':
         if (this.#helpers.isAwaited) return waiting(joining());
-        return html`${this.#shop(session, route.page === 'cart')}
-          ${route.page === 'ring' ? this.#ring(session, route) : nothing}`;
+        return route.page === 'ring' ? this.#ring(session, route) : nothing;
       default:
         return session satisfies never;
     }

@@ -83,3 +83,26 @@ test('a visitor who returns by the plain URL is offered the last cart, also afte
   await expect(page.getByTestId('line-honey')).toBeVisible();
   await expect(offer).toBeHidden();
 });
+
+test('a cut and its merge outlast a visit to the lessons and to the replay', async ({ page, server }) => {
+  const follow = (name: string) => page.getByRole('link', { name, exact: true }).click();
+  const there = page.getByTestId('side-there').getByRole('listitem');
+  await page.goto(server.url);
+  await expect(page.getByTestId('line-loaf')).toBeVisible();
+  await press(page, 'Cut the network');
+  await expect(there).toHaveCount(3);
+  const shown = await there.allTextContents();
+  await follow('Lessons');
+  await expect(page.getByTestId('cart')).toBeHidden();
+  await follow('Shop');
+  await expect(there).toHaveText(shown);
+
+  await press(page, 'Heal the network');
+  const merged = page.getByTestId('merge-result').getByRole('listitem');
+  const lines = ['1 × Basil', '1 × Eggs', '1 × Lemons', '1 × Sourdough'];
+  await expect(merged).toHaveText(lines);
+  await follow('Replay the split');
+  await expect(page.getByTestId('replay')).toBeVisible();
+  await page.goBack();
+  await expect(merged).toHaveText(lines);
+});

@@ -9,6 +9,11 @@ export interface Addition {
 /** The node of an editor, or of a tag. An editor's name is its node, a dot, and its session. */
 export const nodeOfEditor = (editor: string): NodeId => editor.slice(0, editor.lastIndexOf('.'));
 
+const undoMark = '-undo#';
+
+/** An undo sets the quantity, as a typed number does. So it has an editor of its own, whose tags tell the two apart. */
+export const undoTag = (tag: string): string => tag.replace(/#(?=\d+$)/, undoMark);
+
 /** For each item, the nodes of which some addition is left. */
 export const addersOf = ({ entries, seen }: AddWinsMap): ReadonlyMap<string, readonly NodeId[]> =>
   new Map(
@@ -51,10 +56,15 @@ export function editorsOf(cart: AddWinsMap, carts: readonly AddWinsMap[]): NodeI
   return [...new Set(news.map(([editor]) => nodeOfEditor(editor)))];
 }
 
-/** Whether the cart has a quantity of the item that was set, and that the other cart has not seen. */
-export function hasSetQuantity(cart: AddWinsMap, other: AddWinsMap, item: string): boolean {
+/** The largest quantity of the item that was set in the cart, and that the other cart has not seen. */
+export function setQuantityOf(cart: AddWinsMap, other: AddWinsMap, item: string) {
   const known = new Set(sharesOf(other, item).map(([tag]) => tag));
-  return sharesOf(addWinsMap.merge(cart, other), item).some(
-    ([tag, share]) => typeof share === 'object' && 'typed' in share && !known.has(tag),
-  );
+  return sharesOf(addWinsMap.merge(cart, other), item)
+    .flatMap(([tag, share]) =>
+      typeof share === 'object' && 'typed' in share && !known.has(tag)
+        ? { typed: share.typed, isUndo: tag.includes(undoMark) }
+        : [],
+    )
+    .sort((one, another) => one.typed - another.typed)
+    .at(-1);
 }

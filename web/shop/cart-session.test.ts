@@ -3,6 +3,7 @@ import { WatchedKey } from '../../src/bindings/watched-key.ts';
 import { addWinsMap, ClosedError, DecodeError, OverloadedError, type Receipt } from '../../src/index.ts';
 import { FixtureStore, type Scene } from '../fixtures/fixture-store.ts';
 import { CartSession, currentMerge } from './cart-session.ts';
+import { reasonsOf } from './merge-words.ts';
 
 const { add, emptyMap, setQuantity } = addWinsMap;
 const key = 'cart/main';
@@ -405,6 +406,20 @@ describe('versions edited apart', () => {
     expect(cart.state.merged).toBeUndefined();
   });
 
+  test('tell a removal and its undo from a typed quantity', async () => {
+    const { cart, store } = await openCart({ values: { [key]: [lemons] }, far: { [key]: values[key][0] } });
+    store.faults.cut(['fixturebbbbb']);
+    cart.remove('lemon');
+    cart.undoRemove();
+    await settled();
+    store.faults.heal();
+    await settled();
+    expect(cart.state.merged && reasonsOf(cart.state.merged)[0]?.sentence).toBe(
+      'Side A removed this, then put it back, so the cart has 2.',
+    );
+    expect(cart.state.adders.get('lemon')).toEqual(['fixtureaaaaa']);
+  });
+
   test('are explained also if a save has merged them before the watch has shown them', async () => {
     const { cart, store } = await openCart({ values: { [key]: [lemons] } });
     store.faults.cut(['fixturebbbbb']);
@@ -417,14 +432,49 @@ describe('versions edited apart', () => {
     expect(cart.state).toMatchObject({ merged: { isFromCut: true }, showsMerge: true });
   });
 
-  test.each([
-    [false, true],
-    [true, false],
-  ])('count as disconnected only if an open tab was silent (closed: %s)', async (closed, apart) => {
-    const { cart, store } = await openCart({ members: [...three, { status: 'unreachable', closed }] });
+  type Member = Scene['members'][number];
+  const up: Member = { status: 'up' };
+  const lost: Member = { status: 'unreachable' };
+  /** The third tab goes through these states. Then the store has the versions. */
+  async function stateAfter(states: readonly Member[], versions: readonly unknown[]) {
+    const members = [up, up, ...states.slice(0, 1)];
+    const { cart, store } = await openCart({ members, values: { [key]: [lemons] } });
+    for (const state of states) {
+      members[2] = state;
+      store.dispatchEvent(new Event('membership'));
+    }
+    cart.hear({ state: 'ready', values: [...versions], error: undefined });
+    return cart.state;
+  }
+  const boughtBy = (letter: string) => add(lemons, letter, 1, `fixture${letter.repeat(5)}.1#1`);
+
+  test.each<[string, Member[], boolean]>([
+    ['was out of reach', [up, lost, up], true],
+    ['was still connecting', [lost, up], false],
+    ['was late', [up, { status: 'suspect' }, up], false],
+    ['has reloaded', [up, { ...lost, closed: true }, lost, up], false],
+  ])('count as disconnected only if their tab was lost: it %s', async (_, states, apart) => {
+    const state = await stateAfter(states, [boughtBy('b'), boughtBy('c')]);
+    expect(state).toMatchObject({ merged: { apart, isFromCut: false }, showsMerge: apart });
+  });
+
+  test('do not count as disconnected because a third tab is out of reach', async () => {
+    for (const other of [boughtBy('b'), addWinsMap.remove(lemons, 'lemon')])
+      expect((await stateAfter([up, lost], [boughtBy('a'), other])).merged?.apart).toBe(false);
+  });
+
+  test('count as disconnected if the lost tab has only removed something', async () => {
+    const { merged } = await stateAfter([up, lost, up], [boughtBy('b'), addWinsMap.remove(lemons, 'lemon')]);
+    expect(merged?.apart).toBe(true);
+  });
+
+  test('are no part of a cut in which no tab has shopped', async () => {
+    const { cart, store } = await openCart({ values: { [key]: [lemons] } });
+    store.faults.cut(['fixturebbbbb']);
     store.faults.heal();
-    cart.hear({ state: 'ready', values: values[key], error: undefined });
-    expect(cart.state.merged?.apart).toBe(apart);
+    await cart.compare();
+    cart.hear({ state: 'ready', values: [boughtBy('b'), boughtBy('c')], error: undefined });
+    expect(cart.state).toMatchObject({ merged: { apart: false }, showsMerge: false });
   });
 
   test('are written back as one after a while', async () => {

@@ -25,7 +25,8 @@ import {
 import { isExtra } from '../state/extra-copy.ts';
 import { crowdSize } from '../state/reachability.ts';
 import { outlastSlowDisk } from '../state/slow-disk.ts';
-import { addersOf } from './added-by.ts';
+import { Absences, hasSilentMember } from './absences.ts';
+import { addersOf, includes, undoTag } from './added-by.ts';
 import { Meeting, type Split } from './meeting.ts';
 import { linesOf, type MergeView, mergeView } from './merge-view.ts';
 import { type AskedReplica, everywhere, type Saved } from './receipt-chips.ts';
@@ -116,8 +117,10 @@ export class CartSession {
   readonly #closing = new AbortController();
   /** Makes a name for the next edit, which no other session of any tab uses. */
   readonly #tag: () => string;
+  readonly #undoTag: () => string;
   readonly #split: () => Split | undefined;
   readonly #meeting = new Meeting();
+  readonly #absences = new Absences();
   #local: AddWinsMap = emptyMap();
   /** The cart of the last save that has a receipt. */
   #written: AddWinsMap = emptyMap();
@@ -144,7 +147,9 @@ export class CartSession {
     this.#store = store;
     this.#changed = changed;
     this.#tag = createEditor(editor);
+    this.#undoTag = createEditor(editor);
     this.#split = split;
+    this.#absences.note(store.view());
     if (cutPeers(store.view()).length > 0) {
       this.state = { ...this.state, cut: { before: undefined, isOver: false } };
       this.#meeting.part({ isCut: true, split: split() });
@@ -176,7 +181,7 @@ export class CartSession {
   undoRemove(): void {
     const { removed } = this.state;
     // If two tabs undo the removal, the quantity must not double.
-    if (removed) this.setQuantity(removed.item, removed.quantity);
+    if (removed) this.#edit(setQuantity(this.#local, removed.item, removed.quantity, undoTag(this.#undoTag())));
   }
 
   retry(): void {
@@ -194,8 +199,10 @@ export class CartSession {
     this.#isComparing = true;
     const states = await this.#store.inspect(this.key, { values: true }).catch(() => undefined);
     this.#isComparing = false;
-    if (this.state.cut === cut && states?.every((state) => agrees(state, this.#local)))
-      this.#set({ cut: { ...cut, isSynced: true } });
+    if (this.state.cut !== cut || !states?.every((state) => agrees(state, this.#local))) return;
+    // If no tab has shopped during the cut, the cut explains no later merge.
+    if (cut.before && includes(cut.before, this.#local)) this.#apartUntil = 0;
+    this.#set({ cut: { ...cut, isSynced: true } });
   }
 
   dispose(): void {
@@ -255,7 +262,11 @@ export class CartSession {
     const crosses = ({ peer, state }: NodeView['links'][number]) =>
       state === 'open' && split?.sideOf(peer) !== split?.own;
     if (split && this.state.cut?.isOver === false) this.#meeting.learn(split);
-    const met = this.#meeting.hear(this.#local, carts, split !== undefined && !this.#store.view().links.some(crosses));
+    // Only siblings need the view, which is costly in a large room.
+    const isSealed = split
+      ? !this.#store.view().links.some(crosses)
+      : carts.length > 1 && !this.#absences.isAnyBack(this.#store.view());
+    const met = this.#meeting.hear(this.#local, carts, isSealed);
     const merged = met && (met.apart || !this.state.showsMerge) ? mergeView(met) : undefined;
     return merged && { merged, showsMerge: merged.apart };
   }
@@ -340,11 +351,13 @@ export class CartSession {
   /** Notes when other tabs are out of reach, and asks the replicas. */
   readonly #notice = (): void => {
     const view = this.#store.view();
-    const isApart = hasSilentMember(view) || cutPeers(view).length > 0;
+    if (performance.now() >= this.#apartUntil) this.#absences.forget();
+    const isApart = this.#absences.note(view) || cutPeers(view).length > 0;
     const { cut } = this.state;
     // For some seconds after a heal, the other side may count as silent.
     const isHealing = cut !== undefined && !cut.isSynced && performance.now() < this.#apartUntil;
-    if (isApart && this.#apartUntil !== Number.POSITIVE_INFINITY && !isHealing) this.#meeting.part({ isCut: false });
+    if (isApart && this.#apartUntil !== Number.POSITIVE_INFINITY && !isHealing)
+      this.#meeting.part({ isCut: false, before: this.#local, wasLost: this.#absences.wasLost });
     this.#noticeCut(view);
     if (isApart) this.#apartUntil = Number.POSITIVE_INFINITY;
     else if (this.#apartUntil === Number.POSITIVE_INFINITY) this.#apartUntil = performance.now() + meetingMs;
@@ -431,13 +444,6 @@ function agrees({ role, reachable, versions }: ReplicaState, cart: AddWinsMap): 
   const hasNews = changedLines(entries(cart), entries(values.reduce(merge, cart))).length > 0;
   return !hasNews && (role !== 'primary' || (reachable && holdsCart(versions, cart) === true));
 }
-
-/** A closed tab does not count, since it makes no edits. */
-const hasSilentMember = ({ members, heirOf }: NodeView): boolean =>
-  members.some(
-    ({ id, status, closed }) =>
-      (status === 'suspect' || status === 'unreachable') && !closed && !heirOf.some(({ node }) => node === id),
-  );
 
 const cutPeers = ({ links }: NodeView): NodeId[] =>
   links.filter(({ state }) => state === 'cut').map(({ peer }) => peer);

@@ -46,7 +46,7 @@ async function cutAmongHelpers() {
   await until(() => expect(itemsOf(cart.state.lines)).toEqual(['loaf']));
   await control.split(undefined);
   await until(() => expect(itemsOf(shopping.farLines)).toEqual(['eggs', 'loaf']));
-  return { cart, control };
+  return { cart, control, helpers };
 }
 
 test('if the visitor only watches, helpers shop on both sides, and healing merges their items', async () => {
@@ -59,6 +59,16 @@ test('if the visitor only watches, helpers shop on both sides, and healing merge
     expect([...mergedLines(cart.state.merged).keys()]).toEqual(expect.arrayContaining(['eggs', 'lemon'])),
   );
   expect(cart.state.merged?.apart).toBe(true);
+}, 120_000);
+
+test('a cart that opens during a cut claims no cart of the other side, and no helper shops for it', async () => {
+  const { helpers } = await cutAmongHelpers();
+  const cart = new CartSession(helpers.store, 'main', () => undefined);
+  const shopping = new HelperShopping(helpers, cart, () => undefined);
+  shopping.follow();
+  await vi.advanceTimersByTimeAsync(7000);
+  expect([shopping.farLines, shopping.lastPut]).toEqual([undefined, undefined]);
+  cart.dispose();
 }, 120_000);
 
 test('a cut that is healed right after an edit still shows its merge', async () => {

@@ -32,12 +32,14 @@ export class HelperShopping {
   readonly #cart: CartSession;
   readonly #changed: () => void;
   #timers: ReturnType<typeof setTimeout>[] = [];
-  #isCut = false;
+  #isCut: boolean;
 
   constructor(helpers: Helpers, cart: CartSession, changed: () => void) {
     this.#helpers = helpers;
     this.#cart = cart;
     this.#changed = changed;
+    // The helpers shop only in a cut that this cart has seen begin. Otherwise it cannot know what their side has.
+    this.#isCut = cart.state.cut?.isOver === false;
     this.#later(afterMs.first, () => {
       const { read, lines, cut } = cart.state;
       if (read && lines.length === 0 && !cut) this.#buy(helpers.nodes[1], wishes.first, emptyMap());

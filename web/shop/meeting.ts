@@ -30,8 +30,10 @@ export interface Met {
 export interface Parting {
   /** Whether this tab has cut links. Otherwise other tabs have only been silent. */
   readonly isCut: boolean;
-  /** The cart when the cut began. */
+  /** The cart when the cut began, or when this tab noticed the silence. */
   readonly before?: AddWinsMap | undefined;
+  /** Without a cut: whether a tab was among the silent ones. */
+  readonly wasLost?: (node: NodeId) => boolean;
   readonly split?: Split | undefined;
 }
 
@@ -70,7 +72,7 @@ export class Meeting {
 
   /**
    * Takes the store's versions. Undefined if they bring no merge, or nothing new about the last one.
-   * `ours`: this tab's cart without them. `isSealed`: no link crosses the split yet.
+   * `ours`: this tab's cart without them. `isSealed`: no link crosses the split yet, or no silent tab is back.
    */
   hear(ours: AddWinsMap, versions: readonly AddWinsMap[], isSealed: boolean): Met | undefined {
     const known = this.#sides;
@@ -87,7 +89,7 @@ export class Meeting {
     const found =
       known.length > 0 && goesOn ? sidesOf([...known.map(({ cart }) => cart), ...news], own) : sidesOf(first, ours);
     const sides = parting.split ? bySplit(found, own, parting.split, isSealed) : ordered(found, parting);
-    const met = this.#met(sides, parting);
+    const met = this.#met(sides, isPartedBy(parting, sides, isSealed) ? parting : undefined);
     if (met?.apart) this.#sides = sides;
     return met;
   }
@@ -100,8 +102,20 @@ export class Meeting {
     const before = last && isBaseOf(last, carts) ? last : undefined;
     // If the sides share a later cart than that of the cut, the cut has not parted them.
     const isLater = !atCut && before && parting?.before && includes(before, parting.before);
-    return { sides, before, isFromCut: atCut !== undefined, apart: parting !== undefined && !isLater };
+    const isFromCut = atCut !== undefined && parting?.isCut === true;
+    return { sides, before, isFromCut, apart: parting !== undefined && !isLater };
   }
+}
+
+/** While one tab is silent, two others may click at the same time. Their versions were not edited apart. */
+function isPartedBy({ wasLost }: Parting, sides: readonly Side[], isSealed: boolean): boolean {
+  if (!wasLost) return true;
+  const carts = sides.map(({ cart }) => cart);
+  return sides.some(({ cart, isOwn }) => {
+    const editors = editorsOf(cart, carts);
+    // A removal has no editor.
+    return editors.length > 0 ? editors.some(wasLost) : !isOwn && !isSealed;
+  });
 }
 
 const continuedBy = (cart: AddWinsMap, sides: readonly Side[]): Side[] =>

@@ -82,6 +82,7 @@ const signOf = ({ kind, amount }: Act): string =>
     took: `−${amount ?? ''}`,
     removed: `−${amount ?? ''}`,
     renewed: `=${amount}`,
+    restored: `=${amount}`,
     set: `=${amount}`,
   })[kind];
 

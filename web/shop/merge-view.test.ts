@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type AddWinsMap, addWinsMap } from '../../src/index.ts';
 import { nameMembers } from '../words/animals.ts';
+import { undoTag } from './added-by.ts';
 import { mergeView } from './merge-view.ts';
 import { briefChanges, reasonsOf } from './merge-words.ts';
 
@@ -26,6 +27,7 @@ const set =
     setQuantity(five, 'lemon', quantity, `${node}.1#1`);
 const removed: Edit = () => remove(five, 'lemon');
 const renewed: Edit = (node) => add(remove(five, 'lemon'), 'lemon', 5, `${node}.1#1`);
+const restored: Edit = (node) => setQuantity(remove(five, 'lemon'), 'lemon', 5, undoTag(`${node}.1#1`));
 const sidesOf = (edits: readonly Edit[]) => edits.map((edit, at) => edit(`node${at}`));
 const seen = 'a removal takes only what its side has seen';
 
@@ -41,6 +43,15 @@ describe('the sentence of a line that had 5', () => {
     [
       [set(2), set(3)],
       'Side A set the quantity to 2 and Side B set the quantity to 3; the larger number holds, so the cart has 3.',
+    ],
+    [[restored, removed], `Side A removed this, then put it back and Side B removed this; ${seen}, so the cart has 5.`],
+    [
+      [(node: string) => add(restored(node), 'lemon', 1, `${node}.2#1`), more(1)],
+      'Side A undid a removal, ending with 6 and Side B added 1; every change counts, so the cart has 7.',
+    ],
+    [
+      [(node: string) => add(set(2)(node), 'lemon', 1, `${node}.1#2`), more(1)],
+      'Side A set the quantity to 2, then changed it to 3 and Side B added 1; every change counts, so the cart has 4.',
     ],
     [[set(2), more(1)], 'Side A set the quantity to 2 and Side B added 1; every change counts, so the cart has 3.'],
     [

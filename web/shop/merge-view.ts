@@ -3,7 +3,7 @@
  * real merge, and a rule is named only if it leads to them.
  */
 import { type AddWinsMap, addWinsMap } from '../../src/index.ts';
-import { type Addition, additionsTo, hasSetQuantity, quantityOf } from './added-by.ts';
+import { type Addition, additionsTo, quantityOf, setQuantityOf } from './added-by.ts';
 import type { Met } from './meeting.ts';
 
 const { addWins, entries, merge, remove } = addWinsMap;
@@ -33,10 +33,12 @@ export interface MergeLine extends Line {
 export interface Act {
   /** The number of the side. */
   readonly side: number;
-  /** `renewed`: the side has removed the item, and added it again. */
-  readonly kind: 'added' | 'took' | 'removed' | 'renewed' | 'set';
-  /** How many it has added or taken; for `renewed` and `set`, how many it then had. Undefined if that is not known. */
+  /** `renewed`: the side has removed the item, and added it again. `restored`: it has removed the item, and undone that. */
+  readonly kind: 'added' | 'took' | 'removed' | 'renewed' | 'restored' | 'set';
+  /** How many it has added or taken; for `renewed`, `restored` and `set`, how many it then had. Undefined if that is not known. */
   readonly amount: number | undefined;
+  /** For `restored` and `set`, the quantity that the side has set, if it has changed that afterwards. */
+  readonly typed?: number;
   /** For `added`, the tabs that have done it, unless the side has also taken some away. */
   readonly additions?: readonly Addition[] | undefined;
 }
@@ -71,7 +73,8 @@ export function mergeView({ sides, before, isFromCut, apart }: Met): MergeView |
 function actSince(before: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act, 'side'> | undefined {
   const [was, is] = [quantityOf(before, item), quantityOf(cart, item)];
   if (is === 0) return was > 0 ? { kind: 'removed', amount: was } : undefined;
-  if (hasSetQuantity(cart, before, item)) return { kind: 'set', amount: is };
+  const set = actOfSetting(before, cart, item);
+  if (set) return set;
   if (was > 0 && quantityOf(merge(cart, remove(before, item)), item) === is) return { kind: 'renewed', amount: is };
   if (is > was) return { kind: 'added', amount: is - was, additions: additionsTo(before, cart, item) };
   return is < was ? { kind: 'took', amount: was - is } : undefined;
@@ -83,10 +86,17 @@ function actBeside(others: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act
   const [own, left] = [quantityOf(cart, item), quantityOf(merged, item)];
   const more = left - quantityOf(others, item);
   if (own === 0) return more < 0 ? { kind: 'removed', amount: undefined } : undefined;
-  if (hasSetQuantity(cart, others, item)) return { kind: 'set', amount: own };
+  const set = actOfSetting(others, cart, item);
+  if (set) return set;
   if (more > 0) return { kind: 'added', amount: more, additions: additionsTo(others, merged, item) };
   // A quantity stops at 0, so the side may have taken more than the others had left.
   return more < 0 ? { kind: 'took', amount: left > 0 ? -more : undefined } : undefined;
+}
+
+function actOfSetting(other: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act, 'side'> | undefined {
+  const set = setQuantityOf(cart, other, item);
+  const amount = quantityOf(cart, item);
+  return set && { kind: set.isUndo ? 'restored' : 'set', amount, ...(set.typed !== amount && { typed: set.typed }) };
 }
 
 function ruleOf({ acts, was, quantity }: Omit<MergeLine, 'rule'>): MergeLine['rule'] {
@@ -94,9 +104,9 @@ function ruleOf({ acts, was, quantity }: Omit<MergeLine, 'rule'>): MergeLine['ru
   const amounts = (...kinds: Act['kind'][]) =>
     acts.flatMap(({ kind, amount = 0 }) => (kinds.includes(kind) ? amount : []));
   const sum = (...kinds: Act['kind'][]): number => amounts(...kinds).reduce((total, amount) => total + amount, 0);
-  const set = amounts('set');
+  const set = amounts('set', 'restored');
   const hasRemoval = amounts('removed', 'renewed').length > 0;
-  if (hasRemoval && (quantity === 0 || amounts('added', 'set', 'renewed').length === 0)) return undefined;
+  if (hasRemoval && (quantity === 0 || amounts('added', 'set', 'restored', 'renewed').length === 0)) return undefined;
   const start = set.length > 0 || hasRemoval ? Math.max(0, ...set) : was;
   if (start !== undefined && quantity !== Math.max(0, start + sum('added', 'renewed') - sum('took'))) return undefined;
   if (set.length > 1) return 'largest';

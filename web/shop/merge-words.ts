@@ -33,7 +33,7 @@ function sentenceOf(line: MergeLine, isMany: boolean): string {
   const outcome = outcomeOf(line, isMany);
   if (acts.length === 0) return msg(str`The sides differed; after the merge, ${outcome}.`);
   const did = listed(
-    acts.map((act) => actText(act, isMany)),
+    acts.map((act) => actText(act, line.was, isMany)),
     4,
   );
   switch (rule) {
@@ -58,7 +58,7 @@ function outcomeOf({ acts, was, quantity }: MergeLine, isMany: boolean): string 
     : msg(str`the cart has ${amount}`);
 }
 
-function actText({ side, kind, amount }: Act, isMany: boolean): string {
+function actText({ side, kind, amount, typed }: Act, was: number | undefined, isMany: boolean): string {
   const who = sideName(side);
   switch (kind) {
     case 'added':
@@ -69,8 +69,15 @@ function actText({ side, kind, amount }: Act, isMany: boolean): string {
       return isMany ? msg(str`${who} removed these`) : msg(str`${who} removed this`);
     case 'renewed':
       return msg(str`${who} removed all, then added ${amount}`);
+    case 'restored':
+      if (amount !== was) return msg(str`${who} undid a removal, ending with ${amount}`);
+      return isMany
+        ? msg(str`${who} removed these, then put them back`)
+        : msg(str`${who} removed this, then put it back`);
     case 'set':
-      return msg(str`${who} set the quantity to ${amount}`);
+      return typed === undefined
+        ? msg(str`${who} set the quantity to ${amount}`)
+        : msg(str`${who} set the quantity to ${typed}, then changed it to ${amount}`);
   }
 }
 

@@ -52,8 +52,11 @@ export function momentOf(standing: Standing): Moment {
   return standing.isEmpty ? 'empty' : 'together';
 }
 
-/** The addresses of the pages to which a sentence may lead. */
+/** What a sentence may suggest next. */
 export interface Onward {
+  /** A student may only disconnect their own tab. */
+  readonly mayCut: boolean;
+  /** The addresses of these pages. */
   readonly ring: string;
   readonly lessons: string;
 }
@@ -63,8 +66,14 @@ export const sentences: Readonly<Record<Moment, (model: RoomModel, onward: Onwar
   alone: () => msg('This tab stores the cart alone. Open another tab, or add four simulated ones.'),
   unanswered: () => msg('You can keep shopping: the other tabs get your changes when they are back.'),
   connecting: () => msg('This tab is connecting to the others. You can keep shopping meanwhile.'),
-  empty: () => msg('These tabs store one cart, without a server. Add something, then cut the network.'),
-  together: () => msg('These tabs store one cart, without a server. Now cut the network, and keep shopping.'),
+  empty: (_, { mayCut }) =>
+    mayCut
+      ? msg('These tabs store one cart, without a server. Add something, then cut the network.')
+      : msg('These tabs store one cart, without a server. Add something, then disconnect this tab.'),
+  together: (_, { mayCut }) =>
+    mayCut
+      ? msg('These tabs store one cart, without a server. Now cut the network, and keep shopping.')
+      : msg('These tabs store one cart, without a server. Disconnect this tab, and keep shopping.'),
   joined: ({ newcomer }) => (newcomer ? joined(newcomer) : ''),
   visitors: ({ you }) =>
     you.role === 'visitor'
@@ -78,7 +87,10 @@ export const sentences: Readonly<Record<Moment, (model: RoomModel, onward: Onwar
   'changed there': () => msg('The other side keeps shopping, but your cart cannot see it. Change yours, too.'),
   'two versions': () => msg('Both sides have changed the cart, so it has two versions. Now heal the network.'),
   healed: () => msg('The network is back, and the tabs are syncing what they missed.'),
-  synced: () => msg('The tabs have the same cart again. Next, cut once more and shop on both sides.'),
+  synced: (_, { mayCut }) =>
+    mayCut
+      ? msg('The tabs have the same cart again. Next, cut once more and shop on both sides.')
+      : msg('The tabs have the same cart again.'),
   merged: (_, { ring, lessons }) =>
     msg(html`One cart again. Next, explore <a href=${ring}>the ring</a> or take <a href=${lessons}>the lessons</a>.`),
 };

@@ -225,6 +225,7 @@ export class Stage extends LitElement {
     const { label, sign, press } = this.#mainButton(session, standing.company);
     const merged = cart.showsMerge ? cart.merged : undefined;
     const onward = {
+      mayCut: session.authority.mayCommand,
       ring: invitationTo({ page: 'ring', room: session.room, key: this.keyName }),
       lessons: formatRoute({ page: 'learn' }),
     };
