@@ -11,6 +11,10 @@ class NothingToPick extends Error {
   override readonly message = 'pick has got nothing to choose from';
 }
 
+/** In one line. An action may throw any value. */
+export const errorText = (error: unknown): string =>
+  (typeof Object(error).stack === 'string' ? String(error) : sourceOf(error)).replace(/\n.*/s, '');
+
 export class ActionCall {
   /** `returned`: its tab has yet to save its writes. */
   state: 'running' | 'skipped' | 'thrown' | 'returned' | 'acknowledged' = 'running';
@@ -35,7 +39,7 @@ export class ActionCall {
     const end = {
       running: ', never returns',
       skipped: ', has nothing to pick',
-      thrown: `, throws ${String(this.#outcome.error).split('\n')[0]}`,
+      thrown: `, throws ${errorText(this.#outcome.error)}`,
       returned: ', not acknowledged',
       acknowledged: '',
     }[this.state];

@@ -1,5 +1,5 @@
 /** A search that cannot have found a merge bug must not look like one that has found none. */
-import type { ActionCall } from './calls.ts';
+import { type ActionCall, errorText } from './calls.ts';
 
 /** Whether a tab has written while it lacked another tab's write: of any key, and of the same key or document. */
 export interface Concurrency {
@@ -23,6 +23,20 @@ export function checkCalls(caller: string, calls: readonly TriedCall[]): void {
     if (succeeded.size === 0 || failed.filter((other) => other.action === action).length > mostFailedCalls)
       throw new Error(`${caller}: the action ${action} has never succeeded. It has ended with ${cause}`, { cause });
   if (succeeded.size === 0) throw new Error(`${caller}: no action was acknowledged, so nothing was tested: ${advice}`);
+  warnOfThrownCalls(caller, calls);
+}
+
+/** The check must allow for any outcome of a call that has thrown, so such a call has tested little. */
+function warnOfThrownCalls(caller: string, calls: readonly TriedCall[]): void {
+  const made = calls.filter(({ state }) => state !== 'skipped');
+  const thrown = made.filter(({ state }) => state === 'thrown');
+  if (thrown.length === 0) return;
+  const lines = [...new Set(thrown.map(({ action }) => action))].map((name) => {
+    const [own = [], all = []] = [thrown, made].map((some) => some.filter(({ action }) => action === name));
+    return `  ${name}: ${own.length} of ${all.length} calls, first with ${errorText(own[0]?.error)}`;
+  });
+  const heading = `${caller}: ${thrown.length} of ${made.length} calls have thrown, and the check has taken them as uncertain.`;
+  console.warn([heading, ...lines].join('\n'));
 }
 
 export function checkConcurrency(histories: readonly Concurrency[]): void {

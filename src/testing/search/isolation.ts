@@ -1,5 +1,7 @@
 /** Gives a history the process to itself, and finds out what it has asked of the real world. */
+
 import { MessageChannel } from 'node:worker_threads';
+import { realProcess } from './real-process.ts';
 
 const errorEvents = ['uncaughtException', 'unhandledRejection'] as const;
 
@@ -50,7 +52,7 @@ export async function isolated(body: () => Promise<void>): Promise<Traces> {
 
 /** Returns the function that gives the events back to the test runner. */
 function takeErrors(take: (error: unknown) => void): () => void {
-  const emitter: NodeJS.EventEmitter = process;
+  const emitter: NodeJS.EventEmitter = realProcess;
   const earlier = errorEvents.map((name) => [name, emitter.rawListeners(name)] as const);
   for (const name of errorEvents) emitter.removeAllListeners(name).on(name, take);
   return () => {

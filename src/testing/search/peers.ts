@@ -1,7 +1,7 @@
 /** Loads the optional peers of the search. No other entry of the package needs them. */
 export interface Peers {
   readonly timers: Pick<typeof import('@sinonjs/fake-timers'), 'createClock'>;
-  readonly fc: typeof import('fast-check');
+  readonly fc: Pick<typeof import('fast-check'), 'subarray'>;
   /** Set if the test has loaded Yjs. */
   readonly yjs: typeof import('yjs') | undefined;
 }
@@ -15,7 +15,6 @@ const missing = (name: string) => (cause: unknown) => {
 export async function loadPeers(): Promise<Peers> {
   const timers = await import('@sinonjs/fake-timers').catch(missing('@sinonjs/fake-timers'));
   const fc = await import('fast-check').catch(missing('fast-check'));
-  if (Number.parseInt(fc.__version, 10) < 3) throw new Error('search needs fast-check 3 or newer. Update that package');
   const yjs = '__ $YJS$ __' in globalThis ? await import('yjs').catch(() => undefined) : undefined;
   return { timers, fc, yjs };
 }

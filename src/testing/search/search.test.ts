@@ -3,7 +3,8 @@ import { setTimeout as realSleep } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
 import { sleep } from '../../async/sleep.ts';
-import { createSealedSecret, json, openCollection, type Store } from '../../index.ts';
+import { type Collection, createSealedSecret, json, openCollection, type Store } from '../../index.ts';
+import { internalsOf } from '../../store/internals.ts';
 import type { Calls, HistoryOptions, SearchOptions, Step } from './api.ts';
 import { counting, rightApps, wrongApps } from './apps.fixture.ts';
 import { search } from './index.ts';
@@ -64,6 +65,62 @@ test('the report does not blame a read for a write that a crash has lost', async
   expect(message).toMatch(/All tabs read Set\(1\) { 'item 2' }.*tab 1 writes "list": \["item 1"\]/s);
   expect(message).not.toMatch(/concurrent|DROPPED/);
 });
+
+test('the report shows a changed number with its earlier value, and tells an increment from a patch', async () => {
+  type App = { store: Store<unknown>; products: Collection<{ stock: number }> };
+  const actions: SearchOptions<App, unknown>['actions'] = {
+    start: ({ store, products }) =>
+      Promise.all([store.put('till', 300), store.put('sizes', [3]), products.set('tea', { stock: 5 })]),
+    cash: ({ store }) => store.update('till', () => 600),
+    resize: ({ store }) => store.update('sizes', () => [-4]),
+    sell: ({ products }) => products.increment('tea', 'stock', -1),
+    count: ({ products }) => products.patch('tea', { stock: 3 }),
+  };
+  const { message } = await failureOf(
+    search<App, unknown, unknown>({
+      store: { codec: json() },
+      open: async (store) => ({ store, products: await openCollection(store, 'product/') }),
+      actions,
+      read: () => 0,
+      check: () => false,
+      steps: Object.keys(actions).map((action, id) => ({ action, tab: 1, id })),
+    }),
+  );
+  expect(message.match(/(?<=writes )".*/g)?.slice(3)).toEqual([
+    '"till": 300 → 600',
+    '"sizes": +(-4), -(3)',
+    '"product/tea": stock: 5 → 4 by increment',
+    '"product/tea": stock: 4 → 3',
+  ]);
+});
+
+test.each(['set', 'seed'] as const)(
+  'the report says if an edit has beaten the delete of an item from %s',
+  async (make) => {
+    const cut: Step = { fault: 'cut', groups: [[1], [2, 3]] };
+    const step = (action: string, tab: number): Step => ({ action, tab, id: tab });
+    const reportOf = async (...steps: Step[]) => {
+      const searching = search<Collection<{ n: number }>, unknown>({
+        open: (store) => openCollection(store, 'item/'),
+        actions: {
+          make: (items) => items[make]('one', { n: 1 }),
+          edit: (items) => items.patch('one', { n: 2 }),
+          remove: (items) => items.delete('one'),
+        },
+        read: (items) => items.get('one'),
+        check: () => false,
+        steps: [step('make', 1), ...steps],
+      });
+      return (await failureOf(searching)).message;
+    };
+    const overruled = /n: 2 }.*tab 1 deletes "item\/one"\n +! +OVERRULED by tab 2's write/s;
+    expect(await reportOf(cut, step('remove', 1), step('edit', 2))).toMatch(overruled);
+    expect(await reportOf(cut, step('edit', 2), step('remove', 1), { fault: 'heal' }, step('edit', 3))).toMatch(
+      overruled,
+    );
+    expect(await reportOf(step('edit', 2), step('remove', 1), step('make', 2))).not.toContain('OVERRULED');
+  },
+);
 
 test('the report says if its steps fail only for some orders of the siblings', async () => {
   const actions: Plain['actions'] = { add: (store, { tab }) => store.put('list', tab) };
@@ -130,6 +187,7 @@ test('the check learns which calls were acknowledged, and which may have happene
   const check: Plain['check'] = (_, calls) => {
     told = calls;
   };
+  vi.spyOn(console, 'warn').mockReturnValue();
   await search(list({ actions, steps, check, runs: 1 }));
   expect(told).toEqual({
     acknowledged: [{ action: 'add', id: 1, tab: 1, picks: ['a'], result: 'a' }],
@@ -146,6 +204,31 @@ test("the check waits for an application's timers, which end with their page", a
   const { message } = await failureOf(search(list({ actions: { add: later }, runs: 20 })));
   expect(message).toMatch(/left 2 of.*fault: '(reload|crash)'/s);
 });
+
+test.each(['crash', 'reload'] as const)(
+  'after a %s, no code of the page runs, and its store stays as it was',
+  async (fault) => {
+    const stores: Store<unknown>[] = [];
+    const late: string[] = [];
+    let isOver = false;
+    const open: Plain['open'] = (store, { tab }) => {
+      if (tab > 1 || stores.push(store) > 1) return store;
+      const note = (what: string) => () => void (isOver && late.push(what));
+      setInterval(note('timer'), 10);
+      store.closed.addEventListener('abort', note('closed'));
+      internalsOf(store)
+        .steps?.()
+        .read({ before: note('step'), after: note('step') });
+      return store;
+    };
+    const end = () => {
+      isOver = true;
+    };
+    const steps: Step[] = [adds(1, 1), { fault, tab: 1, nextMs: 0 }, { action: 'end', tab: 2, id: 2 }, adds(1, 3)];
+    await search(list({ open, actions: { add, end }, steps, check: () => true, runs: 1 }));
+    expect([stores.length, late]).toEqual([2, []]);
+  },
+);
 
 test('the check waits for an application that shows changes late', async () => {
   const open = async (store: Store<unknown>) => {
@@ -218,6 +301,13 @@ test.each([false, true])(
   },
 );
 
+test('a search works while fake timers hold back microtasks', async () => {
+  vi.useFakeTimers({ toFake: ['queueMicrotask', 'setTimeout', 'setImmediate', 'Date', 'performance'] });
+  const faked = queueMicrotask;
+  await search(list());
+  expect(queueMicrotask).toBe(faked);
+});
+
 const never = () => new Promise(() => undefined);
 const broken = () => Object(undefined).items.length;
 
@@ -275,6 +365,17 @@ test('a search that has tested no merge does not pass silently', async () => {
   expect(warning).not.toHaveBeenCalled();
   await search(list({ actions: { add: (store, { id }) => store.put(`item/${id}`, id) }, check }));
   expect(warning.mock.calls).toEqual([[expect.stringContaining('the same key')]]);
+});
+
+test('a search that passes says which actions have thrown, and how often', async () => {
+  const warning = vi.spyOn(console, 'warn').mockReturnValue();
+  const sell: Plain['actions'][string] = (store, context) =>
+    context.id > 2 ? Promise.reject(new Error('sold out')) : add(store, context);
+  const steps = [adds(1, 1), ...[2, 3, 4].map((id) => ({ action: 'sell', tab: 1, id }))];
+  await search(list({ actions: { add, sell }, steps, runs: 2 }));
+  expect(warning).toHaveBeenCalledExactlyOnceWith(
+    expect.stringMatching(/^search: 4 of 8 calls have thrown.*\n {2}sell: 4 of 6 calls, first with Error: sold out$/),
+  );
 });
 
 test.each<[object, string]>([

@@ -1,5 +1,5 @@
 /**
- * Makes a failing history smaller. fast-check removes and simplifies steps. Real tabs cannot repeat a race of milliseconds, so a
+ * Makes a failing history smaller. fast-check chooses the steps to remove. Real tabs cannot repeat a race of milliseconds, so a
  * history in which a cut has the same effect counts as simpler.
  */
 import type { Step } from './api.ts';
@@ -8,22 +8,12 @@ import { type History, hitsAnyPath, numbersTo } from './steps.ts';
 
 /** `fails` resolves with false for any history once it has had enough. */
 export async function shrink(failing: History, fails: (history: History) => Promise<boolean>, { fc }: Peers) {
-  class Steps extends fc.Arbitrary<Step> {
-    generate(): never {
-      throw new Error('the seed draws the steps, so that they do not depend on the version of fast-check');
-    }
-    canShrinkWithoutContext(_: unknown): _ is Step {
-      return true;
-    }
-    shrink({ nextMs, ...step }: Step) {
-      return fc.Stream.of<Step>(...(nextMs === undefined ? [] : [step])).map((each) => new fc.Value(each, undefined));
-    }
-  }
-  const lists = fc.array(new Steps());
-
   function* smallerThan(history: History): Generator<History> {
     for (const tab of numbersTo(history.tabs > 2 ? history.tabs : 0).reverse()) yield withoutTab(history, tab);
-    for (const { value: steps } of lists.shrink([...history.steps], undefined)) yield { ...history, steps };
+    const steps = [...history.steps];
+    for (const { value } of fc.subarray(steps).shrink(steps, undefined)) yield { ...history, steps: value };
+    for (const [at, step] of steps.entries())
+      if (step.nextMs !== undefined) yield { ...history, steps: steps.with(at, withoutOverlap(step)) };
   }
 
   const tried = new Set<string>();
@@ -47,6 +37,8 @@ export async function shrink(failing: History, fails: (history: History) => Prom
   return calm ? smallest(calm) : small;
 }
 
+const withoutOverlap = ({ nextMs: _, ...step }: Step): Step => step;
+
 const isRace = (step: Step): boolean =>
   step.nextMs !== undefined || ('fault' in step && ['slow', 'stall', 'cutOneWay'].includes(step.fault));
 
@@ -55,7 +47,7 @@ function* withCutFor(history: History): Generator<History> {
   const cut: Step = { fault: 'cut', groups: numbersTo(history.tabs).map((tab) => [tab]) };
   const steps = history.steps
     .filter((step) => 'action' in step || ['reload', 'crash', 'clock'].includes(step.fault))
-    .map(({ nextMs: _, ...step }): Step => step);
+    .map(withoutOverlap);
   for (let from = 0; from < steps.length; from++)
     for (let to = steps.length; to > from; to--)
       yield { ...history, steps: steps.toSpliced(to, 0, { fault: 'heal' }).toSpliced(from, 0, cut) };

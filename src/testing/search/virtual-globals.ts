@@ -1,8 +1,10 @@
 /** Replaces the global clocks, timers and random numbers with those of the page that runs, for the time of one history. */
+
 import { promisify } from 'node:util';
 import { dateAt } from './date-at.ts';
 import { thrown } from './failure.ts';
 import type { Peers } from './peers.ts';
+import { realNextTick } from './real-process.ts';
 import type { VirtualTime } from './virtual-time.ts';
 import type { Watchdog } from './watchdog.ts';
 
@@ -58,7 +60,8 @@ export class VirtualGlobals {
       clock.clearTimeout(handle);
     };
     const setVirtual = setter(clock.setTimeout);
-    const queueReal = queueMicrotask;
+    // A test runner's fake timers hold back ticks and microtasks until the test moves their clock.
+    this.#replace(process, { nextTick: realNextTick() });
     this.#replace(globalThis, {
       setTimeout: Object.assign(setVirtual, { [promisify.custom]: (ms: number) => time.sleep(ms, time.page) }),
       setInterval: setter(clock.setInterval),
@@ -66,7 +69,7 @@ export class VirtualGlobals {
       clearTimeout: clearer(clearTimeout),
       clearInterval: clearer(clearInterval),
       clearImmediate: clearer(globalThis.clearImmediate),
-      queueMicrotask: (call: () => void) => void (this.#watchdog.isSpinning() || queueReal(call)),
+      queueMicrotask: (call: () => void) => void (this.#watchdog.isSpinning() || Promise.resolve().then(call)),
       MessageChannel: class {
         readonly port1: VirtualPort = new VirtualPort(() => this.port2);
         readonly port2: VirtualPort = new VirtualPort(() => this.port1);

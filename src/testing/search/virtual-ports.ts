@@ -90,7 +90,8 @@ export class VirtualPorts {
     const storage = new MemoryStorage(disk);
     const late = () => this.#time.sleep(diskMs, page);
     return {
-      open: storage.open,
+      // The next page of the tab takes the disk from this one, which has ended by then and must not hear of it.
+      open: (onLost) => storage.open(() => void this.#time.post(page, 0, onLost)),
       write: (batch) => late().then(() => storage.write(batch)),
       read: (read) => late().then(() => storage.read(read)),
       close: () => late().then(storage.close),

@@ -3,11 +3,12 @@
  * numbers and timers are then the global ones. Invariant: a history never yields to the real event loop, so no other code sees virtual time, and
  * no real event reaches a page.
  */
-import { nextTick } from 'node:process';
+
 import { swapLastIdTime } from '../../collection/editing/new-id.ts';
 import { Chance } from './chance.ts';
 import { type Failure, thrown } from './failure.ts';
 import type { Peers } from './peers.ts';
+import { realNextTick } from './real-process.ts';
 
 /** A history begins at this wall time on every machine. */
 const epoch = Date.UTC(2027, 0, 4, 12);
@@ -82,6 +83,7 @@ export class VirtualTime {
       hasEnded = true;
     });
     const realIdTime = swapLastIdTime(0);
+    const nextTick = realNextTick();
     // Node.js runs a tick once there is no microtask left.
     for (await new Promise(nextTick); !hasEnded && !this.failure; await new Promise(nextTick)) {
       this.tasks += 1;

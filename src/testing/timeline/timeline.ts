@@ -2,14 +2,18 @@
  * The faults, writes and merges of a test in one text, which marks each merge that dropped data. The writers report their contexts,
  * so its histories are exact where the inspector's are uncertain.
  */
+
 import { isHidden } from '../../api/room-keys.ts';
+import { isSeedText } from '../../collection/item/item-format.ts';
 import { tombstone } from '../../collection/item/markers.ts';
 import { type Dot, dotName } from '../../core/ids.ts';
-import { contentOf, isItem, type Part } from '../../history/contents.ts';
+import { covers } from '../../core/version/seen.ts';
+import { contentOf, isItem } from '../../history/contents.ts';
 import type { VersionNode } from '../../history/graph.ts';
 import { isDelete, KeyHistory } from '../../history/key-history.ts';
 import { conflictsAmong, type Loss, lossesOf, rivalNumbersOf } from '../../history/losses.ts';
 import { parentsOf, Story } from '../../history/story.ts';
+import { changesInWords } from './changes.ts';
 import type { OwnWrite } from './own-writes.ts';
 
 /** `ms`: since the test began. */
@@ -58,7 +62,7 @@ export function timelineOf(happenings: readonly Happening[], isStored: IsStored,
   const keys = new Map<string, KeyLines>();
   for (const each of shown) {
     if ('text' in each) continue;
-    const lines = keys.get(placeOf(each.write)) ?? new KeyLines(each.write.key, budget);
+    const lines = keys.get(placeOf(each.write)) ?? new KeyLines(each.write.key, budget, isStored);
     keys.set(placeOf(each.write), lines);
     lines.add(each);
   }
@@ -71,7 +75,7 @@ export function timelineOf(happenings: readonly Happening[], isStored: IsStored,
     'text' in each ? lineOf(secondsOf(each.ms), each.text) : noted(() => keys.get(placeOf(each.write))?.of(each) ?? []),
   );
   const read = jsonOfState(state);
-  return [...lines, ...[...keys.values()].flatMap((key) => noted(() => key.unmerged(read, isStored)))].join('\n');
+  return [...lines, ...[...keys.values()].flatMap((key) => noted(() => key.unmerged(read)))].join('\n');
 }
 
 /** Empty if the state is no tree. */
@@ -88,15 +92,17 @@ function jsonOfState(state: unknown): string {
 class KeyLines {
   readonly #key: string;
   readonly #budget: Budget;
+  readonly #isStored: IsStored;
   readonly #writes = new Map<string, Written>();
   readonly #story = new Story(new KeyHistory((stored) => new TextDecoder().decode(stored) === tombstone), (stored) =>
     contentOf(JSON.parse(new TextDecoder().decode(stored)), { textOf }),
   );
   #nodes: ReadonlyMap<string, VersionNode> | undefined;
 
-  constructor(key: string, budget: Budget) {
+  constructor(key: string, budget: Budget, isStored: IsStored) {
     this.#key = key;
     this.#budget = budget;
+    this.#isStored = isStored;
   }
 
   add(written: Written): void {
@@ -117,7 +123,8 @@ class KeyLines {
   of({ ms, tab, write }: Written): string[] {
     const node = this.#versions.get(dotName(write.dot));
     if (!node) return [];
-    if (isDelete(node.version)) return [lineOf(secondsOf(ms), `  ${tab} deletes ${textOf(this.#key)}`)];
+    if (isDelete(node.version))
+      return [lineOf(secondsOf(ms), `  ${tab} deletes ${textOf(this.#key)}`), ...this.#defeatOf({ ms, tab, write })];
     const merged = node.edges.length > 1 ? parentsOf(node).map(this.#nameOf).join(' and ') : undefined;
     const compares = this.#budget.allows(node.edges.length, write.json?.length ?? 0);
     const text = `  ${tab} ${merged ? 'merges' : 'writes'} ${textOf(this.#key)}${this.#changesOf(node, compares)}`;
@@ -127,11 +134,28 @@ class KeyLines {
     ];
   }
 
+  /** A delete removes only the versions that it has seen, so a concurrent edit keeps the key. */
+  #defeatOf({ ms, write: deletion }: Written): string[] {
+    const values = [...this.#versions.values()].flatMap((node) => {
+      const written = this.#writes.get(dotName(node.version.dot));
+      return written && !isDelete(node.version) && !isSeedText(written.write.json ?? '') ? { node, ...written } : [];
+    });
+    const stored = values.filter(({ write }) => this.#isStored(this.#key, write.dot));
+    const winner = values.find(({ write: { dot, context }, ms: writtenMs }) => {
+      const isConcurrent = !covers(context, deletion.dot) && !covers(deletion.context, dot);
+      // A later put without a context has made the key anew.
+      const isEdit = context.length > 0 || writtenMs <= ms;
+      return isConcurrent && isEdit && stored.some(({ node }) => covers(node.clock, dot));
+    });
+    const reason = 'the delete has not seen that edit, so the key keeps a value';
+    return winner ? [lineOf('!', `    OVERRULED by ${this.#nameOf(winner.node)}: ${reason}`)] : [];
+  }
+
   /** Each reader merges these versions itself, so a loss needs no write. */
-  unmerged(read: string, isStored: IsStored): string[] {
+  unmerged(read: string): string[] {
     const replaced = new Set(this.#story.nodes.flatMap(parentsOf));
     const siblings = [...this.#versions.values()].filter(
-      (node) => !replaced.has(node) && !isDelete(node.version) && isStored(this.#key, node.version.dot),
+      (node) => !replaced.has(node) && !isDelete(node.version) && this.#isStored(this.#key, node.version.dot),
     );
     if (siblings.length < 2) return [];
     const contents = siblings.map(({ version }) => this.#story.contentOf(version));
@@ -180,12 +204,8 @@ class KeyLines {
     const changes = compares && node.edges.length === 1 ? this.#story.changesOf(node) : undefined;
     const whole = compares ? this.#story.contentOf(node.version)?.text : json;
     if (!changes?.isOwn) return whole === undefined ? '' : `: ${shortened(whole)}`;
-    const isChanged = ({ name }: Part) => name !== undefined && changes.added.some((part) => part.name === name);
-    const removed = changes.dropped.flatMap(({ parts }) => parts).filter((part) => !isChanged(part));
-    const parts = [
-      ...changes.added.map(({ text }) => `+${shortened(text)}`),
-      ...removed.map(({ text }) => `-${shortened(text)}`),
-    ];
+    const [before, after] = [...parentsOf(node), node].map(({ version }) => this.#story.contentOf(version));
+    const parts = changesInWords(changes, before, after).map(shortened);
     const rest = parts.length > most.parts ? [`and ${parts.length - most.parts} more`] : [];
     return `: ${[...parts.slice(0, most.parts), ...rest].join(', ') || 'no change'}`;
   }
