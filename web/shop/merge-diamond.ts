@@ -76,10 +76,11 @@ function tile({ item, quantity, act }: Tile): TemplateResult {
   return html`<li class="tile" title=${text} data-act=${act?.kind ?? nothing} data-sign=${act ? signOf(act) : nothing} data-quantity=${quantity || nothing}>${picture(item)}<span class="hidden-text">${text}</span></li>`;
 }
 
-const signOf = ({ kind, amount }: Act): string =>
+const signOf = ({ kind, amount, taken }: Act): string =>
   ({
     added: `+${amount}`,
     took: `−${amount ?? ''}`,
+    exchanged: `−${taken ?? ''}+${amount}`,
     removed: `−${amount ?? ''}`,
     renewed: `=${amount}`,
     restored: `=${amount}`,

@@ -28,6 +28,11 @@ const set =
 const removed: Edit = () => remove(five, 'lemon');
 const renewed: Edit = (node) => add(remove(five, 'lemon'), 'lemon', 5, `${node}.1#1`);
 const restored: Edit = (node) => setQuantity(remove(five, 'lemon'), 'lemon', 5, undoTag(`${node}.1#1`));
+const exchanged =
+  (taken: number, added: number): Edit =>
+  (node) =>
+    add(more(-taken)(node), 'lemon', added, `${node}.1#2`);
+const onlySeen = 'a side takes out only what it has seen';
 const sidesOf = (edits: readonly Edit[]) => edits.map((edit, at) => edit(`node${at}`));
 const seen = 'a removal takes only what its side has seen';
 
@@ -38,6 +43,20 @@ describe('the sentence of a line that had 5', () => {
     [[more(-4), more(-3)], 'Side A took 4 out and Side B took 3 out; every change counts, so the cart has none.'],
     [[removed, more(1)], `Side A removed this and Side B added 1; ${seen}, so the cart has 1.`],
     [[removed, more(-1)], 'Side A removed this and Side B took 1 out, so the cart has none.'],
+    [[renewed, more(-1)], `Side A removed all, then added 5 and Side B took 1 out; ${onlySeen}, so the cart has 5.`],
+    [[set(1), more(-1)], `Side A set the quantity to 1 and Side B took 1 out; ${onlySeen}, so the cart has 1.`],
+    [
+      [removed, exchanged(1, 1)],
+      `Side A removed this and Side B took 1 out, then added 1; ${onlySeen}, so the cart has 1.`,
+    ],
+    [
+      [exchanged(4, 1), more(-3)],
+      `Side A took 4 out, then added 1 and Side B took 3 out; ${onlySeen}, so the cart has 1 instead of 5.`,
+    ],
+    [
+      [exchanged(1, 2), more(-1)],
+      'Side A took 1 out, then added 2 and Side B took 1 out; every change counts, so the cart has 5.',
+    ],
     [[removed, set(2)], `Side A removed this and Side B set the quantity to 2; ${seen}, so the cart has 2.`],
     [[removed, renewed], `Side A removed this and Side B removed all, then added 5; ${seen}, so the cart has 5.`],
     [
@@ -66,6 +85,11 @@ describe('the sentence of a line that had 5', () => {
     [[more(1), more(2)], 'Side A added 1 and Side B added 2; every change counts, so the cart has 8.'],
     [[more(-4), more(-3)], 'Side A took some out and Side B took some out; every change counts, so the cart has none.'],
     [[removed, more(1)], `Side A removed this and Side B added 1; ${seen}, so the cart has 1.`],
+    [[renewed, more(-1)], 'Side A removed all, then added 5, so the cart has 5.'],
+    [
+      [exchanged(4, 1), more(-3)],
+      `Side A took some out, then added 1 and Side B took some out; ${onlySeen}, so the cart has 1.`,
+    ],
   ])('claims no earlier quantity if this tab has not seen it, %#', (edits, sentence) => {
     expect(said(undefined, ...sidesOf(edits))).toEqual([`lemon: ${sentence}`]);
   });

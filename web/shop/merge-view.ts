@@ -25,20 +25,23 @@ export interface MergeLine extends Line {
   readonly acts: readonly Act[];
   /**
    * `same`: no side has changed the line. `sum`: all changes count. `removal`: a removal has not taken what another side added.
+   * `subtraction`: a subtraction has not taken what its side had not seen.
    * `largest`: of the quantities that were set, the largest holds. Undefined if the acts need no rule, or none explains them.
    */
-  readonly rule: 'same' | 'sum' | 'removal' | 'largest' | undefined;
+  readonly rule: 'same' | 'sum' | 'removal' | 'subtraction' | 'largest' | undefined;
 }
 
 export interface Act {
   /** The number of the side. */
   readonly side: number;
   /** `renewed`: the side has removed the item, and added it again. `restored`: it has removed the item, and undone that. */
-  readonly kind: 'added' | 'took' | 'removed' | 'renewed' | 'restored' | 'set';
+  readonly kind: 'added' | 'took' | 'exchanged' | 'removed' | 'renewed' | 'restored' | 'set';
   /** How many it has added or taken; for `renewed`, `restored` and `set`, how many it then had. Undefined if that is not known. */
   readonly amount: number | undefined;
   /** For `restored` and `set`, the quantity that the side has set, if it has changed that afterwards. */
   readonly typed?: number;
+  /** For `exchanged`, a side that has taken some out and then added `amount`: how many it has taken, if that is known. */
+  readonly taken?: number;
   /** For `added`, the tabs that have done it, unless the side has also taken some away. */
   readonly additions?: readonly Addition[] | undefined;
 }
@@ -50,14 +53,18 @@ export function mergeView({ sides, before, isFromCut, apart }: Met): MergeView |
   // Two sides that have each added one egg look alike, but their merge has both eggs.
   if (new Set([merged, ...carts].map((cart) => JSON.stringify(entries(cart)))).size < 2) return undefined;
   const items = new Set([merged, ...carts, ...(before ? [before] : [])].flatMap(entries).map(({ item }) => item));
-  const others = carts.map((_, side) => addWins(carts.toSpliced(side, 1)));
+  const inMerged = byItem(merged);
+  const inBefore = before && byItem(before);
+  const inSides = carts.map(byItem);
   const result = [...items].map((item): MergeLine => {
-    const acts = carts.flatMap((cart, side) => {
-      const act = before ? actSince(before, cart, item) : actBeside(others[side] ?? cart, cart, item);
+    const earlier = inBefore?.(item);
+    const lines = inSides.map((lineOf) => lineOf(item));
+    const acts = lines.flatMap((cart, side) => {
+      const act = earlier ? actSince(earlier, cart, item) : actBeside(addWins(lines.toSpliced(side, 1)), cart, item);
       return act ? { side, ...act } : [];
     });
-    const line = { item, quantity: quantityOf(merged, item), was: before && quantityOf(before, item), acts };
-    const isSame = acts.length === 0 && carts.every((cart) => quantityOf(cart, item) === line.quantity);
+    const line = { item, quantity: quantityOf(inMerged(item), item), was: earlier && quantityOf(earlier, item), acts };
+    const isSame = acts.length === 0 && lines.every((cart) => quantityOf(cart, item) === line.quantity);
     return { ...line, rule: isSame ? 'same' : ruleOf(line) };
   });
   return {
@@ -69,13 +76,25 @@ export function mergeView({ sides, before, isFromCut, apart }: Met): MergeView |
   };
 }
 
+/** Gives the cart with only one of its items, so that the work on a line does not grow with the other lines. */
+function byItem({ entries, seen }: AddWinsMap): (item: string) => AddWinsMap {
+  const lines = new Map(entries.map((entry) => [entry[0], [entry]]));
+  return (item) => ({ entries: lines.get(item) ?? [], seen });
+}
+
+/** How many of the cart's units the other cart has not seen. */
+const newIn = (cart: AddWinsMap, other: AddWinsMap, item: string): number =>
+  quantityOf(merge(cart, remove(other, item)), item);
+
 /** The changes that lead from the earlier cart to a side's. */
 function actSince(before: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act, 'side'> | undefined {
   const [was, is] = [quantityOf(before, item), quantityOf(cart, item)];
   if (is === 0) return was > 0 ? { kind: 'removed', amount: was } : undefined;
   const set = actOfSetting(before, cart, item);
   if (set) return set;
-  if (was > 0 && quantityOf(merge(cart, remove(before, item)), item) === is) return { kind: 'renewed', amount: is };
+  const added = newIn(cart, before, item);
+  if (was > 0 && added === is) return { kind: 'renewed', amount: is };
+  if (added > Math.max(0, is - was)) return { kind: 'exchanged', amount: added, taken: was + added - is };
   if (is > was) return { kind: 'added', amount: is - was, additions: additionsTo(before, cart, item) };
   return is < was ? { kind: 'took', amount: was - is } : undefined;
 }
@@ -88,9 +107,11 @@ function actBeside(others: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act
   if (own === 0) return more < 0 ? { kind: 'removed', amount: undefined } : undefined;
   const set = actOfSetting(others, cart, item);
   if (set) return set;
+  const added = newIn(cart, others, item);
+  if (added > Math.max(0, more)) return { kind: added === own ? 'renewed' : 'exchanged', amount: added };
   if (more > 0) return { kind: 'added', amount: more, additions: additionsTo(others, merged, item) };
-  // A quantity stops at 0, so the side may have taken more than the others had left.
-  return more < 0 ? { kind: 'took', amount: left > 0 ? -more : undefined } : undefined;
+  // A subtraction stops at the units that it has seen, so the side may have taken more than the others had left of those.
+  return more < 0 ? { kind: 'took', amount: left > newIn(others, cart, item) ? -more : undefined } : undefined;
 }
 
 function actOfSetting(other: AddWinsMap, cart: AddWinsMap, item: string): Omit<Act, 'side'> | undefined {
@@ -106,9 +127,17 @@ function ruleOf({ acts, was, quantity }: Omit<MergeLine, 'rule'>): MergeLine['ru
   const sum = (...kinds: Act['kind'][]): number => amounts(...kinds).reduce((total, amount) => total + amount, 0);
   const set = amounts('set', 'restored');
   const hasRemoval = amounts('removed', 'renewed').length > 0;
-  if (hasRemoval && (quantity === 0 || amounts('added', 'set', 'restored', 'renewed').length === 0)) return undefined;
+  const gains: Act['kind'][] = ['added', 'exchanged', 'renewed'];
+  if (hasRemoval && (quantity === 0 || amounts(...gains, 'set', 'restored').length === 0)) return undefined;
   const start = set.length > 0 || hasRemoval ? Math.max(0, ...set) : was;
-  if (start !== undefined && quantity !== Math.max(0, start + sum('added', 'renewed') - sum('took'))) return undefined;
+  const takings = acts.flatMap(({ kind, amount, taken }) =>
+    kind === 'took' ? [amount] : kind === 'exchanged' ? [taken] : [],
+  );
+  const taken = takings.reduce<number>((total, amount = 0) => total + amount, 0);
+  const ifAllCount = start === undefined ? undefined : Math.max(0, start + sum(...gains) - taken);
+  if (takings.length > 0 && quantity > 0 && (takings.includes(undefined) || quantity > (ifAllCount ?? quantity)))
+    return 'subtraction';
+  if (ifAllCount !== undefined && quantity !== ifAllCount) return undefined;
   if (set.length > 1) return 'largest';
   return hasRemoval ? 'removal' : 'sum';
 }

@@ -41,6 +41,8 @@ function sentenceOf(line: MergeLine, isMany: boolean): string {
       return msg(str`${did}; every change counts, so ${outcome}.`);
     case 'removal':
       return msg(str`${did}; a removal takes only what its side has seen, so ${outcome}.`);
+    case 'subtraction':
+      return msg(str`${did}; a side takes out only what it has seen, so ${outcome}.`);
     case 'largest':
       return msg(str`${did}; the larger number holds, so ${outcome}.`);
     case undefined:
@@ -52,19 +54,23 @@ function sentenceOf(line: MergeLine, isMany: boolean): string {
 function outcomeOf({ acts, was, quantity }: MergeLine, isMany: boolean): string {
   if (quantity === 0) return msg('the cart has none');
   const amount = isMany ? msg(str`${quantity} of each`) : quantity;
-  const isSum = acts.every(({ kind }) => kind === 'added' || kind === 'took');
+  const isSum = acts.every(({ kind }) => kind === 'added' || kind === 'took' || kind === 'exchanged');
   return isSum && was && was !== quantity
     ? msg(str`the cart has ${amount} instead of ${was}`)
     : msg(str`the cart has ${amount}`);
 }
 
-function actText({ side, kind, amount, typed }: Act, was: number | undefined, isMany: boolean): string {
+function actText({ side, kind, amount, taken, typed }: Act, was: number | undefined, isMany: boolean): string {
   const who = sideName(side);
   switch (kind) {
     case 'added':
       return msg(str`${who} added ${amount}`);
     case 'took':
       return amount === undefined ? msg(str`${who} took some out`) : msg(str`${who} took ${amount} out`);
+    case 'exchanged':
+      return taken === undefined
+        ? msg(str`${who} took some out, then added ${amount}`)
+        : msg(str`${who} took ${taken} out, then added ${amount}`);
     case 'removed':
       return isMany ? msg(str`${who} removed these`) : msg(str`${who} removed this`);
     case 'renewed':
