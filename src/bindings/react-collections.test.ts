@@ -139,6 +139,20 @@ test('[COLL-4] a refused edit, an invalid item and a wrong prefix are reported t
   await act(() => expect(app.now().delete('a')).rejects.toMatchObject({ name: 'KeyError' }));
 });
 
+test('[COLL-23] a component may change to an overlapping prefix, but two may not show both', async () => {
+  const { other: store } = await room();
+  const list = () =>
+    using(({ prefix }: Pick<Props, 'prefix'>) => useCollection(store, prefix, { onError: () => undefined }));
+  const [page, beside] = [list(), list()];
+  const { show } = await render(page.component, { prefix: 'list/' });
+  await until(() => expect(page.now().status).toBe('live'));
+  act(() => void page.now().set('a', {}));
+  await show({ prefix: 'list/a/task/' });
+  await until(() => expect(page.now()).toMatchObject({ status: 'live', error: undefined }));
+  await render(beside.component, { prefix: 'list/' });
+  await until(() => expect(String(beside.now().error)).toContain('overlap'));
+});
+
 test('a server renders an empty collection that is loading, and nobody who is here', async () => {
   const { other: store } = await room();
   const watchPrefix = vi.spyOn(store.bytes, 'watchPrefix');

@@ -41,7 +41,7 @@ export const notOpen: CollectionValues<never> = {
 export type EditCall<Result> = (collection: LiveCollection<unknown>) => Promise<Result>;
 
 /** Components that differ in one of these options have collections of their own. */
-const namingOptions = ['schema', 'migrate', 'version', 'minVersion'] as const;
+const namingOptions = ['schema', 'migrate', 'version', 'minVersion', 'allowOverlap'] as const;
 
 /** Identifies the collection that a component asks for. */
 export interface CollectionName {
@@ -131,8 +131,10 @@ export class SharedCollection {
   async #open(): Promise<void> {
     const { store, prefix, options } = this.#name;
     const onError = (error: unknown, id: string | undefined): void => this.#report(error, id);
+    // By then this render's components are added, and those that it replaces are gone: their prefixes may overlap ([COLL-23]).
+    await Promise.resolve();
     try {
-      this.collection = await openLiveCollection(store, prefix, { ...options, onError });
+      this.collection = await openLiveCollection(store, prefix, { ...options, onError }, () => this.#users.size > 0);
     } catch (error) {
       this.#report(error, undefined);
     }

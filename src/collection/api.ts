@@ -25,6 +25,11 @@ export interface CollectionOptions<T, Input = unknown> {
   version?: number | undefined;
   /** Declares in the room that pages with a lower `version` are outdated. They then refuse edits with an OutdatedError ([COLL-18]). */
   minVersion?: number | undefined;
+  /**
+   * Default false: the opening rejects if the prefix ends in a letter or digit, or overlaps that of an open collection without this
+   * option. Of two overlapping lists, the one with the shorter prefix shows, and can delete, the items of both ([COLL-23]).
+   */
+  allowOverlap?: boolean | undefined;
 }
 
 /** A collection at one moment. It never changes, and its items are frozen. */

@@ -29,16 +29,37 @@ test('[COLL-1] all tabs list the same items in the order of their ids, and `get`
   expect((await within(c.get('todo/a/b'))).values).toMatchObject([{ ...tea, title: 'a/b' }]);
 });
 
-test('[COLL-1] [COLL-23] a collection with a shorter prefix has the items of both, and warns of it', async () => {
-  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+test('[COLL-1] [COLL-23] a collection with a shorter prefix has the items of both, if that is meant', async () => {
   const { a } = await ring(1);
-  const [all, done, notes] = [await todosOf(a), await todosOf(a, {}, 'todo/done/'), await todosOf(a, {}, 'note/')];
+  const all = await todosOf(a, { allowOverlap: true });
+  const [done, notes] = [await todosOf(a, {}, 'todo/done/'), await todosOf(a, {}, 'note/')];
   await within(done.set('1', tea));
   await within(Promise.all([all.increment('done/1', 'likes'), done.increment('1', 'likes')]));
   await until(() => all.get('done/1')?.likes === 2 && done.get('1')?.likes === 2);
   expect(notes.snapshot().items.size).toBe(0);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('"todo/" and "todo/done/" overlap')]]);
-  warn.mockRestore();
+});
+
+test.each(['task', 'list/7', 'cafe\u0301', '任务'])('[COLL-23] the prefix %j opens only on purpose', async (prefix) => {
+  const { a } = await ring(1);
+  await within(a.bytes.put(`${prefix}1`, new TextEncoder().encode(JSON.stringify(tea))));
+  await expect(todosOf(a, {}, prefix)).rejects.toThrow(/ends in a letter or digit.*allowOverlap/);
+  const stored = await todosOf(a, { allowOverlap: true }, prefix);
+  await until(() => stored.get('1')?.title === tea.title);
+});
+
+test.each([
+  ['list/', 'list/a/task/'],
+  ['list/a/task/', 'list/'],
+  ['list/', ''],
+])('[COLL-23] beside %j, the prefix %j is refused, but only while that is open', async (first, second) => {
+  const { a } = await ring(1);
+  const opening = todosOf(a, {}, first);
+  await expect(todosOf(a, {}, second)).rejects.toThrow(/overlap.*allowOverlap/);
+  const open = await opening;
+  const edit = open.set('1', tea);
+  void open.close();
+  await todosOf(a, {}, second);
+  await within(edit);
 });
 
 test('[COLL-22] after an id from the future, the ids of all tabs sort in the order in which they were made', async () => {

@@ -102,9 +102,15 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   #closedBy: unknown;
   #closing: Promise<void> | undefined;
 
-  /** Resolves when the collection shows the items on its node's disk. */
-  static async open<T>(store: CollectionStore, prefix: string, options: CollectionOptions<T>) {
+  /** Resolves when the collection shows the items on its node's disk. `isExclusive`: whether no other prefix may overlap this one. */
+  static async open<T>(
+    store: CollectionStore,
+    prefix: string,
+    options: CollectionOptions<T>,
+    isExclusive: () => boolean,
+  ) {
     const collection = new LiveCollection(store, prefix, options);
+    collection.#register(attachmentsOf(store).collections(), isExclusive);
     try {
       await collection.#driver.start(attachmentsOf(store).isDiskFailing);
       await Promise.all(collection.#list.checks);
@@ -157,12 +163,12 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       storeClosed: (reason) => this.#stop(reason),
     });
     bindMethods(this);
-    this.#register(attachments.collections());
   }
 
-  #register(all: Set<OpenCollection>): void {
+  #register(all: Set<OpenCollection>, isExclusive: () => boolean): void {
     const open: OpenCollection = {
       prefix: this.#prefix,
+      refusesOverlaps: () => this.#closedBy === undefined && isExclusive(),
       snapshot: this.snapshot,
       invalid: this.invalid,
       conflicts: (id) => this.#lens.conflicts(id),

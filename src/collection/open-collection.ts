@@ -7,7 +7,7 @@ import { attachmentsOf } from '../store/internals.ts';
 import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
 import type { Collection, CollectionOptions } from './api.ts';
 import { LiveCollection } from './collection.ts';
-import { warnOfOverlap } from './overlaps.ts';
+import { checkEnding, checkOverlaps } from './overlaps.ts';
 import type { CollectionStore } from './surroundings.ts';
 
 /**
@@ -16,8 +16,8 @@ import type { CollectionStore } from './surroundings.ts';
  * on that node's disk, without waiting for other tabs ([COLL-2]). Only if that disk fails, it resolves without them after 5 s, with
  * the status `loading`. A script without a folder waits for the room's items, or rejects with an UnreachableError ([HOST-34]).
  *
- * Rejects with a TypeError or KeyError for wrong arguments, with a ClosedError if the store is closed, and with an OverloadedError if
- * 64 of its collections are open.
+ * Rejects with a TypeError or KeyError for wrong arguments, such as a prefix that needs `allowOverlap`, with a ClosedError if the store is
+ * closed, and with an OverloadedError if 64 of its collections are open.
  */
 export function openCollection<Schema extends StandardSchemaV1>(
   store: CollectionStore,
@@ -37,23 +37,26 @@ export function openCollection(
   return openLiveCollection(store, prefix, options);
 }
 
-/** `openCollection`, with the members that only the bindings use. */
+/** `openCollection`, with the members that only the bindings use. `isShown`: whether a component shows the list; only then can it overlap another. */
 export async function openLiveCollection(
   store: CollectionStore,
   prefix: string,
   options: CollectionOptions<unknown>,
+  isShown = () => true,
 ): Promise<LiveCollection<unknown>> {
   const { collections } = attachmentsOf(store, 'openCollection');
   if (typeof prefix !== 'string')
     throw new TypeError(`openCollection: the prefix must be a string, such as 'todo/', not ${describeValue(prefix)}`);
   if (prefix !== '') checkKey(prefix);
   const checked = checkedOptions(options);
+  if (!checked.allowOverlap) checkEnding(prefix);
   store.closed.throwIfAborted();
   // Each collection has a prefix watch ([PREFIX-9]), whose refusal would come only after the opening.
   if (collections().size >= limits.prefixWatches)
     throw new OverloadedError(`${limits.prefixWatches} collections of this store are open: close some, or share them`);
-  warnOfOverlap(store, prefix);
-  return LiveCollection.open(store, prefix, checked);
+  const isExclusive = (): boolean => !checked.allowOverlap && isShown();
+  if (isExclusive()) checkOverlaps(prefix, collections());
+  return LiveCollection.open(store, prefix, checked, isExclusive);
 }
 
 /** The schemas of ArkType are functions. */
@@ -61,7 +64,14 @@ const isSchema = (given: unknown): boolean => typeof Object(given)['~standard']?
 
 function checkedOptions(options: CollectionOptions<unknown>): CollectionOptions<unknown> {
   if (isSchema(options)) throw new TypeError('openCollection: pass the schema as an option: { schema }');
-  checkNames('openCollection: options', options, ['schema', 'onError', 'migrate', 'version', 'minVersion']);
+  checkNames('openCollection: options', options, [
+    'schema',
+    'onError',
+    'migrate',
+    'version',
+    'minVersion',
+    'allowOverlap',
+  ]);
   const schema = optionOf(options, 'schema');
   const onError = optionOf(options, 'onError');
   if (schema !== undefined && !isSchema(schema))
@@ -74,5 +84,8 @@ function checkedOptions(options: CollectionOptions<unknown>): CollectionOptions<
       throw new TypeError(`openCollection: ${name} must be a function, not ${describeValue(given)}`);
   const [version = 1, minVersion = 1] = [optionOf(options, 'version'), optionOf(options, 'minVersion')];
   checkVersions('openCollection', version, minVersion);
-  return { schema, onError, migrate, version, minVersion };
+  const allowOverlap = optionOf(options, 'allowOverlap') ?? false;
+  if (typeof allowOverlap !== 'boolean')
+    throw new TypeError(`openCollection: allowOverlap must be true or false, not ${describeValue(allowOverlap)}`);
+  return { schema, onError, migrate, version, minVersion, allowOverlap };
 }

@@ -1,21 +1,25 @@
-/** Warns of collections whose prefixes overlap ([COLL-23]). */
-import type { CollectionStore } from './surroundings.ts';
+/** A collection shows, and can delete, the items of each list whose prefix begins with its own. So it refuses such prefixes ([COLL-23]). */
+import type { OpenCollection } from '../store/extensions/open-collection.ts';
 
-/** The prefixes that each store has opened, by its signal `closed`, which all handles of a store share. */
-const opened = new WeakMap<AbortSignal, Set<string>>();
-/** Above this number, the oldest prefix is forgotten. */
-const prefixesMax = 1000;
+const quoted = JSON.stringify;
 
-export function warnOfOverlap({ closed }: CollectionStore, prefix: string): void {
-  const known = opened.get(closed) ?? new Set<string>();
-  if (known.has(prefix)) return;
-  const others = [...known];
-  opened.set(closed, new Set([...others, prefix].slice(-prefixesMax)));
-  const other = others.find((each) => each.startsWith(prefix) || prefix.startsWith(each));
-  if (other === undefined) return;
-  const [outer, inner] = [prefix, other].sort().map((each) => JSON.stringify(each));
-  console.warn(
-    `Tabring: the prefixes ${outer} and ${inner} overlap, so the first collection shows, and can delete, the items of the second: ` +
-      "choose prefixes of which none begins with another, such as 'task/' and 'taskArchive/'",
+/** Throws a TypeError for a prefix such as 'task', with which the prefix of any later list may begin. */
+export function checkEnding(prefix: string): void {
+  if (!/[\p{L}\p{N}]\p{M}*$/u.test(prefix)) return;
+  throw new TypeError(
+    `openCollection: the prefix ${quoted(prefix)} ends in a letter or digit, so the list would show, and could delete, the items of ${quoted(`${prefix}Archive/`)}: ` +
+      `for a new list, use ${quoted(`${prefix}/`)}. If items are stored under this prefix, keep it, and pass { allowOverlap: true }`,
   );
+}
+
+/** Throws a TypeError if an open collection has a longer or shorter prefix that overlaps this one. The same prefix is the same list. */
+export function checkOverlaps(prefix: string, open: Iterable<OpenCollection>): void {
+  for (const other of open) {
+    const [outer = '', inner = ''] = [prefix, other.prefix].sort();
+    if (outer === inner || !inner.startsWith(outer) || !other.refusesOverlaps()) continue;
+    throw new TypeError(
+      `openCollection: the prefixes ${quoted(outer)} and ${quoted(inner)} overlap, so the first list would show, and could delete, the items of the second: ` +
+        'choose prefixes of which none begins with another. If the overlap is meant, or items are stored under both, pass { allowOverlap: true }',
+    );
+  }
 }
