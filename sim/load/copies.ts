@@ -1,7 +1,7 @@
 /**
  * Tabs export keys, go on writing them, and import the old copies ([COPY-1]). A copy has no write of its own, so the checkers expect
- * the same of these keys as without imports: nothing is lost, and nothing that was replaced comes back. Only the copy of a write
- * that entries have forgotten becomes a new write ([REAP-5]).
+ * the same of these keys as without imports: nothing is lost, and nothing that was replaced comes back. The copies of the last key are
+ * restores, so there a write that entries have forgotten becomes a new write ([REAP-5]).
  */
 import type { ClientReply, GetOutcome } from '../../src/core/client-requests.ts';
 import { copiedWrites } from '../../src/core/version/copy.ts';
@@ -25,17 +25,19 @@ export function copies(world: World, clients: Clients, meanMs: number): Workload
   function importKey({ host }: ClientSession, key: string): void {
     const copy = world.random.pick(exported.get(key) ?? []);
     if (copy === undefined) return;
+    const restoring = key === keys.at(-1) && { isRestore: true as const };
     for (const version of copy.siblings) {
       const write = world.log.identify(key, version);
       if (write === undefined) continue;
       write.isCopied = true;
+      if (restoring) write.isRestored = true;
       // If all disks have lost the record that the version was replaced, the version is back.
       const isRemembered = world.hosts.some(({ disk }) => disk.knows(key, version.dot));
       if (write.replacedAt !== undefined && !isRemembered) write.mayReturn = true;
     }
     for (const [at, write] of copiedWrites(copy.context).entries()) {
       const value = copy.siblings[at]?.value ?? new Uint8Array();
-      world.ask(host, { kind: 'put', key, value, w: 0, ...write }, (reply) => answered(key, reply));
+      world.ask(host, { kind: 'put', key, value, w: 0, ...write, ...restoring }, (reply) => answered(key, reply));
     }
   }
 

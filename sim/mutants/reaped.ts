@@ -101,7 +101,7 @@ export const reaped: readonly Mutant[] = [
     test: scenarios,
   },
   {
-    name: 'an imported copy of a reaped write is acknowledged and dropped',
+    name: 'a restored copy of a reaped write is acknowledged and dropped',
     file: 'replica/replica-answers.ts',
     find: 'const arriving = mayRename ?',
     replace: 'const arriving = false ?',

@@ -56,7 +56,14 @@ test('[REAP-5] [COPY-1] an export from many page loads ago brings no replaced va
   const { context } = cluster.get(phone, 'cart');
   loadOften(cluster, phone);
   for (const write of copiedWrites(context))
-    cluster.answer(phone, { kind: 'put', key: 'cart', value: new TextEncoder().encode('first'), w: 0, ...write });
+    cluster.answer(phone, {
+      kind: 'put',
+      key: 'cart',
+      value: new TextEncoder().encode('first'),
+      w: 0,
+      ...write,
+      isRestore: true,
+    });
   expect(cluster.read(phone, 'cart')).toEqual([`load ${loads}`]);
 });
 

@@ -80,7 +80,7 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
   lacking: { type: 'lacking', id: longest },
   stored: { type: 'stored', id: longest, strict: false },
   refused: { type: 'refused', id: longest, why: 'siblings' },
-  fetch: { type: 'fetch', id: longest, key, brief: true, knows: digest },
+  fetch: { type: 'fetch', id: longest, key, brief: true, knows: digest, writers: dots.map(([writer]) => writer) },
   fetched: {
     type: 'fetched',
     id: longest,
@@ -92,7 +92,12 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     hintFor: nodes,
   },
   'store-page': { type: 'store-page', id: longest, states: [{ key, seen, live: part }], strict: false },
-  'fetch-page': { type: 'fetch-page', id: longest, keys: all(limits.pageKeys, () => key) },
+  'fetch-page': {
+    type: 'fetch-page',
+    id: longest,
+    keys: all(limits.pageKeys, () => key),
+    writers: all(limits.pageKeys, () => all(limits.writersMax, (at) => nameOf(at, 10))),
+  },
   'fetched-page': { type: 'fetched-page', id: longest, states },
   load: { type: 'load', id: longest, key, dots },
   loaded: { type: 'loaded', id: longest, seen, live: part },

@@ -53,6 +53,8 @@ export interface WriteOperation extends Operation {
   receipt: WriteReceipt | undefined;
   /** A client has imported a copy of the write. The copy has the time 0. */
   isCopied?: true;
+  /** Set if such a copy was a restore ([REAP-5]). */
+  isRestored?: true;
   /** The only copies were on a disk that was destroyed, so the write may be missing. */
   excused: boolean;
   /** The write was replaced, and nothing is left that proves it (see checkers/forgotten.ts). */
@@ -190,11 +192,11 @@ export class OperationLog {
     return write;
   }
 
-  /** An owner stores the copy of a reaped write as a new write ([REAP-5]). No client has a receipt with its name. */
+  /** An owner stores the restored copy of a reaped write as a new write ([REAP-5]). No client has a receipt with its name. */
   #renamedCopy(key: string, { dot, time }: VersionMetadata): WriteOperation | undefined {
     if (time !== 0) return undefined;
     const original = this.writesOf(key).find(
-      (write) => write.isCopied && write.replacedAt !== undefined && write.dot && same(renamedDot(write.dot), dot),
+      (write) => write.isRestored && write.replacedAt !== undefined && write.dot && same(renamedDot(write.dot), dot),
     );
     const ofKey = this.#ofWriters.get(key);
     if (original === undefined || ofKey === undefined) return undefined;

@@ -5,7 +5,7 @@
  */
 
 import type { RingSettings } from './config.ts';
-import type { Dot, NodeId } from './ids.ts';
+import type { Actor, Dot, NodeId } from './ids.ts';
 import type { MessageOf, PagedState, PutOutcome, SeenKey } from './message.ts';
 import type { PrefixStatus } from './messages/prefix-messages.ts';
 import type { SyncGrounds } from './notes/sync-note.ts';
@@ -34,8 +34,8 @@ export interface PutRequest {
   readonly time: number;
   /** The name of the write, if it has one already. Otherwise it gets a new name. */
   readonly dot?: Dot;
-  /** Set if this repeats an earlier write, which the owners may have reaped ([REAP-5]). */
-  readonly isCopy?: true;
+  /** Set if a restore repeats an earlier write, which counts even if the owners have reaped it ([REAP-5]). */
+  readonly isRestore?: true;
   /** Set if the receipt waits only for this node's disk ([PUT-17]). */
   readonly isLocal?: true;
   /** Set for the put of a batch job, which waits for silent nodes ([REQ-6]). */
@@ -50,6 +50,8 @@ export type ClientRequest =
       readonly r: number;
       readonly session: KeyContext;
       readonly search?: Search;
+      /** The result's context also covers the obsolete writes of these writers that only reaped sets know ([REAP-14]). */
+      readonly writers?: readonly Actor[];
       /** Set if the get waits for silent nodes: in a batch job ([REQ-6]), and as the read of a write with its own W ([REQ-4]). */
       readonly isPatient?: true;
     }

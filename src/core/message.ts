@@ -4,7 +4,7 @@
  * turns it into bytes and back, and rejects anything that does not have one of these shapes ([NET-3]).
  */
 
-import type { Dot, NodeId, Partition } from './ids.ts';
+import type { Actor, Dot, NodeId, Partition } from './ids.ts';
 import type { GroupMessage, GroupStatus } from './messages/group-messages.ts';
 import type { KeyedState, PrefixMessage } from './messages/prefix-messages.ts';
 import type { SyncedBy } from './notes/sync-note.ts';
@@ -168,8 +168,8 @@ export type Relayed =
       /** The absent owners this copy is for; empty for a plain copy. */
       readonly hintFor: readonly NodeId[];
       readonly reason: StoreReason;
-      /** Set if a client puts a copy of an earlier write, as an import does ([REAP-5]). */
-      readonly copy?: true;
+      /** Set if a restore repeats an earlier write ([REAP-5]). */
+      readonly restores?: true;
       /** For a hub: the tabs to which it passes this message on ([GROUP-4]). */
       readonly also?: readonly NodeId[];
       /** The fallback nodes among them. */
@@ -208,6 +208,8 @@ export type Relayed =
       readonly key: string;
       readonly brief?: true;
       readonly knows?: string;
+      /** The answer's `seen` also has the reaped writes of these writers ([REAP-14]). */
+      readonly writers?: readonly Actor[];
       /** As in `store`. */
       readonly mayWait?: true;
     }
@@ -254,7 +256,13 @@ export type Relayed =
       readonly states: readonly PagedState[];
       readonly strict: boolean;
     }
-  | { readonly type: 'fetch-page'; readonly id: number; readonly keys: readonly string[] }
+  | {
+      readonly type: 'fetch-page';
+      readonly id: number;
+      readonly keys: readonly string[];
+      /** For each key, as in `fetch`. */
+      readonly writers?: readonly (readonly Actor[])[];
+    }
   /** Leaves out the keys that do not fit, and those of which the sender may lack something. */
   | { readonly type: 'fetched-page'; readonly id: number; readonly states: readonly KeyedState[] }
   // Watchers [WATCH-1]

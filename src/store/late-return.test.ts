@@ -1,10 +1,21 @@
 /** Stores whose room has run for weeks, by the public API. sim/scenarios/late-returns.test.ts has the cases of the core. */
+
 import { expect, test, vi } from 'vitest';
+import { exportRoom, type ImportOptions, importRoom } from '../index.ts';
 import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
+import { asRestore, type CopyOptions } from './requests/copies.ts';
 import { newDisk, open, until, within } from './store.fixture.ts';
 
 const weeks = 3 * 604_800_000;
+
+async function gathered<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const found: T[] = [];
+  for await (const item of items) found.push(item);
+  return found;
+}
+
+const all = <T>(items: AsyncIterable<T>): Promise<T[]> => within(gathered(items));
 
 /** The closed node on this disk has run for weeks. Its note of the room's time is all that shows it. */
 function runForWeeks(disk: MemoryDisk): void {
@@ -43,19 +54,55 @@ test('[REAP-1] [REAP-2] the deletes of both sides hold after weeks apart, and af
   }
 });
 
-test('[REAP-5] [COPY-1] a copy of a value that was deleted weeks ago is stored again, once', async () => {
+test('[REAP-5] [COPY-1] a copy of a value that was deleted weeks ago is stored again only by a restore, and once', async () => {
   const hub = new MemoryHub();
   const disk = newDisk();
   let store = await open(hub, disk);
-  await within(store.put('cart', ['tea']));
-  const copy = await within(store.getCopy('cart'));
-  for (let round = 0; round < 2; round++) {
-    await within(store.delete('cart'));
-    await within(store.putCopy('cart', copy));
-    expect((await within(store.get('cart'))).values).toEqual([]);
-    await within(store.close());
-    store = await afterWeeks(hub, disk, 'cart');
-    for (let times = 0; times < 2; times++) await within(store.putCopy('cart', copy));
-    expect((await within(store.get('cart'))).values).toEqual([['tea']]);
+  const restoring: CopyOptions = { [asRestore]: true };
+  for (const [key, options, expected] of [
+    ['copied', {}, []],
+    ['restored', restoring, [['tea']]],
+  ] as const) {
+    await within(store.put(key, ['tea']));
+    const copy = await within(store.getCopy(key));
+    for (let round = 0; round < 2; round++) {
+      await within(store.delete(key));
+      await within(store.putCopy(key, copy, options));
+      expect((await within(store.get(key))).values).toEqual([]);
+      await within(store.close());
+      store = await afterWeeks(hub, disk, key);
+      for (let times = 0; times < 2; times++) await within(store.putCopy(key, copy, options));
+      expect((await within(store.get(key))).values).toEqual(expected);
+    }
   }
+});
+
+test.each([2, 40])('[REAP-14] [FILE-13] an import leaves %i keys deleted after weeks, and says so', async (count) => {
+  const hub = new MemoryHub();
+  const disk = newDisk();
+  const before = await open(hub, disk);
+  const keys = Array.from({ length: count }, (_, at) => `gone ${at}`);
+  const byHand = '{"key":"by hand","value":["rum"]}\n';
+  for (const key of [...keys, 'made again', 'stays']) await within(before.put(key, ['tea']));
+  const file =
+    (await all(exportRoom(before))).join('').replace('"gone 0","value":["tea"]', '"gone 0","value":["edit"]') + byHand;
+  await all(importRoom(before, byHand));
+  for (const key of [...keys, 'made again', 'by hand']) await within(before.delete(key));
+  await within(before.close());
+  const owner = await afterWeeks(hub, disk, 'by hand');
+  await within(owner.put('made again', ['milk']));
+  // As `tabring import` is. It has no reaped set of its own.
+  const visitor = await open(hub, newDisk(), { join: 'visit' });
+  const effectsOf = async (options: ImportOptions) =>
+    (await all(importRoom(visitor, file, options)))
+      .toSorted((one, other) => one.line - other.line)
+      .map((outcome) => Object(outcome).effect);
+  const valuesOf = async (key: string) => (await within(owner.get(key))).values;
+
+  for (const dryRun of [true, false, false])
+    expect(await effectsOf({ dryRun })).toEqual([...keys.map(() => 'newer'), 'newer', 'same', 'newer']);
+  expect(await all(owner.keys())).toEqual(['made again', 'stays']);
+  expect(await valuesOf('made again')).toEqual([['milk']]);
+  expect(await effectsOf({ restore: true })).toEqual([...keys.map(() => 'added'), 'replaced', 'same', 'added']);
+  expect(await valuesOf('gone 1')).toEqual([['tea']]);
 });

@@ -49,7 +49,7 @@ import { StoreEventTarget } from './monitoring/store-events.ts';
 import { eventsOf } from './monitoring/trace-events.ts';
 import { expectReply, replicaStateOf, versionsOf } from './requests/answers.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './requests/bulk-requests.ts';
-import { leastOf, writesOf } from './requests/copies.ts';
+import { asRestore, type CopyOptions, leastOf, ofWriters, writesOf } from './requests/copies.ts';
 import { inBulk } from './requests/in-bulk.ts';
 import { type KeysRequest, keysOf } from './requests/keys.ts';
 import { callNumber } from './requests/pending-deletes.ts';
@@ -204,14 +204,14 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return keysOf(ask, given, options[withRoomKeys]);
   }
 
-  async getCopy(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
+  async getCopy(key: string, options: CopyOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
     const { r, signal } = this.#checkOptions(options);
-    return this.#parts.requests.get(key, { r, signal, ...ofBatchJob }, raw);
+    return this.#parts.requests.get(key, { r, signal, writers: options[ofWriters], ...ofBatchJob }, raw);
   }
 
-  async putCopy(key: string, copy: KeyCopy, options: RequestOptions & { w?: number } = {}): Promise<Receipt> {
+  async putCopy(key: string, copy: KeyCopy, options: CopyOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
-    const given = { ...this.#checkOptions(options), ...ofBatchJob };
+    const given = { ...this.#checkOptions(options), ...ofBatchJob, isRestore: options[asRestore] };
     const writes = writesOf(key, copy).map(([value, write]) =>
       this.#parts.requests.write(key, value, write.deleted, given, write),
     );

@@ -215,6 +215,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       key: keyArbitrary,
       brief: fc.constant(true as const),
       knows: hash,
+      writers: fc.array(actor, { maxLength: 3 }),
       mayWait: fc.constant(true as const),
     },
     { requiredKeys: ['type', 'id', 'key'] },
@@ -248,7 +249,15 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     states: fc.array(both(state, fc.record({ key: keyArbitrary })), { maxLength: 3 }),
     strict: fc.boolean(),
   }),
-  'fetch-page': fc.record({ type: type('fetch-page'), id: counter, keys: fc.array(keyArbitrary, { maxLength: 3 }) }),
+  'fetch-page': fc.record(
+    {
+      type: type('fetch-page'),
+      id: counter,
+      keys: fc.array(keyArbitrary, { maxLength: 3 }),
+      writers: fc.array(fc.array(actor, { maxLength: 2 }), { maxLength: 3 }),
+    },
+    { requiredKeys: ['type', 'id', 'keys'] },
+  ),
   'fetched-page': fc.record({
     type: type('fetched-page'),
     id: counter,

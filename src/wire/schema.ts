@@ -9,6 +9,7 @@ import { REAPED_SHARDS } from '../core/storage.ts';
 import { groupStatus, listedTabs } from './group-schema.ts';
 import { checksums, keyedStates, prefixQuery, pushedStates, sourceSummary } from './prefix-schema.ts';
 import {
+  actor,
   branch,
   counter,
   digest,
@@ -21,6 +22,7 @@ import {
   leaf,
   leafCount,
   lease,
+  listMax,
   listOf,
   nodeId,
   nodeIds,
@@ -84,7 +86,7 @@ const direct = {
       hintFor: nodeIds,
       strict: v.boolean(),
       reason: v.picklist(['put', 'repair', 'hint', 'sync']),
-      copy: v.exactOptional(v.literal(true)),
+      restores: v.exactOptional(v.literal(true)),
       also: v.exactOptional(nodeIds),
       standIns: v.exactOptional(listOf(v.object({ for: nodeId, by: nodeId }), limits.partitionsMax)),
       needs: v.exactOptional(counter),
@@ -113,6 +115,7 @@ const direct = {
     key,
     brief: v.exactOptional(v.literal(true)),
     knows: v.exactOptional(digest),
+    writers: v.exactOptional(listOf(actor, listMax)),
     mayWait: v.exactOptional(v.literal(true)),
   }),
   fetched: v.pipe(
@@ -134,7 +137,11 @@ const direct = {
     v.check((told) => isSound(told)),
   ),
   'store-page': message('store-page', { id, states: pagedStates, strict: v.boolean() }),
-  'fetch-page': message('fetch-page', { id, keys: listOf(key, limits.pageKeys) }),
+  'fetch-page': message('fetch-page', {
+    id,
+    keys: listOf(key, limits.pageKeys),
+    writers: v.exactOptional(listOf(listOf(actor, limits.writersMax), limits.pageKeys)),
+  }),
   'fetched-page': message('fetched-page', { id, states: keyedStates }),
   watch: message('watch', {
     key,

@@ -79,7 +79,7 @@ export interface RestoreReport {
   /** With `remove`: all that was deleted or emptied. */
   removed?: AddedEntry[];
   problems: RestoreProblem[];
-  /** The room of the backup. `isOther` is undefined if that is not known, as for a file of 1.3.0. */
+  /** The room of the backup. `isOther` is undefined if that is not known, as for a file that does not name its room. */
   room: { name: string | undefined; isOther: boolean | undefined };
   /** Whether the file is known to have only a part of its room: it lacks lines, or its export lacked keys. Warn the user. */
   isIncomplete: boolean;

@@ -11,10 +11,11 @@ import { nothing } from '../../core/version/state.ts';
 import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { type BulkRequest, outcomesOf } from '../../store/requests/bulk-requests.ts';
+import { asRestore, type CopyOptions, ofWriters } from '../../store/requests/copies.ts';
 import { KeyedQueue } from '../../store/requests/keyed-queue.ts';
 import { checkValue } from '../../store/validation.ts';
 import { decodeToken } from '../../wire/token.ts';
-import { type LineEffect, mergeLine, type Present } from '../room-file/changes.ts';
+import { type LineEffect, mergeLine, type Present, writersOf } from '../room-file/changes.ts';
 import { warningOfIgnored } from '../room-file/ignored-fields.ts';
 import { ImportedFiles } from '../room-file/imported-files.ts';
 import type { FileSource } from '../room-file/lines.ts';
@@ -54,7 +55,7 @@ interface Done {
 const againMs = 100;
 
 /**
- * Merges an exported file into a room, and yields the outcome of each line. Newer versions in the room stay, as with `putCopy`, unless
+ * Merges an exported file into a room, and yields the outcome of each line. Newer versions and deletions in the room stay, however old, unless
  * `restore` is set. A damaged line does not stop the others. A file of another kind has one outcome, with an OtherFileError. Leaving
  * the loop ends the import. At the end, each file of `tabring/files` that cannot be opened has a further, rejected outcome. With
  * `restore`, so has an empty backup, and the outcomes of Yjs documents come last.
@@ -88,15 +89,17 @@ async function* importLines<T>(
   if (typeof prefix !== 'string' || typeof restore !== 'boolean' || typeof dryRun !== 'boolean')
     throw new TypeError('importRoom: prefix must be a string, and restore and dryRun must be true or false');
   if (typeof onIncomplete !== 'function') throw new TypeError('importRoom: onIncomplete must be a function');
+  const ofReads = options.signal ? { signal: options.signal } : {};
+  const ofCopies: CopyOptions = { ...ofWrites, [asRestore]: restore };
   // If exports were concatenated, a key has several lines. Each is compared with the room only after the previous one is done.
   const turns = new KeyedQueue(Number.POSITIVE_INFINITY);
-  const files = new ImportedFiles(async (key) => (await read(store, key, options.signal)).values ?? []);
+  const files = new ImportedFiles(async (key) => (await read(store, key, ofReads)).values ?? []);
   const restored = new RestoredLines({
     store,
     dryRun,
     signal: options.signal,
-    read: (key) => read(store, key, options.signal),
-    write: (key, copy) => store.putCopy(key, copy, ofWrites),
+    read: (key) => read(store, key, ofReads),
+    write: (key, copy) => store.putCopy(key, copy, ofCopies),
   });
 
   /** The lines to import now. A damaged line without a key passes the `prefix` filter, since its key may have had that prefix. */
@@ -113,10 +116,10 @@ async function* importLines<T>(
   async function apply(at: number, line: KeyLine, signal: AbortSignal, came: (bytes: number) => void): Promise<Done> {
     // Checked here, so that a dry run also reports the values that a put would refuse.
     line.values.forEach(checkValue);
-    const present = await read(store, line.key, signal);
+    const present = await read(store, line.key, { signal, ...(!restore && { [ofWriters]: writersOf(line) }) });
     came(Math.max(sizeOf(line.values), sizeOf(present.values ?? [])));
     const { effect, copy } = restore ? await restored.changeOf(line, present) : mergeLine(line, present);
-    const receipt = dryRun ? undefined : await store.putCopy(line.key, copy, { ...ofWrites, signal });
+    const receipt = dryRun ? undefined : await store.putCopy(line.key, copy, { ...ofCopies, signal });
     const staying = ['same', 'newer', 'sibling'].includes(effect) ? (present.values ?? []) : [];
     files.took(at, line.key, effect === 'same' || effect === 'newer' ? staying : [...staying, ...line.values]);
     return { effect, receipt };
@@ -170,9 +173,9 @@ function warnOfOtherRoom(store: object, { room }: ParsedLine): void {
 
 const sizeOf = (values: readonly Uint8Array[]): number => values.reduce((sum, { length }) => sum + length, 0);
 
-async function read<T>(store: Store<T>, key: string, signal: AbortSignal | undefined): Promise<Present> {
+async function read<T>(store: Store<T>, key: string, options: CopyOptions): Promise<Present> {
   try {
-    const { context, values } = await store.getCopy(key, signal && { signal });
+    const { context, values } = await store.getCopy(key, options);
     return { context: decodeToken(context, key) ?? nothing, values };
   } catch (error) {
     if (!isHalfReadError(error)) throw error;

@@ -4,7 +4,8 @@
  */
 
 import type { KeyCopy } from '../../api/request-options.ts';
-import { compareDots, type Dot } from '../../core/ids.ts';
+import { tombstone } from '../../collection/item/markers.ts';
+import { type Actor, compareDots, type Dot } from '../../core/ids.ts';
 import { isChunk } from '../../core/ring/file-keys.ts';
 import { covers, includes, joinSeen, type Seen, seenOf } from '../../core/version/seen.ts';
 import { type KeyContext, merge, nothing, versionAt } from '../../core/version/state.ts';
@@ -48,10 +49,27 @@ interface State {
 export function mergeLine(line: KeyLine, present: Present): Change {
   const isSame = haveSameValues(line, present);
   const state = line.isUntouched ? { context: line.history, values: line.values } : editOf(line, present);
+  // Even an edit brings nothing back ([FILE-13]). The nodes get the deletion, since some may not know of it.
+  if (!isSame && [line.history, state.context].some((versions) => areDeleted(versions, present)))
+    return { ...unchanged(line, present), effect: 'newer' };
   // A new write of the same value would only be a sibling of itself.
   if (isSame && !line.isUntouched && line.values.length > 0) return unchanged(line, present);
   const effect = effectOf(present.context, state.context) ?? (isSame ? 'same' : 'newer');
   return { effect, copy: copyOf(line.key, state) };
+}
+
+/** Whether the key is deleted, and its deletion has seen these versions. A seeded item is deleted by a tombstone. */
+function areDeleted({ live }: KeyContext, { context, values }: Present): boolean {
+  const isTombstone = (value: Uint8Array): boolean =>
+    value.length === tombstone.length && new TextDecoder().decode(value) === tombstone;
+  const isGone = ({ dot }: { dot: Dot }): boolean => covers(context.seen, dot) && !versionAt(context.live, dot);
+  return live.length > 0 && values?.every(isTombstone) === true && live.every(isGone);
+}
+
+/** The writers of the versions that the line has had, and of those that its edit may write. The room may have reaped any of them. */
+export function writersOf(line: KeyLine): Actor[] {
+  const edits = line.isUntouched ? [] : ['', JSON.stringify(line.history.seen)].flatMap((end) => namedWith(line, end));
+  return [...new Set([...line.history.live, ...edits].map(({ dot: [writer] }) => writer))];
 }
 
 /** The values of the line replace all that the room and the line have seen ([FILE-5]). */
@@ -114,18 +132,20 @@ export function haveSameValues({ key, values }: Content, { values: others }: Pre
  * The write of an edited or new line. It is named by the key, the value and the history. So the same line is the same write each
  * time, and a value that a later export gets again is a new one.
  */
-function editOf({ key, values, history: { seen } }: KeyLine, present: Present): State {
-  if (values.length + seen.length === 0)
+function editOf(line: KeyLine, present: Present): State {
+  const { seen } = line.history;
+  if (line.values.length + seen.length === 0)
     throw new TypeError('it deletes what it does not name: delete the key in the room, or restore the file');
-  const namedWith = (suffix: string): Version[] => {
-    const byWriter = new Map(values.map((value) => [nameOf(`${key} ${checksumOf([value])}${suffix}`), value]));
-    return Array.from(byWriter, ([writer, value]) => ({ dot: [writer, 1], value }));
-  };
-  // Earlier builds left the history out of the name. If one of them has imported this line, the line keeps that name.
-  const earlier = namedWith('');
+  // A room may have this edit under a name without the history, as the first imports gave it. The line then keeps that name.
+  const earlier = namedWith(line, '');
   const known = present.context.seen;
   const wasImported = includes(known, seen) && earlier.every(({ dot }) => covers(known, dot) && !covers(seen, dot));
-  return writeOf(seen, wasImported || seen.length === 0 ? earlier : namedWith(JSON.stringify(seen)));
+  return writeOf(seen, wasImported || seen.length === 0 ? earlier : namedWith(line, JSON.stringify(seen)));
+}
+
+function namedWith({ key, values }: Content, suffix: string): Version[] {
+  const byWriter = new Map(values.map((value) => [nameOf(`${key} ${checksumOf([value])}${suffix}`), value]));
+  return Array.from(byWriter, ([writer, value]) => ({ dot: [writer, 1], value }));
 }
 
 interface Version {

@@ -68,6 +68,18 @@ describe('an edited line', () => {
     expect(await textsOf(room, 'list')).toEqual(['["tea"]', '["three"]']);
   });
 
+  test('[FILE-13] leaves a key deleted that was deleted after the export, unless it is restored', async () => {
+    const room = await newRoom();
+    await set(room, 'theme', 'system');
+    const edited = (await fileOf(room)).replace('system', 'dark');
+    await within(room.delete('theme'));
+    expect([await take(room, edited), await textsOf(room, 'theme')]).toEqual([['newer'], []]);
+    expect([await take(room, edited, { restore: true }), await textsOf(room, 'theme')]).toEqual([
+      ['added'],
+      ['["dark"]'],
+    ]);
+  });
+
   test('[FILE-3] is refused if it has a value and is deleted as well', async () => {
     const line = '{"key":"a","deleted":true,"value":1}';
     expect(await take(await newRoom(), line)).toEqual([expect.stringContaining('keep one')]);
@@ -157,18 +169,18 @@ describe('a backup', () => {
 });
 
 describe('a file of an earlier build', () => {
-  const withoutQuestionMarks = (file: string): object[] =>
+  const withoutMarks = (file: string): object[] =>
     file
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line))
-      .map((record) => ({ ...record, history: record.history.replace(/\.\d$/, '') }));
+      .map((record) => ({ ...record, history: record.history.replace(/\.[\d✓]$/, '') }));
 
   test('[FILE-2] makes the same room, with the same versions', async () => {
     const room = await newRoom();
     await take(room, recorded('room'));
-    const lines = withoutQuestionMarks(recorded('room'));
-    expect(withoutQuestionMarks(await fileOf(room))).toEqual([
+    const lines = withoutMarks(recorded('room'));
+    expect(withoutMarks(await fileOf(room))).toEqual([
       { ...lines[0], room: { name: expect.any(String), id: expect.any(String) } },
       ...lines.slice(1, -1),
       { ...lines.at(-1), keys: lines.length, last: true },
@@ -209,34 +221,48 @@ describe('characters', () => {
     expect([await fileOf(room), await fileOf(other)]).toEqual([file, file]);
   });
 
-  const readAs = (label: string, text: string): string => new TextDecoder(label).decode(utf8Of(text));
-  const garbled: Record<string, (file: string) => string> = {
-    437: (file) => file.replaceAll('ö', '├╢').replaceAll('ß', '├ƒ').replaceAll('€', 'Γé¼'),
-    850: (file) => file.replaceAll('ö', '├Â').replaceAll('ß', '├ƒ').replaceAll('€', 'Ôé¼'),
-    1252: (file) => `ï»¿${file.replaceAll('ö', 'Ã¶').replaceAll('ß', 'ÃŸ').replaceAll('€', 'â‚¬')}`,
-    866: (file) => readAs('ibm866', file),
-    1251: (file) => readAs('windows-1251', file),
+  const readAs = (label: string) => (text: string) => new TextDecoder(label).decode(utf8Of(text));
+  const garblers: Record<string, (file: string) => string> = {
+    437: (file) => file.replaceAll('ö', '├╢').replaceAll('ß', '├ƒ').replaceAll('€', 'Γé¼').replace('✓', 'Γ£ô'),
+    866: readAs('ibm866'),
+    1251: readAs('windows-1251'),
+    1252: readAs('windows-1252'),
+    'question marks': (file) => file.replace(/\P{ASCII}/gu, '?'),
   };
+  /** As 1.8.0 has written a line without question marks. */
+  const withCount = (file: string): string => file.replace('.✓', '.0');
 
-  test.each(Object.entries(garbled))('[FILE-4] that code page %s has garbled are repaired', async (_, garble) => {
-    const [room, other] = [await newRoom(), await newRoom()];
-    await set(room, 'größe', '5 €');
-    const file = await fileOf(room);
-    expect(await take(other, garble(file))).toEqual(['added']);
-    expect(await fileOf(other)).toBe(file);
-    expect(await take(other, garble(file.replace('5 €', '6 €')))).toEqual([expect.stringContaining('code page')]);
+  test.each(Object.entries(garblers))('[FILE-4] that are garbled are no edit: %s', async (_, garble) => {
+    for (const [key, value] of [
+      ['größe', 'L'],
+      ['price', '5 €'],
+    ] as const) {
+      const room = await newRoom();
+      await set(room, key, value);
+      const file = await fileOf(room);
+      for (const given of [file, file.replace('["', '["edited '), withCount(file)])
+        expect(await take(room, garble(given))).toEqual([expect.stringContaining('garbled its characters')]);
+      expect(await fileOf(room)).toBe(file);
+    }
   });
 
-  test('[FILE-4] that have become question marks are refused, and edits of them are not', async () => {
+  test('[FILE-4] may be edited in a line without a check mark, if they cannot be garbled or the user adds the mark', async () => {
     const room = await newRoom();
-    await set(room, 'größe', 'L');
+    await set(room, 'food', 'Möhren');
+    const file = withCount(await fileOf(room));
+    const effectsOf = (edited: string) => take(room, edited, { dryRun: true });
+    for (const edit of ['Käse', 'tea']) expect(await effectsOf(file.replace('Möhren', edit))).toEqual(['replaced']);
+    const doubtful = file.replace('Möhren', 'чай');
+    expect(await effectsOf(doubtful)).toEqual([expect.stringContaining('with ".✓" in place of ".0"')]);
+    expect(await effectsOf(doubtful.replace('.0"', '.✓"'))).toEqual(['replaced']);
+  });
+
+  test('[FILE-4] of any kind may come by an edit', async () => {
+    const room = await newRoom();
     await set(room, 'question', 'Привет?');
     const file = await fileOf(room);
-    const refused = expect.stringContaining('have become "?"');
-    expect(await take(room, file.replace(/\P{ASCII}/gu, '?'))).toEqual([refused, refused]);
-    expect(await fileOf(room)).toBe(file);
-    for (const edit of ['Пока??', 'Íñigo', 'Hello?', 'Hello\\u003f\\u003f'])
-      expect(await take(room, file.replace('Привет?', edit), { dryRun: true })).toEqual(['same', 'replaced']);
+    for (const edit of ['Пока??', 'Íñigo', 'Ã¶', 'Hello??'])
+      expect(await take(room, file.replace('Привет?', edit), { dryRun: true })).toEqual(['replaced']);
   });
 });
 

@@ -1,5 +1,5 @@
 /**
- * The lines of a file that people may have saved again: with a byte order mark, in UTF-16, with the line ends of any system.
+ * The lines of a file that people may have saved again: in UTF-8 or, with a byte order mark, in UTF-16, and with any line ends.
  * The file is read piece by piece, so it may be longer than memory.
  */
 
@@ -30,10 +30,10 @@ function chunksOf(source: FileSource): Iterable<string | Uint8Array> | AsyncIter
   return 'stream' in source ? streamed(source.stream()) : source;
 }
 
-/** By its byte order mark, or by the place of the zero in the first character, which is a brace or a bracket. */
-function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
+/** Bytes that are no text become U+FFFD. So only their own line is refused, as in a file that is cut within a character. */
+function decoderFor([first, second]: Uint8Array): TextDecoder {
+  const isMarked = (one: number, other: number): boolean => first === one && second === other;
+  return new TextDecoder(isMarked(0xff, 0xfe) ? 'utf-16le' : isMarked(0xfe, 0xff) ? 'utf-16be' : 'utf-8');
 }
 
 async function* textsOf(source: FileSource): AsyncGenerator<string> {
@@ -47,11 +47,11 @@ async function* textsOf(source: FileSource): AsyncGenerator<string> {
     const bytes = head.length > 0 ? new Uint8Array([...head, ...chunk]) : chunk;
     head = new Uint8Array();
     if (decoder === undefined && bytes.length < 2) {
-      // One byte is not enough.
+      // A byte order mark has two bytes.
       head = new Uint8Array(bytes);
       continue;
     }
-    decoder ??= new TextDecoder(encodingOf(bytes));
+    decoder ??= decoderFor(bytes);
     yield decoder.decode(bytes, { stream: true });
   }
   yield (decoder ?? new TextDecoder()).decode(head);

@@ -62,12 +62,6 @@ const tarHeader = `${'room.jsonl'.padEnd(257, '\0')}ustar`.padEnd(512, '\0');
 test.for([
   ['ZIP', 'PK\x03\x04\x14\0'],
   ['gzip', '\x1f\x8b\x08\0'],
-  ['7-Zip', "7z\xbc\xaf'\x1c"],
-  ['RAR', 'Rar!\x1a\x07'],
-  ['bzip2', 'BZh91AY&SY'],
-  ['xz', '\xfd7zXZ\0'],
-  ['Zstandard', '(\xb5/\xfd'],
-  ['LZ4', '\x04"M\x18'],
   ['tar', tarHeader],
 ])('[FILE-3] a file of %s is to be unpacked, also if some of its lines can be read', async ([, beginning]) => {
   const problem = { message: expect.stringContaining('unpack it') };

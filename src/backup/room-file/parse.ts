@@ -2,13 +2,13 @@
  * The records of a file that people may have edited or made by hand: one a line, as an array, or printed over several lines. The
  * invariant: a damaged record is reported with the number of its line, and stops nothing else ([FILE-3]).
  */
-import { isPlausible, ungarbled } from './code-pages.ts';
+import { checkCharacters } from './garbled.ts';
 import { ignoredFieldsOf } from './ignored-fields.ts';
 import { checkFileRecord } from './imported-files.ts';
 import { parseJson } from './json.ts';
 import type { FileSource } from './lines.ts';
 import { archiveProblem, otherFileError } from './other-file.ts';
-import { hasGainedQuestionMarks, isRecord, type KeyLine, keyLineOf } from './record.ts';
+import { isRecord, type KeyLine, keyLineOf } from './record.ts';
 import { type RecordText, recordTextsOf } from './record-texts.ts';
 
 /** The content of a record, or the reason why it cannot be used. */
@@ -21,11 +21,11 @@ export type ParsedLine = {
   /** Set on the first and on the last line of an export ([BACK-9]). */
   readonly room?: { readonly name?: unknown; readonly id?: unknown; readonly prefix?: unknown };
   readonly isLast?: true;
-  /** Beside `isLast`: how many keys the export had. Files up to 1.4.0 do not say. */
+  /** Beside `isLast`: how many keys the export had, if it says so. */
   readonly keys?: number;
   /** Takes the place of `isLast` if the export lacks keys. */
   readonly isIncomplete?: true;
-  /** How many keys with updates the line's document had. Files up to 1.4.0 do not say. */
+  /** How many keys with updates the line's document had, if the export says so. */
   readonly parts?: number;
   /** The fields of a record with content that are no part of it. */
   readonly ignored?: readonly string[];
@@ -41,7 +41,7 @@ export async function* parseFile(source: FileSource): AsyncGenerator<ParsedLine>
   let first: RecordText | undefined;
   for await (const record of recordTextsOf(source)) {
     first ??= record;
-    const parsed = parseText(record);
+    const parsed = parseRecords(record);
     if (heldBack === undefined) {
       yield* parsed;
     } else if (parsed.some(({ key }) => key !== undefined) || beginsWithKey.test(record.text ?? '')) {
@@ -77,7 +77,7 @@ export async function* parseBackup(source: FileSource, onIncomplete: () => void)
     yield last;
   }
   lacksKeys ||= found.size < exportedKeys;
-  // The file of an earlier version shows a cut only by its broken last line.
+  // A file without the members `room` and `last` shows a cut only by its broken last line.
   if (lacksKeys || unended > 0 || last === undefined || last.likelyKey !== undefined) onIncomplete();
   if (last !== undefined) return;
   const problem = new SyntaxError('the backup is empty: unless its room was empty, copy or save it again');
@@ -87,29 +87,9 @@ export async function* parseBackup(source: FileSource, onIncomplete: () => void)
 /** A record of a room, though it may be damaged, or in the quotes of a shell. */
 const beginsWithKey = /^[\s'"[]*\{\s*\\?["'“”„«»]?key\b/;
 
-const isUntouched = (parsed: ParsedLine): boolean => 'content' in parsed && parsed.content.isUntouched;
-
-/** If a code page has garbled untouched records, their checksums tell which page it was, and the records are repaired. */
-function parseText({ line, text }: RecordText): ParsedLine[] {
+function parseRecords({ line, text }: RecordText): ParsedLine[] {
   if (text === undefined)
     return [{ line, key: undefined, problem: new SyntaxError('it is longer than any key can be') }];
-  const asGiven = parseRecords(line, text);
-  if (asGiven.every(isUntouched)) return asGiven;
-  const originals = ungarbled(text);
-  for (const original of originals) {
-    const repaired = parseRecords(line, original);
-    if (repaired.every(isUntouched)) return repaired;
-  }
-  if (!originals.some(isPlausible)) return asGiven;
-  const problem = new TypeError(
-    'a code page has garbled some of its characters: save the original as UTF-8, or write them as escapes, such as \\u00f6',
-  );
-  return asGiven.map((parsed) =>
-    'content' in parsed && !isUntouched(parsed) ? { line, key: parsed.key, problem } : parsed,
-  );
-}
-
-function parseRecords(line: number, text: string): ParsedLine[] {
   let data: unknown;
   try {
     data = parseJson(text);
@@ -118,7 +98,6 @@ function parseRecords(line: number, text: string): ParsedLine[] {
     return [{ line, key: undefined, likelyKey, problem: archiveProblem(text) ?? problem }];
   }
   const hasLostCharacters = text.includes('\uFFFD');
-  const hasQuestionMarks = text.includes('?');
   const records: unknown[] = Array.isArray(data) ? data : [data];
   return records.map((record) => {
     const key = isRecord(record) && typeof record.key === 'string' ? record.key : undefined;
@@ -138,12 +117,8 @@ function parseRecords(line: number, text: string): ParsedLine[] {
       const whole = { ...place, content, ...(ignored.length > 0 && { ignored }) };
       if (content.isUntouched) return whole;
       if (hasLostCharacters)
-        throw new TypeError('some of its characters were lost when the file was saved: save it as UTF-8');
-      if (hasQuestionMarks && hasGainedQuestionMarks(record)) {
-        throw new TypeError(
-          'some of its characters have become "?": name the original file instead of piping it, or write a "?" of your own as \\u003f',
-        );
-      }
+        throw new TypeError('it has bytes that are no UTF-8, or has lost characters: save the original file as UTF-8');
+      checkCharacters(Object(record));
       checkFileRecord(content);
       return whole;
     } catch (problem) {

@@ -28,8 +28,8 @@ const afterRecord = new RegExp(String.raw`^\s*($|[\]{]|,(?!\s*${jsonString}\s*:)
 /** An element of an array that is no record. */
 const scalar = new RegExp(String.raw`^\s*,\s*(${jsonString}|[\w.+-]+)(?=\s*[,\]])`);
 
-/** Also as code pages show it. Files that were joined have one before each part. Within a text, U+FEFF is data. */
-const byteOrderMark = /^(\uFEFF|ï»¿|п»ї|∩╗┐|´╗┐|\?{1,3}(?=[[{]))+/;
+/** Files that were joined have one before each part. Within a text, U+FEFF is data. */
+const byteOrderMark = /^\uFEFF+/;
 
 export async function* recordTextsOf(source: FileSource): AsyncGenerator<RecordText> {
   const pieces = new Pieces(source);

@@ -10,7 +10,7 @@
  * if the export lacks keys. The lines of a document have the number of its keys with updates, as in `"parts":3` ([BACK-9]).
  *
  * A history has up to three parts, with dots between them: the context of the key, a checksum of the values, and, if the line has
- * characters that a shell may turn into question marks, the number of its real question marks.
+ * characters beyond ASCII, a check mark that shows whether they have survived (garbled.ts).
  */
 
 import type { KeyCopy } from '../../api/request-options.ts';
@@ -80,9 +80,9 @@ const escaped = (character: string): string => `\\u${character.charCodeAt(0).toS
 
 export const textOf = (record: object): string => `${JSON.stringify(record).replace(fragile, escaped)}\n`;
 
-const isAscii = (text: string): boolean => !/[\u0080-\uffff]/.test(text);
+export const isAscii = (text: string): boolean => !/[\u0080-\uffff]/.test(text);
 
-const questionMarksIn = (text: string): number => text.length - text.replaceAll('?', '').length;
+export const checkMark = '✓';
 
 export function lineOf(key: string, { values, context }: Pick<KeyCopy, 'values' | 'context'>): string {
   // A tool may sort members or normalize text, and a chunk must keep its hash.
@@ -93,16 +93,15 @@ export function lineOf(key: string, { values, context }: Pick<KeyCopy, 'values' 
   // The times of the dots belong to one room, and two rooms with the same keys have the same file.
   const undated = encodeToken(key, { seen: seen.map(([actor, , spans]) => [actor, 0, spans]), live });
   const history = [undated, checksumOf(values)];
-  const text = textOf(record);
-  if (!isAscii(text)) history.push(String(questionMarksIn(text)));
+  if (!isAscii(textOf(record))) history.push(checkMark);
   return textOf({ ...record, history: history.join('.') });
 }
 
-/** Adds members to a line. They are ASCII without question marks, so the history of the line stays true. */
+/** Adds members to a line. They are ASCII, since no checksum would show that they were garbled. */
 export const withMembers = (line: string, members: object): string =>
   `${line.slice(0, -2)},${JSON.stringify(members)
     .slice(1)
-    .replace(/[?\u007f-\uffff]/g, escaped)}\n`;
+    .replace(/[\u007f-\uffff]/g, escaped)}\n`;
 
 /** The content of one line of a file. */
 export interface KeyLine {
@@ -115,9 +114,9 @@ export interface KeyLine {
   readonly isUntouched: boolean;
 }
 
-function historyIn({ history }: Readonly<Record<string, unknown>>) {
-  const [context = '', checksum, questionMarks] = typeof history === 'string' ? history.split('.') : [];
-  return { context, checksum, questionMarks };
+export function historyIn({ history }: Readonly<Record<string, unknown>>) {
+  const [context = '', checksum, mark] = typeof history === 'string' ? history.split('.') : [];
+  return { context, checksum, mark };
 }
 
 function valuesIn(record: Readonly<Record<string, unknown>>): Uint8Array[] {
@@ -140,12 +139,4 @@ export function keyLineOf(record: unknown): KeyLine {
   const history = decodeToken(context, key);
   const isUntouched = history?.live.length === values.length && checksum === checksumOf(values);
   return { key, values, history: history ?? nothing, isUntouched };
-}
-
-/** Whether the record was exported with characters above ASCII, has none of them left, and has gained question marks. */
-export function hasGainedQuestionMarks(record: unknown): boolean {
-  if (!isRecord(record)) return false;
-  const { questionMarks } = historyIn(record);
-  const text = textOf({ ...record, room: undefined });
-  return questionMarks !== undefined && isAscii(text) && questionMarksIn(text) > Number(questionMarks);
 }

@@ -90,7 +90,7 @@ const shop = (): Room =>
 describe('a room’s file', () => {
   test('[FILE-1] has a line for each key, with values that a person can read', async () => {
     const lines = (await fileOf(shop())).trimEnd().split('\n');
-    expect(lines.map((line) => line.replace(/,"history":"[\w.-]+"/, ''))).toEqual([
+    expect(lines.map((line) => line.replace(/,"history":"[^"]+"/, ''))).toEqual([
       '{"key":"cart","value":{"tea":2,"Möhren 🥕":1}}',
       '{"key":"empty","text":""}',
       '{"key":"list","siblings":[{"value":["rum"]},{"value":["tea"]}]}',
@@ -148,7 +148,6 @@ describe('a room’s file', () => {
     'with the line ends of old Macs': (file) => file.replaceAll('\n', '\r'),
     'with empty lines, and without the last end': (file) => `\n${file.replaceAll('\n', '\n\n').trimEnd()}`,
     'in UTF-16, as Windows does': (file) => utf16(`\uFEFF${file.replaceAll('\n', '\r\n')}`, false),
-    'in UTF-16 without a mark': (file) => utf16(file, false),
     'in UTF-16, the other way round': (file) => utf16(`\uFEFF${file}`, true),
     'with commas, in an array': (file) => `[\n${file.trimEnd().replaceAll('\n', ',\n')},\n]\n`,
     'as one array in one line': (file) => JSON.stringify(records(file)),
@@ -173,6 +172,21 @@ describe('a room’s file', () => {
       expect(await take(copy, source)).toEqual({});
       expect((await fileOf(copy)).replace('"Möhren 🥕":1,"tea":2', '"tea":2,"Möhren 🥕":1')).toBe(file);
     }
+  });
+
+  test.each([false, true])(
+    '[FILE-4] is refused in UTF-16 without a byte order mark (big-endian: %s)',
+    async (isBig) => {
+      const problems = await take(new Room(), [utf16(await fileOf(shop()), isBig)]);
+      expect(problems).toEqual({ 1: expect.stringMatching(/without a byte order mark.*save it as UTF-8/) });
+    },
+  );
+
+  test('[FILE-4] has only those lines refused whose bytes are no UTF-8', async () => {
+    const copy = new Room();
+    const file = Buffer.from('{"key":"a","value":"Käse"}\n{"key":"b","value":"tea"}', 'latin1');
+    expect(await take(copy, [file])).toEqual({ 1: expect.stringContaining('bytes that are no UTF-8') });
+    expect([copy.values('a'), copy.values('b')]).toEqual([[], ['"tea"']]);
   });
 
   test('[FILE-3] names damaged lines by their numbers, and takes all others', async () => {

@@ -74,8 +74,9 @@ export class GetPages implements CallOwner {
    * The nodes to ask for the key: R owners, this node first ([GET-3]), and the keeper ([KEEP-14]). Undefined if the get
    * cannot go in a page: too few owners are ready, or nodes that do not own the key may have it as well ([GET-9]).
    */
-  #readersOf({ key, r }: GetRequest): readonly NodeId[] | undefined {
+  #readersOf({ key, r, writers = [] }: GetRequest): readonly NodeId[] | undefined {
     const env = this.#env;
+    if (writers.length > env.limits.writersMax) return undefined;
     const { self, ring } = env;
     const partition = env.placement.partitionOf(key);
     const { primaries } = env.placement.preference(partition);
@@ -95,7 +96,9 @@ export class GetPages implements CallOwner {
     const id = calls.begin('get-page', ...page.keys());
     this.#pages.set(id, page);
     for (const [owner, share] of page) {
-      out.send(owner, { type: 'fetch-page', id, keys: share.map(({ request }) => request.key) });
+      const writers = share.map(({ request }) => request.writers ?? []);
+      const asked = writers.some(({ length }) => length > 0) && { writers };
+      out.send(owner, { type: 'fetch-page', id, keys: share.map(({ request }) => request.key), ...asked });
     }
     out.mark('get-page');
     checkLater(this.#env, 'get-page', id);

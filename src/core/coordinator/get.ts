@@ -39,6 +39,7 @@ interface Get {
   readonly key: string;
   /** The dots that the session and this node have seen of the key. Answers need not repeat them ([VER-9]). */
   readonly known: Seen;
+  readonly writers: GetRequest['writers'];
   readonly fanout: Fanout;
   /** When each node was asked, plus the time for which batching may hold the messages back. That time makes no node late ([BATCH-3]). */
   readonly askedAt: Map<NodeId, number>;
@@ -85,7 +86,7 @@ export class Gets implements CallOwner {
    * `mayWait`: batching may hold the get's messages back. `spentMs`: how much of its timeout the get has already used
    * in a multi-key request that did not answer it (get-pages.ts, [PAGE-3]).
    */
-  request(client: number, { key, r, session, isPatient }: GetRequest, mayWait = false, spentMs = 0): void {
+  request(client: number, { key, r, session, writers, isPatient }: GetRequest, mayWait = false, spentMs = 0): void {
     const env = this.#env;
     this.#budget.earn();
     const needed = Math.min(r || env.ring.r, env.reach.copies);
@@ -99,6 +100,7 @@ export class Gets implements CallOwner {
       client,
       key,
       known: joinSeen(this.#replica.state(key).seen, session.seen),
+      writers,
       fanout,
       askedAt: new Map(),
       answers: new Answers(session),
@@ -130,7 +132,7 @@ export class Gets implements CallOwner {
   }
 
   /** `gatheredMs`: how long batching may hold the question and its answer back. Only the first questions of a get may wait. */
-  #ask({ id, key, known, askedAt }: Get, { node }: Target, gatheredMs = 0): void {
+  #ask({ id, key, known, writers, askedAt }: Get, { node }: Target, gatheredMs = 0): void {
     const { calls, out, limits, now, self } = this.#env;
     askedAt.set(node, now + gatheredMs);
     calls.asked(id, node);
@@ -138,7 +140,14 @@ export class Gets implements CallOwner {
     // with the same clock then leaves it out of its answer ([VER-9]).
     const hasManyWriters = node !== self && known.length > limits.writersTold;
     const knows = hasManyWriters && { knows: digestOf(known) };
-    out.send(node, { type: 'fetch', id, key, ...knows, ...(gatheredMs > 0 && { mayWait: true }) });
+    out.send(node, {
+      type: 'fetch',
+      id,
+      key,
+      ...knows,
+      ...(writers && { writers }),
+      ...(gatheredMs > 0 && { mayWait: true }),
+    });
   }
 
   answered(from: NodeId, answer: Answer): void {

@@ -112,7 +112,7 @@ export class HeldPuts {
 
   /**
    * Whether the put is committed here first. A put with a given `dot` (a `putCopy`, which repeats a write) is not, since
-   * the owners may store it under another dot ([REAP-5]).
+   * the owners may drop it, or store it under another dot ([REAP-5]).
    */
   #isHeld({ key, dot }: PutRequest): boolean {
     const { env } = this.#parts;

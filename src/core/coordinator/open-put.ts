@@ -14,7 +14,7 @@ export interface Put {
    * `repair` if the put repeats an existing write, as `putCopy` does. That adds no new sibling, so the sibling limits must not refuse it ([VER-6]).
    */
   readonly reason: 'put' | 'repair';
-  readonly isCopy: boolean;
+  readonly isRestore: boolean;
   /**
    * The write with a shortened clock: only the latest writers of its `seen`, since the owners most likely know the others. The
    * nodes in `toldNews` have got a write without all of its clock or without its value, and may ask for the rest ([VER-9]).

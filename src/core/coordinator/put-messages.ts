@@ -29,7 +29,7 @@ export function ship(env: Env, put: Put, targets: readonly Target[], tellsAll = 
     const isNews = !tellsAll && node !== self && hintFor.length === 0;
     if (isNews || isSpread) toldNews.add(node);
     const told = `${strict} ${hintFor.join()} ${isNews}`;
-    const about = { hintFor, reason, strict, ...patience, ...(put.isCopy && { copy: true as const }) };
+    const about = { hintFor, reason, strict, ...patience, ...(put.isRestore && { restores: true as const }) };
     const message = messages.get(told) ?? { type: 'store', id, key, ...(isNews ? news : write), ...about };
     messages.set(told, message);
     calls.asked(id, node);

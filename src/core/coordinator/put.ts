@@ -108,7 +108,7 @@ export class Puts implements CallOwner {
       key,
       write,
       reason: request.dot === undefined ? 'put' : 'repair',
-      isCopy: request.isCopy ?? false,
+      isRestore: request.isRestore ?? false,
       news,
       toldNews: new Set(),
       fanout,
@@ -162,7 +162,7 @@ export class Puts implements CallOwner {
       key,
       write,
       reason: 'put',
-      isCopy: false,
+      isRestore: false,
       news: write,
       toldNews: new Set(),
       fanout,
@@ -405,7 +405,7 @@ export class Puts implements CallOwner {
     const context = contextOf(withLastWriters(write, this.#env.limits.writersMax));
     const outcome = { ok: true, context, acks, quorum, durable, needed, ...copies } as const;
     if (put.reason === 'repair') this.#env.unsynced.acknowledged(put.key, write.seen, acks);
-    // The write of a `putCopy` is not reported as committed, since the owners may have stored it under another dot ([REAP-5]).
+    // The write of a `putCopy` is not reported as committed, since the owners may have dropped it, or stored it under another dot ([REAP-5]).
     if (put.reason === 'put') this.succeed(put, outcome);
     else this.#ended(client, put.key, outcome);
   }

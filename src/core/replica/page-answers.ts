@@ -83,8 +83,12 @@ export class PageAnswers {
     return !states.some(isFull);
   }
 
-  #fetch(from: NodeId, { id, keys }: MessageOf<'fetch-page'>): void {
-    const chosen = this.#replica.hasRoots ? this.#fitting(keys) : [];
+  #fetch(from: NodeId, { id, keys, writers = [] }: MessageOf<'fetch-page'>): void {
+    const replica = this.#replica;
+    // A key with reaped writes needs an answer of its own ([REAP-14]).
+    const isPlain = (key: string, at: number): boolean =>
+      replica.reaped.obsoleteOf(key, writers[at] ?? [], replica.state(key)).length === 0;
+    const chosen = replica.hasRoots ? this.#fitting(keys.filter(isPlain)) : [];
     const states: KeyedState[] = [];
     let unread = chosen.length;
     const answer = (): void => {

@@ -178,6 +178,11 @@ export class ReapedSet {
     return result;
   }
 
+  /** The writes of these writers that the set makes obsolete, given this state of the key. Fingerprints do not tell a key's writers. */
+  obsoleteOf(key: string, writers: readonly Actor[], state: KeyState<Dotted>): Seen {
+    return writers.reduce<Seen>((all, writer) => joinSeen(all, this.#obsolete(key, writer, state, 'memory')), []);
+  }
+
   /** The writes of these writers that the set on disk makes obsolete, given this state of the key. */
   storedBeside(key: string, state: KeyState, writers: Seen): Seen {
     return writers.flatMap(([writer, at]) => withDate(this.#obsolete(key, writer, state, 'disk'), at));
@@ -229,7 +234,7 @@ export class ReapedSet {
   }
 
   /**
-   * Gives an imported write a new dot if the set records its old dot as obsolete and the key's entry (`stored`) has forgotten it ([REAP-5]). No get
+   * Gives a restored write a new dot if the set records its old dot as obsolete and the key's entry (`stored`) has forgotten it ([REAP-5]). No get
    * could have shown the client that deletion, so it would have a receipt for a value that vanishes. All owners derive the same dot.
    */
   renamed<T extends Dotted>(key: string, copy: KeyState<T>, stored: KeyState): KeyState<T> {
@@ -238,7 +243,7 @@ export class ReapedSet {
     if (version === undefined || !isReaped(version.dot) || covers(stored.seen, version.dot)) return copy;
     const isObsolete = (dot: Dot): boolean =>
       isReaped(dot) || (covers(stored.seen, dot) && versionAt(stored.live, dot) === undefined);
-    // An earlier import of the same copy may have been deleted, too. The set and the entry are finite, so this ends.
+    // An earlier restore of the same copy may have been deleted, too. The set and the entry are finite, so this ends.
     let { dot } = version;
     while (isObsolete(dot)) dot = renamedDot(dot);
     const at = Math.max(0, latestDate(copy.seen));

@@ -11,7 +11,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import { compareDots, type NodeId, type Partition, sameDot } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import { covers, digestOf, newsOf } from '../version/seen.ts';
-import { type KeyState, partOf, sizeOf, textOf, type Version, wholeOf } from '../version/state.ts';
+import { type KeyState, merge, partOf, sizeOf, textOf, type Version, wholeOf } from '../version/state.ts';
 import type { Entrance } from './entrance.ts';
 import { Leases } from './leases.ts';
 import { partsOf } from './message-bytes.ts';
@@ -102,9 +102,9 @@ export class ReplicaAnswers {
       out.send(from, { type: 'refused', id });
       return;
     }
-    // An imported write that was deleted long ago is stored under a new dot. Not so if the key has `writersMax` writers: its
-    // entry forgets replaced writes within days, and an import would bring those back as new ones ([REAP-5]).
-    const mayRename = message.copy && this.#replica.state(key).seen.length < this.#env.limits.writersMax;
+    // A restored write that was deleted long ago is stored under a new dot. Not so if the key has `writersMax` writers: its
+    // entry forgets replaced writes within days, and a restore would bring those back as new ones ([REAP-5]).
+    const mayRename = message.restores && this.#replica.state(key).seen.length < this.#env.limits.writersMax;
     const arriving = mayRename ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
     const write = this.#entrance.enter(key, arriving, { way: reason, from, hintFor, strict });
     if (isHint) out.mark('hint-stored');
@@ -147,8 +147,11 @@ export class ReplicaAnswers {
   }
 
   #fetch(from: NodeId, message: MessageOf<'fetch'>): void {
-    const { id, key, brief, knows } = message;
-    this.#tell(key, brief === true, (told) => {
+    const { id, key, brief, knows, writers } = message;
+    this.#tell(key, brief === true, (state) => {
+      const told = writers
+        ? merge(state, { seen: this.#replica.reaped.obsoleteOf(key, writers, state), live: [] })
+        : state;
       const { partition } = this.#replica.place(key);
       const settled = this.#completeness.isWhole(partition);
       // `isLost`: the disk has lost values of the key, and anti-entropy has not brought them back yet ([GET-6]). `isBehind`: the

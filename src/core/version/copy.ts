@@ -12,7 +12,6 @@ import { type KeyContext, partOf } from './state.ts';
 /** The fields of a put that repeats a write under its own name. */
 export interface CopiedWrite {
   readonly dot: Dot;
-  readonly isCopy: true;
   readonly deleted: boolean;
   readonly context: KeyContext;
   /** A copy does not know when it was written. A node that has the write itself keeps its own time ([VER-8]). */
@@ -28,7 +27,7 @@ function copiedWrite(dot: Dot, seen: Seen, deleted: boolean): CopiedWrite {
     seen: seen.map(([actor, , spans]) => [actor, 0, spans]),
     live: lastOfEachWriter(seen).map((last) => ({ dot: last })),
   };
-  return { dot, isCopy: true, deleted, context, time: 0 };
+  return { dot, deleted, context, time: 0 };
 }
 
 /** In the order of `live`. A deleted key has one write, and a key that was never written has none. */

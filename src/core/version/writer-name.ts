@@ -13,7 +13,7 @@ export const lettersOf = (bytes: Uint8Array): string =>
 export const actorOf = (text: string): Actor => lettersOf(md5Of(text).subarray(0, nameLength));
 
 /**
- * The new dot for an imported copy of a write that was deleted long ago; under its old dot, the copy would be dropped as obsolete. All owners
+ * The new dot for a restored copy of a write that was deleted long ago; under its old dot, the copy would be dropped as obsolete. All owners
  * derive the same one ([REAP-5]).
  */
 export const renamedDot = ([writer, seq]: Dot): Dot => [actorOf(`copy of ${writer}`), seq];

@@ -21,7 +21,7 @@ export interface FilePort extends Pick<RingNode, 'chunks' | 'unsentOf' | 'isAske
     context: Context | undefined,
     signal: AbortSignal,
   ): Promise<Receipt>;
-  /** Like `putLocally`, for a value that has its dot already: the only live one of `state`. */
+  /** Like `putLocally`, for a value that has its dot already: the only live one of `state`. It counts as a restore ([REAP-5]). */
   putCopyLocally(key: string, value: Uint8Array, state: KeyContext, signal: AbortSignal): Promise<Receipt>;
   /** [GET-17] */
   search(key: string, search: Search, signal: AbortSignal): Promise<Versions<Uint8Array>>;
@@ -53,7 +53,7 @@ export const createFilePort = (
   putLocally: (key, value, context, signal) =>
     requests.write(key, value ?? new Uint8Array(), value === undefined, { context, signal, isLocal: true }),
   putCopyLocally: (key, value, state, signal) =>
-    requests.write(key, value, false, { signal, isLocal: true }, copiedWrites(state)[0]),
+    requests.write(key, value, false, { signal, isLocal: true, isRestore: true }, copiedWrites(state)[0]),
   search: (key, search, signal) => requests.get(key, { search, signal }, raw),
   async keysByNode(prefix, signal) {
     const { listed } = expectReply(await driver.request({ kind: 'keys', prefix, after: '' }, signal), 'keys');

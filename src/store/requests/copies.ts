@@ -2,11 +2,27 @@
  * Copies of keys from one room to another, or back into the same one ([COPY-1]). The invariant: a copy
  * is merged as one node merges the state of another, so that nothing is lost, and nothing comes back.
  */
+
 import type { Receipt } from '../../api/api.ts';
-import type { KeyCopy } from '../../api/request-options.ts';
+import type { KeyCopy, RequestOptions } from '../../api/request-options.ts';
+import type { Actor } from '../../core/ids.ts';
 import { type CopiedWrite, copiedWrites } from '../../core/version/copy.ts';
 import { copyOf, describeValue, isObject } from '../validation.ts';
 import { seenIn } from './answers.ts';
+
+/**
+ * The options of `getCopy` and `putCopy` for imports. They are not public. The symbols are registered, since the inspector imports with its
+ * own copy of the package.
+ */
+export const ofWriters: unique symbol = Symbol.for('tabring.of-writers');
+export const asRestore: unique symbol = Symbol.for('tabring.as-restore');
+
+export interface CopyOptions extends RequestOptions {
+  /** The context also covers the writes of these writers that were deleted or replaced long ago ([REAP-14]). */
+  readonly [ofWriters]?: readonly Actor[];
+  /** The copy counts even if its writes were deleted long ago ([REAP-5]). */
+  readonly [asRestore]?: boolean;
+}
 
 /** The writes of a copy, each with its value. Throws ContextError, TypeError. */
 export function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Array, CopiedWrite])[] {

@@ -7,7 +7,7 @@ import { StorageError, UnreachableError } from '../../api/errors.ts';
 import { abortable } from '../../async/abortable.ts';
 import type { GetOutcome, Search } from '../../core/client-requests.ts';
 import type { Times } from '../../core/config.ts';
-import type { Dot } from '../../core/ids.ts';
+import type { Actor, Dot } from '../../core/ids.ts';
 import { isChunk } from '../../core/ring/file-keys.ts';
 import type { CopiedWrite } from '../../core/version/copy.ts';
 import { type KeyContext, merge } from '../../core/version/state.ts';
@@ -27,6 +27,8 @@ type Options = Partial<Given<CallOptions>> & {
   readonly isPatient?: true;
   readonly isLocal?: true;
   readonly search?: Search;
+  readonly writers?: readonly Actor[] | undefined;
+  readonly isRestore?: boolean | undefined;
   /** The number of the call that has caused a write, if that call was made earlier (pending-deletes.ts). */
   readonly call?: number | undefined;
 };
@@ -124,14 +126,20 @@ export class KeyRequests {
 
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
   async read(key: string, options: Options): Promise<GetOutcome> {
-    const { r = 0, w, signal, isBulk, isPatient, search } = options;
+    const { r = 0, w, signal, isBulk, isPatient, search, writers } = options;
     this.#beforeRead(key);
     const copying = this.#copying(isChunk(key) && search !== 'here');
     if (copying !== undefined) await abortable(copying, signal, this.#driver.closed);
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
-    const how = { ...(search && { search }), ...(w || isPatient ? { isPatient: true as const } : {}) };
+    const how = {
+      ...(search && { search }),
+      ...(writers && { writers }),
+      ...(w || isPatient ? { isPatient: true as const } : {}),
+    };
     const request = () => ({ kind: 'get', key, r, session: this.session.seen(key), ...how }) as const;
     const { outcome } = expectReply(await this.#driver.request(request(), signal, request, isBulk), 'get');
+    // Later gets would wait in vain for writes that no entry has.
+    if (writers) return outcome;
     this.session.saw(key, outcome.context);
     // The get may be `under` only because the session has asked for versions that no node remembers.
     const asksForLess = outcome.quorum === 'under' && this.session.forgetOutnumbered(key, outcome.context);
@@ -142,7 +150,7 @@ export class KeyRequests {
     key: string,
     value: Uint8Array,
     deleted: boolean,
-    { context, signal, w, isBulk, isPatient, isLocal, call = this.deletes.nextCall() }: Options,
+    { context, signal, w, isBulk, isPatient, isLocal, isRestore, call = this.deletes.nextCall() }: Options,
     copied?: CopiedWrite,
   ): Promise<Receipt> {
     if (this.#isReadOnly) throw new TypeError(readOnly);
@@ -156,6 +164,7 @@ export class KeyRequests {
       context: this.deletes.replaceable(key, call, seenIn(context, key)),
       ...copied,
       ...(isLocal && { isLocal }),
+      ...(isRestore && { isRestore }),
       ...(isPatient && { isPatient }),
     } as const;
     const named = (dot: Dot) => this.deletes.named(key, { call, dot, deleted, replaces: request.context.seen });
