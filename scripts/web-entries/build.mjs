@@ -80,7 +80,7 @@ export async function buildWebEntries() {
     plugins: [pagesTabring],
   });
   await bundle({
-    entryPoints: ['web/offline/application-worker.ts'],
+    entryPoints: ['web/offline/service-worker.ts'],
     outdir: 'lib/cli',
     minify: true,
     banner: {

@@ -14,7 +14,6 @@ import { type RoomOptions, transportOf } from '../network/room-transport.ts';
 import { BorrowingStorage } from '../runtime/borrowing-storage.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
-import { replaceEarlierPage } from './earlier-page.ts';
 import { editGuardOf } from './edit-guard.ts';
 import { awaitEviction } from './evictions.ts';
 import { type CopyWatch, watchForCopy } from './identity/copied-profile.ts';
@@ -156,7 +155,6 @@ async function findNode(options: RoomOptions) {
   const { signal, ports: { transport: given } = {} } = options;
   const housed = await abortable(withHome(options), signal);
   const survey = surveyProfile();
-  const replacing = replaceEarlierPage();
   const { presumed, found } = presumeRoom(housed, survey.databases);
   let room = presumed;
   let claimed: ClaimedNode | undefined;
@@ -172,7 +170,6 @@ async function findNode(options: RoomOptions) {
       transport.stop();
       transport = connect();
     }
-    await abortable(replacing, signal);
     claimed = await claimNode(room.namespace, browserApis, survey);
     return { room, transport, claimed, resumeHere };
   } catch (error) {

@@ -57,7 +57,7 @@ export function writeServiceWorker(folder: string, options?: PrecacheOptions): v
   if (!existsSync(join(folder, 'index.html')))
     throw new Error(`${folder} has no index.html, so there is no page to precache: name the folder of a built page`);
   // The package's build puts it beside this module.
-  const worker = readFileSync(new URL('application-worker.js', import.meta.url), 'utf8');
+  const worker = readFileSync(new URL('service-worker.js', import.meta.url), 'utf8');
   const files = filesOfPage(folder, options);
   writeFileSync(join(folder, workerName), `const builtFiles = ${JSON.stringify(files)};\n${worker}`);
 }

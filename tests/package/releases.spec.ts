@@ -2,11 +2,10 @@
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { OutgoingHttpHeaders } from 'node:http';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { test as base, expect, type Page } from '@playwright/test';
 import { lookup } from 'mrmime';
 import { check } from '../../cli/check/check.ts';
-import { project, root } from './pack.ts';
+import { project } from './pack.ts';
 import { whenCached } from './phone.ts';
 import { serve } from './serve.ts';
 
@@ -29,11 +28,6 @@ async function release(name: string, more: Files = {}): Promise<Files> {
   const { writeServiceWorker } = await import(join(project(), 'node_modules/tabring/lib/cli/vite.js'));
   writeServiceWorker(folder);
   return Object.fromEntries(readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
-}
-
-function withWorkerOf120(files: Files): Files {
-  const worker = gunzipSync(readFileSync(join(root, 'tests/releases/tabring-1.2.0.worker.js.gz')));
-  return { ...files, 'offline.js': `${files['offline.js']?.split('\n')[0]}\n${worker}` };
 }
 
 interface Host {
@@ -67,15 +61,15 @@ async function visit(page: Page, url: string): Promise<string> {
 }
 
 /** Asks the server for its build, and returns whether the browser has that build afterwards. */
-const updates = (page: Page, goal = 'activated'): Promise<boolean> =>
-  page.evaluate(async (goal) => {
+const updates = (page: Page): Promise<boolean> =>
+  page.evaluate(async () => {
     const registration = await navigator.serviceWorker.getRegistration();
     await registration?.update();
     const worker = registration?.installing ?? registration?.waiting ?? registration?.active;
-    while (worker && ![goal, 'activated', 'redundant'].includes(worker.state))
+    while (worker && !['activated', 'redundant'].includes(worker.state))
       await new Promise((resolve) => worker.addEventListener('statechange', resolve));
     return worker?.state !== 'redundant';
-  }, goal);
+  });
 
 const lazyParts = (page: Page, name: string) =>
   page.evaluate(`Promise.all(['./lazy.js', './lazy-${name}.js'].map(async (url) => (await import(url)).default))`);
@@ -133,65 +127,31 @@ test('[APP-20] [SIG-16] a build is installed whole or not at all, also from a ho
   expect(await textAt(page, 'config.js')).toBe('edited');
 });
 
-for (const [which, asBuilt] of [
-  ['this worker', (files: Files) => files],
-  ['the worker of 1.2.0', withWorkerOf120],
-] as const) {
-  test(`[APP-21] after ${which}, reloads mend a broken release, and open tabs keep their files`, async ({
-    page,
-    context,
-    host,
-  }) => {
-    const a = asBuilt(await release('A', { 'main.js': 'throw new Error()' }));
-    host.files = a;
-    await page.goto(host.url);
-    await page.evaluate(() => navigator.serviceWorker.register('offline.js'));
-    await whenCached(page);
-    const [old, other] = [await context.newPage(), await context.newPage()];
-    await visit(old, host.url);
-    host.files = await release('B');
-    await expect.poll(() => visit(other, host.url), { intervals: [2000] }).toBe('BB');
-    host.files = await release('C');
-    await expect.poll(async () => (await updates(other)) && visit(other, host.url)).toBe('CC');
+test('[APP-21] reloads mend a broken release, and open tabs keep their files', async ({ page, context, host }) => {
+  const a = await release('A', { 'main.js': 'throw new Error()' });
+  host.files = a;
+  await page.goto(host.url);
+  await page.evaluate(() => navigator.serviceWorker.register('offline.js'));
+  await whenCached(page);
+  const [old, other] = [await context.newPage(), await context.newPage()];
+  await visit(old, host.url);
+  host.files = await release('B');
+  await expect.poll(() => visit(other, host.url), { intervals: [2000] }).toBe('BB');
+  host.files = await release('C');
+  await expect.poll(async () => (await updates(other)) && visit(other, host.url)).toBe('CC');
 
-    host.files = {};
-    const tools = await context.newCDPSession(page);
-    await tools.send('ServiceWorker.enable');
-    await tools.send('ServiceWorker.stopAllWorkers');
-    expect(await lazyParts(old, 'A')).toEqual(['A', 'A']);
-    expect(await page.evaluate("import('./lazy-A.js').then((part) => part.default)")).toBe('A');
-    expect(await lazyParts(other, 'C')).toEqual(['C', 'C']);
-
-    await test.step('a rollback is a release too', async () => {
-      host.files = a;
-      await expect
-        .poll(async () => {
-          await updates(other, 'installed');
-          await other.evaluate(async () =>
-            (await navigator.serviceWorker.ready).waiting?.postMessage({ type: 'SKIP_WAITING' }),
-          );
-          return visit(other, host.url);
-        })
-        .toBe('A');
-    });
-  });
-}
-
-test('[APP-20] [APP-1] a wrong file of the worker of 1.2.0 is replaced, also after an installation that broke off', async ({
-  page,
-  host,
-}) => {
-  const a = await release('A');
-  host.files = { ...withWorkerOf120(a), 'lazy.js': "export default 'wrong';" };
-  await visit(page, host.url);
-  const b = await release('B', { 'lazy.js': a['lazy.js'] ?? '' });
-  host.files = { ...b, 'main.js': undefined };
-  expect(await updates(page)).toBe(false);
   host.files = {};
-  expect(await visit(page, host.url)).toBe('AA');
-  host.files = b;
-  await expect(async () => expect((await updates(page)) && (await visit(page, host.url))).toBe('BB')).toPass();
-  expect(await lazyParts(page, 'B')).toEqual(['A', 'B']);
+  const tools = await context.newCDPSession(page);
+  await tools.send('ServiceWorker.enable');
+  await tools.send('ServiceWorker.stopAllWorkers');
+  expect(await lazyParts(old, 'A')).toEqual(['A', 'A']);
+  expect(await page.evaluate("import('./lazy-A.js').then((part) => part.default)")).toBe('A');
+  expect(await lazyParts(other, 'C')).toEqual(['C', 'C']);
+
+  await test.step('a rollback is a release too', async () => {
+    host.files = a;
+    await expect.poll(async () => (await updates(other)) && visit(other, host.url)).toBe('A');
+  });
 });
 
 test('[APP-21] files go with their last tab, and an application in a subfolder keeps its own', async ({

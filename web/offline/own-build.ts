@@ -41,7 +41,7 @@ export async function isOwnBuildWhole(): Promise<boolean> {
   return ownBuild.every((key) => present.has(key));
 }
 
-/** The worker of 1.2.0 has stored files unverified. A page is always loaded again, since its headers may have a new security policy. */
+/** An edited file is loaded again for each build. So is a page, since its headers may have a new security policy. */
 async function reusable(file: BuiltFile, copy: Response | undefined): Promise<Response | undefined> {
   if (copy === undefined || isPage(file.url)) return undefined;
   return (await isContentOf(file, await copy.clone().arrayBuffer())) ? copy : undefined;

@@ -10,7 +10,7 @@ import { buildOf, forget, note, storedFiles, sweep } from './stored-builds.ts';
 import { assignOpenTabs, isOutdated } from './tabs.ts';
 
 async function install(): Promise<void> {
-  // The worker of 1.2.0 writes no notes.
+  // A full device may have refused the note of the active build, whose files must stay.
   if (!(await buildOf('active'))) await note('active', await storedFiles());
   await note('installing', ownBuild);
   await sweep();
@@ -32,6 +32,8 @@ async function giveUp(error: unknown): Promise<never> {
 async function activate(): Promise<void> {
   await assignOpenTabs((await buildOf('active')) ?? []);
   await note('active', ownBuild).catch(() => forget('active'));
+  // The tab of a first visit may import more code when the network, or its build on the server, is gone.
+  await worker.clients.claim();
 }
 
 worker.addEventListener('install', (event) => event.waitUntil(install().catch(giveUp)));

@@ -1,6 +1,6 @@
 /**
  * The files of all builds in one cache, with notes that say which build each tab and worker uses. Invariant: a file stays while a note
- * names it ([APP-21]). The cache and its keys are Workbox's, so the worker of 1.2.0 finds its files after a rollback, and deletes the notes.
+ * names it ([APP-21]). The cache and its keys are Workbox's.
  */
 
 import type { BuiltFile } from '../../src/wire/revision.ts';
