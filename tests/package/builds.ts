@@ -1,7 +1,8 @@
 /** Templates, built against the packed package. A run builds each page once, so a test copies a page before it changes it. */
 import { existsSync } from 'node:fs';
-import { cp, mkdtemp, rename } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { lastRelease } from '../releases/deployment.ts';
 import { run, runWith } from './empty.ts';
 import { project, root } from './pack.ts';
 
@@ -21,11 +22,26 @@ export const buildBoard = (signaling: '' | false = ''): Promise<string> =>
 
 export const buildList = (): Promise<string> => once('list', async () => build(await copyTemplate('list')));
 
-/** An application from a template of an earlier build, unchanged. One of 336c95d3 also writes into rooms that are not sealed. */
-export const buildEarlier = (template: Template, version = '336c95d3'): Promise<string> =>
-  once(`${version}-${template}`, async () => {
-    const folder = await mkdtemp(join(project(), 'earlier-'));
-    await run(folder, 'tar', '-xzf', join(root, `tests/releases/tabring-${version}.templates.tar.gz`), template);
+/** The board for rooms that are not sealed. */
+export const buildUnsealedBoard = (): Promise<string> =>
+  once('unsealed-board', async () => {
+    const folder = await copyTemplate('board');
+    const main = join(folder, 'src/main.tsx');
+    await writeFile(main, (await readFile(main, 'utf8')).replace('sealed: true', 'sealed: false'));
+    return build(folder);
+  });
+
+/** Unpacks a recording of the last release (tests/releases/README.md). */
+export async function unpackRelease(part: 'templates' | 'guide' | 'page', folder: string): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  await run(folder, 'tar', '-xzf', join(root, `tests/releases/${lastRelease}.${part}.tar.gz`));
+}
+
+/** An application from a template of the last release, unchanged. */
+export const buildReleased = (template: Template): Promise<string> =>
+  once(`released-${template}`, async () => {
+    const folder = await mkdtemp(join(project(), 'released-'));
+    await unpackRelease('templates', folder);
     return build(join(folder, template));
   });
 

@@ -1,131 +1,66 @@
-/** Programs that were written against an earlier build compile and run with the packed package. */
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+/**
+ * Programs that follow the user docs of 1.8.0 compile and run with the packed package. examples.spec.ts runs the tests of that release's
+ * templates, and the guide's samples that need real tabs.
+ */
+import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { breaksIn } from './declarations.ts';
+import { build, unpackRelease } from './builds.ts';
 import { run } from './empty.ts';
 import { project, root } from './pack.ts';
 
-/** The entries of the package, by their namespaces in the recorded types. */
-const entries = {
-  tabring: '.',
-  testing: './testing',
-  playwright: './testing/playwright',
-  sim: './sim',
-  react: './react',
-  lit: './lit',
-  vite: './vite',
-  node: './node',
-  inspector: './inspector',
-  cloudflare: './cloudflare',
-  cloudflareKeeper: './cloudflare/keeper',
-  server: './server',
-  files: './files',
-  filesReact: './files/react',
-  filesLit: './files/lit',
-  yjs: './yjs',
-  yjsReact: './yjs/react',
-  elements: './elements',
-};
+const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
+const node = (folder: string, ...parameters: string[]): Promise<string> => run(folder, process.execPath, ...parameters);
 
-/** Differences that docs/COMPATIBILITY.md leaves open, or that no program notices. */
-const unnoticed = [
-  // A storage keeps the core's entries as plain data and never reads their fields, so the core may change them.
-  /\b(?:entry|(?:entries|rest)\.1)\.|\b(?:writes|apply\(write\)) is never \{ readonly kind: "key"/,
-  // A simulation gets the core's own times and limits from `makePlan`.
-  /^sim\..*\.node\.(?:times|limits)\.\w+ (?:is gone|must be given)$/,
-  // A test hands back a tab whose store `openStore` has made, with all that stores and their results have gained.
-  /^playwright\..*\bstore\b.* must be given$/,
-  // A controller keeps the options that the program has given it, and an earlier program never gives `false` or a function.
-  /^lit\.StoreController\..*followed\.options\.signaling may be (?:false|SignalingFunction)$/,
-];
-
-for (const build of [
-  'tabring-12d161e',
-  'tabring-4fdff1c',
-  'tabring-1.0.0',
-  'tabring-336c95d3',
-  'tabring-1.2.0',
-  'tabring-1.3.0',
-  'tabring-1.4.0',
-  'tabring-1.5.0',
-  'tabring-1.6.0',
-  'tabring-1.7.0',
-]) {
-  test(`a program written against ${build} still compiles`, async () => {
-    const installed = join(project(), 'node_modules/tabring');
-    const { exports } = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
-    expect(Object.keys(exports)).toEqual(expect.arrayContaining(Object.values(entries)));
-    const files = Object.entries(entries).map(
-      ([name, entry]) => [name, join(installed, exports[entry].types)] as const,
-    );
-    expect(breaksIn(join(root, `tests/releases/${build}.d.ts`), Object.fromEntries(files), unnoticed)).toEqual([]);
-  });
-}
-
-test('programs of earlier builds compile and run', async () => {
+test('a program with the names that the docs of 1.8.0 show compiles and runs', async () => {
   const folder = join(project(), 'earlier');
-  const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
-  await run(folder, process.execPath, compiler, '--outDir', 'compiled');
-  for (const build of ['12d161e', '4fdff1c', '336c95d3', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'])
-    expect(await run(folder, process.execPath, `compiled/of-${build}.js`), build).toBe('as before\n');
+  await node(folder, compiler, '--outDir', 'compiled');
+  expect(await node(folder, 'compiled/program.js')).toBe('as before\n');
 });
 
-const before = `
-  export interface Options { room: string; zone?: string; told?: (alarm: Alarm) => void }
-  export type Alarm = 'full' | 'lost';
-  export interface View { keys: number; alarm: Alarm | undefined; members: { id: string }[] }
-  export declare class Store { #view; view(at?: number): View }
-  export declare function open(options: Options): Promise<Store>;
-  export interface Settings { copies: number; waitMs: number }
-  export declare function configure(change: Partial<Settings>): void;
-  export declare const version: string;
-`;
-
-/** For each change: the text that is replaced, its replacement, and what the comparison must report. */
-const breaking = {
-  anExport: ['export declare const version: string;', '', 'version is gone'],
-  aType: ['export type Alarm', 'type Alarm', 'Alarm is gone'],
-  anOption: ['zone?: string;', '', 'Options.zone is gone'],
-  anOptionIsAskedFor: ['zone?: string', 'zone: string', 'open(options).zone must be given'],
-  anOptionTakesLess: ['room: string', "room: 'kitchen'", 'open(options).room was string, and is "kitchen"'],
-  aPartOfAType: ['waitMs: number', '', 'configure(change).waitMs is gone'],
-  anArgument: ['view(at?: number)', 'view()', 'view(at) is gone'],
-  anArgumentIsAskedFor: ['options: Options', 'options: Options, room: string', 'open(room) must be given'],
-  aField: ['keys: number;', '', 'open().view().keys is gone'],
-  aFieldOfAField: ['{ id: string }', '{ name: string }', 'members.id is gone'],
-  aFieldMayBeMissing: ['keys: number', 'keys?: number', 'keys may be undefined'],
-  aText: ["'full' | 'lost'", "'full'", 'is never "lost"'],
-} as const;
-
-const harmless = {
-  nothing: ['', ''],
-  oneExportMore: ['export type Alarm', 'export declare const name: string; export type Alarm'],
-  oneOptionMore: ['zone?: string', 'zone?: string; weight?: number'],
-  anOptionTakesMore: ['room: string', 'room: string | URL'],
-  anOptionIsNotAskedFor: ['room: string', 'room?: string'],
-  oneArgumentMore: ['view(at?: number)', 'view(at?: number, by?: string)'],
-  oneFieldMore: ['keys: number', 'keys: number; bytes: number'],
-  oneTypeParameterMore: ['interface View { keys: number', 'interface View<N = number> { keys: N'],
-  oneOverloadMore: ['view(at?: number): View', 'view(at: string): View | undefined; view(at?: number): View'],
-  oneTextMore: ["'full' | 'lost'", "'full' | 'lost' | 'slow'"],
-} as const;
-
-test('the comparison names each change that would break a program, and no other', async () => {
-  const folder = join(project(), 'declarations');
-  await mkdir(folder, { recursive: true });
-  const cases = Object.entries({ ...breaking, ...harmless });
-  const namespaces = cases.map(([name]) => `export declare namespace ${name} { ${before.replaceAll('declare ', '')} }`);
-  await writeFile(join(folder, 'before.d.ts'), namespaces.join('\n'));
-  const files: Record<string, string> = {};
-  for (const [name, [text, by]] of cases) {
-    expect(before).toContain(text);
-    files[name] = join(folder, `${name}.d.ts`);
-    await writeFile(files[name], `${before.replace(text, by)}\nexport {};`);
+/** The README and the guide of 1.8.0, with its templates, and with the test and the files that have each of its samples. */
+async function unpackGuide(): Promise<string> {
+  const folder = await mkdtemp(join(project(), 'guide-'));
+  await unpackRelease('guide', folder);
+  await unpackRelease('templates', join(folder, 'examples'));
+  // The release ran its samples on its source.
+  const samples = join(folder, 'src/readme.test.ts');
+  await writeFile(samples, (await readFile(samples, 'utf8')).replaceAll(/'\.((?:\/\w+)?)\/index\.ts'/g, "'tabring$1'"));
+  for (const name of ['vitest', 'fake-indexeddb', 'valibot', '@types/node']) {
+    await mkdir(dirname(join(folder, 'node_modules', name)), { recursive: true });
+    await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name));
   }
-  const breaks = breaksIn(join(folder, 'before.d.ts'), files);
-  for (const [name, [, , said]] of Object.entries(breaking)) {
-    expect(breaks.filter((each) => each.startsWith(`${name}.`)).join('\n'), name).toContain(said);
-  }
-  expect(breaks.filter((each) => Object.keys(harmless).some((name) => each.startsWith(`${name}.`)))).toEqual([]);
+  return folder;
+}
+
+test('the samples of the guide of 1.8.0 compile', async () => {
+  const folder = await unpackGuide();
+  const components = ['in-lit.ts', 'todos-in-lit.ts', 'in-react.tsx', 'elements-in-react.tsx'];
+  const files = [
+    'src/readme.test.ts',
+    'examples/board/src/board.tsx',
+    ...components.map((name) => `tests/package/app/${name}`),
+  ];
+  const compilerOptions = {
+    ...{ target: 'esnext', module: 'esnext', moduleResolution: 'bundler', jsx: 'react-jsx', types: ['node'] },
+    ...{ strict: true, noEmit: true, skipLibCheck: true, allowJs: true, allowImportingTsExtensions: true },
+  };
+  await writeFile(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }));
+  expect(await node(folder, compiler)).toBe('');
+});
+
+test('the samples of the guide of 1.8.0 run, and print what it says', async () => {
+  const folder = await unpackGuide();
+  const said = await node(folder, join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--testTimeout=60000', 'src');
+  expect(said).toMatch(/Tests +\d{2} passed/);
+  const scripts = join(folder, 'tests/package/app');
+  expect(await node(scripts, 'node.mjs')).toBe("[ [ 'tea' ] ] met\n");
+  expect(await node(scripts, 'vue.mjs')).toBe('0 of 0, 1 of 0, 1 of 1\n');
+  expect(await node(scripts, 'sim.mjs')).toMatch(/^\[\] \d{2,} /);
+});
+
+test('the accounts example of 1.8.0 builds', async () => {
+  const folder = await mkdtemp(join(project(), 'accounts-'));
+  await unpackRelease('templates', folder);
+  expect(await readFile(join(await build(join(folder, 'accounts')), 'index.html'), 'utf8')).toContain('<script');
 });

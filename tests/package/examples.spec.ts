@@ -1,6 +1,6 @@
 /** Each template as `tabring init` of the packed package makes it: its own test, its development server, and its build. */
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { applyUpdateV2, Doc, encodeStateAsUpdate } from 'yjs';
@@ -8,6 +8,7 @@ import { templates } from '../../cli/init/templates.ts';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test as base } from '../../src/testing/playwright.ts';
+import { unpackRelease } from './builds.ts';
 import { emptyFolder, run, runWith } from './empty.ts';
 import { root, tarball } from './pack.ts';
 import { asPhone, badgeOf, choose, misfitsOf, press, whenCached } from './phone.ts';
@@ -195,6 +196,27 @@ for (const template of Object.keys(templates)) {
     await expect(testChanged(await init(template), withoutCut)).rejects.toThrow(/no cut.*tabring-faults.*1 failed/s);
   });
 }
+
+for (const template of ['list', 'board', 'poll', 'bot', 'notes'])
+  test(`${template} of 1.8.0 builds, and passes its tests`, { tag: template === 'list' ? '@ci' : '@all' }, async ({
+    installed,
+  }) => {
+    const release = await mkdtemp(join(installed, 'release-'));
+    await unpackRelease('templates', release);
+    const folder = join(release, template);
+    await mkdir(join(folder, 'node_modules'));
+    await run(folder, 'npm', 'run', 'build');
+    if (template === 'list') {
+      // The guide's samples for real tabs go on where the template's test ends.
+      await unpackRelease('guide', release);
+      for (const name of ['two-phones', 'faults', 'play'])
+        await appendFile(
+          join(folder, 'tests/partition.spec.js'),
+          await readFile(join(release, `tests/package/app/${name}.txt`), 'utf8'),
+        );
+    }
+    expect((await testProject(folder)).stdout).toContain(template === 'list' ? '6 passed' : '1 passed');
+  });
 
 test("the guide's two phones pass with the list", async ({ init }) => {
   const phones = await readFile(join(root, 'tests/package/app/two-phones.txt'), 'utf8');

@@ -1,11 +1,17 @@
 /** The templates as apps on a phone: their service worker, and the elements of `tabring/elements`. */
-import { appendFile, readFile } from 'node:fs/promises';
+import { appendFile, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import sirv from 'sirv';
 import { problemsOf } from '../../e2e/support/accessibility.ts';
-import { build, buildBoard, buildEarlier, buildList, copyTemplate } from './builds.ts';
+import { skip } from '../../e2e/support/fixtures.ts';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { lastRelease } from '../releases/deployment.ts';
+import { recorded } from '../releases/other-builds.ts';
+import { Tabring } from '../servers/keeper.fixture.ts';
+import { packedCommand } from './board.ts';
+import { build, buildList, buildReleased, copyTemplate, unpackRelease } from './builds.ts';
 import { run } from './empty.ts';
 import { project } from './pack.ts';
 import { asPhone, badgeOf, choose, misfitsOf, press, whenCached } from './phone.ts';
@@ -68,55 +74,60 @@ test('[APP-1] a page opens without an answer of its server, and takes a new vers
   await expect(badgeOf(page)).not.toContainText('new version');
 });
 
-test('[APP-1] a board of 336c95d3 runs unchanged, and its users get the new worker with their cards', async ({
-  page,
-}) => {
-  let answer = filesOf(await buildEarlier('board'));
-  await using server = await serve((request, response) => answer(request, response));
+test('a board of 1.8.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {
+  await using server = await serveFolder(await buildReleased('board'));
   await page.goto(server.url);
   await add(page, 'tea');
   await expect(page.getByLabel('Title')).toHaveValue('tea');
-  await expect(page.getByRole('list', { name: 'Cards' })).toHaveAttribute('aria-busy', 'false');
-  await expect.poll(() => page.evaluate(async () => (await caches.match('/'))?.ok)).toBe(true);
-
-  const newer = filesOf(await buildBoard());
-  await test.step('a visit that ends before the new worker has come leaves the new page', async () => {
-    answer = (request, response) => (request.url === '/offline.js' ? badGateway : newer)(request, response);
-    await page.reload();
-    await expect(page.getByLabel('Title')).toHaveValue('tea');
-    answer = ({ socket }) => socket.destroy();
-    await page.reload();
-    await expect(page.getByLabel('Title')).toHaveValue('tea');
-    await expect(badgeOf(page)).toBeVisible();
-  });
-
-  answer = newer;
-  await page.reload();
-  await expect.poll(() => page.evaluate(() => caches.keys())).toEqual([expect.stringContaining('workbox')]);
-  answer = badGateway;
-  await page.goto(server.url);
-  await expect(page.getByLabel('Title')).toHaveValue('tea');
-  await expect(badgeOf(page)).toBeVisible();
+  await expect(badgeOf(page)).toContainText('Saved on this device');
 });
 
-test('a list of 336c95d3 runs unchanged', async ({ page }) => {
-  await using server = await serveFolder(await buildEarlier('list'));
-  await page.goto(server.url);
+test('[APP-1] [NET-5] an installed app of 1.8.0 saves on its device, asks for a reload, and then merges its edits', {
+  tag: '@ci',
+}, async ({ page, context, browser }) => {
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  const folder = await mkdtemp(join(project(), 'installed-'));
+  const [oldPage, oldCommand] = [join(folder, 'page'), join(folder, 'command.js')];
+  await unpackRelease('page', oldPage);
+  await writeFile(oldCommand, await recorded(`${lastRelease}.cli`));
+  const newPage = await buildReleased('list');
+  const keep = ['--keep', join(folder, 'rooms')];
+  const savedIn = (tab: Page) => () => tab.evaluate("tabring['~internals'].sync().snapshot().saved");
+
+  await using before = await new Tabring(node, oldCommand).serve(['--static', oldPage, ...keep]);
+  await page.goto(before.url);
   await add(page, 'tea');
-  await expect(itemsOf(page)).toHaveText(['tea']);
-  await expect(page.getByRole('status')).toHaveText('Saved on this device');
-});
+  await expect.poll(savedIn(page)).toBe('server');
+  await whenCached(page);
+  const link = page.url();
+  await page.close();
+  await before.stop('SIGTERM');
 
-for (const version of ['1.2.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'])
-  test(`a board of ${version} runs unchanged`, { tag: ['1.2.0', '1.7.0'].includes(version) ? '@ci' : '@all' }, async ({
-    page,
-  }) => {
-    await using server = await serveFolder(await buildEarlier('board', version));
-    await page.goto(server.url);
-    await add(page, 'tea');
-    await expect(page.getByLabel('Title')).toHaveValue('tea');
-    await expect(badgeOf(page)).toContainText('Saved on this device');
-  });
+  await using after = await packedCommand(node).serve(['--static', newPage, ...keep], { PORT: new URL(link).port });
+  await using laptop = await browser.newPage();
+  await laptop.goto(link);
+  await add(laptop, 'rum');
+  await expect(itemsOf(laptop)).toHaveText(['tea', 'rum']);
+
+  // The worker of 1.8.0 serves its own page once more.
+  const app = await context.newPage();
+  await app.goto(after.url);
+  await add(app, 'milk');
+  await app.getByRole('checkbox', { name: 'tea' }).check();
+  await expect(badgeOf(app)).toContainText('A new version is ready.');
+  await expect.poll(savedIn(app)).toBe('device');
+  await expect(itemsOf(app)).toHaveText(['tea', 'milk']);
+  await expect(itemsOf(laptop)).toHaveText(['tea', 'rum']);
+
+  await press(app, 'Reload');
+  for (const tab of [app, laptop]) {
+    await expect(itemsOf(tab)).toHaveText(['tea', 'rum', 'milk']);
+    await expect(tab.getByRole('checkbox', { name: 'tea' })).toBeChecked();
+    await expect.poll(savedIn(tab)).toBe('server');
+  }
+  await expect(badgeOf(app)).not.toContainText('new version');
+});
 
 test('[APP-4] the menu invites, saves a backup, and takes a pasted invitation, also in German', {
   tag: '@ci',

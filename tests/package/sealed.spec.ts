@@ -8,7 +8,7 @@ import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret, createSecret, keeperSecretOf } from '../../src/index.ts';
 import { type RingTab, type TabRing, test } from '../../src/testing/playwright.ts';
 import { add, cardsOf, packedCommand } from './board.ts';
-import { buildBoard, buildEarlier } from './builds.ts';
+import { buildBoard, buildUnsealedBoard } from './builds.ts';
 import { project } from './pack.ts';
 
 const node = findNewerNode();
@@ -140,7 +140,7 @@ test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data ke
 
 test('[SEAL-2] the keeper of an ordinary board gets all text, and the secret', async ({ ring }) => {
   if (node === undefined) return skip(withoutNewerNode);
-  const { next, seen } = await workOnBoard(ring, node, await buildEarlier('board'), createSecret());
+  const { next, seen } = await workOnBoard(ring, node, await buildUnsealedBoard(), createSecret());
   for (const title of titles) expect(placesOf(seen, title), title).toEqual(['links', 'files']);
   expect(placesOf(seen, name)).toContain('links');
   expect(placesOf(seen, next)).toEqual(['links', 'files']);

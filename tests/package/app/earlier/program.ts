@@ -1,9 +1,21 @@
-/** A program that compiles and runs with the build of this name (tests/releases). Do not adapt it to later builds. */
+/** A program that follows the user docs of 1.8.0, with the results that it got there. Do not adapt it to later builds. */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
-import { json, openCollection, openStore, type Receipt, type StoreOptions, type Versions } from 'tabring';
+import {
+  exportRoom,
+  importRoom,
+  json,
+  openCollection,
+  openStore,
+  openSync,
+  restoreRoom,
+  type StoreOptions,
+} from 'tabring';
+import { type FileReference, openFiles } from 'tabring/files';
 import { KeyController, StoreController } from 'tabring/lit';
 import { MemoryHub, MemoryStorage } from 'tabring/testing';
 import type { TabRing } from 'tabring/testing/playwright';
+import { deleteDocument, TabringProvider } from 'tabring/yjs';
+import { Doc } from 'yjs';
 import { check } from './check.ts';
 
 type Tab = Parameters<TabRing['crash']>[0];
@@ -20,15 +32,11 @@ export const actions = {
   },
 };
 
-export const quorums = { met: true, under: false } satisfies Record<(Receipt | Versions<0>)['quorum'], boolean>;
-
-const hub = new MemoryHub();
 const optionsOf = (room: string): StoreOptions<string[]> => ({
   room,
   signaling: 'http://127.0.0.1:7420',
   codec: json(),
-  membersAtOnce: 12,
-  ports: { transport: hub.transport(), storage: new MemoryStorage() },
+  ports: { transport: new MemoryHub().transport(), storage: new MemoryStorage() },
 });
 
 const shop = await openStore(optionsOf('shop'));
@@ -47,6 +55,37 @@ await Promise.all([
   settings.patch('main', { size: 2 }),
 ]);
 check('edits in call order', settings.get('main')?.size, 2);
+
+const bills = await openCollection<{ receipt: FileReference; tags: string[]; likes: number }>(shop, 'bill/');
+const receipt = await openFiles(shop).put(new File(['2 teas'], 'receipt.txt'));
+await bills.set('tea', { receipt, tags: [], likes: 0 });
+await bills.add('tea', 'tags', 'paid');
+await bills.increment('tea', 'likes', 2);
+await bills.undo();
+check('a set, and an undone increment', [bills.get('tea')?.tags, bills.get('tea')?.likes], [['paid'], 0]);
+check('the sync state of a lone device', openSync(shop).snapshot().saved, 'device');
+
+const provider = new TabringProvider(shop, 'notes', new Doc());
+provider.on('error', console.error);
+provider.on('conflicts', (conflicts) => console.log(conflicts.length));
+provider.on('outdated', () => console.log('outdated'));
+await provider.whenSynced;
+provider.doc.getText().insert(0, 'Soup.');
+await provider.destroy();
+
+const lines: string[] = [];
+for await (const line of exportRoom(shop)) lines.push(line);
+const copy = await openStore(optionsOf('copy'));
+for await (const { status } of importRoom(copy, new Blob(lines))) check('an imported line', status, 'fulfilled');
+check('an imported file', await (await openFiles(copy).get(receipt)).text(), '2 teas');
+await copy.close();
+
+await Promise.all([bills.delete('tea'), deleteDocument(shop, 'notes')]);
+check('the problems of a restore', (await restoreRoom(shop, new Blob(lines))).problems, []);
+const restored = new TabringProvider(shop, 'notes', new Doc());
+await restored.whenSynced;
+check('a restored text', restored.doc.getText().toString(), 'Soup.');
+await restored.destroy();
 await shop.close();
 
 const controllers: ReactiveController[] = [];
@@ -59,10 +98,7 @@ const host: ReactiveControllerHost = {
   requestUpdate: () => queueMicrotask(update),
   updateComplete: Promise.resolve(true),
 };
-const kitchen = {
-  ...optionsOf('kitchen'),
-  ports: { transport: new MemoryHub().transport(), storage: new MemoryStorage() },
-};
+const kitchen = optionsOf('kitchen');
 const room = new StoreController(host, () => kitchen);
 const list = new KeyController(host, () => [room, 'list']);
 for (const controller of controllers) controller.hostConnected?.();
