@@ -6,7 +6,7 @@
  *   --only NAMES     some of: requests; the works seen, arrive, bulk, cut, outage, edit, items-500, items-1000,
  *                    items-10000, long-list, add, visit, keystroke, text-100k, text-5m, keystrokes-100k,
  *                    open-50, open-sealed, open-1000, open-10000, open-beside-10000, open-beside-40000, open-deleted;
- *                    the stores floor, y-webrtc, y-websocket, pouchdb, 1.0.0, tabring, tabring-yjs, beside
+ *                    the stores floor, y-webrtc, y-websocket, pouchdb, tabring, tabring-yjs, beside
  *   --times N        how often each store does each work
  *   --built          takes the packages in lib/ as they are, instead of building them
  *   --page FOLDER    measures the requests of the page that was built there, instead of building it

@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
-import { recorded } from '../../tests/releases/other-builds.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 export const thisCheckout = resolve(here, '../..');
@@ -14,8 +13,6 @@ export interface Bundled {
   readonly scripts: Readonly<Record<string, string>>;
   /** For Tabring: the checkout whose package is built and measured. */
   readonly checkout?: string;
-  /** For an earlier release of Tabring: its library in tests/releases. */
-  readonly release?: string;
 }
 
 /** The files by their paths. A page's script is `/STORE/KIND/main.js`. `isBuilt`: whether the checkouts' packages are built already. */
@@ -25,15 +22,13 @@ export async function filesOf(stores: readonly Bundled[], isBuilt: boolean): Pro
   return new Map((await Promise.all(stores.map(bundle))).flat());
 }
 
-async function bundle({ name, scripts, checkout, release }: Bundled): Promise<[string, Uint8Array][]> {
+async function bundle({ name, scripts, checkout }: Bundled): Promise<[string, Uint8Array][]> {
   const built = (file: string): string => join(checkout ?? '', 'lib/src', file);
   const library: Plugin = {
     name: 'library',
-    setup({ onResolve, onLoad }) {
-      const place = release ? { path: release, namespace: 'release' } : { path: built('index.js') };
-      onResolve({ filter: /\/src\/index\.ts$/ }, () => place);
+    setup({ onResolve }) {
+      onResolve({ filter: /\/src\/index\.ts$/ }, () => ({ path: built('index.js') }));
       onResolve({ filter: /\/src\/yjs\/index\.ts$/ }, () => ({ path: built('yjs/index.js') }));
-      onLoad({ filter: /./, namespace: 'release' }, async ({ path }) => ({ contents: await recorded(path) }));
     },
   };
   const files: [string, Uint8Array][] = [];

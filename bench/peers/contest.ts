@@ -1,5 +1,5 @@
 /**
- * Tabring beside its floor, other stores and its release 1.0.0: the same works in the same browser, in turns. Each tab is a
+ * Tabring beside its floor and other stores: the same works in the same browser, in turns. Each tab is a
  * device of its own.
  */
 
@@ -56,7 +56,6 @@ const storesOf = (beside: string | undefined): Store[] => [
   { name: 'y-webrtc', scripts: { keys: 'y-webrtc.ts', list: 'y-webrtc-list.ts', text: 'y-webrtc-text.ts' }, keys: 500 },
   { name: 'y-websocket', scripts: { 'long-list': 'y-websocket-list.ts' }, keys: 1000 },
   { name: 'pouchdb', scripts: { 'long-list': 'pouchdb-list.ts' }, keys: 1000, isLocal: true },
-  { name: '1.0.0', scripts: tabringScripts, release: 'tabring-1.0.0', keys: 1000 },
   tabringIn('tabring', thisCheckout),
   { name: 'tabring-yjs', scripts: { 'long-list': 'tabring-yjs-list.ts' }, checkout: thisCheckout, keys: 1000 },
   ...(beside === undefined ? [] : [tabringIn('beside', resolve(beside))]),
@@ -86,10 +85,10 @@ export async function contest(folder: string, options: ContestOptions): Promise<
     for (const [, work] of chosen(all, ([name]) => name, only)) {
       const round = stores.filter((store) => takesPart(store, work));
       for (const store of Array.from({ length: times ?? work.times }, () => round).flat()) {
-        const { name, checkout, release, keys, isLocal = false } = store;
+        const { name, checkout, keys, isLocal = false } = store;
         await using devices = new Devices(folder, `${origin}/${name}/${work.page}/`);
         const ofPeer = name === 'y-websocket' ? documents : topics;
-        const rows = await work.run({ devices, port: (checkout || release ? signaling : ofPeer).port, keys, isLocal });
+        const rows = await work.run({ devices, port: (checkout ? signaling : ofPeer).port, keys, isLocal });
         for (const [title, figure] of Object.entries(rows)) {
           results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), figure] };
           measured(`${name}: ${title}: ${cellOf(figure)}`);

@@ -48,7 +48,7 @@ const withOnlyLists = ['floor', 'y-webrtc'];
 
 export const openingWorks: Readonly<Record<string, Work>> = {
   'open-50': opening({ items: 50 }),
-  'open-sealed': opening({ items: 200, isSealed: true, without: ['1.0.0'] }),
+  'open-sealed': opening({ items: 200, isSealed: true }),
   'open-1000': opening({ items: 1000 }),
   'open-10000': opening({ items: 10_000 }),
   'open-beside-10000': opening({

@@ -1,32 +1,22 @@
-/** Collections of 1.0.0 in a real browser: its recorded profiles, and its tabs beside tabs of this build. */
+/** Collections of 1.0.0 in a real browser: its recorded profiles. */
 import { expect, type Page } from '@playwright/test';
 import type { RunningServer } from '../../signaling-server/server.ts';
 import { type TabRing, test } from '../../src/testing/playwright.ts';
 import { writeDatabases } from '../../tests/releases/databases.ts';
 import { type Family, type Profile, recordedFamily } from '../../tests/releases/family.ts';
 import { bundleLibrary } from '../../tests/releases/library.ts';
-import {
-  conflictsIn,
-  itemsIn,
-  itemsOf,
-  type ListOptions,
-  openList,
-  setAll,
-  statusIn,
-} from '../../tests/releases/list-page.ts';
-import { recorded } from '../../tests/releases/other-builds.ts';
+import { conflictsIn, itemsIn, type ListOptions, openList } from '../../tests/releases/list-page.ts';
 import { addressOf, serveBuilds } from '../../tests/releases/served.ts';
 
 let server: RunningServer;
 test.beforeAll(async () => {
-  server = await serveBuilds({ old: await recorded('tabring-1.0.0'), present: await bundleLibrary(process.cwd()) });
+  server = await serveBuilds({ present: await bundleLibrary(process.cwd()) });
 });
 test.afterAll(() => server.close());
 
 const dayMs = 86_400_000;
 const newDevice = async (ring: TabRing): Promise<Page> => (await ring.newContext()).newPage();
-const load = (page: Page, build: 'old' | 'present', options: ListOptions) =>
-  openList(page, addressOf(server, build), options);
+const load = (page: Page, options: ListOptions) => openList(page, addressOf(server, 'present'), options);
 
 async function restored(ring: TabRing, profile: Profile, now: number): Promise<Page> {
   const page = await newDevice(ring);
@@ -43,7 +33,7 @@ async function expectWhole(page: Page, { node, items, conflicts }: Profile, plac
     page.evaluate(async () => (await indexedDB.databases()).filter(({ name }) => name?.startsWith('copies of')));
   expect(await copies()).toHaveLength(1);
   for (const opening of ['first', 'second']) {
-    expect(await load(page, 'present', place), opening).toBe(Object.keys(items).length);
+    expect(await load(page, place), opening).toBe(Object.keys(items).length);
     expect([await itemsIn(page)(), await conflictsIn(page)()]).toEqual([items, conflicts]);
     expect(await page.evaluate(() => tabring.view().self.id)).toBe(node);
     await expect.poll(copies).toEqual([]);
@@ -65,7 +55,7 @@ for (const days of [1, 90])
     const { 'shared 1': one, 'shared 2': other, ...items } = { ...family.member.items, ...family.visitor.items };
     expect([one, other]).not.toContain(undefined);
     const united = { ...items, 'shared 0': { title: 'item 0', likes: 111 } };
-    for (const page of [member, visitor]) await load(page, 'present', place);
+    for (const page of [member, visitor]) await load(page, place);
     for (const page of [member, visitor]) await expect.poll(itemsIn(page)).toEqual(united);
     expect((await conflictsIn(member)())['copied 0']).toHaveProperty('title');
     // The visitor has not opened this collection since the upgrade.
@@ -79,59 +69,3 @@ for (const days of [1, 90])
       expect((await conflictsIn(page)())['copied 0']).toEqual({});
     }
   });
-
-test('[NET-5] [HOLD-8] members and visitors of 1.0.0 and of this build share a collection', async ({ ring }) => {
-  const pages: Page[] = [];
-  const items = itemsOf(1, 'liked ');
-  const expectEverywhere = async (): Promise<void> => {
-    for (const page of pages) await expect.poll(itemsIn(page)).toEqual(items);
-  };
-  for (const join of ['now', 'visit'] as const) {
-    for (const build of ['old', 'present'] as const) {
-      const page = await newDevice(ring);
-      await load(page, build, { room: 'mixed', join });
-      const own = itemsOf(5, `${pages.length}/`);
-      await setAll(page, pages.length === 0 ? { ...items, ...own } : own);
-      Object.assign(items, own);
-      pages.push(page);
-      await expectEverywhere();
-    }
-  }
-
-  // Each tab changes and deletes items of the other build, and all count at once.
-  const edit = (of: number) =>
-    Promise.all([
-      todoList.patch(`${of}/0`, { title: 'changed' }),
-      todoList.delete(`${of}/1`),
-      todoList.increment('liked 0', 'likes'),
-    ]);
-  await Promise.all(pages.map((page, at) => page.evaluate(edit, (at + 1) % pages.length)));
-  for (const at of pages.keys()) {
-    items[`${at}/0`] = { title: 'changed', likes: 0 };
-    delete items[`${at}/1`];
-  }
-  items['liked 0'] = { title: 'item 0', likes: 4 };
-  await expectEverywhere();
-  for (const page of pages) await page.evaluate(() => todoList.increment('liked 0', 'likes', 10));
-  items['liked 0'] = { title: 'item 0', likes: 44 };
-  await expectEverywhere();
-  for (const page of pages) {
-    await expect.poll(statusIn(page)).toBe('live');
-    expect(await page.evaluate(() => tabring.view().rejected)).toEqual({});
-  }
-});
-
-test('[HOLD-3] [HOLD-9] an upgraded visitor gives its copy to a new member of 1.0.0', async ({ ring }) => {
-  const room = 'upgraded';
-  const [lost, visitor, late] = [await newDevice(ring), await newDevice(ring), await newDevice(ring)];
-  await load(lost, 'old', { room, join: 'now' });
-  await load(visitor, 'old', { room, join: 'visit' });
-  await setAll(lost, itemsOf(20));
-  await expect.poll(itemsIn(visitor)).toEqual(itemsOf(20));
-  await visitor.evaluate(() => tabring.close());
-  await lost.close();
-
-  expect(await load(visitor, 'present', { room, join: 'visit' })).toBe(20);
-  await load(late, 'old', { room, join: 'now' });
-  await expect.poll(itemsIn(late)).toEqual(itemsOf(20));
-});

@@ -1,18 +1,8 @@
-/** 1.2.0 and the last build of protocol 9 in a real browser: their profiles, keepers' folders, exported files, tabs and servers. */
+/** 1.2.0 and the last build of protocol 9 in a real browser: their profiles, keepers' folders and exported files. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type TabRing, test } from '../../src/testing/playwright.ts';
-import {
-  beforeOverwriteRecords,
-  beforeQuickRequests,
-  beforeTextVersions,
-  type Deployment,
-  lastRelease,
-  ofProtocol9,
-  ofProtocol11,
-  ofProtocol12,
-  prepareDeployment,
-} from '../../tests/releases/deployment.ts';
+import { type Deployment, prepareDeployment } from '../../tests/releases/deployment.ts';
 import { restored } from '../../tests/releases/devices.ts';
 import { restoreFolder } from '../../tests/releases/family.ts';
 import { recordedHousehold, recordedReplacedRoom, replacements } from '../../tests/releases/household.ts';
@@ -24,7 +14,6 @@ import {
   savedIn,
   shownIn,
   unsyncedCardsIn,
-  write,
 } from '../../tests/releases/household-page.ts';
 import { addressOf } from '../../tests/releases/served.ts';
 import type { Served } from '../../tests/servers/keeper.fixture.ts';
@@ -149,10 +138,10 @@ test('[BLOB-1] [BLOB-2] a photo goes up in three interrupted visits, and comes d
   expect(photo).toContain('photo.png image/png ');
 });
 
-for (const build of [ofProtocol9, ofProtocol11])
+for (const build of ['tabring-336c95d3', 'tabring-1.2.0'])
   test(`a file that ${build} has exported fills a new room`, async ({ ring }) => {
     await using server = await deployment.serve('this');
-    const { exported, laptop } = build === ofProtocol9 ? recordedHousehold() : recordedReplacedRoom('revoked');
+    const { exported, laptop } = build === 'tabring-1.2.0' ? recordedReplacedRoom('revoked') : recordedHousehold();
     const page = await newDevice(ring);
     await open(page, server);
     await page.evaluate(async (text) => {
@@ -161,62 +150,6 @@ for (const build of [ofProtocol9, ofProtocol11])
       await household.cards.seed('unwanted', { title: 'unwanted' });
     }, exported);
     await expect.poll(shownIn(page)).toEqual(laptop.shown);
-  });
-
-for (const earlier of [
-  ofProtocol9,
-  ofProtocol11,
-  ofProtocol12,
-  beforeOverwriteRecords,
-  beforeTextVersions,
-  beforeQuickRequests,
-  lastRelease,
-] as const)
-  test(`[NET-5] tabs of ${earlier} and of this build share a kept room, before and after the server’s upgrade`, {
-    tag: earlier === ofProtocol12 || earlier === lastRelease ? '@ci' : '@all',
-  }, async ({ ring }) => {
-    const rooms = await deployment.newFolder();
-    await using server = await deployment.serve(earlier, { rooms });
-    const older = await newDevice(ring);
-    const pages = { [earlier]: older, this: await newDevice(ring) };
-    let invitation = '';
-    const visits: string[] = [];
-
-    async function expectVisits(page: Page): Promise<void> {
-      const files = Object.fromEntries(visits.map((id) => [id, expect.stringContaining(`${id}.png image/png `)]));
-      await expect.poll(shownIn(page)).toMatchObject({ files, notes: { recipes: visits.join('') } });
-    }
-    async function edit(page: Page): Promise<void> {
-      await expectVisits(page);
-      const id = `visit ${visits.length}`;
-      await attach(page, id, 1000);
-      await write(page, 'recipes', id);
-      visits.push(id);
-      await expect.poll(savedIn(page)).toBe('server');
-    }
-    /** Only the keeper can pass the edits on. */
-    async function visitInTurns(): Promise<void> {
-      for (const [build, page] of Object.entries(pages)) {
-        const opened = await openHousehold(page, addressOf(server, build) + invitation);
-        invitation ||= opened;
-        await edit(page);
-        await close(page);
-      }
-    }
-
-    await visitInTurns();
-    await using upgraded = await deployment.serve('this', { rooms, after: server });
-    await visitInTurns();
-
-    for (const [build, page] of Object.entries(pages)) await openHousehold(page, addressOf(upgraded, build));
-    for (const page of Object.values(pages)) await edit(page);
-    for (const page of Object.values(pages)) {
-      await expectVisits(page);
-      expect(await page.evaluate(() => tabring.view().rejected)).toEqual({});
-    }
-    await open(older, upgraded);
-    await edit(older);
-    await expectVisits(pages.this);
   });
 
 for (const how of replacements) {
@@ -269,12 +202,11 @@ for (const how of replacements) {
 
     await using restarted = await deployment.serve('this', { rooms, after: server });
     await expectAtKeeper(united);
-    // The tablet still has the page of 1.2.0.
-    for (const [build, device] of Object.entries({ this: devices.laptop, [ofProtocol11]: devices.tablet })) {
+    for (const [name, device] of Object.entries({ laptop: devices.laptop, tablet: devices.tablet })) {
       const page = await restored(ring, restarted, device);
-      await openHousehold(page, addressOf(restarted, build));
-      await expect.poll(shownIn(page), build).toEqual(united);
-      await expect.poll(savedIn(page), build).toBe('server');
+      await open(page, restarted);
+      await expect.poll(shownIn(page), name).toEqual(united);
+      await expect.poll(savedIn(page), name).toBe('server');
     }
   });
 }

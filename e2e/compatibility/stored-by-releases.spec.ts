@@ -1,14 +1,7 @@
 /** Everything that 1.3.0 to 1.8.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
 import { expect, type Page } from '@playwright/test';
 import type { TabRing } from '../../src/testing/playwright.ts';
-import {
-  beforeChecksums,
-  beforeOverwriteRecords,
-  beforeQuickRequests,
-  beforeTextVersions,
-  lastRelease,
-  ofProtocol12,
-} from '../../tests/releases/deployment.ts';
+import { lastRelease } from '../../tests/releases/deployment.ts';
 import { restored } from '../../tests/releases/devices.ts';
 import { restoreFolder } from '../../tests/releases/family.ts';
 import {
@@ -29,6 +22,7 @@ import {
   type Release,
   recordedDays,
   recordedPackedList,
+  releases,
   type ThreeDays,
 } from '../../tests/releases/three-days.ts';
 import { versionedText, visitVersionedText } from '../../tests/releases/versioned-text.ts';
@@ -52,9 +46,9 @@ async function open(page: Page, site: Site, invitation = ''): Promise<Page> {
 const newGuest = async (ring: TabRing, site: Site, invitation = ''): Promise<Page> =>
   open(await (await ring.newContext()).newPage(), site, invitation);
 
-/** The text is whole, and its `minVersion` is exactly the recorded one. The rooms of earlier builds have no such text. */
+/** The text is whole, and its `minVersion` is exactly the recorded one. The rooms before 1.6.0 have no such text. */
 async function expectVersionedText(page: Page, build: Release): Promise<void> {
-  if (build === ofProtocol12 || build === beforeOverwriteRecords || build === beforeTextVersions) return;
+  if (releases.indexOf(build) < releases.indexOf('tabring-1.6.0')) return;
   const { text, minVersion } = versionedText;
   await expect.poll(() => visitVersionedText(page, { version: minVersion })).toEqual({ text, outdated: false });
   expect(await visitVersionedText(page, { version: minVersion - 1 })).toEqual({ text, outdated: true });
@@ -85,14 +79,7 @@ async function expectShutOut(ring: TabRing, site: Site, { formerInvitations }: T
   }
 }
 
-for (const build of [
-  ofProtocol12,
-  beforeOverwriteRecords,
-  beforeTextVersions,
-  beforeQuickRequests,
-  beforeChecksums,
-  lastRelease,
-] as const) {
+for (const build of releases) {
   test(`[STO-4] [INV-2] each profile of ${build} opens whole by itself`, async ({ ring, deployment }) => {
     await using server = await deployment.serve('this');
     const { at, laptop, phone } = recordedDays(build, 'node', server.url);

@@ -1,33 +1,15 @@
 /** Real tabs whose page and signaling come from the Worker, on workerd. */
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { test as base, expect } from '@playwright/test';
-import { oldestPeer } from '../../tests/releases/other-builds.ts';
 import { Cluster, nth } from '../support/cluster.ts';
 import { pageFolder } from '../support/fixtures.ts';
 import { Workerd } from '../support/workerd.ts';
 
-const earlierPage = `<!doctype html><script type="module">
-import { json, openStore } from './library.js';
-globalThis.tabring = await openStore({ room: 'kitchen', codec: json(), signaling: 'ws://' + location.host + '/' });
-</script>`;
-
 const test = base.extend<{ workerd: Workerd; cluster: Cluster }>({
-  /** Serves the real page at `/`, and a bare page of 1.0.0 at `/earlier/`. */
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
   workerd: async ({}, use) => {
-    const assets = await mkdtemp(join(tmpdir(), 'tabring-assets-'));
-    await cp(pageFolder(), assets, { recursive: true });
-    await mkdir(join(assets, 'earlier'));
-    await writeFile(join(assets, 'earlier/index.html'), earlierPage);
-    const library = await readFile(new URL(`../../tests/releases/${oldestPeer}.js.gz`, import.meta.url));
-    await writeFile(join(assets, 'earlier/library.js'), gunzipSync(library));
-    const workerd = await Workerd.start({ assets });
+    const workerd = await Workerd.start({ assets: pageFolder() });
     await use(workerd);
     await workerd.close();
-    await rm(assets, { recursive: true });
   },
   cluster: async ({ browser, workerd }, use) => {
     const cluster = new Cluster(browser, workerd.url, 'kitchen');
@@ -55,17 +37,14 @@ test('[EDGE-2] [EDGE-3] the object hibernates by itself under open tabs, and a n
   expect(await workerd.constructions()).toBeGreaterThan(before);
 });
 
-test('[EDGE-2] tabs of this build and of 1.0.0 go on through a restart, and meet a newcomer', async ({
-  cluster,
-  workerd,
-}) => {
+test('[EDGE-2] tabs go on through a restart, and meet a newcomer', async ({ cluster, workerd }) => {
   const tab = nth(await cluster.open(1), 0);
-  const earlier = nth(await cluster.open(1, { url: `${workerd.url}/earlier/` }), 0);
+  const other = nth(await cluster.open(1), 0);
   await cluster.agreed();
 
   await workerd.kill();
   await expect.poll(() => statesOf(cluster)).toEqual(['connecting', 'connecting']);
-  expect((await earlier.put('list', 'tea')).quorum).toBe('met');
+  expect((await other.put('list', 'tea')).quorum).toBe('met');
   await workerd.run();
   await expect.poll(() => statesOf(cluster)).toEqual(['open', 'open']);
 

@@ -1,6 +1,5 @@
 /** A phone is lost. Ada and Cleo are present, and Ben is away for a week. Each browser context is one device. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { ofProtocol9 } from '../../tests/releases/deployment.ts';
 import { addressOf } from '../../tests/releases/served.ts';
 import { test } from '../support/deployed.ts';
 
@@ -142,20 +141,14 @@ test('[SEC-21] [SEC-22] without a keeper, a member who has met the phone brings 
   for (const page of [await visit(bens, old), ada]) await expectItems(page, all);
 });
 
-test('[SEC-21] an earlier server refuses, and a tab that dies before the answer of a newer one finds the room again', async ({
-  ring,
-  deployment,
-}) => {
+test('[SEC-21] a tab that dies before the keeper’s answer finds the room again', async ({ ring, deployment }) => {
   const rooms = await deployment.newFolder();
-  await using earlier = await deployment.serve(ofProtocol9, { rooms });
+  await using server = await deployment.serve('this', { rooms });
   const adas = await ring.newContext();
-  const ada = await visit(adas, addressOf(earlier, 'this'));
+  const ada = await visit(adas, addressOf(server, 'this'));
   const old = ada.url();
   await add(ada, 'tea');
   await synced(ada);
-  await expect(revoke(ada)).rejects.toThrow('of an earlier version');
-
-  await using _server = await deployment.serve('this', { rooms, after: earlier });
   const cleo = await visit(await ring.newContext(), old);
   await ada.evaluate(() => {
     const { send } = WebSocket.prototype;

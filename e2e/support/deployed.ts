@@ -1,4 +1,4 @@
-/** Tests with `tabring serve` as a process, of this build or a recorded one. */
+/** Tests with `tabring serve` as a process, of this build or of the last release. */
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test as base } from '../../src/testing/playwright.ts';
 import { type Deployment, prepareDeployment } from '../../tests/releases/deployment.ts';

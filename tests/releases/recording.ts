@@ -6,7 +6,13 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { ReplicaState, Versions } from '../../src/index.ts';
 
-export type RecordedBuild = 'tabring-0.1.0' | 'tabring-12d161e';
+export const recordedRings = [
+  'tabring-0.1.0',
+  'tabring-12d161e',
+  'tabring-0.2.0',
+  'tabring-4fdff1c',
+  'tabring-1.0.0',
+] as const;
 
 /** One database. Values are bytes, kept as base64. */
 export interface RecordedNode {
@@ -28,7 +34,7 @@ export interface Recording {
   readonly away: string;
   /** The ring's answer for each key. */
   readonly got: Readonly<Record<string, Versions<unknown>>>;
-  /** The versions of the key that each node held. The first recording has none of this. */
+  /** The versions of the key that each node held. Only the recording of 12d161e has them. */
   readonly inspected: Readonly<Record<string, readonly ReplicaState<unknown>[]>>;
   readonly nodes: readonly RecordedNode[];
 }
@@ -38,7 +44,7 @@ export const recordedList = (): RecordedNode[] =>
   JSON.parse(gunzipSync(readFileSync(new URL('tabring-674a24ef.list.json.gz', import.meta.url))).toString());
 
 /** Records belong to the node that the last line before them names. */
-export function recordingOf(build: RecordedBuild): Recording {
+export function recordingOf(build: (typeof recordedRings)[number]): Recording {
   const text = gunzipSync(readFileSync(new URL(`${build}.ring.jsonl.gz`, import.meta.url))).toString();
   const [head, ...lines] = text
     .trimEnd()

@@ -2,14 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import type { EarlierDay } from '../../src/index.ts';
-import type {
-  beforeChecksums,
-  beforeOverwriteRecords,
-  beforeQuickRequests,
-  beforeTextVersions,
-  lastRelease,
-  ofProtocol12,
-} from './deployment.ts';
+import { lastRelease } from './deployment.ts';
 import { type Family, type Profile, parseAt } from './family.ts';
 import type { Household } from './household.ts';
 import type { Shown } from './household-page.ts';
@@ -34,13 +27,15 @@ export type PackedList = Pick<Family, 'host'> & Pick<Profile, 'databases' | 'loc
 export const packedList = { room: 'pantry', length: 1000 };
 export const names = { room: 'Küche', user: 'Laptop' };
 
-export type Release =
-  | typeof ofProtocol12
-  | typeof beforeOverwriteRecords
-  | typeof beforeTextVersions
-  | typeof beforeQuickRequests
-  | typeof beforeChecksums
-  | typeof lastRelease;
+export const releases = [
+  'tabring-1.3.0',
+  'tabring-1.4.0',
+  'tabring-1.5.0',
+  'tabring-1.6.0',
+  'tabring-1.7.0',
+  lastRelease,
+] as const;
+export type Release = (typeof releases)[number];
 
 export const fileOf = (build: Release, name: HostName | 'list'): URL =>
   new URL(`${build}.${name}.json.br`, import.meta.url);

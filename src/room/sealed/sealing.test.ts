@@ -1,6 +1,4 @@
 import { hkdfSync } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { describe, expect, test, vi } from 'vitest';
 import { limits } from '../../core/limits.ts';
@@ -135,15 +133,6 @@ test("[SEAL-1] a store with a keeper's secret lists keys, and says why it cannot
   await expect(within(keeper.get('cart'))).rejects.toThrow(/cannot be decrypted.*keeper's secret/);
   await expect(keeper.put('cart', [])).rejects.toThrow(/keeper's secret/);
   expect(() => openPresence(keeper).set({})).toThrow(/keeper's secret/);
-});
-
-test('[SEAL-1] version 1.0.0 refuses both secrets of a sealed room', async () => {
-  const code = gunzipSync(readFileSync(new URL('../../../tests/releases/tabring-1.0.0.js.gz', import.meta.url)));
-  const earlier = await import(/* @vite-ignore */ `data:text/javascript;base64,${code.toString('base64')}`);
-  for (const refused of [secret, keeperSecretOf(secret)]) {
-    const opening = earlier.openStore({ room: 'test', signaling: false, secret: refused });
-    await expect(opening).rejects.toThrow(/secret must be a result of createSecret/);
-  }
 });
 
 test('[SEAL-4] a later secret reads what an earlier one has written offline', async () => {

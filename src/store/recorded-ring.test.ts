@@ -1,5 +1,6 @@
 /** Data of an earlier build in an application's own storage: plain data, without a version number. */
 import { beforeEach, expect, test, vi } from 'vitest';
+import { recordedDisks } from '../../tests/releases/disks.ts';
 import { heldBy, type RecordedNode, recordingOf } from '../../tests/releases/recording.ts';
 import type { Versions } from '../api/api.ts';
 import { type Dot, dotName } from '../core/ids.ts';
@@ -84,4 +85,16 @@ test('[STO-4] [ID-1] this build opens the ring of an earlier one, with the same 
   }
   for (const store of stores)
     for (const key of keys) expect((await within(store.get(key))).values).toEqual([['replaced']]);
+});
+
+test('[REAP-2] [REAP-3] a device that returns to a ring of 1.4.0 brings back no write that the ring has forgotten', async () => {
+  const { at, disks } = recordedDisks('tabring-1.4.0');
+  vi.setSystemTime(at);
+  const hub = new MemoryHub();
+  const stores = await Promise.all(Object.entries(disks).map(([zone, disk]) => open(hub, disk, { zone })));
+  await vi.advanceTimersByTimeAsync(60_000);
+  for (const store of stores) {
+    const all = await within(Promise.all(['kept', 'overwritten', 'deleted'].map((key) => store.get(key, { r: 3 }))));
+    expect(all.map(({ values }) => values)).toEqual([[['first']], [['second']], []]);
+  }
 });

@@ -1,7 +1,6 @@
-/** One profile, which an earlier release and this build use in turns, as after a rollback. Earlier releases write no checksums. */
+/** A profile of 1.7.0, whose records have no checksums. */
 import { expect, type Page } from '@playwright/test';
 import { readDatabases } from '../../tests/releases/databases.ts';
-import { beforeChecksums, ofProtocol11, type PageBuild } from '../../tests/releases/deployment.ts';
 import { restored } from '../../tests/releases/devices.ts';
 import { clockAt } from '../../tests/releases/keeper-hosts.ts';
 import { itemsIn, itemsOf, openList, setAll, statusIn } from '../../tests/releases/list-page.ts';
@@ -23,34 +22,29 @@ const rewrite = (page: Page, turn: number) =>
     return counts;
   }, turn);
 
-/** The builds that have written the packs of the list. */
-const packersIn = (page: Page) => async () => {
+/** Whether the list has packs, and each has a checksum. */
+const arePacksCheckedIn = (page: Page) => async () => {
   const meta = (await page.evaluate(readDatabases, '')).flatMap(({ stores }) => stores.meta ?? []);
   const packs = meta.filter(([key]) => key[0] === 'pack');
-  return [...new Set(packs.map(([, pack]) => ('checksum' in Object(pack) ? 'this' : beforeChecksums)))];
+  return packs.length > 0 && packs.every(([, pack]) => 'checksum' in Object(pack));
 };
 
-test('[STO-43] a profile that the last release and this build use in turns raises no alarm', async ({
-  ring,
-  deployment,
-}) => {
+test('[STO-43] records without checksums are rewritten, and raise no alarm', async ({ ring, deployment }) => {
   await using server = await deployment.serve('this');
-  const profile = recordedPackedList(beforeChecksums, server.url);
+  const profile = recordedPackedList('tabring-1.7.0', server.url);
   const page = await restored(ring, server, profile);
   const [, note] = profile.databases.flatMap(({ stores }) => stores.meta ?? []).find(([key]) => key === 'alive') ?? [];
   await page.addInitScript(clockAt(Object(note).at));
   const items = itemsOf(packedList.length);
-  // 1.2.0 is the first release with this version of the database. It makes no packs.
-  const builds: PageBuild[] = ['this', beforeChecksums, 'this', beforeChecksums, 'this', ofProtocol11, 'this'];
-  for (const [turn, build] of builds.entries()) {
-    await openList(page, addressOf(server, build), { room: packedList.room });
+  for (const turn of [0, 1]) {
+    await openList(page, addressOf(server, 'this'), { room: packedList.room });
     await expect.poll(statusIn(page)).toBe('live');
     expect(await itemsIn(page)()).toEqual(items);
     const edited = { 7: { title: `turn ${turn}`, likes: turn } };
     await setAll(page, edited);
     Object.assign(items, edited);
     expect(await rewrite(page, turn)).toEqual([turn + 2, turn + 2]);
-    if (build !== ofProtocol11) await expect.poll(packersIn(page)).toEqual([build]);
+    await expect.poll(arePacksCheckedIn(page)).toBe(true);
     expect(await page.evaluate(() => tabring.view().alarms)).toEqual([]);
     await page.evaluate(() => tabring.close());
   }
