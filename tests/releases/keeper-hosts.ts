@@ -2,7 +2,7 @@
 
 import { Workerd } from '../../e2e/support/workerd.ts';
 import type { Served } from '../servers/keeper.fixture.ts';
-import type { Deployment, ServerBuild } from './deployment.ts';
+import type { Build, Deployment } from './deployment.ts';
 import { type Family, filesIn } from './family.ts';
 
 export const hostNames = ['node', 'workerd'] as const;
@@ -26,7 +26,7 @@ export const withClock = (clock: string) => ({
   NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(clock)}`,
 });
 
-export async function nodeHost(deployment: Deployment, build: ServerBuild = 'this'): Promise<KeeperHost> {
+export async function nodeHost(deployment: Deployment, build: Build = 'this'): Promise<KeeperHost> {
   const rooms = await deployment.newFolder();
   let server: Served | undefined;
   return {
