@@ -110,7 +110,7 @@ function timeByTwoClocks({ store, port }: Transfer) {
   return { earliest: Math.min(own, other), latest: Math.max(own, other), isConfirmed: told !== undefined };
 }
 
-/** Tabs of 1.2.0 write a bare number, by one clock and after reading only some prefixes. Neither build trusts the other's marks. */
+/** A mark of 1.2.0 is a bare number. It does not count, since it was made by one clock and after reading only some prefixes. */
 const markOf = (since: number): Uint8Array => new TextEncoder().encode(`since ${since}`);
 
 function timeIn(mark: KeyChange<Uint8Array> | undefined): number | undefined {

@@ -14,15 +14,13 @@ interface State {
   readonly client: number;
   /** In base64. */
   readonly update: string;
-  /** Set by a tab that needs no renewals. Each of those would wake the keeper ([SLEEP-6]). */
-  readonly lasts?: true;
 }
 
 /** By store, the published states with their bytes. The one that has changed last is last. */
 const published = new WeakMap<AbortSignal, Map<Presence<State>, number>>();
 
 /** About what a state takes in a presence beside its name and its JSON in base64. */
-const overheadBytes = 61;
+const overheadBytes = 48;
 
 export class SharedAwareness {
   readonly #awareness: Awareness;
@@ -73,11 +71,9 @@ export class SharedAwareness {
     if (Object.values(clients).flat().includes(this.#awareness.clientID) && !this.#isNeedlessRenewal) this.#publish();
   };
 
-  /** An awareness repeats its state every 15 s, and drops one that is not repeated. Only tabs of earlier versions still do the latter. */
+  /** An awareness repeats its state every 15 s. Presence needs no such renewals, and each would wake the keeper ([SLEEP-6]). */
   get #isNeedlessRenewal(): boolean {
-    const isSame =
-      this.#published.has(this.#presence) && JSON.stringify(this.#awareness.getLocalState()) === this.#lastText;
-    return isSame && [...this.#applied].every(({ lasts }) => lasts);
+    return this.#published.has(this.#presence) && JSON.stringify(this.#awareness.getLocalState()) === this.#lastText;
   }
 
   /** If the state is too large, its longest fields stay behind. So a picture of the user does not stop the cursor. */
@@ -129,7 +125,7 @@ export class SharedAwareness {
     const client = this.#awareness.clientID;
     const bytes = state && encodeAwarenessUpdate(this.#awareness, [client], new Map([[client, state]]));
     try {
-      this.#presence.set(bytes ? { client, update: toBase64(bytes), lasts: true } : undefined);
+      this.#presence.set(bytes ? { client, update: toBase64(bytes) } : undefined);
       return true;
     } catch (error) {
       if (error instanceof ValueTooLargeError) return false;

@@ -3,7 +3,7 @@
  * deleted content. One remnant stands for all parts, so each part can be replaced by itself ([YJS-3]).
  */
 
-/** A remnant ends with these bytes. Yjs ignores what follows an update, so an earlier build can read parts that are all remnants. */
+/** A remnant ends with these bytes. Yjs ignores what follows an update. */
 const mark = new TextEncoder().encode('\0tabring remnant\0');
 
 export const asRemnant = (update: Uint8Array): Uint8Array => concatenated([update, mark]);

@@ -6,7 +6,7 @@
  *   5f0c…/extent        the extent of that update as JSON, by which a compaction knows that a leftover part is of no use
  *   deleted-1           the document was deleted once. Each such key begins a *generation*, which has slots of its own ([YJS-14])
  *
- * Other keys, such as the `restored-…` of earlier versions, are left alone.
+ * Other keys, such as `restored-…` in old rooms, are left alone.
  */
 
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';

@@ -54,7 +54,7 @@ for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
 
     expect(await meetings(proxy.url, label)).toEqual(met);
     for (const server of [first, second]) expect(await joinsAt(server)).toBeGreaterThan(0);
-    // Like tabs of earlier builds, which send no label.
+    // Clients that send no label meet too.
     expect(await meetings(proxy.url, () => '/')).toEqual(met);
 
     await first.close();

@@ -45,7 +45,7 @@ export function writeElements(item: Item, name: string, before: unknown[], after
   writeSet(item, name, [...after, ...valuesOf(item, name).flat()], tags, author.stamp);
 }
 
-/** Makes one write of the concurrent writes of each set, since a tab of 1.0.0 would take only the latest. */
+/** Makes one write of the concurrent writes of each set, so that the stored field is the array that tabs show. */
 export function joinSets(item: Item, stamp: Stamp): void {
   for (const [name, writes] of item.fields) {
     if (!isSet(writes) || !writes.every(({ value }) => Array.isArray(value))) continue;

@@ -1,5 +1,5 @@
 /**
- * The counters in an item's metadata. Tabs of 1.0.0 read only `counters`, and tabs of 1.1.0 drop `gaps`.
+ * The counters in an item's metadata. Values of 1.0.0 have only `counters`, and those of 1.1.0 lack `gaps`.
  *
  *   "counters": [[name, foldedUntil, folded, [[first stamp, time, sum], …]], …],
  *   "steps": [[index of the counter, of the share, settledUntil, settled, [[opening, pause, duration, sum], …]], …],

@@ -7,7 +7,7 @@ import { byName, mergeShares, type Share, sumOf, wholeShare, withIncrement } fro
 import { deviceOf, type Stamp } from './stamp.ts';
 
 export interface Counter {
-  /** Shares that began at this time or earlier are in `folded`: there were too many, or a tab of 1.0.0 has taken them for old. */
+  /** Shares that began at this time or earlier are in `folded`: there were too many, or the value is of 1.0.0, which folded old ones. */
   readonly foldedUntil: number;
   readonly folded: number;
   /** Oldest first. All tabs add them in this order, so fractions round in the same way. */
@@ -16,7 +16,7 @@ export interface Counter {
 
 export const noIncrements: Counter = { foldedUntil: 0, folded: 0, shares: [] };
 
-/** A tab of 1.0.0 may fold a share that this many have followed. */
+/** In a value of 1.0.0, a share that this many have followed may be folded. */
 const sharesOfEarlierBuild = 32;
 
 export const totalOf = ({ folded, shares }: Counter = noIncrements): number => sumOf(shares, folded);

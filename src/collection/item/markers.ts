@@ -1,4 +1,4 @@
-/** The values below a collection's prefix that are no items. They are JSON arrays, so tabs of 1.0.0 leave them out as invalid. */
+/** The values below a collection's prefix that are no items. They are JSON arrays, and an item is an object. */
 
 /** Takes the place of a deleted item whose id was seeded. The store forgets a deletion, and a seed may come at any time ([COLL-14]). */
 export const tombstone = '["$tabring","deleted"]';

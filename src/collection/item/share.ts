@@ -19,7 +19,7 @@ export interface Step {
 /** No settled step began between these two times. */
 export type Gap = readonly [after: number, before: number];
 
-/** Tabs of 1.0.0 read a share as one step, and drop the rest. */
+/** The increments of one device. In a value of 1.0.0, a share is one step. */
 export interface Share extends Step {
   /** Steps that began at this time or earlier are in `settled`, unless they began in a gap. */
   readonly settledUntil: number;
@@ -65,7 +65,7 @@ const givesWay = (share: Share, other: Share): boolean =>
 const isSettled = ({ settledUntil, gaps }: Share, { first: { time } }: Step): boolean =>
   time <= settledUntil && !gaps.some(([after, before]) => after < time && time < before);
 
-/** Of two shares that have settled the same, a tab of 1.1.0 may have written one without its gaps. */
+/** Of two shares that have settled the same, one may be from a value of 1.1.0, which has no gaps. */
 function furtherShare(one: Share, other: Share): Share {
   const order =
     one.settledUntil - other.settledUntil ||

@@ -28,7 +28,7 @@ export const editorName = (device: string, opening: string): string => `${device
 export const deviceOf = (editor: string): string | undefined => /^([a-z0-9]+)_/.exec(editor)?.[1];
 export const openingOf = (editor: string): string => editor.slice(editor.indexOf('_') + 1);
 
-// The kind of a write is part of its editor's name, because tabs of 1.0.0 keep stamps, and drop metadata that they do not know.
+// The kind of a write is part of its editor's name.
 
 /** A write by `add` or `remove`. */
 export const setStamp = ({ time, editor }: Stamp): Stamp => ({ time, editor: `${editor}+` });

@@ -2,7 +2,7 @@
  * The elements of a set as an observed-remove set without tombstones, like Riak's ([COLL-15]). Each element has the stamps of the writes
  * that have added it, its *tags*. A tag that an item has seen and no longer has was removed.
  *
- * An array that was written as a whole, or whose tags a tab of 1.0.0 has dropped, gets *wildcard* tags with the stamp of its write. An
+ * An array that was written as a whole, or by 1.0.0, which dropped tags, gets *wildcard* tags with the stamp of its write. An
  * item with a wildcard does not know which tags the element had, so it removes none of them.
  */
 import { canonicalOf } from '../json.ts';

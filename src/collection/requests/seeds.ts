@@ -1,6 +1,6 @@
 /**
- * Finds the keys of this tab's seeds that need a tombstone ([COLL-14]). A delete of a seeded item leaves one by itself. A delete by a tab
- * of 1.0.0, by the store, or of an item that `set` has made does not. A tombstone never hides an edit, so a needless one does no harm.
+ * Finds the keys of this tab's seeds that need a tombstone ([COLL-14]). A delete of a seeded item leaves one by itself. A delete by
+ * the store, or of an item that `set` has made, does not. A tombstone never hides an edit, so a needless one does no harm.
  */
 
 import { hasObsoleteWrites, type StoredItem } from '../editing/stored-item.ts';
@@ -30,7 +30,7 @@ export class Seeds {
     const { texts, dots } = stored;
     const values = texts.filter((text) => text !== tombstone);
     if (!values.every(isSeedText)) return false;
-    // A tab of 1.0.0 would show a seed that stands beside a tombstone.
+    // A plain get or an export would show a seed that stands beside a tombstone.
     if (values.length < texts.length) return values.length > 0 && this.#untouched.delete(key);
     if (!hasObsoleteWrites(key, stored)) {
       this.#untouched.set(key, dots);

@@ -15,7 +15,7 @@
 import * as v from '../../wire/validation/valibot.ts';
 import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from '../json.ts';
 
-/** The field that has the records, oldest first. Unlike metadata, a field survives the patches of 1.0.0. */
+/** The field that has the records, oldest first. */
 const recordsName = '$tabring.upgrades';
 
 /** An item as it was before one upgrade. */

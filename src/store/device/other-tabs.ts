@@ -25,7 +25,7 @@ const wait = {
   links: 1500,
   /** For a linked tab to name its unsynced keys. */
   keys: 300,
-  /** For a first answer of a database, which a frozen tab of an earlier build may block. */
+  /** For a first answer of a database, which a frozen tab may block. */
   blocked: 2000,
   /** For all of the database of a frozen tab. The work goes on after that. */
   database: 10_000,
@@ -193,7 +193,7 @@ export class OtherTabs {
     this.#running.delete(node);
     if (this.#read.has(node)) return;
     if (wasFrozen || !reach.isUsable(node)) return this.#copy(node);
-    // The tab answers on its link, so it is overloaded, or of an earlier build, which may not name its unsynced keys.
+    // The tab answers on its link, so it is only overloaded.
     this.#running.add(node);
     // It may also have frozen a moment ago, with edits that no other device can bring.
     await this.#takeUnsynced(node);

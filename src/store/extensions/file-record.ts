@@ -18,7 +18,7 @@ export interface About {
 
 export interface Chunk {
   sha256: string;
-  /** Of the chunk's put, or '' if an earlier build has got no receipt. With it, a device deletes the chunk without fetching it. */
+  /** Of the chunk's put, or '' in an old record whose put had no receipt. With it, a device deletes the chunk without fetching it. */
   context: string;
 }
 

@@ -12,8 +12,8 @@ export interface RoomSpace {
 }
 
 /**
- * Asks the keeper how much of its limit the room takes. Resolves with undefined if the room is not kept, or if the server is out of reach
- * or of an earlier version. Rejects with a ClosedError or the signal's reason.
+ * Asks the keeper how much of its limit the room takes. Resolves with undefined if the room is not kept, or if the server is out of reach.
+ * Rejects with a ClosedError or the signal's reason.
  */
 export async function roomSpace(
   store: Pick<Store<unknown>, 'closed'>,

@@ -40,7 +40,7 @@ const entriesIn = <T>(doc: Doc): [string, T | undefined][] =>
 
 export const countNotes = (doc: Doc): number => doc.share.get(restoresName)?._map.size ?? 0;
 
-/** Leaves out the notes of 1.4.0, which are arrays. 1.4.0 ignores all others. */
+/** Leaves out the notes of 1.4.0, which are arrays. */
 export const restoresIn = (doc: Doc): Restore[] =>
   entriesIn<Note>(doc).flatMap(([client, note]) => (note?.seen ? { ...note, client: Number(client) } : []));
 
