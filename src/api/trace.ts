@@ -24,17 +24,28 @@ export interface TraceEvent {
    * the number of the later one.
    */
   request: number | undefined;
+  /** The number that a message about a key shares with its answer. The asking node chooses it. */
+  call?: number;
   key: string | undefined;
-  /** The names of the versions that are sent or stored, as `inspect` has them. A deletion has none. */
+  /** The names of the versions that are sent or stored, or that an answered put has written, as `inspect` has them. A deletion has none. */
   dots: string[];
+  /**
+   * If this node receives a key's state: those of `dots` that it had not seen. A deletion has the last write of each writer instead, if
+   * this node had not seen that. The delete is one of these writes.
+   */
+  news?: string[];
+  /** Set if an asked or answered put deletes its key. */
+  deletes?: true;
   /** The absent owners for which a copy is kept. */
   hintFor: NodeId[];
   /** Why a 'store' message was sent; the same for its answer. */
   reason: 'put' | 'repair' | 'hint' | 'sync' | undefined;
   /** If two nodes compare their data ([AE-1]): the part that is compared, or that was found to differ. */
   tree: TreePart | undefined;
-  /** Always undefined. It is kept for programs that read it. */
+  /** If a put is answered and has succeeded: the nodes that count for its quorum, and the fallback nodes among them. */
   receipt: { acks: NodeId[]; hinted: { for: NodeId; by: NodeId }[] } | undefined;
+  /** If a request is answered and has failed: the reason, such as 'quorum', 'storage', 'siblings', 'closed' or 'unknown'. */
+  error?: string;
 }
 
 /** A part of the Merkle trees: partitions of the ring, or some of the 16 branches or 256 leaves of one partition. */

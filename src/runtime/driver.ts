@@ -180,7 +180,7 @@ export class Driver {
   }
 
   /** Starts the transport and the node's turns. A postponed node takes its first turn within this call. */
-  start(self: NodeId, node: Pick<RingNode, 'step'> & Partial<Pick<RingNode, 'env'>>): void {
+  start(self: NodeId, node: Pick<RingNode, 'step'> & Partial<Pick<RingNode, 'env' | 'state'>>): void {
     if (this.#inputs.isClosed || this.closed.aborted) {
       // A closed store still has a view. Another tab may have the node by now, so no effect of this step is carried out.
       const opened = this.#inputs.first;

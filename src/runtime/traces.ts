@@ -3,14 +3,17 @@
  * observer it notes nothing. An answer names no key: it is told with the key of the message that it answers.
  */
 import type { TraceEvent, TreePart } from '../api/trace.ts';
+import type { ClientReply } from '../core/client-requests.ts';
 import { type Dot, dotName, type NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Input, Ready } from '../core/ready.ts';
 import type { WriteBatch } from '../core/storage.ts';
 import { covers } from '../core/version/seen.ts';
+import { type KeyState, nothing as noState } from '../core/version/state.ts';
 
 type Stepping = Pick<RingNode, 'step'>;
+type KeyedState = KeyState & { readonly key: string };
 type Told = Pick<TraceEvent, 'at' | 'kind' | 'name'> & Partial<TraceEvent>;
 
 export type TraceReader = (event: TraceEvent) => void;
@@ -43,6 +46,7 @@ interface Asked {
   readonly key: string;
   /** For a put, its write. */
   readonly dot?: Dot;
+  readonly deletes?: true;
 }
 
 /** The subject of a question. */
@@ -67,13 +71,16 @@ export class Traces {
   readonly #writes = new Map<number, { readonly batch: WriteBatch; readonly request: number | undefined }>();
   #self: NodeId = '';
   #seq = 0;
+  #stateOf: RingNode['state'] = () => noState;
 
   /** Wraps the node, so that its steps can be traced. */
-  around(self: NodeId, node: Stepping): Stepping {
+  around(self: NodeId, node: Stepping & Partial<Pick<RingNode, 'state'>>): Stepping {
     this.#self = self;
+    this.#stateOf = (key) => node.state?.(key) ?? noState;
     return {
       step: (now, input) => {
         for (const reader of this.stepReaders) reader.before(input);
+        if (this.isRead) this.#given(now, input);
         const ready = node.step(now, input);
         for (const reader of this.stepReaders) reader.after(ready);
         if (this.isRead) this.#stepped(now, input, ready);
@@ -115,32 +122,58 @@ export class Traces {
     if (message.type === 'relay' && message.from) return this.#received(at, message.from, message.message, from);
     const passing = { at, kind: 'received', name: message.type, from, to: this.#self, ...(via && { via }) } as const;
     if (message.type !== 'prefix-changed' || message.states.length === 0) return this.#passed(passing, message);
-    for (const { key, live } of message.states) this.#emit({ ...passing, key, dots: names(live) });
+    for (const state of message.states) this.#emit({ ...passing, ...this.#carried(passing, state) });
   }
 
-  #stepped(at: number, input: Input, ready: Ready): void {
-    const request = input.type === 'request' ? input.id : undefined;
+  #carried({ kind }: Told, state: KeyedState): Partial<TraceEvent> {
+    return { key: state.key, dots: names(state.live), ...(kind === 'received' && { news: this.#newsIn(state) }) };
+  }
+
+  /** A delete leaves no version, only its dot as the last one of its writer. */
+  #newsIn({ key, seen, live }: KeyedState): string[] {
+    const known = this.#stateOf(key).seen;
+    const dots =
+      live.length > 0 ? live.map(({ dot }) => dot) : seen.map(([actor, , spans]): Dot => [actor, spans.at(-1) ?? 0]);
+    return dots.filter((dot) => !covers(known, dot)).map(dotName);
+  }
+
+  /** Before the step, while the node has not seen the input. */
+  #given(at: number, input: Input): void {
     if (input.type === 'request') this.#asked(at, input);
     if (input.type === 'message' && input.from !== this.#self) this.#received(at, input.from, input.message);
     if (input.type === 'written') this.#committed(at, input.id);
     if (input.type === 'write-failed') this.#writes.delete(input.id);
+  }
+
+  #stepped(at: number, input: Input, ready: Ready): void {
+    const request = input.type === 'request' ? input.id : undefined;
     if (ready.writes) this.#writes.set(ready.writes.id, { batch: ready.writes, request });
     for (const notice of ready.notices) {
       if (notice.kind === 'mark') this.#emit({ at, kind: 'mark', name: notice.name });
       const asked = notice.kind === 'named' && this.#requests.get(notice.request);
       if (asked) this.#requests.set(notice.request, { ...asked, dot: notice.dot });
     }
-    for (const { id } of ready.replies) {
-      const { name = '', key } = this.#requests.get(id) ?? {};
-      if (this.#requests.delete(id)) this.#emit({ at, kind: 'answered', name, key, request: id });
-    }
+    for (const { id, reply } of ready.replies) this.#answered(at, id, reply);
   }
 
-  #asked(at: number, { id, request }: Extract<Input, { type: 'request' }>): void {
-    if (request.kind !== 'get' && request.kind !== 'put' && request.kind !== 'inspect') return;
-    const asked = { name: request.kind, key: request.key };
+  /** A put that waits for admission begins when it is saved ([PUT-18]). */
+  #asked(at: number, { id: given, request: asking }: Extract<Input, { type: 'request' }>): void {
+    const [id, request] = asking.kind === 'save' ? [asking.client, asking.put] : [given, asking];
+    if (this.#requests.has(id) || (request.kind !== 'get' && request.kind !== 'put' && request.kind !== 'inspect'))
+      return;
+    const deletes = request.kind === 'put' && request.deleted;
+    const asked: Asked = { name: request.kind, key: request.key, ...(deletes && { deletes }) };
     this.#requests.set(id, asked);
     this.#emit({ at, kind: 'asked', ...asked, request: id });
+  }
+
+  #answered(at: number, request: number, reply: ClientReply): void {
+    const asked = this.#requests.get(request);
+    if (!asked) return;
+    this.#requests.delete(request);
+    const { dot, ...about } = asked;
+    const dots = dot && !about.deletes ? [dotName(dot)] : [];
+    this.#emit({ at, kind: 'answered', ...about, request, dots, ...outcomeOf(reply) });
   }
 
   #committed(at: number, write: number): void {
@@ -156,7 +189,7 @@ export class Traces {
 
   #passed(passing: Told & { readonly from: NodeId; readonly to: NodeId }, message: Message): void {
     if (message.type === 'page') {
-      for (const { key, live } of message.states) this.#emit({ ...passing, key, dots: names(live), reason: 'sync' });
+      for (const state of message.states) this.#emit({ ...passing, ...this.#carried(passing, state), reason: 'sync' });
       return;
     }
     const id = 'id' in message ? message.id : undefined;
@@ -178,9 +211,11 @@ export class Traces {
     this.#emit({
       ...passing,
       ...call.about,
+      ...(call.about.key !== undefined && 'id' in message && { call: message.id }),
       name: inspection ?? message.type,
       dots: 'live' in message ? names(message.live) : [],
-      hintFor: message.type === 'store' ? [...message.hintFor] : [],
+      ...(message.type === 'store' && this.#carried(passing, message)),
+      hintFor: message.type === 'store' || message.type === 'offer' ? [...(message.hintFor ?? [])] : [],
       tree: treePartOf(message),
     });
   }
@@ -213,6 +248,13 @@ export class Traces {
     for (const reader of this.#readers)
       reader({ seq: this.#seq, from: this.#self, to: this.#self, ...nothing, ...told });
   }
+}
+
+function outcomeOf(reply: ClientReply): Partial<TraceEvent> {
+  if (reply.kind === 'failed') return { error: reply.error };
+  if (reply.kind !== 'put') return {};
+  const { outcome } = reply;
+  return outcome.ok ? { receipt: { acks: [...outcome.acks], hinted: [...outcome.hinted] } } : { error: outcome.error };
 }
 
 /** Observers hear of each get or put of a page as if it had a message of its own. */

@@ -20,6 +20,8 @@ export function eventsOf(traces: Pick<Traces, 'read'>, signals: Signals): AsyncI
 const copyOf = (event: TraceEvent): TraceEvent => ({
   ...event,
   dots: [...event.dots],
+  ...(event.news && { news: [...event.news] }),
   hintFor: [...event.hintFor],
+  receipt: event.receipt && structuredClone(event.receipt),
   tree: event.tree && { ...event.tree, numbers: [...event.tree.numbers] },
 });
