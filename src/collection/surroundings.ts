@@ -20,10 +20,9 @@ export interface SurroundingEvents {
 }
 
 /** The device is named after the storage, not the node: a node whose storage was cleared lacks its earlier edits. */
-export function newEditorOf(store: CollectionStore): string {
-  const device = nodeIdOf(attachmentsOf(store).storeId());
-  return editorName(device.slice(0, 8), randomId().slice(0, 8));
-}
+export const deviceNameOf = (store: object): string => nodeIdOf(attachmentsOf(store).storeId()).slice(0, 8);
+
+export const newEditorOf = (store: CollectionStore): string => editorName(deviceNameOf(store), randomId().slice(0, 8));
 
 const editOrders = new WeakMap<object, EditOrder>();
 

@@ -50,6 +50,7 @@ export class KeyHistory {
   /** The versions and their pasts. */
   #explained: Seen = [];
   #count = 0;
+  readonly #copied = new Set<Actor>();
   readonly #isTombstone: (stored: Uint8Array) => boolean;
 
   constructor(isTombstone: (stored: Uint8Array) => boolean = () => false) {
@@ -113,6 +114,16 @@ export class KeyHistory {
     this.#change(version, { value: Uint8Array.from(value), isTombstone: this.#isTombstone(value) });
   }
 
+  /** Whether the writer's versions come from a file. A restore is a new writer, which belongs to no node. */
+  isCopied(actor: Actor): boolean {
+    return this.#copied.has(actor);
+  }
+
+  /** A deletion from a file. It has no version whose time would show that. */
+  copiedDeletion(seen: Seen): void {
+    for (const [actor] of minus(seen, this.#explained)) this.#copied.add(actor);
+  }
+
   /** For a write that no node has stored. */
   remove(dot: Dot): void {
     const version = this.versionAt(dot);
@@ -124,6 +135,7 @@ export class KeyHistory {
     if (known?.deletedBy) this.#acquit(known);
     const version = this.versionAt(dot) ?? this.#add(dot, past);
     // An imported copy has the time 0.
+    if (time === 0) this.#copied.add(dot[0]);
     version.time ||= time || undefined;
     version.size ??= size ?? value?.length;
     this.setValue(dot, value);

@@ -11,6 +11,8 @@ import {
   addWinsMap,
   createEditor,
   createSealedSecret,
+  exportRoom,
+  importRoom,
   openCollection,
   type Store,
 } from '../../src/index.ts';
@@ -84,6 +86,26 @@ test.each([undefined, createSealedSecret()])(
     expect(rowsOf(shown.nodes).map(({ lane }) => lane)).toEqual([0, 0, 1, 0]);
   },
 );
+
+test('[INSP-14] a restore is named as one in each tab, and a command has no history', async () => {
+  const { opened, a, b } = await ring(3);
+  const inspected = [a, b].map((store) => inspect(store, opened));
+  const restore = async (): Promise<void> => {
+    await a.put('list', ['tea']);
+    await a.delete('gone', await a.put('gone', ['jam']));
+    let file = '';
+    for await (const line of exportRoom(a)) file += line;
+    for (const key of ['list', 'gone', '~control/outage']) await a.update(key, () => ['milk']);
+    for await (const { status } of importRoom(a, file, { restore: true })) expect(status).toBe('fulfilled');
+  };
+  await within(restore());
+  await settle();
+  for (const { rows, histories } of inspected) {
+    expect(rows('list').at(-1)).toMatch(/^D3 a restore or import /);
+    expect(rows('gone').at(-1)).toMatch(/deleted by a restore or import /);
+    expect(histories.get('~control/outage')).toBeUndefined();
+  }
+});
 
 test('[INSP-15] a merge of an item drops the loser of a conflict, but no share of a counter', async () => {
   const { opened, a, b } = await ring(3);

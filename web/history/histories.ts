@@ -15,10 +15,12 @@ import { type KeyState, versionAt, wholeOf } from '../../src/core/version/state.
 import { historyLimits, KeyHistory, type Sighted } from '../../src/history/key-history.ts';
 import { internalsOf } from '../../src/store/internals.ts';
 import type { StepPort } from '../../src/store/monitoring/step-port.ts';
+import { isCommandKey } from '../command-keys.ts';
 import { RecentHistories } from './recent-histories.ts';
 
 /** The keys of documents and files are written once, and would crowd out all others. */
-const hasHistory = (key: string): boolean => !isHidden(key) && !/^(yjs|tabring\.files)\//.test(key);
+const hasHistory = (key: string): boolean =>
+  !isHidden(key) && !isCommandKey(key) && !/^(yjs|tabring\.files)\//.test(key);
 
 /** Further reads of replaced values at a time would slow a bulk of writes down. */
 const readsMax = 50;
@@ -130,7 +132,10 @@ export class Histories {
       input.request.kind === 'save' ? [input.request.client, input.request.put] : [input.id, input.request];
     if (request.kind !== 'get' && request.kind !== 'put' && request.kind !== 'inspect') return;
     this.#requests.set(id, { ...this.#requests.get(id), request });
-    if (request.kind === 'put') this.#record(request.key, () => undefined);
+    if (request.kind !== 'put') return;
+    this.#record(request.key, (history) => {
+      if (request.isCopy && request.deleted) history.copiedDeletion(request.context.seen);
+    });
   }
 
   #received(from: NodeId, message: Message): void {
@@ -142,6 +147,7 @@ export class Histories {
         // A shortened clock that this tab cannot complete would look like a smaller context.
         const state = wholeOf(told, this.#port.state(told.key).seen) ?? wholeOf(told, history.state.seen);
         if (!state) return;
+        if (message.type === 'store' && message.copy && state.live.length === 0) history.copiedDeletion(state.seen);
         if (isPut) history.put(state, from);
         else if (message.type === 'changed') history.whole(state);
         else history.part(state);

@@ -48,7 +48,10 @@ export class Writers {
 
   #ofActor(actor: Actor): Writer {
     const node = this.#nodeOf(actor);
-    return node === undefined ? { name: msg(str`an unknown device (${actor.slice(0, 4)})`) } : this.#naming.names(node);
+    if (node !== undefined) return this.#naming.names(node);
+    const code = actor.slice(0, 4);
+    const isCopied = this.#history.isCopied(actor);
+    return { name: isCopied ? msg(str`a restore or import (${code})`) : msg(str`an unknown device (${code})`) };
   }
 
   /** "Ann", or "Ann or Ben" if the clock does not say which of them has deleted the key. */

@@ -3,6 +3,7 @@
  * have reported theirs, and of nodes whose puts it has traced; others are numbered.
  */
 import { msg, str } from '@lit/localize';
+import type { KeyHistory } from '../../src/history/key-history.ts';
 import type { ReplicaState } from '../../src/index.ts';
 import type { RoomModel } from '../state/room-model.ts';
 import type { HeldVersion } from './held-versions.ts';
@@ -32,6 +33,14 @@ export const labelActors =
       ? `An unknown device (${actor.slice(0, 4)})`
       : `${names(node).name} (${actor.slice(0, 4)})`;
   };
+
+/** A restore is a writer of its own. `names` has the words for all others. */
+export const withRestores =
+  (names: ActorNames, { writerOf }: Pick<RoomModel, 'writerOf'>, history: KeyHistory | undefined): ActorNames =>
+  (actor) =>
+    writerOf(actor) === undefined && history?.isCopied(actor)
+      ? msg(str`A restore or import (${actor.slice(0, 4)})`)
+      : names(actor);
 
 /** The last write of each actor that any replica has seen. */
 export function clockOf(replicas: readonly ReplicaState[], names: ActorNames): string {

@@ -13,7 +13,7 @@ import { bytes, listed, shortened } from '../words/words.ts';
 import { type HeldVersion, heldVersions } from './held-versions.ts';
 import type { Inspected } from './inspected.ts';
 import { valuesOf, verbatim } from './stored-values.ts';
-import { type ActorNames, clockOf, labelActors, nameActors, versionName } from './version-words.ts';
+import { type ActorNames, clockOf, labelActors, nameActors, versionName, withRestores } from './version-words.ts';
 
 const { isAddWinsMap, merge } = addWinsMap;
 
@@ -128,7 +128,8 @@ class VersionsPanel extends LitElement {
   protected override render() {
     const { session, failed } = this;
     if (this.#versions.length === 0) return html`<p class="small soft">${this.#nothingHeld()}</p>`;
-    const names = session.embedded ? labelActors(session.model) : nameActors(this.#versions, session.model);
+    const ofTabs = session.embedded ? labelActors(session.model) : nameActors(this.#versions, session.model);
+    const names = withRestores(ofTabs, session.model, session.histories.get(this.keyName));
     const siblings = this.#siblings;
     const values = siblings.flatMap(({ dot }) => this.values.get(dot) ?? []);
     const maps = values.map(({ decoded }) => decoded).filter(isAddWinsMap);

@@ -4,11 +4,14 @@
  *
  * The invariant: an item either gets all fields of the backup and no others, or stays unchanged.
  */
+import type { Store } from '../../api/api.ts';
 import { roomKeys } from '../../api/room-keys.ts';
 import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { hasMetadata, isSeedText, readFields } from '../../collection/item/item-format.ts';
 import { minVersionId, minVersionIn, tombstone } from '../../collection/item/markers.ts';
+import { restorerName } from '../../collection/item/stamp.ts';
 import { isSameJson } from '../../collection/json.ts';
+import { deviceNameOf } from '../../collection/surroundings.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { randomId } from '../../runtime/random-id.ts';
 import { checkValue } from '../../store/validation.ts';
@@ -31,6 +34,7 @@ export const isMinVersion = (key: string, values: Values = []): boolean =>
 
 /** Returns how the backup compares with the room, and the `values` to write. `present` is undefined if the key cannot be read. */
 export function compareItem(
+  store: Pick<Store<unknown>, 'closed'>,
   key: string,
   saved: Values,
   present: Values | undefined,
@@ -45,7 +49,8 @@ export function compareItem(
   if (!fields || !before || !isOfCollection) return { state: 'changed', values: saved };
   if (isSameJson(fields, before)) return { state: 'present', values: present };
   // The old metadata would lose in each merge with a sibling that has seen the change.
-  const { text, errors } = new ItemWriter(key, randomId()).write(texts, [{ kind: 'set', fields, before }], Date.now());
+  const editor = restorerName(deviceNameOf(store), randomId());
+  const { text, errors } = new ItemWriter(key, editor).write(texts, [{ kind: 'set', fields, before }], Date.now());
   if (text === undefined) throw errors.get(0);
   return { state: 'changed', values: [utf8Of(text)] };
 }
@@ -65,7 +70,7 @@ export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Pr
       if (present?.length === 0 && !dryRun) await put(saved);
       return undefined;
     }
-    const { state, values } = compareItem(key, saved, present);
+    const { state, values } = compareItem(store, key, saved, present);
     const fields = readFields(texts) ?? {};
     const name = titleOf(fields) ?? key;
     return { state, shown: { name }, fields, content: [key, ...texts].join(' '), write: () => put(values) };

@@ -50,7 +50,7 @@ export class RestoredLines {
     if (isMinVersion(key, saved)) return leaveKey(line, present);
     const id = fileOf(key);
     if (id !== undefined) return this.#changeOfFile(id, line, present);
-    return replaceKey({ ...line, values: compareItem(key, saved, present.values).values }, present);
+    return replaceKey({ ...line, values: compareItem(this.#target.store, key, saved, present.values).values }, present);
   }
 
   /** No line deletes a file, or marks it as unused: a later item may refer to it. */

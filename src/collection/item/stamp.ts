@@ -34,6 +34,11 @@ export const openingOf = (editor: string): string => editor.slice(editor.indexOf
 export const setStamp = ({ time, editor }: Stamp): Stamp => ({ time, editor: `${editor}+` });
 export const isOfSet = ({ editor }: Stamp): boolean => editor.endsWith('+');
 
+/** The editor of a restore. It has no `deviceOf`, since a restore need not have seen the earlier edits of its device. */
+export const restorerName = (device: string, random: string): string => `restore-${device}-${random}`;
+/** Undefined unless the write is a restore. */
+export const restoringDeviceOf = ({ editor }: Stamp): string | undefined => /^restore-([a-z0-9]*)-/.exec(editor)?.[1];
+
 /** An item has seen this stamp if its id was ever seeded. */
 export const seededStamp: Stamp = { time: 1, editor: '!' };
 /** All seeds of a field are the same write, so an edit that has replaced one has replaced all ([COLL-14]). */

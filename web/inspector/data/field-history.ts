@@ -8,6 +8,7 @@ import {
   isSeedEditor,
   isWeak,
   plainEditorOf,
+  restoringDeviceOf,
   type Stamp,
 } from '../../../src/collection/item/stamp.ts';
 import { isSameJson } from '../../../src/collection/json.ts';
@@ -52,9 +53,10 @@ const clock = new Intl.DateTimeFormat('en', {
 });
 
 const isPlainPut = ({ editor }: Stamp): boolean => editor.startsWith('~');
+const isRestore = (stamp: Stamp): boolean => restoringDeviceOf(stamp) !== undefined;
 
 function authorOf(stamp: Stamp, authors: Authors): NodeName | undefined {
-  const storage = deviceOf(plainEditorOf(stamp));
+  const storage = restoringDeviceOf(stamp) ?? deviceOf(plainEditorOf(stamp));
   return storage === undefined ? undefined : authors(storage);
 }
 
@@ -62,12 +64,15 @@ function authorOf(stamp: Stamp, authors: Authors): NodeName | undefined {
 function describe(stamp: Stamp, authors: Authors): string {
   if (isAutomatic(stamp)) return isSeedEditor(stamp.editor) ? 'initial data' : 'a default or a migration';
   if (isPlainPut(stamp)) return `a plain put by ${unknownDevice}`;
-  return `the ${isWeak(stamp) ? 'undo or default' : 'edit'} by ${authorOf(stamp, authors)?.name ?? unknownDevice}`;
+  const author = authorOf(stamp, authors)?.name;
+  if (isRestore(stamp)) return author === undefined ? 'a restore' : `the restore by ${author}`;
+  return `the ${isWeak(stamp) ? 'undo or default' : 'edit'} by ${author ?? unknownDevice}`;
 }
 
 function originOf(stamp: Stamp, authors: Authors): Pick<FieldWrite, 'author' | 'origin'> {
   if (isWeak(stamp) || isPlainPut(stamp)) return { origin: describe(stamp, authors) };
   const [author, time] = [authorOf(stamp, authors), clock.format(stamp.time)];
+  if (isRestore(stamp)) return { author, origin: `restored from a backup, ${time}` };
   return { author, origin: author ? time : `${unknownDevice}, ${time}` };
 }
 

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
-import { openCollection, type Store } from '../../../src/index.ts';
+import { deviceNameOf } from '../../../src/collection/surroundings.ts';
+import { exportRoom, importRoom, openCollection, restoreRoom, type Store } from '../../../src/index.ts';
 import { attachmentsOf } from '../../../src/store/internals.ts';
 import {
   heal,
@@ -13,6 +14,7 @@ import {
   until,
   within,
 } from '../../../src/store/store.fixture.ts';
+import { nameMembers } from '../../words/animals.ts';
 import { Catalog } from './catalog.ts';
 import { copiesOf } from './copies.ts';
 import { Draft } from './draft.ts';
@@ -62,6 +64,28 @@ test('a row is the merged output of the schema, and names the value that has los
     rule: expect.stringMatching(/an unknown device.*were concurrent.*later timestamp/),
   });
 });
+
+test.each(['restoreRoom', 'importRoom'])(
+  'a field that %s has written is credited to the restoring device',
+  async (way) => {
+    const { store, cards, source } = await twoDevices();
+    const restore = async (): Promise<void> => {
+      let file = '';
+      for await (const line of exportRoom(store)) file += line;
+      await cards.patch('1', { title: 'green' });
+      if (way === 'restoreRoom') await restoreRoom(store, file);
+      else for await (const { status } of importRoom(store, file, { restore: true })) expect(status).toBe('fulfilled');
+    };
+    await within(restore());
+    await until(() => cards.get('1')?.title === 'tea');
+    const origin = expect.stringMatching(/^restored from a backup, /);
+    expect(historyIn(source, 'title').writes).toMatchObject([{ author: undefined, origin }]);
+    const author = nameMembers([])(store.view().self.id);
+    const authors = (storage: string) => (storage === deviceNameOf(store) ? author : undefined);
+    const item = source.itemOf(source.rows()[0] ?? nobody()) ?? nobody();
+    expect(historyOf(item, 'title', authors).writes).toMatchObject([{ author, origin }]);
+  },
+);
 
 test('a field names both writers of the same value, and a set stays a set', async () => {
   const { opened, store, cards, there, source } = await twoDevices();
