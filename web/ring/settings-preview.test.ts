@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { RingConfig } from '../../src/index.ts';
+import { limits } from '../../src/core/limits.ts';
+import type { NodeView, RingConfig } from '../../src/index.ts';
 import { FixtureStore, type Scene } from '../fixtures/fixture-store.ts';
 import { nameMembers } from '../words/animals.ts';
 import { preview } from './settings-preview.ts';
@@ -10,7 +11,21 @@ const up = (count: number): Status[] => Array.from({ length: count }, () => 'up'
 
 /** The made-up ring has N, R and W of 3, 2 and 2; its unreachable nodes have been silent for 48 s. */
 function effects(statuses: Status[], change: Partial<RingConfig>, visitors = 0): string[] {
-  const view = new FixtureStore({ members: statuses.map((status) => ({ status })), visitors }).view();
+  return effectsIn(new FixtureStore({ members: statuses.map((status) => ({ status })), visitors }).view(), change);
+}
+
+/** Three tabs on slow connections. */
+function slowView(): NodeView {
+  const view = new FixtureStore({ members: up(3).map((status) => ({ status })) }).view();
+  const get = { count: 214, p50: 21, p95: 42, p99: 65, p999: 126 };
+  return {
+    ...view,
+    metrics: { ...view.metrics, get },
+    members: view.members.map((member) => ({ ...member, rttMs: 600 })),
+  };
+}
+
+function effectsIn(view: NodeView, change: Partial<RingConfig>): string[] {
   return Object.values(preview(view, nameMembers(view.members), change))
     .flat()
     .map(({ text, isWarning }) => (isWarning ? `! ${text}` : text));
@@ -59,13 +74,13 @@ describe('the preview of a change of settings', () => {
   });
 
   test('compares a hedge with the times of this tab’s gets', () => {
-    expect(effects(up(3), { hedgeAfterMs: 1 })[0]).toMatch(/^! .* more than half of this tab’s reads/);
-    expect(effects(up(3), { hedgeAfterMs: 3 })[0]).toContain('more than 5%');
-    expect(effects(up(3), { hedgeAfterMs: 5 })[0]).toContain('1% to 5%');
+    expect(effectsIn(slowView(), { hedgeAfterMs: 10 })[0]).toMatch(/^! .* more than half of this tab’s reads/);
+    expect(effectsIn(slowView(), { hedgeAfterMs: 30 })[0]).toContain('more than 5%');
+    expect(effectsIn(slowView(), { hedgeAfterMs: 50 })[0]).toContain('1% to 5%');
     expect(effects(up(3), { hedgeAfterMs: 300 })[0]).toContain('fewer than 1%');
-    expect(effects(up(3), { requestTimeoutMs: 400 })).toEqual([
+    expect(effects(up(3), { requestTimeoutMs: 500, hedgeAfterMs: 500 }).slice(1)).toEqual([
       '! This is not shorter than the request timeout: no other tab is asked in time.',
-      'A request without enough answers times out after 400 ms, not 4 s.',
+      'A request without enough answers times out after 500 ms, not 4 s.',
     ]);
   });
 
@@ -73,7 +88,7 @@ describe('the preview of a change of settings', () => {
     expect(effects(up(3), { suspectAfterMs: 6000 })).toEqual([
       'A silent tab is suspected after 6 s, not 1.8 s: requests wait for it longer before other tabs stand in.',
     ]);
-    expect(effects(up(3), { suspectAfterMs: 3 })[1]).toContain('healthy tabs would be suspected');
+    expect(effectsIn(slowView(), { suspectAfterMs: 1000 })[1]).toContain('healthy tabs would be suspected');
   });
 
   test('[DEL-2] [MEM-1] names the tabs that are away for longer than deletions are remembered, or than nodes are kept', () => {
@@ -89,7 +104,17 @@ describe('the preview of a change of settings', () => {
 
   test('has no sentence for unchanged or impossible values', () => {
     expect(effects(up(3), { n: 3, reapMemoryMs: 604_800_000 })).toEqual([]);
-    for (const n of [0, 1, 2.5, Number.NaN, -1]) expect(effects(up(3), { n })).toEqual([]);
-    expect(effects(up(3), { reapMemoryMs: Number.NaN })).toEqual([]);
+    for (const n of [0, 1, 2.5, Number.NaN, -1, limits.copiesMax + 1]) expect(effects(up(3), { n })).toEqual([]);
+    for (const ms of [Number.NaN, 1, limits.timeMax + 1])
+      expect(effects(up(3), { reapMemoryMs: ms, removeAfterMs: ms, outAfterMs: ms })).toEqual([]);
+    expect(effects(up(3), { n: 99, suspectAfterMs: 6000 })).toEqual([expect.stringContaining('suspected after 6 s')]);
+  });
+
+  test('promises no more than a sloppy quorum keeps, and no end of removals that go on', () => {
+    const view = new FixtureStore({ members: up(4).map((status) => ({ status })) }).view();
+    Object.assign(view.ring.config, { r: 1, removeAfterMs: 60_000 });
+    const { copies, forgetting } = preview(view, nameMembers(view.members), { r: 2, removeAfterMs: 0 });
+    expect(copies.at(-1)?.text).toContain('finds the latest save, unless owners are away');
+    expect(forgetting.at(-1)?.text).toContain('The room’s use decides');
   });
 });

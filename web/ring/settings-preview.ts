@@ -1,10 +1,11 @@
 /**
  * The effects of a change of the ring's settings, in words, from the view alone ([CFG-1]): no node is asked, and nothing is
- * changed. Invariant: each sentence is about a setting that changes; a warning says what may be missed or lost. Impossible values
- * are ignored here: the store refuses them with a reason.
+ * changed. Invariant: each sentence is about a setting that changes; a warning says what may be missed or lost. A value that
+ * the store would refuse has no preview.
  */
 import { msg, str } from '@lit/localize';
 import type { NodeView, RingConfig } from '../../src/index.ts';
+import { changed } from '../../src/store/ring-config.ts';
 import { isPresent } from '../state/reachability.ts';
 import { roomModel } from '../state/room-model.ts';
 import type { Names } from '../words/animals.ts';
@@ -26,9 +27,11 @@ export function preview(
   names: Names,
   change: Partial<RingConfig>,
 ): Readonly<Record<Group['name'], readonly Effect[]>> {
-  const possible = Object.fromEntries(Object.entries(change).filter(([, value]) => value >= 0));
   const now = view.ring.config;
-  const next = { ...now, ...possible };
+  const { n = now.n, r = now.r, w = now.w, ...times } = change;
+  // N, R and W limit each other. Each time stands alone.
+  const parts = [{ n, r, w }, ...Object.entries(times).map(([name, ms]) => ({ [name]: ms }))];
+  const next: RingConfig = Object.assign({ ...now }, ...parts.filter((part) => isAccepted(part, now)));
   const asked: Asked = { view, names, now, next, changes: (name) => next[name] !== now[name] };
   return {
     copies: copies(asked),
@@ -37,10 +40,17 @@ export function preview(
   };
 }
 
+function isAccepted(change: Partial<RingConfig>, now: RingConfig): boolean {
+  try {
+    changed(change, now);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 function copies({ view, now, next, changes }: Asked): Effect[] {
   const { n, r, w } = next;
-  const isPossible = [n, r, w].every((value) => Number.isInteger(value) && value >= 1) && r <= n && w <= n;
-  if (!isPossible) return [];
   const found: Effect[] = [];
   const members = view.members.filter(isPresent).length;
   if (changes('n')) found.push(says(moved(now.n, n, members, nounOf(view))));
@@ -51,7 +61,13 @@ function copies({ view, now, next, changes }: Asked): Effect[] {
   if (!overlaps && found.length > 0)
     found.push(warns(msg('R + W is not more than N: a read may miss the latest save.')));
   if (overlaps && !overlapped)
-    found.push(says(msg('R + W is more than N again: a read always finds the latest save.')));
+    found.push(
+      says(
+        msg(
+          'R + W is more than N again: a read finds the latest save, unless owners are away during the save or the read.',
+        ),
+      ),
+    );
   if (changes('w') && w === 1) {
     found.push(
       warns(msg('A save completes with one copy. If that tab is lost before others have it, the change is lost.')),
@@ -210,8 +226,14 @@ function outs({ view, names, now, next, changes }: Asked): Effect[] {
 function removal({ view, names, now, next, changes }: Asked): Effect[] {
   if (!changes('removeAfterMs')) return [];
   const after = next.removeAfterMs;
-  if (after === 0)
-    return [says(msg(str`Absent tabs are no longer removed, not even after ${duration(now.removeAfterMs)}.`))];
+  if (after === 0) {
+    const before = duration(now.removeAfterMs);
+    const text =
+      next.outAfterMs === 0
+        ? msg(str`Absent tabs are no longer removed, not even after ${before}.`)
+        : msg(str`The room’s use decides when an absent tab is removed, and no longer a fixed time of ${before}.`);
+    return [says(text)];
+  }
   const found = [
     says(
       msg(
