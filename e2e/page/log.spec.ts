@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
+import { nameOf } from '../support/tab.ts';
 
 /** How often the chart is drawn while the page looks at its store this many times. */
 const drawnWithin = (page: Page, looks: number): Promise<number> =>
@@ -58,7 +59,7 @@ test('[MON-2] puts are in the log and in the chart; the log is filtered, paused 
   await tab.put('notes/two', 4);
   await expect(puts).toHaveCount(2);
 
-  // A paused log stays as it is. The export has all of it, also what the filter hides.
+  // A paused log stays as it is. The export has what the filter shows.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await tab.put('notes/two', 5);
   await expect(timed).toHaveAccessibleName(/^put 5 /);
@@ -71,9 +72,12 @@ test('[MON-2] puts are in the log and in the chart; the log is filtered, paused 
     .trimEnd()
     .split('\n')
     .map((line) => JSON.parse(line));
-  await expect(page.getByTestId('log-count')).toHaveText(new RegExp(` of ${events.length} events$`));
+  await expect(page.getByTestId('log-count')).toHaveText(new RegExp(`^${events.length} of \\d+ events$`));
   const asked = events.filter(({ kind, name }) => kind === 'asked' && name === 'put');
-  expect(asked.map(({ key }) => key)).toEqual(['notes/one', 'notes/two', 'notes/one', 'notes/two']);
+  expect(asked.map(({ key }) => key)).toEqual(['notes/two', 'notes/two']);
+  const { time, from } = asked.at(-1);
+  expect(from).toBe(await nameOf(page));
+  await expect(puts.first()).toContainText(time.slice(11, 19));
 
   const rows = page.getByTestId('log').getByRole('button');
   await rows.first().press('ArrowDown');

@@ -1,6 +1,6 @@
 /** The lines of the log, and the log as a file. */
 import { msg } from '@lit/localize';
-import type { TraceEvent } from '../../src/index.ts';
+import type { NodeId, TraceEvent } from '../../src/index.ts';
 import type { Names } from '../words/animals.ts';
 
 export interface LogLine {
@@ -20,13 +20,12 @@ const kinds = (): Readonly<Record<TraceEvent['kind'], string>> => ({
   mark: msg('noted'),
 });
 
-/** The newest lines first, at most `most`: those with the text in their key, in the name or code of a node, or in the event. */
-export function linesOf(events: readonly TraceEvent[], text: string, names: Names, most: number): readonly LogLine[] {
+/** The newest lines first: those with the text in their key, in the name or code of a node, or in the event. */
+export function linesOf(events: readonly TraceEvent[], text: string, names: Names): readonly LogLine[] {
   const words = kinds();
   const wanted = text.trim().toLowerCase();
   const lines: LogLine[] = [];
   for (const event of events.toReversed()) {
-    if (lines.length >= most) break;
     const { kind, name, reason, from, via, to, key = '' } = event;
     const nodes = (from === to ? [from] : [from, ...(via ? [via] : []), to]).map(names);
     const what = `${words[kind]} ${name}${reason ? ` (${reason})` : ''}`;
@@ -36,6 +35,32 @@ export function linesOf(events: readonly TraceEvent[], text: string, names: Name
   return lines;
 }
 
-/** One event per line ([JSON Lines](https://jsonlines.org)), the oldest first. */
-export const jsonLines = (events: readonly TraceEvent[]): string =>
-  events.map((event) => `${JSON.stringify(event)}\n`).join('');
+/** One event per line ([JSON Lines](https://jsonlines.org)), the oldest first. Nodes have their names, and the two ends also their ids. */
+export function jsonLines(lines: readonly LogLine[], names: Names): string {
+  const who = (node: NodeId): string => names(node).name;
+  const lineOf = ({ event: { at, from, to, via, hintFor, receipt, ...rest } }: LogLine) => ({
+    time: localTime(performance.timeOrigin + at),
+    from: who(from),
+    via: via && who(via),
+    to: who(to),
+    ...rest,
+    hintFor: hintFor.map(who),
+    receipt: receipt && {
+      acks: receipt.acks.map(who),
+      hinted: receipt.hinted.map((hint) => ({ for: who(hint.for), by: who(hint.by) })),
+    },
+    fromId: from,
+    toId: to,
+  });
+  return lines
+    .toReversed()
+    .map((line) => `${JSON.stringify(lineOf(line))}\n`)
+    .join('');
+}
+
+/** "2026-06-01T14:03:22.417+02:00": the time of day that the log shows, in a form that programs read. */
+function localTime(moment: number): string {
+  const aheadMs = -60_000 * new Date(moment).getTimezoneOffset();
+  const zone = `${aheadMs < 0 ? '-' : '+'}${new Date(Math.abs(aheadMs)).toISOString().slice(11, 16)}`;
+  return new Date(moment + aheadMs).toISOString().replace('Z', zone);
+}

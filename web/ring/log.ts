@@ -1,6 +1,6 @@
 /**
- * The log of this tab: how long its requests took, and event by event. Invariant: a paused list stays as it is, and exactly this
- * list is exported.
+ * The log of this tab: how long its requests took, and event by event. Invariant: a paused list stays as it is, and the export
+ * has exactly the lines that match the filter.
  */
 
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
@@ -9,7 +9,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { TraceEvent } from '../../src/index.ts';
 import { nameOfRoom } from '../../src/room/invitations/invitation-url.ts';
 import { base, controls } from '../theme/shared.ts';
-import { shortened, timeOfDay } from '../words/words.ts';
+import { count, shortened, timeOfDay } from '../words/words.ts';
 import type { Inspected } from './inspected.ts';
 import './latencies.ts';
 import { jsonLines, type LogLine, linesOf } from './log-lines.ts';
@@ -88,15 +88,21 @@ export class Log extends LitElement {
     return this.paused ?? this.session?.eventLog.events ?? [];
   }
 
+  get #lines(): readonly LogLine[] {
+    return this.session ? linesOf(this.#events, this.filter, this.session.names) : [];
+  }
+
   readonly #pause = (): void => {
     this.paused = this.paused ? undefined : this.#events;
   };
 
   readonly #export = (): void => {
+    if (!this.session) return;
+    const { room, names } = this.session;
     const link = document.createElement('a');
-    link.href = URL.createObjectURL(new Blob([jsonLines(this.#events)], { type: 'application/jsonl' }));
+    link.href = URL.createObjectURL(new Blob([jsonLines(this.#lines, names)], { type: 'application/jsonl' }));
     const time = new Date().toISOString().slice(0, 19).replaceAll(':', '-');
-    link.download = `${['tabring', nameOfRoom(this.session?.room ?? ''), time].filter((part) => part !== '').join('-')}.jsonl`;
+    link.download = `${['tabring', nameOfRoom(room), time].filter((part) => part !== '').join('-')}.jsonl`;
     link.click();
     setTimeout(() => URL.revokeObjectURL(link.href), readingMs);
   };
@@ -120,13 +126,14 @@ export class Log extends LitElement {
     const { session } = this;
     if (!session) return nothing;
     const events = this.#events;
-    const lines = linesOf(events, this.filter, session.names, this.mostLines);
+    const matches = this.#lines;
+    const lines = matches.slice(0, this.mostLines);
     const entry = lines.some(({ event }) => event.seq === this.entry) ? this.entry : lines[0]?.event.seq;
     return html`<tb-latencies .requests=${this.#requests}></tb-latencies>
       <div class="controls">
-        <p class="small soft" data-testid="log-count">${msg(str`${lines.length} of ${events.length} events`)}</p>
+        <p class="small soft" data-testid="log-count">${this.filter.trim() ? msg(str`${matches.length} of ${events.length} events`) : count(events.length, 'event')}</p>
         <button class="compact" aria-pressed=${this.paused ? 'true' : 'false'} @click=${this.#pause}>${msg('Pause')}</button>
-        <button class="compact" ?disabled=${events.length === 0} @click=${this.#export}>${msg('Export')}</button>
+        <button class="compact" ?disabled=${matches.length === 0} @click=${this.#export}>${msg('Export')}</button>
         <input type="search" autocomplete="off" aria-label=${msg('Filter')} placeholder=${msg('Filter by key, tab or event')}
           .value=${this.filter} @input=${({ target }: InputEvent) => {
             if (target instanceof HTMLInputElement)
@@ -138,7 +145,7 @@ export class Log extends LitElement {
         ({ event }) => event.seq,
         (line) => this.#line(line, line.event.seq === entry),
       )}</ol>
-      ${lines.length === this.mostLines ? html`<p><button class="plain compact" @click=${() => (this.mostLines += furtherLines)}>${msg('Show more')}</button></p>` : nothing}`;
+      ${matches.length > lines.length ? html`<p><button class="plain compact" @click=${() => (this.mostLines += furtherLines)}>${msg('Show more')}</button></p>` : nothing}`;
   }
 
   #line({ event, what, who }: LogLine, isEntry: boolean) {

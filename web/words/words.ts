@@ -24,6 +24,7 @@ const nouns = {
   answer: () => [msg('answer'), msg('answers')],
   change: () => [msg('change'), msg('changes')],
   copy: () => [msg('copy'), msg('copies')],
+  event: () => [msg('event'), msg('events')],
   item: () => [msg('item'), msg('items')],
   'kept node': () => [msg('kept node'), msg('kept nodes')],
   key: () => [msg('key'), msg('keys')],
