@@ -255,8 +255,8 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await press(other, 'Add Lemons');
   await expect(receipt(other)).toContainText('Saved here only');
   await notYet(page);
-  await open(page, 'Shop');
-  await press(page, 'Heal the network');
+  await expect(page.getByTestId('goal')).toContainText('press “Reconnect”');
+  await page.getByTestId('cut-banner').getByRole('button', { name: 'Reconnect' }).press('Enter');
   await reached(page);
 
   await cluster.open(2);

@@ -37,7 +37,9 @@ export const deletion: Lesson = {
     step('Cat is closed. The apple is still on its disk.');
     cluster.put(a, 'cart', undefined, apple);
     cluster.wait(20);
-    step('We delete the apple. Ant and Bee drop it but remember its ID: they have seen Ant:1.');
+    step(
+      'We delete the apple: that is write Ant:2. Ant and Bee drop the apple but remember both IDs. Dog stands in for Cat.',
+    );
     cluster.wait(3000);
     cluster.world.start(c);
     cluster.wait(50);
@@ -45,7 +47,7 @@ export const deletion: Lesson = {
     cluster.wait(1000);
     step('But they have seen Ant:1 and no longer have it. So it was deleted, and Cat drops it, too.');
     cluster.get(d, 'cart');
-    step('A tab that reads the cart is told: deleted.');
+    step('Dog reads the cart, and gets no value: the apple stays deleted.', { answer: true });
     cluster.until(() => [a, b, c].every((host) => !host.disk.entry('cart')), 'the end of the memory');
     step(
       'IDs take up space, so they are eventually forgotten: here after seconds, normally after seven days with tabs open.',

@@ -27,17 +27,17 @@ export const hint: Lesson = {
   tell({ cluster, cast: { a, b, c, d }, step }) {
     step('Ant, Bee and Cat own the cart. But people close tabs all the time.');
     cluster.world.stop(c, 'crash');
-    step('Cat is gone without warning. The other tabs do not know yet.');
+    step('Cat is gone without warning. The other tabs do not know yet.', { stops: 3 });
     const put = cluster.begin(a, 'cart', 'apple', { w: 3 });
     cluster.wait(100);
-    step('We put an apple at Ant and want three copies. The one for Cat is lost on the way.');
+    step('We put an apple at Ant and want three copies. The one for Cat is lost on the way.', { stops: 3 });
     cluster.outcome(put);
     step('Ant stops waiting. The next tab on the walk is Dog: it keeps the copy for Cat. That is called a hint.');
     cluster.until(() => [a, b, d].every((host) => cluster.status(host, c) === 'unreachable'), 'the verdicts');
-    step('By now, all tabs have noticed that Cat is away. It stays an owner, because most tabs come back.');
+    step('Cat stays an owner while it is away, because most tabs come back. Until then, Dog keeps the hint.');
     cluster.world.start(c);
     cluster.wait(50);
-    step('Cat is opened again with its old data. It does not know about the apple.');
+    step('Cat is opened again. Its disk does not have the apple.');
     cluster.wait(3000);
     step('Dog hands over the apple, and drops its own copy only when Cat has it on disk. Three owners, three copies.');
   },

@@ -86,7 +86,7 @@ test('[RING-3] the walk: the nodes that are named as owners get the apple, the o
   const owners = ['Ant', 'Bee', 'Cat'];
   const third = stepOf('walk', 'Then comes Cat').key?.walk ?? [];
   expect(third.filter(({ role }) => role === 'primary').map(({ node }) => node)).toEqual(owners);
-  expect(stepOf('walk', 'Bee. It keeps the second').key?.walk).toEqual(third.slice(0, 2));
+  expect(stepOf('walk', 'Bee. It keeps the second').key).toMatchObject({ walk: third, met: 2 });
   expect(said(stepOf('walk', 'sends the apple to all three'))).toContain(
     'Elk → Ant Bee Cat: store: cart {Elk:1 "apple"}',
   );
@@ -147,7 +147,7 @@ test('[HINT-1] hint: the stand-in has the copy while the owner is away, and the 
     ['Dog', true, 'Cat'],
     ['Elk', true, ''],
   ]);
-  expect(said(stepOf('hint', 'all tabs have noticed'))).toContain('Ant Bee Dog Elk: Cat is unreachable');
+  expect(said(stepOf('hint', 'stays an owner'))).toContain('Ant Bee Dog Elk: Cat is unreachable');
   const back = stepOf('hint', 'opened again');
   expect([held(back).Cat, endOf(back).every(({ isOpen }) => isOpen)]).toEqual([undefined, true]);
   expect(held(stepOf('hint', 'hands over'))).toEqual(onThree('apple'));
@@ -174,17 +174,20 @@ test('[VER-2] siblings: D1 to D5 have the writers and contexts of Figure 3, and 
 });
 
 test('[DEL-1] [DEL-2] delete: the apple comes back with its node, and goes again; in the end it is forgotten', () => {
-  expect(held(stepOf('delete', 'remember its ID'))).toEqual({ Ant: 'gone', Bee: 'gone', Cat: 'apple', Dog: 'gone' });
+  expect(held(stepOf('delete', 'remember both IDs'))).toEqual({ Ant: 'gone', Bee: 'gone', Cat: 'apple', Dog: 'gone' });
   expect(held(stepOf('delete', 'Cat comes back')).Cat).toBe('apple');
   expect(held(stepOf('delete', 'So it was deleted'))).toEqual(onThree('gone'));
-  expect(said(stepOf('delete', 'is told: deleted'))).toContain('Dog → client: deleted');
+  expect(said(stepOf('delete', 'stays deleted'))).toContain('Dog → client: deleted');
   expect(held(stepOf('delete', 'eventually forgotten'))).toEqual({});
 });
 
 test('[AE-1] repair: the two nodes whose trees are drawn descend along the one hash that differs, and send one key', () => {
   const differing = (words: string) =>
     stepOf('repair', words).trees?.levels.map(({ places }) => [places.filter(differs).length, places.length]);
-  expect(differing('Equal roots mean')).toEqual([[0, 1]]);
+  expect(differing('Equal roots mean')).toEqual([
+    [0, 1],
+    [0, 4],
+  ]);
   expect(held(stepOf('repair', 'copy for Cat is lost'))).toEqual({ Ant: 'plum', Bee: 'plum', Cat: 'pear' });
   expect(differing('copy for Cat is lost')).toEqual([[1, 1]]);
   expect(differing('list the keys')).toEqual([

@@ -15,6 +15,8 @@ export interface Shown {
   readonly roots?: boolean;
   /** Shows the Merkle trees that two nodes have of the key's partition, down to this level. */
   readonly trees?: TreeLook;
+  /** Shows the answer to the step's last get or put. */
+  readonly answer?: boolean;
   /** Shows the key's history. */
   readonly history?: boolean;
   /** Shows each node's members and keys, in place of its copies of the key. */

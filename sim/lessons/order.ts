@@ -37,7 +37,7 @@ export const order: Lesson = {
       stops: 3,
     });
     step('Bee keeps the second copy: it is in another browser, and it is not new.', { stops: 4 });
-    step('The walk continues to Cat, in the third browser. It keeps the third copy.');
+    step('The walk skips Ant and Bee once more, and continues to Cat, in the third browser. It keeps the third copy.');
     cluster.put(a, 'cart', 'apple', { w: 3 });
     cluster.wait(20);
     step('We put an apple into the cart. Whichever browser closes now, two copies are left.');

@@ -2,6 +2,8 @@
 import { holders } from './question.ts';
 import type { Lesson } from './recording.ts';
 
+const answered = { answer: true };
+
 export const quorum: Lesson = {
   name: 'quorum',
   title: 'When is something saved?',
@@ -17,6 +19,7 @@ export const quorum: Lesson = {
     wrong: 'Only owners of the cart get a copy, and Ant does not wait for the slowest of them.',
     missing: 'Two disks must have it: W = 2.',
     right: 'The receipt arrived once two disks had it. The copy for Bee was still on its way.',
+    shown: answered,
     happens({ cluster, cast: { a, b, d } }) {
       const read = cluster.get(d, 'cart');
       cluster.world.network.slow(a.id, b.id, 300);
@@ -31,23 +34,25 @@ export const quorum: Lesson = {
     step('We put an apple into the cart at Ant. It writes to its own disk while sending copies to Bee and Cat.');
     const saved = cluster.outcome(apple);
     cluster.wait(8);
-    step('Ant and one more tab have it on disk: that is enough. We get a receipt that names them.');
+    step('Bee is the first to confirm it. With Ant, that makes two disks. We get a receipt that names them.', answered);
     cluster.world.network.slow(a.id, c.id, 300);
     cluster.outcome(cluster.begin(a, 'cart', 'pear', saved.ok ? saved : {}));
     step(
       'Now the connection to Cat is slow, and we put a pear. The receipt still comes at once: Ant does not wait for Cat.',
+      answered,
     );
     cluster.wait(330);
     step('A moment later Cat has the pear, too. W says how long we wait, not how many copies there will be.');
     const pear = cluster.get(d, 'cart');
     step(
-      'A get waits for two answers: R = 2. Two of the three have the latest put, so at least one answer includes it.',
+      'A get waits for two answers: R = 2. Dog reads, and any two of the three owners include one that the receipt has named.',
+      answered,
     );
     cluster.isolate(a);
     cluster.wait(5000);
     step('Ant loses its connection. It cannot reach any other tab, so it cannot store anything on two disks.');
     cluster.put(a, 'cart', 'plum', pear);
-    step('We put a plum there. Ant still accepts it, and the receipt is honest: one disk, under quorum.');
+    step('We put a plum there. Ant still accepts it, and the receipt is honest: one disk, under quorum.', answered);
     cluster.heal();
     cluster.settle();
     step('The connection is back, and the plum is on all three disks. What Ant accepted is not lost.');

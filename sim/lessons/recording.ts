@@ -12,6 +12,7 @@ import { type Row, rowsOf } from '../transcripts/page.ts';
 import type { TranscriptEntry } from '../transcripts/recorder.ts';
 import { Stage, type Staging } from '../transcripts/stage.ts';
 import type { Host } from '../world/host.ts';
+import { textOf } from '../world/text.ts';
 import { cutsBetween, type LessonMoment, nodeMoment, type Shown } from './moment.ts';
 import type { Question } from './question.ts';
 import { type Trees, treesOf } from './trees.ts';
@@ -61,13 +62,21 @@ export interface LessonStep {
   /** The puts of the key so far, if the step shows its history. */
   readonly writes: readonly LessonWrite[] | undefined;
   readonly showsShares: boolean;
+  readonly answer: LessonAnswer | undefined;
   /** The owner of each partition at the end of the step. */
   readonly owners: readonly string[];
 }
 
 export interface KeyPlace extends Explanation {
   readonly key: string;
+  /** How many stops of the walk it has met so far; by default all. */
+  readonly met?: number;
 }
+
+/** What a node has told its client. */
+export type LessonAnswer =
+  | { readonly kind: 'put'; readonly node: string; readonly acks: readonly string[]; readonly isUnderQuorum: boolean }
+  | { readonly kind: 'get'; readonly node: string; readonly values: readonly string[] };
 
 /** A put. Its writers have the names of their nodes. */
 export interface LessonWrite {
@@ -91,6 +100,8 @@ export interface Recording {
   readonly cast: readonly string[];
   /** The number of each node's browser, from 1; empty if each node has its own. */
   readonly browsers: ReadonlyMap<string, number>;
+  /** The nodes that have just joined, and so come last in a walk. */
+  readonly young: ReadonlySet<string>;
   /** The answer to the question, and the step in which it comes about. */
   readonly answer: readonly string[];
   readonly outcome: LessonStep;
@@ -118,6 +129,7 @@ export function record(lesson: Lesson): Recording {
     steps,
     cast: names,
     browsers: browsersOf(stage),
+    young: new Set(outcome.key?.walk.filter(({ reason }) => reason === 'on probation').map(({ node }) => node)),
     outcome,
     answer: answer(must(outcome.moments.at(-1)).nodes),
   };
@@ -146,6 +158,7 @@ export class LessonNotes {
   #key = cart;
   #moments: LessonMoment[] = [];
   readonly #writes: LessonWrite[] = [];
+  #answer: LessonAnswer | undefined;
 
   constructor(stage: Stage) {
     this.#stage = stage;
@@ -156,7 +169,8 @@ export class LessonNotes {
       committed: this.#look,
       started: this.#look,
       stopped: this.#look,
-      stepped: (_host, input, ready) => {
+      stepped: (host, input, ready) => {
+        this.#noteAnswer(host, ready);
         this.#noteWrite(input, ready);
         if (cutsBetween(this.#hosts, stage).length !== this.#moments.at(-1)?.cuts.length) this.#look();
       },
@@ -169,6 +183,18 @@ export class LessonNotes {
     this.#look();
   }
 
+  #noteAnswer({ id }: Host, { replies }: Ready): void {
+    const { words } = this.#stage;
+    const node = words.node(id);
+    for (const { reply } of replies) {
+      if (reply.kind === 'get')
+        this.#answer = { kind: 'get', node, values: reply.outcome.siblings.map(({ value }) => textOf(value)) };
+      if (reply.kind !== 'put' || !reply.outcome.ok) continue;
+      const acks = reply.outcome.acks.map((each) => words.node(each));
+      this.#answer = { kind: 'put', node, acks, isUnderQuorum: reply.outcome.quorum === 'under' };
+    }
+  }
+
   #noteWrite(input: Input, { notices }: Ready): void {
     const named = notices.find((notice) => notice.kind === 'named');
     if (named?.key !== cart || input.type !== 'request' || input.request.kind !== 'put') return;
@@ -179,7 +205,7 @@ export class LessonNotes {
   }
 
   readonly step = (text: string, shown: Shown = {}): void => {
-    const { key = cart, stops = Number.POSITIVE_INFINITY, roots, trees, history, shares = false } = shown;
+    const { key = cart, stops, roots, trees, history, answer, shares = false } = shown;
     this.#look();
     this.#stage.say(text);
     const place = this.#placeOf(key);
@@ -188,14 +214,16 @@ export class LessonNotes {
       from: this.steps.at(-1)?.at ?? 0,
       at: this.#now,
       moments: this.#moments,
-      key: stops < 0 ? undefined : { ...place, walk: place.walk.slice(0, stops) },
+      key: stops === -1 ? undefined : { ...place, ...(stops !== undefined && { met: stops }) },
       roots: roots ? rootsOf(place, this.#hosts, this.#stage) : undefined,
       trees: trees && treesOf(trees, place.partition, this.#stage),
       writes: history ? [...this.#writes] : undefined,
       showsShares: shares,
+      answer: answer ? this.#answer : undefined,
       owners: ownersOn(this.#stage),
     });
     this.#moments = [];
+    this.#answer = undefined;
     // The next step begins as this one ends.
     this.#look();
   };

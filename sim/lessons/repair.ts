@@ -43,7 +43,7 @@ export const repair: Lesson = {
     cluster.wait(20);
     step(
       'Each owner hashes its keys in a tree, where each parent is a hash of its children. Equal roots mean equal data.',
-      down('root'),
+      down('branches'),
     );
     putWithout(c, 'plum');
     const { now } = cluster.world;
@@ -68,7 +68,7 @@ export const repair: Lesson = {
     step('Bee sends the plum, and nothing else. The roots are equal again.', down('root'));
     cluster.wait(20_000);
     step(
-      'Owners keep comparing, every ten seconds: one short message and its answer, however many keys there are.',
+      'While the roots are equal, comparing takes one short message and its answer. Owners keep comparing every ten seconds.',
       down('root'),
     );
     putWithout(b, 'apple');
@@ -78,6 +78,7 @@ export const repair: Lesson = {
     cluster.get(d, 'cart');
     step('Dog reads the cart. Ant answers with the apple, and Bee with the older plum. Dog returns the apple.', {
       roots: true,
+      answer: true,
     });
     cluster.wait(20);
     step('Dog has seen that Bee is behind, and sends it the apple. That is called read repair.', { roots: true });

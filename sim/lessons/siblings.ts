@@ -56,7 +56,10 @@ export const siblings: Lesson = {
       shown,
     );
     const both = cluster.get(a, 'cart');
-    step('Sx reads the cart and gets both, with a context: a note that says “I have seen D3 and D4”.', shown);
+    step('Sx reads the cart and gets both, with a context: a note that says “I have seen D3 and D4”.', {
+      ...shown,
+      answer: true,
+    });
     cluster.put(a, 'cart', 'apple, pear, plum, honey', both);
     cluster.wait(20);
     step(

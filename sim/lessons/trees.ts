@@ -24,7 +24,7 @@ export interface TreePlace {
 
 export interface Trees {
   readonly nodes: readonly string[];
-  /** From the root down. Each level is below the first place of the level above whose hashes differ. */
+  /** From the root down. The branches are below the root, and each further level below the first place of the level above whose hashes differ. */
   readonly levels: readonly { readonly level: Level; readonly places: readonly TreePlace[] }[];
 }
 
@@ -59,7 +59,8 @@ export function treesOf({ of: hosts, downTo }: TreeLook, partition: Partition, {
   const shown: Trees['levels'][number][] = [];
   for (const level of levels.slice(0, levels.indexOf(downTo) + 1)) {
     const opened = shown.at(-1)?.places.find(differs);
-    if (shown.length > 0 && !opened) break;
+    // There is only one root to open.
+    if (shown.length > 1 && !opened) break;
     shown.push({ level, places: below[level](Number(opened?.name)) });
   }
   return { nodes: hosts.map(({ id }) => words.node(id)), levels: shown };

@@ -44,7 +44,9 @@ export const visits: Lesson = {
     const { a, b, c, d, e } = cast;
     for (const host of Object.values(cast)) cluster.answer(host, { kind: 'hold', prefix: cart });
     cluster.wait(3000);
-    step('Five phones share a shopping list, and no server stores it. Each phone keeps the whole list, owner or not.');
+    step(
+      'Five phones share a shopping list, which is still empty. No server stores it: each phone keeps all of it, owner or not.',
+    );
     visit(cluster, a);
     step('But a phone is open only for seconds, and rarely at the same time as another. Now only Ant is open.');
     write(cluster, a, 'apple');

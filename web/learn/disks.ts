@@ -5,14 +5,15 @@
 import { msg, str } from '@lit/localize';
 import { css, html, nothing } from 'lit';
 import type { Copy, LessonMoment, NodeMoment } from '../../sim/lessons/moment.ts';
+import { sideLetter } from '../state/network-partition.ts';
 import { count, listed } from '../words/words.ts';
 import { translateNames } from './story-words.ts';
-import { slotOf } from './view.ts';
+import { sideOf, slotOf } from './view.ts';
 
 export const diskStyles = css`
   .disks { display: grid; grid-template-columns: repeat(5, minmax(0, 1fr)); gap: 8px; }
   .disk { display: grid; align-content: start; gap: 6px; min-block-size: 104px; padding: 8px 10px; border: 1px solid var(--line); border-block-start: 4px solid var(--node); border-radius: 10px; background: var(--card); }
-  .disk h3 { display: flex; justify-content: space-between; gap: 4px; font-size: 0.875rem; }
+  .disk h3 { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 4px; font-size: 0.875rem; }
   .disk h3 .soft { font-weight: 400; }
   .disk[data-closed] { background: var(--sunken); border-style: dashed; }
   .disk[data-news] { box-shadow: 0 0 0 2px var(--accent); }
@@ -35,13 +36,19 @@ export const diskStyles = css`
 `;
 
 export const disks = (
-  { nodes }: LessonMoment,
+  moment: LessonMoment,
   news: ReadonlySet<string>,
   roots: ReadonlyMap<string, string> | undefined = new Map(),
 ) =>
   html`<ul class="disks" aria-label=${msg('What each disk holds')}>
-    ${nodes.map((node) => disk(node, news.has(node.name), rootOf(node.name, roots)))}
+    ${moment.nodes.map((node) => disk(node, news.has(node.name), rootOf(node.name, roots), sideName(node, moment)))}
   </ul>`;
+
+/** Empty unless the network is split. */
+function sideName({ name }: NodeMoment, moment: LessonMoment): string {
+  const sides = [...new Set(moment.nodes.map((node) => sideOf(node.name, moment)))];
+  return sides.length > 1 ? msg(str`side ${sideLetter(sides.indexOf(sideOf(name, moment)))}`) : '';
+}
 
 /** Marked if it differs from the root of the first owner. */
 function rootOf(name: string, roots: ReadonlyMap<string, string>) {
@@ -66,20 +73,20 @@ export const shares = ({ nodes }: LessonMoment, news: ReadonlySet<string>, begin
     })}
   </ul>`;
 
-const card = ({ name, isOpen }: NodeMoment, isNews: boolean, content: unknown) =>
+const card = ({ name, isOpen }: NodeMoment, isNews: boolean, content: unknown, side = '') =>
   html`<li class="disk" data-slot=${slotOf(name)} data-testid="disk-${name}" ?data-closed=${!isOpen} ?data-news=${isNews}>
-    <h3>${translateNames(name)}${isOpen ? nothing : html`<span class="soft">${msg('closed')}</span>`}</h3>
+    <h3>${translateNames(name)}${isOpen && !side ? nothing : html`<span class="soft">${isOpen ? side : msg('closed')}</span>`}</h3>
     ${content}
   </li>`;
 
-function disk(node: NodeMoment, isNews: boolean, root: unknown) {
+function disk(node: NodeMoment, isNews: boolean, root: unknown, side: string) {
   const { copies, keptFor, remembers } = node;
   const content = html`${copies.map(copy)}
     ${copies.length === 0 ? html`<p class="clock">${remembers ? msg('deleted') : msg('nothing')}</p>` : nothing}
     ${keptFor.length > 0 ? html`<p class="kept">${msg(str`for ${listed(keptFor.map(translateNames))}`)}</p>` : nothing}
     ${remembers ? html`<p class="clock">${msg(str`remembers ${translateNames(remembers)}`)}</p>` : nothing}
     ${root}`;
-  return card(node, isNews, content);
+  return card(node, isNews, content, side);
 }
 
 const copy = ({ dot, value }: Copy) =>

@@ -8,8 +8,10 @@ import type { Observation } from './observation.ts';
 export interface Goal {
   readonly title: () => string;
   readonly steps: () => readonly string[];
-  /** How many tabs the goal needs. */
+  /** How many real tabs the goal needs. Helpers cannot be closed or shopped in. */
   readonly tabs: number;
+  /** Set if a step names a button of the invitation. */
+  readonly invites?: true;
   /** All observations since the reader took up the goal, without repetitions. */
   isReached(observations: readonly Observation[]): boolean;
 }
@@ -77,7 +79,7 @@ export function getsMissed(observations: readonly Observation[]): boolean {
 export const findsShare = (observations: readonly Observation[]): boolean => last(observations)?.isShareShown ?? false;
 
 const isolate = () => msg('On the ring, open “Faults, settings, files”, and press “Disconnect this tab”.');
-const heal = () => msg('Once the cart says “Saved”, press “Heal the network”.');
+const heal = () => msg('Once the cart says “Saved”, press “Heal the network” in the shop.');
 
 /** By the name of the lesson. */
 export const goals: Readonly<Record<string, Goal>> = {
@@ -97,6 +99,7 @@ export const goals: Readonly<Record<string, Goal>> = {
       msg('On the ring, try other keys until a tab has a ×.'),
     ],
     tabs: 3,
+    invites: true,
     isReached: findsSkipped,
   },
   quorum: {
@@ -143,7 +146,7 @@ export const goals: Readonly<Record<string, Goal>> = {
     steps: () => [
       isolate(),
       msg('In another tab, add something that is not in the cart yet.'),
-      msg('In this tab, press “Heal the network”.'),
+      msg('On the ring in this tab, press “Reconnect”.'),
     ],
     tabs: 2,
     isReached: getsMissed,
@@ -155,6 +158,7 @@ export const goals: Readonly<Record<string, Goal>> = {
       msg('Come back, and choose the new tab on the ring to see its share.'),
     ],
     tabs: 2,
+    invites: true,
     isReached: findsShare,
   },
 };

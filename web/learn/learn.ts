@@ -98,7 +98,8 @@ export class Learn extends LitElement {
   }
 
   #standing(goal: Goal) {
-    const tabs = this.room?.model.open.count;
+    const { room } = this;
+    const tabs = room?.helpers ? 1 : room?.model.open.count;
     return { isReached: this.#watch.reached.has(goal), tabs };
   }
 

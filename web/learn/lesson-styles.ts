@@ -7,6 +7,8 @@ export const lessonStyles = css`
   .picture[data-grows] { block-size: auto; min-block-size: clamp(320px, calc(100vh - 380px), 560px); }
   tb-history { font-size: 1rem; }
   .store { grid-area: store; }
+  .answer { margin-block-end: 12px; padding: 6px 12px; border-radius: 10px; background: var(--accent-soft); font-weight: 600; }
+  .answer[data-to-come] { visibility: hidden; }
   .told { grid-area: told; display: grid; gap: 16px; align-content: start; }
   h2, summary { font-size: 0.875rem; color: var(--ink-soft); font-weight: 600; }
   h2 { margin-block-end: 8px; }

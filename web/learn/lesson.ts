@@ -18,7 +18,7 @@ import { guard } from 'lit/directives/guard.js';
 import { lessonStyles } from './lesson-styles.ts';
 import { Player } from './player.ts';
 import { translateNames } from './story-words.ts';
-import { changedIn, flightsOf, linksOf, marked, momentAt, nodesOf } from './view.ts';
+import { answerText, changedIn, flightsOf, linksOf, marked, momentAt, nodesOf } from './view.ts';
 import '../picture/picture.ts';
 import './question.ts';
 
@@ -167,7 +167,10 @@ export class LessonPage extends LitElement {
     const isSought = isOpen && question.key !== undefined;
     const place = isSought && recording.outcome.key ? { ...recording.outcome.key, walk: [] } : step.key;
     const key = place && { ...place, key: translateNames(place.key) };
-    const browsers = [...recording.browsers].map(([node, number]) => [node, msg(str`browser ${number}`)]);
+    const browsers = [...recording.browsers].map(([node, number]) => [
+      node,
+      recording.young.has(node) ? msg(str`browser ${number}, new`) : msg(str`browser ${number}`),
+    ]);
     const picked = isOpen ? [...this.picked].map((node) => [node, msg('picked')]) : [];
     const notes = Object.fromEntries([...browsers, ...picked]);
     return html`<tb-picture .nodes=${nodesOf(moment, notes)} .owners=${step.owners} .key=${key} .links=${linksOf(moment)}
@@ -199,7 +202,13 @@ export class LessonPage extends LitElement {
     const moment = momentAt(step, this.#player.now);
     const news = changedIn(step, moment);
     const held = step.showsShares ? shares(moment, news, step.moments[0]) : disks(moment, news, step.roots);
-    return html`<section class="store"><h2>${msg('On the disks')}</h2>${held}</section>`;
+    return html`<section class="store">${this.#answer(step)}<h2>${msg('On the disks')}</h2>${held}</section>`;
+  }
+
+  /** It appears when the messages of its step have been played. */
+  #answer({ answer, at }: LessonStep) {
+    if (!answer) return nothing;
+    return html`<p class="answer" data-testid="answer" ?data-to-come=${this.#player.now < at}>${marked(answerText(answer))}</p>`;
   }
 
   /** In the words of the transcripts, which exist only in English. */

@@ -1,6 +1,6 @@
 /** The goal of a lesson: at the end of the lesson, and above the pages of the room. */
 import { msg, str } from '@lit/localize';
-import { css, html, type TemplateResult } from 'lit';
+import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Goal } from './goals.ts';
 
 export const ownTabsStyles = css`
@@ -16,11 +16,13 @@ export const ownTabsStyles = css`
   .strip h2 { font-size: 1rem; }
   .strip .steps { display: flex; flex-wrap: wrap; gap: 0 16px; }
   .strip .what { flex: 1 1 420px; }
+  /* As in shell/invite.ts. */
+  @media not all and (max-width: 56em) { .narrow { display: none; } }
 `;
 
 interface Standing {
   readonly isReached: boolean;
-  /** How many tabs the reader's room has; undefined while there is no room. */
+  /** How many real tabs the reader's room has; undefined while there is no room. */
   readonly tabs: number | undefined;
 }
 
@@ -48,8 +50,9 @@ export const goalStrip = (goal: Goal, standing: Standing, ways: TemplateResult) 
 const steps = (goal: Goal) => html`<ol class="steps small">${goal.steps().map((step) => html`<li>${step}</li>`)}</ol>`;
 
 function standingOf(goal: Goal, { isReached, tabs = 1 }: Standing) {
-  const lacking = tabs < goal.tabs ? msg(str`You need ${goal.tabs} tabs: press “Open another tab” in the room.`) : '';
+  const lacking =
+    tabs < goal.tabs ? msg(str`You need ${goal.tabs} real tabs: press “Open another tab” in the room.`) : '';
   return html`<p class="standing small" role="status" ?data-reached=${isReached} data-testid="goal-state">${
     isReached ? msg('✓ Reached') : html`${msg('○ Not reached yet.')} ${lacking}`
-  }</p>`;
+  }</p>${!isReached && (lacking || goal.invites) ? html`<p class="narrow small soft">${msg('On this screen, that button is behind the icon at the end of the status line.')}</p>` : nothing}`;
 }

@@ -57,7 +57,7 @@ export const treePair = ({ nodes, levels }: Trees) =>
 
 function lines(above: readonly TreePlace[] | undefined, places: readonly TreePlace[]) {
   if (!above) return nothing;
-  const from = centerOf(above.findIndex(differs), above);
+  const from = centerOf(Math.max(0, above.findIndex(differs)), above);
   return html`<svg aria-hidden="true">${places.map(
     (each, at) =>
       svg`<line class=${differs(each) ? 'odd' : ''} x1=${from} y1="0" x2=${centerOf(at, places)} y2="100%"></line>`,

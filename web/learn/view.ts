@@ -1,9 +1,16 @@
 /** Turns the recording of a lesson into the properties of the picture. Invariant: it adds nothing but colours. */
-import { msg } from '@lit/localize';
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { LessonMoment } from '../../sim/lessons/moment.ts';
-import { cast, type LessonMessage, type LessonStep, paperCast } from '../../sim/lessons/recording.ts';
+import {
+  cast,
+  type LessonAnswer,
+  type LessonMessage,
+  type LessonStep,
+  paperCast,
+} from '../../sim/lessons/recording.ts';
 import type { Flight, SceneLink, SceneNode } from '../picture/scene.ts';
+import { listed } from '../words/words.ts';
 import { lostAfter } from './pace.ts';
 import { translateNames } from './story-words.ts';
 
@@ -27,7 +34,7 @@ export const nodesOf = (moment: LessonMoment, notes: Readonly<Record<string, str
     }));
 
 /** A side is all nodes that reach each other, directly or through others. Its number is the place of its first node. */
-function sideOf(node: string, { nodes, cuts }: LessonMoment): number {
+export function sideOf(node: string, { nodes, cuts }: LessonMoment): number {
   const names = nodes.map(({ name }) => name);
   const isCut = (a: string, b: string): boolean => cuts.some((ends) => ends.includes(a) && ends.includes(b));
   const reached = new Set([node]);
@@ -54,6 +61,16 @@ export const momentAt = ({ moments }: LessonStep, now: number): LessonMoment => 
   if (moment === undefined) throw new Error('a step begins with a moment');
   return moment;
 };
+
+export function answerText(answer: LessonAnswer): string {
+  const node = translateNames(answer.node);
+  if (answer.kind === 'get') {
+    const values = listed(answer.values.map((value) => msg(str`“${translateNames(value)}”`)));
+    return values ? msg(str`${node} reads: ${values}`) : msg(str`${node} reads: no value`);
+  }
+  const acks = listed(answer.acks.map(translateNames));
+  return answer.isUnderQuorum ? msg(str`Receipt: saved at ${acks}, under quorum`) : msg(str`Receipt: saved at ${acks}`);
+}
 
 /** A text in the language of the page, in which each node is marked with its colour. */
 export function marked(text: string): readonly (string | TemplateResult)[] {

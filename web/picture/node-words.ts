@@ -62,7 +62,11 @@ export function spokenRing(nodes: readonly SceneNode[], owners: readonly string[
     const groups = sides.map((side) => said(idsOn(side), 4)).join('; ');
     sentences.push(msg(str`The network is split into these groups: ${groups}.`));
   }
-  const primaries = key?.walk.filter(({ role }) => role === 'primary').map(({ node }) => node) ?? [];
+  const primaries =
+    key?.walk
+      .slice(0, key.met)
+      .filter(({ role }) => role === 'primary')
+      .map(({ node }) => node) ?? [];
   if (key && primaries.length > 0) sentences.push(msg(str`${key.key} is stored by ${said(primaries, 6)}.`));
   return sentences.join(' ');
 }
