@@ -133,10 +133,10 @@ test('one press splits the whole room, also for later tabs, and one Heal unites 
   await page.getByRole('button', { name: 'Split in two halves' }).click();
   const banner = (tab: Tab) => tab.page.getByTestId('cut-banner');
   for (const tab of tabs) await expect(banner(tab)).toContainText('cut off from');
-  // The page stores a key of its own for this, which the list of keys marks.
+  // The page stores a key of its own for this, which stays out of sight.
   await openPanel(page, 'Key');
   await page.getByRole('button', { name: 'All keys' }).click();
-  await expect(page.getByTestId('keys').locator('.what')).toHaveText('~control/partition a command to all tabs');
+  await expect(page.getByText('Nothing is stored yet.')).toBeVisible();
   const late = nth(await cluster.open(1, { url: cluster.shop }), 0);
   await expect(banner(late)).toContainText('This tab joined while the room was split');
   await banner(nth(tabs, 0)).getByRole('button', { name: 'Reconnect' }).click();

@@ -392,7 +392,7 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   await expect.poll(acks).toHaveLength(2);
   await page.getByRole('link', { name: 'Watch this change on the ring' }).click();
   const steps = page.getByTestId('life').getByRole('listitem');
-  await expect(steps.filter({ hasText: 'has it on disk' })).toHaveCount(2);
+  await expect(steps.filter({ hasText: 'confirms it' })).toHaveCount(2);
 
   // The page shows all events of the writer in their order, and no others. Each node that has the write on disk, by
   // these events, reports that itself.
@@ -410,7 +410,7 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
     asked: () => 'This tab saves cart/main',
     sent: ({ to }) => names.get(to) ?? '',
     committed: () => 'It is on the disk of this tab',
-    received: ({ from }) => `${names.get(from)} has it on disk`,
+    received: ({ from }) => `${names.get(from)} confirms it to this tab`,
     // The receipt waits for this tab's disk, which may be the last of the three.
     answered: (done) => `Done: ${told.filter((event) => isAck(event) && event.seq < done.seq).length} copies saved`,
   };
@@ -453,11 +453,12 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   await stranger.page.getByRole('button', { name: 'Save it again' }).click();
   const life = stranger.page.getByTestId('life').getByRole('listitem');
   await expect(life.filter({ hasText: 'Done: ' })).toHaveCount(1);
-  // Its own disk counts too, and may be slower than all three owners.
+  await expect(life.filter({ hasText: 'It is on the disk of this tab, as an extra copy' })).toHaveCount(1);
+  // That copy counts for no quorum.
   const [before = '', outcome = ''] = (await life.allTextContents()).join('\n').split('Done: ');
-  const confirmed = before.split('has it on disk').length - 1;
+  const confirmed = before.split('confirms it').length - 1;
   expect(confirmed).toBeGreaterThanOrEqual(2);
-  expect(Number.parseInt(outcome, 10)).toBe(confirmed + Number(before.includes('It is on the disk of this tab')));
+  expect(Number.parseInt(outcome, 10)).toBe(confirmed);
 });
 
 test('[AE-1] the ring shows how two tabs found the keys that one of them lacked, and then equal copies', async ({

@@ -1,9 +1,10 @@
 /** The commands that only a teacher's room has, and all commands of a teacher in words. */
 import { msg, str } from '@lit/localize';
 import type { RingConfig } from '../../src/index.ts';
+import { commandKeys } from '../command-keys.ts';
 import type { CutCommand } from '../state/network-partition.ts';
 import type { OutageCommand } from '../state/outages.ts';
-import { type Command, commandKeys, giverOf } from '../state/room-commands.ts';
+import { type Command, giverOf } from '../state/room-commands.ts';
 import type { Names } from '../words/animals.ts';
 import { listed } from '../words/words.ts';
 

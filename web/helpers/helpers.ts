@@ -8,8 +8,8 @@
  */
 import type { NodeId, NodeView, Receipt, Store } from '../../src/index.ts';
 import { MemoryHub } from '../../src/testing/index.ts';
+import { commandKeys } from '../command-keys.ts';
 import { isAlone } from '../state/reachability.ts';
-import { commandKeys } from '../state/room-commands.ts';
 import type { Helpers } from '../state/room-controller.ts';
 import { diskOf, openInMemory, runHelper } from './helper.ts';
 import { bytesWithoutHelpers, withoutHelpers } from './without-helpers.ts';

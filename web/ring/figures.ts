@@ -6,7 +6,7 @@ import { count, milliseconds } from '../words/words.ts';
 
 const latency = ({ count: requests, p99 }: Latency): string => (requests > 0 ? milliseconds(p99) : '–');
 
-export const figures = ({ ring, hints, metrics, keys }: NodeView) =>
+export const figures = ({ ring, hints, metrics }: NodeView, keys: number) =>
   html`<dl class="figures" data-testid="figures">
     <div><dt>${msg('Quorum (N / R / W)')}</dt><dd>${ring.n} / ${ring.r} / ${ring.w}</dd></div>
     <div><dt>${msg('Keys here')}</dt><dd>${keys}</dd></div>

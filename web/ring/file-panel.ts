@@ -10,6 +10,7 @@ import { count, listed, share } from '../words/words.ts';
 import { doneInWords, readFile } from './file-reading.ts';
 import type { Inspected } from './inspected.ts';
 import './restore-question.ts';
+import { exportedPart } from './without-commands.ts';
 
 class FileJob {
   readonly stop = new AbortController();
@@ -69,7 +70,7 @@ export class FilePanel extends LitElement {
 
   readonly #save = () =>
     this.#do(async ({ store, room, names }, job) => {
-      const lines = exportRoom(store, { signal: job.stop.signal });
+      const lines = exportRoom(exportedPart(store), { signal: job.stop.signal });
       await saveRoom(room, lines, (done) => {
         job.keys = lines.keys;
         job.done = done;

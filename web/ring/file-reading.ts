@@ -1,6 +1,7 @@
 /** Reads a file into a room, and says in words what it has done there, or would do ([FILE-6]). */
 import { msg, str } from '@lit/localize';
 import { type ImportOptions, importRoom, type LineEffect, OtherFileError } from '../../src/index.ts';
+import { isCommandKey } from '../command-keys.ts';
 import { explained } from '../words/errors.ts';
 import { count, listed, shortened } from '../words/words.ts';
 import type { Inspected } from './inspected.ts';
@@ -51,6 +52,7 @@ export async function readFile(
     },
   });
   for await (const outcome of importRoom(store, file.stream().pipeThrough(counter), { ...options, onIncomplete })) {
+    if (isCommandKey(outcome.key ?? '')) continue;
     if (outcome.status === 'fulfilled') {
       keys += 1;
       reading.keys[outcome.effect].push(outcome.key ?? '');

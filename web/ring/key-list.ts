@@ -12,6 +12,7 @@ import type { Inspected } from './inspected.ts';
 import { documentIn } from './key-groups.ts';
 import { firstKeys, type KeyRow, rowOf, storedHere, unsyncedRows } from './key-rows.ts';
 import { nodeList, nodeListStyles } from './node-list.ts';
+import { syncStateOf } from './without-commands.ts';
 
 const firstRows = { demo: 6, application: 20 };
 const furtherRows = 40;
@@ -133,7 +134,7 @@ class KeyList extends LitElement {
     const { keys, rows, beginning } = this;
     if (!keys) return html`<p class="small soft">${msg('Looking for keys…')}</p>`;
     const none = beginning ? msg('No stored key has this prefix.') : msg('Nothing is stored yet.');
-    const state = openSync(this.session.store).snapshot();
+    const state = syncStateOf(this.session.store);
     return html`${keys.length > 0 && !this.session.embedded ? html`<p class="summary small soft" data-testid="unsynced-keys">${summaryOf(state)}</p>` : nothing}
       <ul data-testid="keys" aria-label=${msg('Keys')} ?hidden=${keys.length === 0}>${repeat(
         keys.slice(0, rows),

@@ -1,7 +1,7 @@
 /** Reads the rows of the list of keys. Invariant: a node is named as a holder only if it has answered, and no key of the application is repaired. */
 import { msg, str } from '@lit/localize';
 import type { NodeId, Store } from '../../src/index.ts';
-import { commandKeys } from '../state/room-commands.ts';
+import { isCommandKey } from '../command-keys.ts';
 import { mergedItem, valueText } from '../words/value-text.ts';
 import { bytes, count } from '../words/words.ts';
 import { type HeldVersion, holdingOf } from './held-versions.ts';
@@ -30,7 +30,9 @@ const previewSiblings = 10;
 const previewLength = { text: 1000, hex: 80 };
 
 export const unsyncedRows = (unsynced: ReadonlySet<string>, prefix: string): ReadonlySet<string> =>
-  new Set([...unsynced].filter((key) => key.startsWith(prefix)).map((key) => groupOf(key, prefix)));
+  new Set(
+    [...unsynced].filter((key) => key.startsWith(prefix) && !isCommandKey(key)).map((key) => groupOf(key, prefix)),
+  );
 
 /** At most `most` rows with the prefix: the unsynced ones, deleted or not, and then the others. Each kind is sorted. */
 export async function firstKeys(
@@ -43,6 +45,7 @@ export async function firstKeys(
   try {
     const listing = store.keys({ prefix, ...(signal && { signal }) });
     for await (const key of listing) {
+      if (isCommandKey(key)) continue;
       const row = groupOf(key, prefix);
       if (!keys.includes(row) && keys.push(row) === most) break;
     }
@@ -68,7 +71,6 @@ async function previewOf(
   siblings: readonly HeldVersion[],
   known: Preview | undefined,
 ): Promise<Preview> {
-  if (key.startsWith(commandKeys)) return { dots: '', text: msg('a command to all tabs') };
   // A deletion has the dot of the version that it has deleted.
   const dots = siblings.map(({ dot, deleted }) => (deleted ? 'deleted' : dot)).join();
   if (known?.dots === dots) return known;

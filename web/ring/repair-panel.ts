@@ -9,6 +9,7 @@ import { nodeLabel } from '../theme/node-label.ts';
 import { base, nodes } from '../theme/shared.ts';
 import { ago } from '../words/words.ts';
 import type { Inspected } from './inspected.ts';
+import { keysHere } from './without-commands.ts';
 
 const branchCount = 16;
 const leavesMost = 6;
@@ -90,7 +91,7 @@ export class RepairPanel extends LitElement {
         <dt>${msg('Partitions compared')}</dt><dd>${msg(str`${compared}, with one checksum each`)}</dd>
         <dt>${msg('Partitions that differ')}</dt><dd>${differing.length}</dd>
         <dt>${msg(str`In partition ${shown.partition}`)}</dt><dd>${msg(str`${shown.branches.length} of 16 branches, ${shown.leaves.length} of 256 leaves`)}</dd>
-        <dt>${msg('Copies sent')}</dt><dd>${msg(str`${copies}; this tab keeps ${view.keys}`)}</dd>
+        <dt>${msg('Copies sent')}</dt><dd>${msg(str`${copies}; this tab keeps ${keysHere(store, view)}`)}</dd>
       </dl>`;
   }
 }

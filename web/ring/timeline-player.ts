@@ -54,7 +54,7 @@ export class TimelinePlayer extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (!changed.has('timeline')) return;
     const before = changed.get('timeline');
-    if (before && before.seq === this.timeline?.seq) {
+    if (before && before.id === this.timeline?.id) {
       // Reports of other tabs may add steps: a reader at the end stays at the end.
       const more = this.#last + 1 - before.steps.length;
       if (more > 0 && !this.isPlaying && this.step === before.steps.length - 1) this.#show(this.#now + more);

@@ -33,6 +33,7 @@ import './settings-panel.ts';
 import { sharedOwners } from './shares.ts';
 import type { TimelineMoment } from './timeline-player.ts';
 import { viewStyles } from './view-styles.ts';
+import { keysHere } from './without-commands.ts';
 import type { WritePanel } from './write-panel.ts';
 import './write-panel.ts';
 
@@ -266,12 +267,12 @@ class RingView extends LitElement {
         return html`<tb-key .session=${session} .keyName=${choice.key || undefined} .placement=${placement} .met=${choice.stop}
           @choose-key=${this.#chooseKey} @meet=${this.#meet}></tb-key>`;
       case 'write':
-        return html`<tb-write .session=${session} .keyName=${placement && choice.key} .isOwn=${choice.own === true} .commits=${this.#digests.commits}
+        return html`<tb-write .session=${session} .keyName=${placement && choice.key} .placement=${placement} .isOwn=${choice.own === true} .commits=${this.#digests.commits}
           @choose-key=${this.#chooseKey} @choose-any=${() => this.#choose({ own: false, show: 'write' })} @moment=${this.#move}></tb-write>`;
       case 'nodes':
         return html`<tb-members .session=${session} .node=${choice.node} @choose-node=${this.#chooseNode}></tb-members>
           <p><button class="compact" aria-pressed=${choice.owners === true} @click=${() => this.#glance({ owners: !choice.owners })}>${msg('All owners')}</button></p>
-          ${choice.node ? nothing : figures(session.view)}`;
+          ${choice.node ? nothing : figures(session.view, keysHere(session.store, session.view))}`;
       case 'links':
         return html`${session.embedded || keeperAmong(session.model.tabs) ? html`<tb-devices .session=${session}></tb-devices>` : nothing}
           <tb-links .session=${session} .digests=${this.#digests.latest} .node=${choice.node} @choose-node=${this.#chooseNode}></tb-links>

@@ -1,16 +1,18 @@
 /** The life of a write: the last one of the chosen key, step by step, and the latest writes of all keys to choose from. */
-import { msg, updateWhenLocaleChanges } from '@lit/localize';
+import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { TraceEvent } from '../../src/index.ts';
+import { dotName } from '../../src/core/ids.ts';
+import type { Placement } from '../../src/index.ts';
 import { announce } from '../shell/announce.ts';
 import { base, controls } from '../theme/shared.ts';
 import { explained } from '../words/errors.ts';
 import { milliseconds, shortened, timeOfDay } from '../words/words.ts';
 import type { Inspected } from './inspected.ts';
 import type { Commit } from './room-digests.ts';
+import { type SeenWrite, writesIn } from './seen-writes.ts';
 import { verbatim } from './stored-values.ts';
-import { eventsUpTo, lastTimeline, type Timeline, writesIn } from './timeline.ts';
+import { type Timeline, timelineOf } from './timeline.ts';
 import type { TimelineMoment, TimelinePlayer } from './timeline-player.ts';
 import './timeline-player.ts';
 
@@ -20,6 +22,7 @@ export class WritePanel extends LitElement {
   static override properties = {
     session: { attribute: false },
     keyName: { attribute: false },
+    placement: { attribute: false },
     isOwn: { attribute: false },
     commits: { attribute: false },
     chosen: { state: true },
@@ -28,15 +31,17 @@ export class WritePanel extends LitElement {
   };
   declare session: Inspected;
   declare keyName: string | undefined;
+  declare placement: Placement | undefined;
   /** Whether the last write by this tab is shown, rather than the last one by any tab. The parent ends that at `choose-any`. */
   declare isOwn: boolean;
   declare commits: readonly Commit[];
-  /** The first event of a write that stays shown, although the key is written again. */
-  declare chosen: TraceEvent | undefined;
+  /** A write that stays shown, although the key is written again. */
+  declare chosen: Pick<SeenWrite, 'id' | 'key'> | undefined;
   /** The step that the picture shows. */
   declare step: number;
   declare problem: string | undefined;
   #timeline: Timeline | undefined;
+  #seen: readonly SeenWrite[] = [];
 
   static override styles = [
     base,
@@ -66,12 +71,17 @@ export class WritePanel extends LitElement {
     if (changed.has('keyName')) this.problem = undefined;
     if (changed.size === 1 && changed.has('step')) return;
     const { keyName, chosen, session } = this;
-    const { events } = session.eventLog;
-    const isChosen = chosen !== undefined && chosen.key === keyName && events.includes(chosen);
-    // Requests exist only for what this tab did itself.
-    const latest = this.isOwn ? events.filter(({ request }) => request !== undefined) : events;
-    const shown = isChosen ? eventsUpTo(events, chosen) : latest;
-    this.#timeline = keyName ? lastTimeline(shown, keyName, session.names, this.commits) : undefined;
+    const { eventLog, histories, model, names, view } = session;
+    this.#seen = writesIn(eventLog.events, {
+      writerOf: model.writerOf,
+      isTombstone: (key, dot) =>
+        histories.get(key)?.versions.some((version) => version.isTombstone && dotName(version.dot) === dot) === true,
+    });
+    const ofKey = this.#seen.filter(({ key }) => key === keyName);
+    const shown =
+      ofKey.find(({ id }) => id === chosen?.id) ?? ofKey.findLast(({ first }) => !this.isOwn || first.kind === 'asked');
+    const isOwner = this.placement?.walk.some(({ node, role }) => node === view.self.id && role === 'primary') === true;
+    this.#timeline = shown && timelineOf(shown, { names, isOwner }, this.commits);
   }
 
   /** Stops the replay at this moment. */
@@ -84,7 +94,7 @@ export class WritePanel extends LitElement {
     this.dispatchEvent(new CustomEvent('moment', { detail }));
   };
 
-  #choose(write: TraceEvent): void {
+  #choose(write: SeenWrite): void {
     this.chosen = write;
     this.dispatchEvent(new CustomEvent('choose-key', { detail: write.key }));
   }
@@ -113,8 +123,8 @@ export class WritePanel extends LitElement {
   };
 
   protected override render() {
-    const writes = writesIn(this.session.eventLog.events).slice(-mostWrites).toReversed();
-    const hasOthers = writes.some(({ seq }) => seq !== this.#timeline?.seq);
+    const writes = this.#seen.slice(-mostWrites).toReversed();
+    const hasOthers = writes.some(({ id }) => id !== this.#timeline?.id);
     if (!this.keyName && !hasOthers)
       return html`<p class="small soft">${msg('Writes appear here as this tab makes or receives them.')}</p>`;
     return html`${this.keyName ? this.#life() : nothing}${hasOthers ? this.#writes(writes) : nothing}`;
@@ -141,20 +151,23 @@ export class WritePanel extends LitElement {
     )}</ol>`;
   }
 
-  #writes(writes: readonly TraceEvent[]) {
+  #writes(writes: readonly SeenWrite[]) {
     return html`<section>
       <h2 id="writes">${msg('The latest writes')}</h2>
       <ul data-testid="writes" aria-labelledby="writes">${repeat(
         writes,
-        ({ seq }) => seq,
-        (
-          write,
-        ) => html`<li><button aria-pressed=${write.seq === this.#timeline?.seq} @click=${() => this.#choose(write)}>
-          <span class="soft">${timeOfDay(performance.timeOrigin + write.at)}</span>
-          <bdi class="key mono">${shortened(write.key ?? '')}</bdi> <bdi class="soft">${this.session.names(write.from).name}</bdi>
+        ({ id }) => id,
+        (write) => html`<li><button aria-pressed=${write.id === this.#timeline?.id} @click=${() => this.#choose(write)}>
+          <span class="soft">${timeOfDay(performance.timeOrigin + write.first.at)}</span>
+          <bdi class="key mono">${shortened(write.key)}</bdi> <bdi class="soft">${this.#byline(write)}</bdi>
         </button></li>`,
       )}</ul>
     </section>`;
+  }
+
+  #byline({ writer, isDelete }: SeenWrite): string {
+    const name = writer === undefined ? msg('another tab') : this.session.names(writer).name;
+    return isDelete ? msg(str`deleted by ${name}`) : name;
   }
 }
 

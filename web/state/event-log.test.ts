@@ -33,11 +33,12 @@ test('a store is traced for a while after each call of follow, and not otherwise
   expect(trace).toHaveBeenCalledTimes(1);
 });
 
-test('background traffic of pages is not kept', async () => {
+test('background traffic and commands of pages are not kept', async () => {
   const [asked] = traceOfPut('a', 'k', 1, { acks: [], hinted: [] });
   if (!asked) throw new Error('a put begins');
   const trace = async function* () {
     for (const name of ['inspect', 'put', 'inspected', 'watch']) yield { ...asked, name };
+    yield { ...asked, key: '~control/partition' };
   };
   const eventLog = new EventLog({ trace }, () => undefined);
   eventLog.follow();

@@ -1,8 +1,9 @@
 /**
  * The recent events of this tab about keys, for users who watch a change. Invariant: the store is traced only while the ring is
- * shown, and for a while after each press; the number of events is limited, and background traffic is left out.
+ * shown, and for a while after each press; the number of events is limited, and background traffic and commands are left out.
  */
 import type { NodeId, Store, TraceEvent } from '../../src/index.ts';
+import { isCommandKey } from '../command-keys.ts';
 import { type SeenComparison, withEvent } from './comparison.ts';
 
 const followMs = 10_000;
@@ -53,6 +54,7 @@ export class EventLog {
 
   async #take(signal: AbortSignal): Promise<void> {
     for await (const event of this.#store.trace({ signal })) {
+      if (isCommandKey(event.key ?? '')) continue;
       this.comparisons = withEvent(this.comparisons, event);
       if (event.key === undefined || background.has(event.name)) continue;
       // The sender of a put is its writer.

@@ -3,8 +3,9 @@
  * Invariant: every page reads the same two sides from them, also for a node that joined later.
  */
 import type { NodeId } from '../../src/index.ts';
+import { commandKeys } from '../command-keys.ts';
 import type { RollCall } from './roll-call.ts';
-import { type Command, commandKeys } from './room-commands.ts';
+import type { Command } from './room-commands.ts';
 
 export const commandKey = `${commandKeys}partition`;
 

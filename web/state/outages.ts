@@ -3,7 +3,8 @@
  * and each page applies it to its own node. Invariant: a page that comes back does not follow the same command again.
  */
 import type { NodeId, Store } from '../../src/index.ts';
-import { type Authority, type Command, commandKeys, giverOf, leadMs, RoomCommands } from './room-commands.ts';
+import { commandKeys } from '../command-keys.ts';
+import { type Authority, type Command, giverOf, leadMs, RoomCommands } from './room-commands.ts';
 
 export type OutageKind = 'pause' | 'kill';
 

@@ -27,9 +27,6 @@ export interface Authority {
   dispose(): void;
 }
 
-/** The prefix of all keys of commands, and of no other keys. */
-export const commandKeys = '~control/';
-
 /** Milliseconds from hearing a command to following it, so that it reaches all pages first. */
 export const leadMs = 800;
 

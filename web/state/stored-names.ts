@@ -1,7 +1,7 @@
 /** Pages without presence keep the names of their tabs in one key. This page shows those names, and adds none. */
 import type { NodeId, Store } from '../../src/index.ts';
+import { commandKeys } from '../command-keys.ts';
 import { asName } from './own-name.ts';
-import { commandKeys } from './room-commands.ts';
 
 export const peopleKey = `${commandKeys}people`;
 

@@ -4,6 +4,7 @@ import { allRecords } from '../../../src/core/ring/file-keys.ts';
 import { allDocuments } from '../../../src/store/extensions/document-tools.ts';
 import type { OpenCollection } from '../../../src/store/extensions/open-collection.ts';
 import { attachmentsOf, faultPortOf } from '../../../src/store/internals.ts';
+import { isCommandKey } from '../../command-keys.ts';
 import type { Inspected } from '../../ring/inspected.ts';
 import { isGroup } from '../../ring/key-groups.ts';
 import { readerOf } from './row-readers.ts';
@@ -28,7 +29,7 @@ const searchMs = 3000;
 
 const prefixOf = (key: string): string =>
   key.startsWith(allRecords) ? allRecords : key.slice(0, key.indexOf('/') + 1);
-const isOfApplication = (prefix: string): boolean => !/^($|yjs\/|tabring\.|~control\/)/.test(prefix);
+const isOfApplication = (prefix: string): boolean => !/^($|yjs\/|tabring\.)/.test(prefix) && !isCommandKey(prefix);
 
 type Host = Pick<ReactiveControllerHost, 'addController' | 'requestUpdate'>;
 type Session = Pick<Inspected, 'store' | 'view' | 'embedded'>;

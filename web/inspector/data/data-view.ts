@@ -14,6 +14,7 @@ import type { Copies } from '../../ring/key-groups.ts';
 import { summaryOf } from '../../ring/key-list.ts';
 import '../../ring/key-panel.ts';
 import { unsyncedRows } from '../../ring/key-rows.ts';
+import { syncStateOf } from '../../ring/without-commands.ts';
 import { shortened } from '../../words/words.ts';
 import { savedState, saveState } from '../saved-state.ts';
 import { isFile, matching, type Order, sorted } from './arrange.ts';
@@ -181,7 +182,7 @@ class DataPanel extends LitElement {
   }
 
   #summary() {
-    const state = openSync(this.session.store).snapshot();
+    const state = syncStateOf(this.session.store);
     return state.unsynced > 0
       ? html`<p class="notice warn" data-testid="unsynced-keys"><strong>${summaryOf(state)}</strong><br />${this.#reason()}</p>`
       : html`<p class="foot soft" data-testid="unsynced-keys">${state.saving ? 'Saving…' : summaryOf(state)}</p>`;
