@@ -12,8 +12,8 @@ const sentTwice: readonly Mutant[] = [
   {
     name: 'pacing: a copy carries a value that a put has taken along',
     file: 'pacing/outgoing.ts',
-    find: 'if (takesOffers(to) && sizeOf(part.versions) > unofferedBytes) this.#offer(part);',
-    replace: 'this.#parts.pacing.carried.lost(to); if (false) this.#offer(part);',
+    find: 'if (takesOffers(to) && sizeOf(versions) > unofferedBytes) this.#offer(call);',
+    replace: 'this.#parts.pacing.carried.lost(to); if (false) this.#offer(call);',
     seed: 12,
   },
 ];

@@ -38,23 +38,71 @@ function expectCure(cluster: Cluster, host: Host, { context }: GetOutcome): void
   for (const each of cluster.hosts) expect(cluster.read(each, 'hot', 3)).toEqual(['one']);
 }
 
-test('[VER-4] a replacement whose part was cut off comes when its sender is back', () => {
-  const cluster = new Cluster(2, { replication: { n: 2, r: 1, w: 1 }, limits: { partBytes: 30_000 } });
-  const [sender, receiver] = cluster.hosts as [Host, Host];
-  const old = cluster.put(sender, 'hot', 'old', { w: 2 });
-  cluster.cut([sender], [receiver]);
-  cluster.until(() => cluster.status(sender, receiver) !== 'up', 'the suspicion');
-  cluster.put(sender, 'hot', 'sibling'.padEnd(20_000));
-  cluster.put(sender, 'hot', 'replacement'.padEnd(20_000), old);
-  cluster.heal();
-  cluster.world.network.limit(sender.id, receiver.id, 20);
-  cluster.until(() => receiver.disk.entry('hot')?.live.some(({ size }) => size > 100) === true, 'the first part');
-  cluster.crash(sender);
-  const atReceiver = () => cluster.read(receiver, 'hot').map((value) => value.trim());
-  expect(atReceiver()).toEqual(['sibling']);
-  cluster.restart(sender);
-  cluster.settle();
-  expect(atReceiver().toSorted()).toEqual(['replacement', 'sibling']);
+describe('a state whose parts take a while', () => {
+  const long = (text: string): string => text.padEnd(20_000);
+  const limits = { partBytes: 30_000, answerBytes: 1000 };
+
+  /** Both nodes have 'old'. While they are apart, the sender writes a sibling of it, and then its replacement. */
+  function rewritten(at: number, more: { readonly isSiblingDeleted?: true; readonly waitingBytes?: number } = {}) {
+    const { isSiblingDeleted, ...bounds } = more;
+    const cluster = new Cluster(2, { replication: { n: 2, r: 1, w: 1 }, limits: { ...limits, ...bounds } });
+    const [sender, receiver] = [cluster.host(at), cluster.host(1 - at)];
+    const old = cluster.put(sender, 'hot', 'old', { w: 2 });
+    const shared = isSiblingDeleted && cluster.put(sender, 'hot', long('sibling'), { w: 2 });
+    cluster.cut([sender], [receiver]);
+    cluster.until(() => cluster.status(sender, receiver) !== 'up', 'the suspicion');
+    if (shared) cluster.put(receiver, 'hot', undefined, shared);
+    else cluster.put(sender, 'hot', long('sibling'));
+    cluster.put(sender, 'hot', long('replacement'), old);
+    if (shared) cluster.put(sender, 'hot', long('another'));
+    cluster.heal();
+    cluster.world.network.limit(sender.id, receiver.id, 20);
+    const begun = cluster.world.now;
+    const values = () =>
+      (['store', 'offer', 'loaded'] as const)
+        .flatMap((type) => cluster.arrivals(type, begun))
+        .flatMap(({ message, to }) => (to === receiver.id ? message.live.filter((each) => 'value' in each) : []));
+    const sizes = () => receiver.disk.entry('hot')?.live.map(({ size }) => size);
+    const atReceiver = () => cluster.read(receiver, 'hot').map((value) => value.trim());
+    return { cluster, sender, receiver, values, sizes, atReceiver };
+  }
+
+  test.each([0, 1])('[VER-4] changes nothing if its sender dies between two parts, and goes on later (%i)', (at) => {
+    const { cluster, sender, values, atReceiver } = rewritten(at);
+    cluster.until(() => values().length > 0, 'the first part');
+    cluster.crash(sender);
+    cluster.wait(10_000);
+    expect(atReceiver()).toEqual(['old']);
+    cluster.restart(sender);
+    cluster.settle();
+    expect(values()).toHaveLength(2);
+    expect(atReceiver().toSorted()).toEqual(['replacement', 'sibling']);
+  });
+
+  test.each([0, 1])('[VER-4] [REAP-9] never leaves its key empty, even if its first version is deleted (%i)', (at) => {
+    const { cluster, sizes, atReceiver } = rewritten(at, { isSiblingDeleted: true });
+    const states = new Set<string>();
+    cluster.until(() => states.add(String(sizes())) && sizes()?.length === 2, 'both new versions');
+    expect([...states]).toEqual(['3', '20000,20000']);
+    expect(atReceiver().toSorted()).toEqual(['another', 'replacement']);
+  });
+
+  test('[VER-4] is stored whole by an owner that loads it for a get', () => {
+    const { cluster, sender, receiver, values, sizes } = rewritten(0);
+    cluster.until(() => cluster.status(receiver, sender) === 'up', 'the link');
+    cluster.beginGet(receiver, 'hot', 2);
+    const states = new Set<string>();
+    cluster.until(() => states.add(String(sizes())) && sizes()?.length === 2, 'both new versions');
+    expect([...states]).toEqual(['3', '20000,20000']);
+    expect(cluster.arrivals('loaded').length * values().length).toBeGreaterThan(0);
+  });
+
+  test('[VER-4] arrives even if it is longer than the memory for waiting values, and drops nothing early', () => {
+    const { cluster, sizes } = rewritten(0, { waitingBytes: 10_000 });
+    const states = new Set<string>();
+    cluster.until(() => states.add(String(sizes())) && String(sizes()) === '20000,20000', 'both new versions');
+    expect([...states]).toEqual(['3', '3,20000', '20000,20000']);
+  });
 });
 
 describe('a key with many siblings', () => {
@@ -145,8 +193,8 @@ describe('a state that is longer than a message', () => {
       expect([siblings.length, quorum, lacksSiblings]).toEqual([60, 'met', undefined]);
     }
     const sizes = cluster.sent.map(({ message }) => {
-      if (message.type !== 'store' && message.type !== 'loaded') return 0;
-      return sizeOf(message.live);
+      if (message.type !== 'store' && message.type !== 'offer' && message.type !== 'loaded') return 0;
+      return sizeOf(message.live.filter((version) => 'value' in version));
     });
     expect(Math.max(...sizes)).toBeGreaterThan(1000);
     expect(Math.max(...sizes)).toBeLessThanOrEqual(3000);

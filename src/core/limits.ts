@@ -57,6 +57,8 @@ export const limits = {
   answerBytes: 65_536,
   /** [VER-4] Bytes of values in one message. A longer state goes in parts, each with at least one value. */
   partBytes: 2_097_152,
+  /** [VER-4] Bytes of values that wait in memory for the rest of their states. It is above `concurrentBytes`. */
+  waitingBytes: 33_554_432,
   /** [AE-1] [KEY-3] The most that one message lists: bytes, and keys. */
   listBytes: 8_388_608,
   listKeys: 1000,

@@ -11,7 +11,7 @@ import type { SyncedBy } from './notes/sync-note.ts';
 import type { RingEvent } from './ring/history.ts';
 import type { Period, PeriodSummary } from './version/periods.ts';
 import type { Seen } from './version/seen.ts';
-import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
+import type { KeyContext, KeyState, StatePart, Version, VersionMetadata } from './version/state.ts';
 
 /**
  * Why a state is sent. Only a put may be refused because of siblings ([VER-6]); otherwise the reason is for counters and traces.
@@ -115,6 +115,8 @@ export interface PresenceUpdate {
 /** The requests and answers that a visitor in a crowd exchanges with members through a gateway ([CROWD-3]). */
 const visitorTypes = [
   'store',
+  'offer',
+  'lacking',
   'stored',
   'refused',
   'fetch',
@@ -156,7 +158,7 @@ type AboutRelays =
 /** A message that may go through a relay. */
 export type Relayed =
   // A coordinator and its replicas
-  /** A state, or a part of one: its receiver merges it. */
+  /** A state, which its receiver merges. It may leave out versions that the receiver has. */
   | {
       readonly type: 'store';
       readonly id: number;
@@ -181,18 +183,18 @@ export type Relayed =
       /** Set by a busy coordinator: the receiver may gather this request with others ([BATCH-2]). */
       readonly mayWait?: true;
     }
-  /** As a `store` of a copy, but it only names the values. A receiver that lacks one answers `lacking` ([NET-18]). */
+  /** As a `store` of a copy, but it has only some of the values, or none. A receiver that still lacks one answers `lacking` ([NET-18], [VER-4]). */
   | {
       readonly type: 'offer';
       readonly id: number;
       readonly key: string;
       readonly seen: Seen;
-      readonly live: readonly VersionMetadata[];
+      readonly live: readonly Told[];
       readonly hintFor?: readonly NodeId[];
       readonly reason: Exclude<StoreReason, 'put'>;
       readonly strict: boolean;
     }
-  | { readonly type: 'lacking'; readonly id: number }
+  | { readonly type: 'lacking'; readonly id: number; readonly dots: readonly Dot[] }
   /** Sent only when the write is complete. */
   | { readonly type: 'stored'; readonly id: number; readonly strict: boolean }
   /**
@@ -241,13 +243,7 @@ export type Relayed =
       readonly stores?: true;
     }
   /** `key`: set if the receiver stores it. */
-  | {
-      readonly type: 'loaded';
-      readonly id: number;
-      readonly key?: string;
-      readonly seen: Seen;
-      readonly live: readonly Version[];
-    }
+  | ({ readonly type: 'loaded'; readonly id: number; readonly key?: string } & StatePart)
   // Many gets or puts at once [PAGE-1]. These messages go by direct links only, since an older relay would refuse them.
   /** Puts of distinct keys, for an owner. One `stored` or `refused` answers all of them. */
   | {

@@ -95,7 +95,7 @@ const answers: { readonly [T in Answer['type']]: (id: number) => Extract<Message
   refused: (id) => ({ type: 'refused', id }),
   fetched: (id) => ({ type: 'fetched', id, seen: [], live: [], settled: true }),
   'fetched-page': (id) => ({ type: 'fetched-page', id, states: [] }),
-  lacking: (id) => ({ type: 'lacking', id }),
+  lacking: (id) => ({ type: 'lacking', id, dots: [] }),
   loaded: (id) => ({ type: 'loaded', id, seen: [], live: [] }),
 };
 

@@ -189,7 +189,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     ),
   ),
   offer: both(
-    state.map(({ seen, live }) => ({ seen, live: live.map(({ dot, size, time }) => ({ dot, size, time })) })),
+    told,
     fc.record(
       {
         type: type('offer'),
@@ -202,7 +202,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       { requiredKeys: ['type', 'id', 'key', 'reason', 'strict'] },
     ),
   ),
-  lacking: fc.record({ type: type('lacking'), id: counter }),
+  lacking: fc.record({ type: type('lacking'), id: counter, dots }),
   stored: fc.record({ type: type('stored'), id: counter, strict: fc.boolean() }),
   refused: fc.record(
     { type: type('refused'), id: counter, why: fc.constantFrom('siblings', 'seen', 'page') },
@@ -241,7 +241,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   ),
   loaded: both(
     state,
-    fc.record({ type: type('loaded'), id: counter, key: keyArbitrary }, { requiredKeys: ['type', 'id'] }),
+    fc.record({ type: type('loaded'), id: counter, key: keyArbitrary, others: brief }, { requiredKeys: ['type', 'id'] }),
   ),
   'store-page': fc.record({
     type: type('store-page'),

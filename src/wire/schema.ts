@@ -1,6 +1,6 @@
 /**
  * One schema for each type of message. It accepts only a `Message`, and every `Message` within the bounds. Unknown
- * fields are of a later build, and are left out ([NET-5]). A change of any schema is a new protocol: see version.ts.
+ * fields are left out. A change of any schema is a new protocol: see version.ts.
  */
 
 import { limits } from '../core/limits.ts';
@@ -100,14 +100,14 @@ const direct = {
       id,
       key,
       seen,
-      live: versions,
+      live: told,
       hintFor: v.exactOptional(nodeIds),
       strict: v.boolean(),
       reason: v.picklist(['repair', 'hint', 'sync']),
     }),
     v.check((told) => isSound(told)),
   ),
-  lacking: message('lacking', { id }),
+  lacking: message('lacking', { id, dots }),
   stored: message('stored', { id, strict: v.boolean() }),
   refused: message('refused', { id, why: v.exactOptional(v.picklist(['siblings', 'seen', 'page'])) }),
   fetch: message('fetch', {
@@ -133,8 +133,8 @@ const direct = {
   ),
   load: message('load', { id, key, dots, stores: v.exactOptional(v.literal(true)) }),
   loaded: v.pipe(
-    message('loaded', { id, key: v.exactOptional(key), seen, live: siblings }),
-    v.check((told) => isSound(told)),
+    message('loaded', { id, key: v.exactOptional(key), seen, live: siblings, others: v.exactOptional(v.object({ seen, live: versions })) }),
+    v.check((told) => isSound(told) && (told.others === undefined || isSound(told.others))),
   ),
   'store-page': message('store-page', { id, states: pagedStates, strict: v.boolean() }),
   'fetch-page': message('fetch-page', {

@@ -15,6 +15,7 @@ import {
   merge,
   nothing,
   partOf,
+  type StatePart,
   type Version,
   versionAt,
 } from '../version/state.ts';
@@ -58,9 +59,14 @@ export class Answers {
   }
 
   /** Adds the result of a load (loads.ts): the values that the node's answer had left out, or the versions that have replaced them since. */
-  came(node: NodeId, part: KeyState<Version>): void {
+  came(node: NodeId, part: StatePart): void {
     const before = this.found.get(node);
-    if (before) this.add(node, { ...before, ...merge<Told>(before, part) });
+    if (before) {
+      const after = merge<Told>(before, part);
+      // The replacement of a version may be among the others ([VER-4]). Without a replacement they are ignored, or a busy key would never be complete.
+      const isReplaced = before.live.some(({ dot }) => !versionAt(after.live, dot));
+      this.add(node, { ...before, ...(isReplaced && part.others ? merge<Told>(after, part.others) : after) });
+    }
     for (const { dot, value } of part.live) this.#values.set(dotName(dot), value);
   }
 

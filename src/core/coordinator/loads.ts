@@ -15,14 +15,16 @@ import type { Entrance } from '../replica/entrance.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { partsOf } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { WaitingValues } from '../replica/waiting-values.ts';
 import type { Answer, CallOwner } from '../step/calls.ts';
+import type { Told } from '../message.ts';
 import { covers } from '../version/seen.ts';
 import {
-  type KeyState,
+  partOf,
+  type StatePart,
   merge,
   nothing,
   sizeOf,
-  type Version,
   type VersionMetadata,
   versionAt,
 } from '../version/state.ts';
@@ -36,12 +38,13 @@ interface OwnCopies {
   readonly replica: Pick<Replica, 'state'>;
   readonly loader: Pick<EntryLoader, 'whenKnown'>;
   readonly entrance: Entrance;
+  readonly waiting: WaitingValues;
 }
 
 interface Question {
   readonly key: string;
   readonly versions: readonly VersionMetadata[];
-  readonly done: (found: KeyState<Version>) => void;
+  readonly done: (found: StatePart) => void;
   /** Called if the values have not come in the usual time. */
   readonly late?: () => void;
   /** Tells the peer that this node stores what it loads. The peer may then leave out a value that has just crossed the link. */
@@ -107,7 +110,7 @@ export class Loads implements CallOwner {
           inTime -= 1;
           goOn(true);
         };
-        const came = (found: KeyState<Version>): void => {
+        const came = (found: StatePart): void => {
           underWay -= 1;
           if (!isLate) inTime -= 1;
           answers.came(node, found);
@@ -128,21 +131,29 @@ export class Loads implements CallOwner {
     const env = this.#env;
     const { key, versions, done } = question;
     if (peer === env.self || !env.storing.storesLoaded(key)) return this.ask(peer, question);
-    const askForRest = (found: KeyState<Version>, [node, ...others]: readonly NodeId[]): void => {
+    const askForRest = (found: StatePart, [node, ...others]: readonly NodeId[]): void => {
       const rest = versions.filter(({ dot }) => !covers(found.seen, dot));
       if (rest.length === 0 || node === undefined || !env.reach.isReadable(node)) return done(found);
-      this.ask(node, { key, versions: rest, done: (more) => askForRest(merge(found, more), others) });
+      this.ask(node, { key, versions: rest, done: (more) => askForRest({ ...found, ...more, ...merge(found, more) }, others) });
     };
-    const came = (found: KeyState<Version>): void => {
+    const came = (found: StatePart): void => {
       if (found.live.length > 0) this.#store(key, found, peer);
       askForRest(found, found === nothing ? [] : [env.self, peer]);
     };
     return this.ask(peer, { ...question, stores: true, done: came });
   }
 
-  #store(key: string, state: KeyState<Version>, from: NodeId): void {
-    const { loader, entrance } = this.#own;
-    loader.whenKnown(key, () => entrance.enter(key, state, { way: 'fetched', from }));
+  /** The values wait in memory while this node lacks others of their state ([VER-4]). */
+  #store(key: string, part: StatePart, from: NodeId): void {
+    const { loader, entrance, replica, waiting } = this.#own;
+    const whole = merge<Told>(part, part.others ?? nothing);
+    loader.whenKnown(key, () => {
+      const came = whole.live.flatMap((version) => waiting.withValue(key, version) ?? []);
+      const { seen } = replica.state(key);
+      if (whole.live.some(({ dot }) => !versionAt(came, dot) && !covers(seen, dot))) return void waiting.add(key, came);
+      if (came.length > part.live.length) waiting.forget(key);
+      entrance.enter(key, partOf(whole, came), { way: 'fetched', from });
+    });
   }
 
   /**
@@ -243,7 +254,7 @@ export class Loads implements CallOwner {
     this.#end(peer, id, nothing);
   }
 
-  #end(peer: NodeId, id: number, found: KeyState<Version>): void {
+  #end(peer: NodeId, id: number, found: StatePart): void {
     const loads = this.#queues.get(peer) ?? [];
     const load = loads.find((each) => each.id === id);
     if (load === undefined) return;

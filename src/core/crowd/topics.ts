@@ -14,7 +14,7 @@ import type { Message, MessageOf } from '../message.ts';
 import { partsOf } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import { newsOf } from '../version/seen.ts';
-import { metadataOf, partOf, sizeOf, versionAt } from '../version/state.ts';
+import { metadataOf, statePartOf, sizeOf, versionAt } from '../version/state.ts';
 
 interface Topic {
   /** The last state, and its number; 0 before the first. */
@@ -125,7 +125,7 @@ export class Topics {
     if (dots.every((dot) => versionAt(this.#replica.state(key).live, dot))) return false;
     const asked = shown.siblings.filter(({ dot }) => dots.some((other) => sameDot(other, dot)));
     const [some = []] = partsOf(asked.length < dots.length ? shown.siblings : asked, this.#env.limits.partBytes);
-    this.#env.out.send(node, { type: 'loaded', id, ...partOf(shown.state, some) });
+    this.#env.out.send(node, { type: 'loaded', id, ...statePartOf(shown.state, some) });
     return true;
   }
 }

@@ -4,8 +4,9 @@
  * state is read only when it leaves. Large values are offered by name first, in case the peer has them.
  *
  *   waiting ─► short values: `store` ────────────────────────────► `stored`
- *           └► long values: `offer` ─► the peer has them ────────► `stored`
- *                                    └ `lacking` ─────► `store` ─► `stored`
+ *           ├► long values: `offer` ─► the peer has them ────────► `stored`
+ *           │                        └ `lacking` ─────► `store` ─► `stored`
+ *           └► too long for one message: `offer` ─► `lacking` ─► `offer` with a part of the values ─► `lacking` … ─► `stored` ([VER-4])
  *
  * The invariant: each copy ends once. A lost one is not repeated here: its caller finds again that the peer lacks the key.
  * Scenarios: sim/scenarios/slow-links.test.ts, sim/scenarios/large-values.test.ts.
@@ -25,6 +26,7 @@ import {
   sizeOf,
   type Version,
   type VersionMetadata,
+  versionAt,
 } from '../version/state.ts';
 import { lengthOf } from './contents.ts';
 import {
@@ -57,18 +59,19 @@ interface Transfer {
   readonly queue: CopyQueue;
   readonly copy: Copy;
   readonly state: KeyState;
-  /** The ids of its parts that have no ack yet. */
-  readonly ids: Set<number>;
+  /** The versions that the peer may lack. */
+  readonly versions: readonly VersionMetadata[];
+  /** Set if their values need several messages: those that have left. */
+  readonly sent: Set<VersionMetadata> | undefined;
   lacksValue: boolean;
   /** Set for a long copy. */
   readonly freeUplink: (() => void) | undefined;
 }
 
-/** One message of a transfer. Each is a state of its own, so they may arrive in any order ([VER-4]). */
-interface Part {
+/** The message of a transfer that waits for its answer. */
+interface Call {
   readonly id: number;
   readonly transfer: Transfer;
-  readonly versions: readonly VersionMetadata[];
   sentAt: number;
   bytes: number;
   isOffer: boolean;
@@ -85,7 +88,7 @@ export class Outgoing implements CallOwner {
   readonly #parts: Parts;
   readonly #queues = new Map<NodeId, CopyQueue>();
   /** By id. */
-  readonly #underWay = new Map<number, Part>();
+  readonly #underWay = new Map<number, Call>();
   /** Whether a queue has got a new copy or free capacity in this step. */
   #hasChanged = false;
 
@@ -130,79 +133,91 @@ export class Outgoing implements CallOwner {
   #begin(to: NodeId, queue: CopyQueue, copy: Copy): void {
     const { env, uplink, stateOf, isAwaited, takesOffers } = this.#parts;
     const freeUplink = isLong(copy) ? uplink.begin(to) : undefined;
-    const transfer: Transfer = {
-      to,
-      queue,
-      copy,
-      state: stateOf(copy.key),
-      ids: new Set(),
-      lacksValue: false,
-      freeUplink,
-    };
-    const parts = partsOf(newsIn(transfer.state, copy.known), env.limits.partBytes);
+    const state = stateOf(copy.key);
+    const versions = newsIn(state, copy.known);
+    const sent = partsOf(versions, env.limits.partBytes).length > 1 ? new Set<VersionMetadata>() : undefined;
+    const call = this.#newCall({ to, queue, copy, state, versions, sent, lacksValue: false, freeUplink });
     // An offer costs a round trip. The peer is unlikely to have a write that a user waits for, so such a write is offered only if it is large.
     const unofferedBytes = isAwaited(copy.key) ? env.limits.frameBytes : SHORT_BYTES;
-    for (const part of parts.map((versions) => this.#newPart(transfer, versions))) {
-      if (takesOffers(to) && sizeOf(part.versions) > unofferedBytes) this.#offer(part);
-      else this.#read(part);
-    }
+    if (sent) return this.#offer(call);
+    if (takesOffers(to) && sizeOf(versions) > unofferedBytes) this.#offer(call);
+    else this.#read(call, versions, (found) => this.#store(call, found));
   }
 
-  #newPart(transfer: Transfer, versions: readonly VersionMetadata[]): Part {
+  #newCall(transfer: Transfer): Call {
     const { calls, now } = this.#parts.env;
-    const part = { id: calls.begin('copy', transfer.to), transfer, versions, sentAt: now, bytes: 0, isOffer: false };
-    transfer.ids.add(part.id);
-    this.#underWay.set(part.id, part);
-    return part;
+    const call = { id: calls.begin('copy', transfer.to), transfer, sentAt: now, bytes: 0, isOffer: false };
+    this.#underWay.set(call.id, call);
+    return call;
   }
 
-  #offer(part: Part): void {
-    const { id, transfer, versions } = part;
-    const { key, reason, strict } = transfer.copy;
-    this.#send(part, { type: 'offer', id, key, reason, strict, ...partOf(transfer.state, versions) });
+  #offer(call: Call, part: readonly Version[] = []): void {
+    const { state, versions, copy } = call.transfer;
+    const { key, reason, strict } = copy;
+    const live = versions.map((version) => versionAt(part, version.dot) ?? version);
+    this.#send(call, { type: 'offer', id: call.id, key, reason, strict, ...partOf(state, live) });
   }
 
-  #read(part: Part): void {
-    this.#parts.values.read(part.transfer.copy.key, part.versions, (found) => {
-      if (this.#underWay.has(part.id)) this.#store(part, found);
+  #read(call: Call, versions: readonly VersionMetadata[], then: (found: readonly Version[]) => void): void {
+    this.#parts.values.read(call.transfer.copy.key, versions, (found) => {
+      if (this.#underWay.has(call.id)) then(found);
     });
   }
 
   /** Sends the values. If another message has carried one of them over this link since the copy was queued or offered, sends an offer instead. */
-  #store(part: Part, found: readonly Version[]): void {
+  #store(call: Call, found: readonly Version[]): void {
     const { pacing, stateOf } = this.#parts;
-    const { id, transfer, versions } = part;
-    const { to, state } = transfer;
+    const { id, transfer } = call;
+    const { to, state, versions } = transfer;
     const { key, reason, strict } = transfer.copy;
-    if (found.some((version) => pacing.carried.spare(to, key, version))) return this.#offer(part);
-    if (this.#isBehindValues(part)) return this.#end(transfer, { kind: 'lost' });
-    transfer.lacksValue ||= found.length < versions.length;
+    if (found.some((version) => pacing.carried.spare(to, key, version))) return this.#offer(call);
+    if (this.#isBehindValues(transfer)) return this.#giveUp(call);
+    transfer.lacksValue = found.length < versions.length;
     const { seen, live } = foundPartOf(state, versions, found, stateOf(key));
-    this.#send(part, { type: 'store', id, key, reason, strict, hintFor: [], seen, live });
+    this.#send(call, { type: 'store', id, key, reason, strict, hintFor: [], seen, live });
   }
 
-  #isBehindValues({ transfer: { to, copy }, versions }: Part): boolean {
+  /** Sends the next of the values that the peer lacks. The peer keeps those that it has got, so a later copy goes on where this one ends. */
+  #sendPart(call: Call, sent: Set<VersionMetadata>, lacking: readonly Dot[]): void {
+    const { env, pacing } = this.#parts;
+    const { to, copy, versions } = call.transfer;
+    const wanted = lacking.flatMap((dot) => versionAt(versions, dot) ?? []);
+    // The peer has had no room for an earlier part.
+    if (wanted.length === 0 || wanted.some((version) => sent.has(version))) return this.#giveUp(call);
+    const [part = []] = partsOf(wanted, env.limits.partBytes);
+    // Another message has just carried one of the values, so the peer may have it by now.
+    if (part.filter((version) => pacing.carried.spare(to, copy.key, version)).length > 0) return this.#offer(call);
+    for (const version of part) sent.add(version);
+    // A value that is not found was replaced or lost, so the key has another state by now.
+    this.#read(call, part, (found) => (found.length < part.length ? this.#giveUp(call) : this.#offer(call, found)));
+  }
+
+  #isBehindValues({ to, copy, versions }: Transfer): boolean {
     return versions.some((version) => this.#parts.pacing.carried.isUnderWay(to, copy.key, version));
   }
 
-  #send(part: Part, message: MessageOf<'offer' | 'store'>): void {
+  #send(call: Call, message: MessageOf<'offer' | 'store'>): void {
     const { out, now } = this.#parts.env;
-    part.sentAt = now;
-    part.bytes = lengthOf(message);
-    part.isOffer = message.type === 'offer';
-    if (this.#isBehindValues(part)) out.sendBehind(part.transfer.to, message);
-    else out.send(part.transfer.to, message);
+    call.sentAt = now;
+    call.bytes = lengthOf(message);
+    call.isOffer = message.type === 'offer';
+    if (this.#isBehindValues(call.transfer)) out.sendBehind(call.transfer.to, message);
+    else out.send(call.transfer.to, message);
   }
 
   answered(from: NodeId, answer: Answer): void {
-    const part = this.#underWay.get(answer.id);
-    if (part?.transfer.to !== from) return;
-    const { transfer } = part;
-    this.#endPart(transfer, part.id);
-    if (answer.type === 'lacking' && part.isOffer) return this.#read(this.#newPart(transfer, part.versions));
+    const call = this.#underWay.get(answer.id);
+    if (call?.transfer.to !== from) return;
+    const { transfer } = call;
+    this.#endCall(call);
+    if (answer.type === 'lacking' && call.isOffer) {
+      const next = this.#newCall(transfer);
+      if (transfer.sent) return this.#sendPart(next, transfer.sent, answer.dots);
+      return this.#read(next, transfer.versions, (found) => this.#store(next, found));
+    }
     if (answer.type !== 'stored') return this.#refused(transfer);
-    transfer.queue.acked(part.bytes, this.#parts.env.now - part.sentAt);
-    if (transfer.ids.size === 0) this.#stored(transfer);
+    transfer.queue.acked(call.bytes, this.#parts.env.now - call.sentAt);
+    this.#stored(transfer);
   }
 
   #stored(transfer: Transfer): void {
@@ -228,14 +243,17 @@ export class Outgoing implements CallOwner {
     this.#end(transfer, { kind: 'refused' });
   }
 
-  #endPart({ ids }: Transfer, id: number): void {
-    ids.delete(id);
+  #endCall({ id }: Call): void {
     this.#underWay.delete(id);
     this.#parts.env.calls.end(id);
   }
 
+  #giveUp(call: Call): void {
+    this.#endCall(call);
+    this.#end(call.transfer, { kind: 'lost' });
+  }
+
   #end(transfer: Transfer, outcome: CopyOutcome): void {
-    for (const id of transfer.ids) this.#endPart(transfer, id);
     transfer.freeUplink?.();
     transfer.queue.ended(transfer.copy);
     this.#hasChanged = true;
@@ -245,9 +263,10 @@ export class Outgoing implements CallOwner {
   /** Gives up the copies whose acks are overdue. */
   tick(): void {
     const { env, pacing } = this.#parts;
-    for (const { id, transfer, sentAt, bytes } of this.#underWay.values()) {
+    for (const call of this.#underWay.values()) {
+      const { id, transfer, sentAt, bytes } = call;
       const wait = { id, dueAt: sentAt + env.times.requestTimeout, bytes, isAck: true };
-      if (pacing.isOverdue(transfer.to, wait)) this.#end(transfer, { kind: 'lost' });
+      if (pacing.isOverdue(transfer.to, wait)) this.#giveUp(call);
     }
     for (const [peer, { isEmpty }] of this.#queues) if (isEmpty) this.#queues.delete(peer);
     // The uplink may have become free.
@@ -257,7 +276,7 @@ export class Outgoing implements CallOwner {
   /** The peer is out of reach, so all its copies end as lost. carried-values.ts still remembers the values in transit, which may yet arrive. */
   forget(peer: NodeId): void {
     for (const copy of this.#queues.get(peer)?.removeFrom() ?? []) tell(copy, { kind: 'lost' });
-    for (const { transfer } of this.#underWay.values()) if (transfer.to === peer) this.#end(transfer, { kind: 'lost' });
+    for (const call of this.#underWay.values()) if (call.transfer.to === peer) this.#giveUp(call);
   }
 
   /** Storage was opened again, and may have other keys. */

@@ -63,7 +63,7 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
   });
   const sent = (): number[] => {
     outgoing.stepped();
-    return env.out.take(0).sends.flatMap(({ message }) => (message.type === 'store' ? [message.id] : []));
+    return env.out.take(0).sends.flatMap(({ message }) => (message.type === 'store' || message.type === 'offer' ? [message.id] : []));
   };
   return { node, replica, sent, outgoing, delivery: new Hints(env, replica, outgoing, refusing) };
 }
@@ -97,7 +97,7 @@ test('[HINT-1] hints under way to an owner are bounded in bytes, too', () => {
   expect(replica.hints.size).toBe(0);
 });
 
-test('[HINT-1] a hint of several messages stays until each is acknowledged, even if one is acknowledged twice', () => {
+test('[HINT-1] a hint of several messages stays until the last is acknowledged, even if one is answered twice', () => {
   const { replica, sent, outgoing, delivery } = setUp([{ key: 'large', owner: back, size: 1_000_000 }]);
   const [key = ''] = replica.hints.keys();
   const seen = [['y', 0, [1, 2]]] as const;
@@ -105,12 +105,14 @@ test('[HINT-1] a hint of several messages stays until each is acknowledged, even
   replica.ended(replica.merge(key, { seen, live }, asHint([back])) ?? 0, true, 0);
   sent();
   delivery.deliver(back);
-  const [first = 0, second = 0] = sent();
-  const answer = (id: number) => outgoing.answered(back, { type: 'stored', id, strict: true });
-  answer(first);
-  answer(first);
-  expect(replica.hints.size).toBe(1);
-  answer(second);
+  const dots = replica.state(key).live.map(({ dot }) => dot);
+  for (const lacking of [dots, dots.slice(2)]) {
+    const [id = 0, ...more] = sent();
+    outgoing.answered(back, { type: 'lacking', id, dots: lacking });
+    outgoing.answered(back, { type: 'lacking', id, dots: lacking });
+    expect([more, replica.hints.size]).toEqual([[], 1]);
+  }
+  outgoing.answered(back, { type: 'stored', id: sent()[0] ?? 0, strict: true });
   expect(replica.hints.size).toBe(0);
 });
 

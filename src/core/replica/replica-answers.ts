@@ -11,7 +11,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import { compareDots, type NodeId, type Partition, sameDot } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import { covers, digestOf, newsOf } from '../version/seen.ts';
-import { type KeyState, merge, partOf, sizeOf, textOf, type Version, wholeOf } from '../version/state.ts';
+import { type KeyState, merge, sizeOf, statePartOf, textOf, type Version, wholeOf } from '../version/state.ts';
 import type { Entrance } from './entrance.ts';
 import { Leases } from './leases.ts';
 import { partsOf } from './message-bytes.ts';
@@ -226,7 +226,7 @@ export class ReplicaAnswers {
       // If a requested version was replaced, the answer has its replacement. That waits for the disk, since the asker
       // may be a watcher, which must see only committed versions ([WATCH-2]).
       const write = asked.length < dots.length ? this.#replica.uncommitted(key) : undefined;
-      const answer = { type: 'loaded', id, ...partOf(state, versions), ...(stores && { key }) } as const;
+      const answer = { type: 'loaded', id, ...statePartOf(state, versions), ...(stores && { key }) } as const;
       if (sent || (write === undefined && found.some((version) => carried.isUnderWay(from, key, version))))
         out.sendBehind(from, answer, write);
       else out.send(from, answer, write);

@@ -101,7 +101,7 @@ export const lacks = <T extends Dotted>(a: KeyState<T>, b: KeyState<T>): boolean
 
 /**
  * A state with only some of its versions. `seen` leaves out the other live versions, so a receiver that merges the part learns which writes
- * are obsolete, and does not take the others for obsolete. So a state can travel in parts, of any size and in any order.
+ * are obsolete, and does not take the others for obsolete. A replica merges it only if it has seen the others ([VER-4]).
  */
 export function partOf<T extends Dotted>({ seen, live }: KeyContext, versions: readonly T[]): KeyState<T> {
   const others = live.filter(({ dot }) => versionAt(versions, dot) === undefined);
@@ -118,6 +118,16 @@ export function partOf<T extends Dotted>({ seen, live }: KeyContext, versions: r
 export function onlyVersions<T extends Dotted>({ seen }: KeyContext, versions: readonly T[]): KeyState<T> {
   const sightings = versions.map(({ dot }) => seenOf([dot], dateOf(seen, dot[0]) ?? 0));
   return { seen: sightings.reduce(joinSeen, []), live: versions };
+}
+
+/** Some values of a state. `others`: its remaining versions, if it has any. The merge of the two is the whole state. */
+export interface StatePart extends KeyState<Version> {
+  readonly others?: KeyState;
+}
+
+export function statePartOf(state: KeyState, versions: readonly Version[]): StatePart {
+  const others = state.live.filter(({ dot }) => versionAt(versions, dot) === undefined).map(metadataOf);
+  return { ...partOf(state, versions), ...(others.length > 0 && { others: onlyVersions(state, others) }) };
 }
 
 /**

@@ -3,6 +3,7 @@
  * The invariant: a part is given only the dependencies that it needs.
  */
 
+import { WaitingValues } from '../replica/waiting-values.ts';
 import { BusyTime } from '../batching/busy-time.ts';
 import type { NodeOptions } from '../config.ts';
 import { Bulk } from '../coordinator/bulk.ts';
@@ -119,6 +120,7 @@ export function compose(options: NodeOptions) {
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing, (peer, partition) => freshness.compared(peer, partition));
   const values = new ValueReader(env, replica, loader);
+  const waiting = new WaitingValues(env);
   const { pacing } = peers;
   const prefixWatches = new PrefixWatches(env);
   const uplink = new Uplink({ env, pacing, watches: prefixWatches });
@@ -186,7 +188,7 @@ export function compose(options: NodeOptions) {
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
 
   const budget = new HedgeBudget(env);
-  const loads = new Loads(env, budget, { replica, loader, entrance });
+  const loads = new Loads(env, budget, { replica, loader, entrance, waiting });
   const seenHere = (key: string) => replica.state(key).seen;
   const puts: Puts = new Puts(env, writer, budget, seenHere, (...ended) => heldPuts.ended(...ended));
   const gets = new Gets(env, writer, loads, budget, replica);
@@ -295,7 +297,8 @@ export function compose(options: NodeOptions) {
     loader,
     outgoing,
     uplink,
-    offers: new Offers({ out: env.out, values, stateOf: (key) => replica.state(key) }),
+    waiting,
+    offers: new Offers({ out: env.out, values, waiting, entrance, stateOf: (key) => replica.state(key) }),
     answers,
     handOff,
     refusing,

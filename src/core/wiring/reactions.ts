@@ -558,9 +558,9 @@ export class Reactions {
 
   /** Repeats or gives up the sends and writes that are overdue. */
   #retryTransfers(): void {
-    const { watches, refusing, holds, chunks, pacing, uplink, outgoing } = this.#parts;
+    const { watches, refusing, holds, chunks, pacing, uplink, outgoing, waiting } = this.#parts;
     watches.remind();
-    for (const part of [refusing, holds, chunks, pacing, uplink, outgoing]) part.tick();
+    for (const part of [refusing, holds, chunks, pacing, uplink, outgoing, waiting]) part.tick();
   }
 
   /**
