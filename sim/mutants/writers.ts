@@ -75,13 +75,6 @@ export const writers: readonly Mutant[] = [
     test: 'sim/scenarios/page-loads.test.ts',
   },
   {
-    name: 'an entry has fewer writers than a peer of an earlier build expects',
-    file: 'repair/older-builds.ts',
-    find: 'this.#parts.replica.retention.writersMax = EARLIER_WRITERS_MAX;',
-    replace: '',
-    test: 'sim/scenarios/page-loads.test.ts',
-  },
-  {
     name: 'a few new records cost the whole reaped set',
     file: 'repair/reaped-round.ts',
     find: 'if (count === records.length && digest === digestOf(records)) continue;',

@@ -131,19 +131,6 @@ describe('a comparison', () => {
     expect(roots()).toContain(256);
   });
 
-  test('[AE-15] takes no answer for equal that an earlier node has given to a digest', () => {
-    const cluster = new Cluster(2, { partitions: 256 });
-    const [asker, peer] = [cluster.host(0), cluster.host(1)];
-    cluster.wait(5000);
-    const since = cluster.world.now;
-    const asked = () => cluster.sends('compare', since).filter(({ from }) => from === asker.id);
-    cluster.until(() => asked().length > 0, 'a round', 30_000);
-    const message = { type: 'compared', id: asked()[0]?.message.id ?? 0, differ: [], foreign: [] } as const;
-    asker.feed({ type: 'message', from: peer.id, message });
-    cluster.wait(100);
-    expect(asked().map(({ message }) => message.roots.length)).toEqual([0, 256]);
-  });
-
   test('[AE-3] asks for at most 64 keys and 4 MiB at a time', () => {
     const cluster = new Cluster(3, { partitions: 1 });
     // The owner with the smaller id begins to compare. It lacks all keys, and asks for them.

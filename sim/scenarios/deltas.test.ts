@@ -45,13 +45,3 @@ test('[PREFIX-15] a watcher that lacks an omitted version shows no part of the s
   type('b');
   expect(watcher.log).toEqual([`${key}=a,b`]);
 });
-
-test('[PREFIX-15] a watcher of an earlier build gets whole states', () => {
-  const { type } = typing(true, (message) => {
-    if (message.type !== 'prefix-watch') return message;
-    const { deltas: _, ...earlier } = message;
-    return earlier;
-  });
-  type('a');
-  expect(type('b').map((push) => valuesIn([push]))).toEqual([2, 2]);
-});

@@ -116,7 +116,7 @@ test('[KEEP-1] a hint for an absent owner reaches the kept node, which the write
   expect([cluster.role(fallback, key), cluster.sends('store', since)]).toEqual(['hint', []]);
 });
 
-test('[KEEP-1] a kept node compares with every tab by itself, as tabs of earlier protocols need', () => {
+test('[KEEP-1] a kept node compares with every tab by itself', () => {
   const { cluster, kept } = roomOf(5);
   const since = cluster.world.now;
   cluster.wait(11_000);

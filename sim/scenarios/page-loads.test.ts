@@ -67,18 +67,6 @@ test('[REAP-5] [COPY-1] an export from many page loads ago brings no replaced va
   expect(cluster.read(phone, 'cart')).toEqual([`load ${loads}`]);
 });
 
-test('[VER-27] an entry keeps more writers while a peer of an earlier build is linked', () => {
-  const { cluster, phone, tablet } = room();
-  const older = cluster.join();
-  for (const host of [tablet, older])
-    host.feed({ type: 'peer-up', peer: (host === older ? tablet : older).id, protocol: 7 });
-  loadOften(cluster, phone);
-  cluster.wait(100);
-  expect(writersOn(tablet)).toBe(1 + loads);
-  cluster.world.stop(older, 'close');
-  cluster.until(() => writersOn(tablet) <= bound, 'the entry to shrink');
-});
-
 test.each([
   { dates: 'among the old ones', count: 10, date: 0, most: 1000 },
   { dates: 'after the old ones', count: 500, date: 1, most: 650 },
@@ -95,21 +83,6 @@ test.each([
     .sends('reaped', since)
     .flatMap(({ message }) => [...message.records, ...(message.periods ?? [])]);
   expect(sent.length).toBeLessThan(most);
-});
-
-test('[REAP-3] [NET-5] a peer that compares no periods gets all records', () => {
-  const { cluster, phone, tablet } = room();
-  const { network } = cluster.world;
-  const send = network.send.bind(network);
-  network.send = (from, to, message) =>
-    send(
-      from,
-      to,
-      message.type === 'reaped-ack' ? { type: message.type, id: message.id, differ: message.differ } : message,
-    );
-  addRecords(phone, tablet, 'old', 1000);
-  cluster.wait(2000);
-  expect(recordsOn(tablet)).toBe(1000);
 });
 
 test('[REAP-3] a set that keeps changing is offered less and less often', () => {

@@ -167,7 +167,7 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     entries,
   },
   want: { type: 'want', id: longest, keys: all(32, () => [key, dots] as const) },
-  'prefix-watch': { type: 'prefix-watch', id: longest, prefix: key, lease: 86_400_000, shared: true },
+  'prefix-watch': { type: 'prefix-watch', id: longest, prefix: key, lease: 86_400_000, shared: true, holds: true },
   'prefix-changed': {
     type: 'prefix-changed',
     id: longest,
@@ -212,11 +212,12 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     type: 'reaped',
     id: longest,
     digests: all(16, () => digest),
+    periods: [],
     records: all(limits.reapedMax / 16, (at): Sighting => [at.toString(16).padStart(16, '0'), longest, [1, longest]]),
   },
   unsynced: { type: 'unsynced', states: seenKeys, copies: seenKeys },
   confirmed: { type: 'confirmed', states: seenKeys, by: 'aaaaaaaaaaaa' },
-  'reaped-ack': { type: 'reaped-ack', id: longest, differ: all(16, (at) => at) },
+  'reaped-ack': { type: 'reaped-ack', id: longest, differ: all(16, (at) => at), summaries: [] },
 };
 
 test.each(Object.entries(longestOf))('[NET-3] a node accepts the longest %s', (_, message: Message) => {

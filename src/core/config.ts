@@ -57,7 +57,7 @@ interface Bounds {
 /**
  * The times of the ring, with their bounds in ms ([CFG-1]). Below `least`, a node would suspect every peer, or
  * give up every request. A request waits for at most a minute, so that no member can keep the requests of others
- * from ending ([REQ-1]). The order is that of the digest of a history. Earlier builds have only the first six.
+ * from ending ([REQ-1]). The order is that of the digest of a history (`timesOf`).
  */
 const ringTimes = {
   suspectAfter: { least: 1000, most: 60_000 },

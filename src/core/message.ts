@@ -15,7 +15,7 @@ import type { KeyContext, KeyState, StatePart, Version, VersionMetadata } from '
 
 /**
  * Why a state is sent. Only a put may be refused because of siblings ([VER-6]); otherwise the reason is for counters and traces.
- * Messages and counters say `sync` for anti-entropy, as earlier builds do.
+ * Messages and counters say `sync` for anti-entropy.
  */
 export type StoreReason = 'put' | 'repair' | 'hint' | 'sync';
 
@@ -244,7 +244,7 @@ export type Relayed =
     }
   /** `key`: set if the receiver stores it. */
   | ({ readonly type: 'loaded'; readonly id: number; readonly key?: string } & StatePart)
-  // Many gets or puts at once [PAGE-1]. These messages go by direct links only, since an older relay would refuse them.
+  // Many gets or puts at once [PAGE-1]. These messages go by direct links only, whose progress the sender sees ([NET-14]).
   /** Puts of distinct keys, for an owner. One `stored` or `refused` answers all of them. */
   | {
       readonly type: 'store-page';
@@ -361,8 +361,8 @@ export type Relayed =
       readonly id: number;
       /** Sent if the two nodes cannot compare yet: the receiver tries again. */
       readonly uptime?: number;
-      /** Answers a `brief`. Only false lets the rest stand for its partitions: an earlier node or relay drops both fields. */
-      readonly needsRoots?: boolean;
+      /** Set if the digest of a `brief` differs. The other fields then say nothing. */
+      readonly needsRoots?: true;
       /** As `partial` of `compare`, for the responder. */
       readonly partial?: readonly Partition[];
       /** The 16 branch hashes of each partition that differs. Partitions left out are equal. */
@@ -418,7 +418,7 @@ export type Relayed =
     }
   /** The sender has found that the receiver lacks nothing of these partitions. `equal`: further ones, which needed no exchange. */
   | { readonly type: 'synced'; readonly partitions: readonly Partition[]; readonly equal?: readonly Partition[] }
-  // A new owner copies partitions [AE-7]. Both messages go by direct links only, since an older relay would refuse them.
+  // A new owner copies partitions [AE-7]. Both messages go by direct links only, whose progress the sender sees ([NET-14]).
   /**
    * Asks for the next keys of these partitions. Of the first partition, the keys up to `after` have come; '' if none has. Without
    * partitions, it asks for the first keys of a new page ([HOLD-20]).
@@ -428,7 +428,7 @@ export type Relayed =
       readonly id: number;
       readonly partitions: readonly Partition[];
       readonly after: string;
-      /** The prefixes whose keys the sender gets as a holder ([AE-7]). An earlier build sends these keys all the same. */
+      /** The prefixes whose keys the sender gets as a holder ([AE-7]). */
       readonly except?: readonly string[];
     }
   | {
@@ -461,15 +461,15 @@ export type Relayed =
       readonly id: number;
       readonly digests: readonly string[];
       readonly records: Seen;
-      readonly periods?: readonly Period[];
+      readonly periods: readonly Period[];
     }
   /** Sent when the records are on disk. `differ`: the shards that have another digest here. */
   | {
       readonly type: 'reaped-ack';
       readonly id: number;
       readonly differ: readonly number[];
-      /** One for each period. Earlier builds leave it out. */
-      readonly summaries?: readonly PeriodSummary[];
+      /** One for each period. */
+      readonly summaries: readonly PeriodSummary[];
       /** The date of the oldest record here, if there is one and shards differ. */
       readonly since?: number;
     };

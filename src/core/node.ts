@@ -123,10 +123,9 @@ export class RingNode {
         return this.#parts.env.disk.found(input.id, input.found);
       case 'peer-up':
         this.#parts.hubRole.arriving(input.peer);
-        directLinks.up(input.peer, input.protocol);
+        directLinks.up(input.peer);
         detector.up(input.peer);
         this.#parts.pacing.lost(input.peer);
-        this.#parts.olderBuilds.peerUp(input.peer, input.protocol);
         this.#reactions.peerUsable(input.peer);
         // After the status, so that the ring comes first, and the node joins while the keys arrive.
         return this.#parts.firstKeys.linked(input.peer);

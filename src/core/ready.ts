@@ -48,8 +48,7 @@ export type Input =
   /** `isClosed`: the database is closed, and is being opened again. */
   | { readonly type: 'write-failed'; readonly id: number; readonly isClosed?: boolean }
   | { readonly type: 'read'; readonly id: number; readonly found: Found }
-  /** `protocol`: the peer's, if it is older than this node's ([NET-5]). */
-  | { readonly type: 'peer-up'; readonly peer: NodeId; readonly protocol?: number }
+  | { readonly type: 'peer-up'; readonly peer: NodeId }
   /** `saidGoodbye`: the peer's page was closed, which ended the link. */
   | { readonly type: 'peer-down'; readonly peer: NodeId; readonly saidGoodbye?: boolean }
   /** The keeper's node sleeps, and its link works. Any message wakes it, with no memory of this node ([SLEEP-2]). */

@@ -2,7 +2,7 @@
  * The data that the core exchanges with a pluggable storage engine (P§5): the records on a node's disk, and the requests to write and read
  * them. A disk has an entry and the values of each key, the membership history, the reaped set (fingerprints of forgotten writes), and the
  * node's *note*, one record for all its other state. All are plain data. A change of these shapes needs a new version of the database,
- * unless it only adds an optional field or record that earlier builds ignore (docs/design/code.md).
+ * unless it only adds an optional field or record that a node can do without (docs/design/code.md).
  */
 import type { Dot, NodeId, Partition } from './ids.ts';
 import type { SyncNote } from './notes/sync-note.ts';
@@ -89,19 +89,19 @@ export interface Alive {
   readonly born?: number;
   /** Partitions of which this node may lack data that former owners have, which were away ([GET-13]); left out if there are none. */
   readonly partial?: readonly Partition[];
-  /** The hash of the ring for which `partial` holds. Earlier builds leave it out. */
+  /** The hash of the ring for which `partial` holds. */
   readonly ring?: string;
   /** The prefixes that the node holds, in the order of their last use ([HOLD-1]); left out if there are none. */
   readonly holds?: readonly string[];
-  /** Those of `holds` that only a watch has begun ([HOLD-7]). Earlier builds leave it out. */
+  /** Those of `holds` that only a watch has begun ([HOLD-7]). */
   readonly watched?: readonly string[];
-  /** The last roll call, with its wall time in ms ([MEM-34]). Earlier builds leave it out. */
+  /** The last roll call, with its wall time in ms ([MEM-34]). */
   readonly roll?: { readonly at: number; readonly nodes: readonly Absence[] };
-  /** Which entries are synced ([SYNC-2]). Earlier builds leave it out. */
+  /** Which entries are synced ([SYNC-2]). */
   readonly synced?: SyncNote;
   /** Wall time in ms at which the node last had all writes of the other devices ([SYNC-14]); left out if it never had. */
   readonly heardAt?: number;
-  /** The prefixes with keys from other devices that the keeper may lack ([SYNC-17]). Earlier builds leave it out. */
+  /** The prefixes with keys from other devices that the keeper may lack ([SYNC-17]). */
   readonly secondHand?: readonly string[];
   /** At a keeper: the runs of which this disk has all writes, the latest first ([SYNC-12]). */
   readonly runs?: readonly string[];

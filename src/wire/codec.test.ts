@@ -85,7 +85,7 @@ describe('[NET-3] hostile bytes are a rejection, never an exception', () => {
   });
 });
 
-describe('[NET-5] fields that this build does not know', () => {
+describe('fields that this build does not know', () => {
   const unknown = {
     constructor: { seq: 2 },
     prototype: 1,

@@ -13,7 +13,7 @@ const digest = {
 };
 const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value));
 
-test('[MON-3] questions and answers arrive as they were, without fields of later builds', () => {
+test('[MON-3] questions and answers arrive as they were, without unknown fields', () => {
   expect(decodePayload(whatDoYouSee)).toEqual({ type: 'ask' });
   expect(decodePayload(encodeDigest(digest))).toEqual({ type: 'digest', digest });
   expect(decodePayload(bytesOf({ type: 'digest', digest: { ...digest, later: 1 }, later: 1 }))).toEqual({

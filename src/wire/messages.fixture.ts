@@ -241,7 +241,10 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   ),
   loaded: both(
     state,
-    fc.record({ type: type('loaded'), id: counter, key: keyArbitrary, others: brief }, { requiredKeys: ['type', 'id'] }),
+    fc.record(
+      { type: type('loaded'), id: counter, key: keyArbitrary, others: brief },
+      { requiredKeys: ['type', 'id'] },
+    ),
   ),
   'store-page': fc.record({
     type: type('store-page'),
@@ -282,6 +285,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   ),
   'prefix-watch': fc.record({
     type: type('prefix-watch'),
+    holds: fc.boolean(),
     id: counter,
     prefix: fc.oneof(fc.constant(''), keyArbitrary),
     lease: fc.integer({ min: 0, max: 60_000 }),
@@ -372,7 +376,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   compared: fc.record(
     {
       type: type('compared'),
-      needsRoots: fc.boolean(),
+      needsRoots: fc.constant(true as const),
       id: counter,
       uptime: ms,
       differ: fc.array(fc.record({ partition, branches: fc.array(hash, { minLength: 16, maxLength: 16 }) }), {

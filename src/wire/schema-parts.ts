@@ -34,7 +34,7 @@ export const uptime = v.pipe(v.number(), v.finite(), v.minValue(0));
 export const wallTime = v.pipe(v.number(), v.finite(), v.minValue(-8.64e15), v.maxValue(8.64e15));
 
 export const nodeId = v.pipe(v.string(), v.regex(/^[a-z2-7]{12}$/));
-/** A writer; from earlier builds, a node and one of its openings. */
+/** A writer. In old stored versions, it is a node and one of its openings. */
 export const actor = v.pipe(v.string(), v.regex(/^(?:[a-z2-7]{10}|[a-z2-7]{12}[0-9a-v]{6}\.\d{1,10})$/));
 export const hash = v.pipe(v.string(), v.regex(/^[0-9a-f]{0,32}$/));
 export const digest = v.pipe(v.string(), v.regex(/^[0-9a-f]{0,64}$/));
@@ -110,7 +110,7 @@ const spans = v.pipe(
   ),
 );
 
-/** Seconds that the room has run; -1 for entries of earlier builds. */
+/** Seconds that the room has run; -1 for a stored entry without dates. */
 export const seenAt = v.pipe(v.number(), v.safeInteger(), v.minValue(-1));
 
 export const seen = v.pipe(
@@ -205,7 +205,7 @@ export const ringConfig = v.pipe(
       tombstone: ms('tombstone'),
       reapMemory: ms('reapMemory'),
       removeAfter: ms('removeAfter'),
-      // Earlier builds know none of these.
+      // A stored event may lack these.
       outAfter: v.optional(ms('outAfter'), 0),
       probation: v.optional(ms('probation'), 0),
       heirAfter: v.optional(ms('heirAfter'), 0),

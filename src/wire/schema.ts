@@ -133,7 +133,13 @@ const direct = {
   ),
   load: message('load', { id, key, dots, stores: v.exactOptional(v.literal(true)) }),
   loaded: v.pipe(
-    message('loaded', { id, key: v.exactOptional(key), seen, live: siblings, others: v.exactOptional(v.object({ seen, live: versions })) }),
+    message('loaded', {
+      id,
+      key: v.exactOptional(key),
+      seen,
+      live: siblings,
+      others: v.exactOptional(v.object({ seen, live: versions })),
+    }),
     v.check((told) => isSound(told) && (told.others === undefined || isSound(told.others))),
   ),
   'store-page': message('store-page', { id, states: pagedStates, strict: v.boolean() }),
@@ -178,9 +184,8 @@ const direct = {
     prefix: keyOrNone,
     lease,
     shared: v.boolean(),
-    holds: v.exactOptional(v.boolean()),
+    holds: v.boolean(),
     checksums: v.exactOptional(checksums),
-    deltas: v.exactOptional(v.literal(true)),
   }),
   'prefix-changed': message('prefix-changed', {
     id,
@@ -258,7 +263,7 @@ const direct = {
   compared: message('compared', {
     id,
     uptime: v.exactOptional(uptime),
-    needsRoots: v.exactOptional(v.boolean()),
+    needsRoots: v.exactOptional(v.literal(true)),
     partial: v.exactOptional(partitions),
     differ: listOf(v.object({ partition, branches: listOf(hash, 16) }), limits.partitionsMax),
     foreign: partitions,
@@ -307,7 +312,7 @@ const direct = {
     id,
     digests: listOf(digest, REAPED_SHARDS),
     records: reapedRecords,
-    periods: v.exactOptional(reapedPeriods),
+    periods: reapedPeriods,
   }),
   unsynced: message('unsynced', { states: seenKeys, copies: seenKeys }),
   confirmed: message('confirmed', {
@@ -320,7 +325,7 @@ const direct = {
   'reaped-ack': message('reaped-ack', {
     id,
     differ: listOf(shard, REAPED_SHARDS),
-    summaries: v.exactOptional(periodSummaries),
+    summaries: periodSummaries,
     since: v.exactOptional(seenAt),
   }),
 };

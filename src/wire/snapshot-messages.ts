@@ -1,7 +1,7 @@
 /**
  * The payloads by which a tab reads a room's snapshots from its keeper ([DAY-4]). The invariant: each question says where to go on, so the
  * keeper remembers nothing, and a question may be repeated on another link.
- * Types and fields say `day` for a snapshot, as earlier builds expect.
+ * Types and fields say `day` for a snapshot.
  */
 import { parseJson } from './validation/parse.ts';
 import * as v from './validation/valibot.ts';
@@ -21,7 +21,7 @@ const question = v.object({
   day: v.optional(v.string()),
   key: v.optional(v.string()),
   from: v.optional(place),
-  /** The tab is about to restore, so the next change needs a snapshot ([DAY-1]). Earlier builds ignore it. */
+  /** The tab is about to restore, so the next change needs a snapshot ([DAY-1]). */
   restores: v.optional(v.boolean()),
   bytes: count,
 });

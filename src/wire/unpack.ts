@@ -12,13 +12,13 @@ import { limits } from '../core/limits.ts';
 import { listMax } from './schema-parts.ts';
 import { nameOf } from './short-field-names.ts';
 
-/** The deepest message is a list of keys: message, list, state, `seen`, one writer, spans. The rest is room for later builds. */
+/** The deepest message is a list of keys: message, list, state, `seen`, one writer, spans. */
 const maxDepth = 10;
 
 /** The messages of nodes take more than four bytes for each item. */
 const maxItems = limits.messageBytes / 4;
 
-/** The messages of this build have at most twelve. The rest is room for later builds. */
+/** Messages have far fewer. */
 const maxFields = 64;
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });

@@ -1,5 +1,5 @@
 /**
- * Mends histories from disks and from other builds ([RING-10]): invalid events are left out, and the rest stands. The
+ * Mends histories from disks and from peers ([RING-10]): invalid events are left out, and the rest stands. The
  * invariant: the result passes the schema of histories, so that each peer takes it, and equal histories give equal results.
  */
 

@@ -5,7 +5,6 @@
  * unreachable, and so how many copies a write should have.
  */
 import type { NodeId } from '../ids.ts';
-import type { Feature } from '../messages/protocol.ts';
 import type { Facts } from './facts.ts';
 
 export interface ReachSources {
@@ -19,7 +18,7 @@ export interface ReachSources {
     silentMs(node: NodeId): number;
     roundTrip(node: NodeId): number | undefined;
   };
-  readonly directLinks: { has(peer: NodeId): boolean; knows(peer: NodeId, feature: Feature): boolean };
+  readonly directLinks: { has(peer: NodeId): boolean };
   readonly crowd: { readonly isOn: boolean; readonly isVisitor: boolean; isOwnVisitor(peer: NodeId): boolean };
   readonly group: { readonly hub: NodeId | undefined; isQuiet(peer: NodeId): boolean };
   readonly gateways: { readonly usable: readonly NodeId[]; readonly routes: ReadonlyMap<NodeId, NodeId> };
@@ -54,9 +53,9 @@ export class Reach {
     return this.isDirect(node) && this.isUsable(node);
   }
 
-  /** Whether the peer knows the messages of a feature. False also behind a relay, where its protocol is unknown. */
-  knowsDirectly(peer: NodeId, feature: Feature): boolean {
-    return this.isDirect(peer) && this.#sources.directLinks.knows(peer, feature);
+  /** Like `isDirect`, but false for this node itself. */
+  isDirectPeer(node: NodeId): boolean {
+    return node !== this.#facts.self && this.isDirect(node);
   }
 
   /** The node itself if it is linked, else the gateway to it. */

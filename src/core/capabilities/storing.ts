@@ -25,8 +25,7 @@ export interface StoringSources {
 }
 
 /**
- * Whether the sender of a chunk relies on this node to pass it on. A repair from an earlier build does not count: this node would pass the chunk on
- * and delete it, and that build would then send it again.
+ * Whether the sender of a chunk relies on this node to pass it on. A repair does not count, since its sender keeps the chunk.
  */
 const isEntrusted = (origin: Origin): boolean =>
   origin.way === 'put' || origin.way === 'hint' || (origin.way === 'heir' && !origin.heldOnly);
@@ -105,7 +104,7 @@ export class Storing {
     return isOwed || !holds.covers(key) ? [] : 'hold';
   }
 
-  /** Earlier builds stored chunks as hints for the ring's owners. Chunks have no owners, so such a hint is loaded as an ordinary copy. */
+  /** A disk may have a chunk as a hint for the ring's owners. Chunks have no owners, so such a hint is loaded as an ordinary copy. */
   fromDisk(key: string, entry: OpenedEntry): OpenedEntry {
     return isChunk(key) ? { ...entry, hintFor: [] } : entry;
   }
@@ -126,8 +125,8 @@ export class Storing {
   }
 
   /**
-   * Whether this node's answer to a get may count towards R. A copy that it only holds does not ([HOLD-4]). Earlier builds ask the ring's owners for
-   * a chunk, but only a kept node can answer for all chunks.
+   * Whether this node's answer to a get may count towards R. A copy that it only holds does not ([HOLD-4]). Only a kept node can answer
+   * for all chunks.
    */
   countsInQuorum(key: string): boolean {
     return isChunk(key) ? this.#placement.isKept(this.#facts.self) : !this.#sources.replica.heldOnly.has(key);

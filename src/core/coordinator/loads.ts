@@ -11,23 +11,15 @@
 import type { Needs } from '../capabilities/needs.ts';
 import { lateAfter } from '../config.ts';
 import { dotName, type NodeId } from '../ids.ts';
+import type { Told } from '../message.ts';
 import type { Entrance } from '../replica/entrance.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { partsOf } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { WaitingValues } from '../replica/waiting-values.ts';
 import type { Answer, CallOwner } from '../step/calls.ts';
-import type { Told } from '../message.ts';
 import { covers } from '../version/seen.ts';
-import {
-  partOf,
-  type StatePart,
-  merge,
-  nothing,
-  sizeOf,
-  type VersionMetadata,
-  versionAt,
-} from '../version/state.ts';
+import { merge, nothing, partOf, type StatePart, sizeOf, type VersionMetadata, versionAt } from '../version/state.ts';
 import type { Answers } from './answers.ts';
 import type { HedgeBudget } from './hedging.ts';
 
@@ -134,7 +126,11 @@ export class Loads implements CallOwner {
     const askForRest = (found: StatePart, [node, ...others]: readonly NodeId[]): void => {
       const rest = versions.filter(({ dot }) => !covers(found.seen, dot));
       if (rest.length === 0 || node === undefined || !env.reach.isReadable(node)) return done(found);
-      this.ask(node, { key, versions: rest, done: (more) => askForRest({ ...found, ...more, ...merge(found, more) }, others) });
+      this.ask(node, {
+        key,
+        versions: rest,
+        done: (more) => askForRest({ ...found, ...more, ...merge(found, more) }, others),
+      });
     };
     const came = (found: StatePart): void => {
       if (found.live.length > 0) this.#store(key, found, peer);

@@ -14,7 +14,7 @@ import type { Message, MessageOf } from '../message.ts';
 import { partsOf } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import { newsOf } from '../version/seen.ts';
-import { metadataOf, statePartOf, sizeOf, versionAt } from '../version/state.ts';
+import { metadataOf, sizeOf, statePartOf, versionAt } from '../version/state.ts';
 
 interface Topic {
   /** The last state, and its number; 0 before the first. */

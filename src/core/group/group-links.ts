@@ -97,8 +97,7 @@ export class GroupLinks {
     const isGone = (keeper: NodeId): boolean =>
       now >= (this.#hubAt ?? now) + WAIT.hub ||
       (reach.isDirect(keeper) && now < this.#doubtedAt + this.#env.times.requestTimeout);
-    const isExpected = (keeper: NodeId): boolean =>
-      reach.isUsableDirectly(keeper) ? reach.knowsDirectly(keeper, 'groups') : !isGone(keeper);
+    const isExpected = (keeper: NodeId): boolean => reach.isUsableDirectly(keeper) || !isGone(keeper);
     return zone !== keeperZone && keepersOf(ring).some(isExpected);
   }
 

@@ -57,12 +57,10 @@ export class Group {
   /** Whether a link works to a keeper that has sent its list, or is about to. */
   get reachesHub(): boolean {
     const { ring, reach } = this.#env;
-    return keepersOf(ring).some((keeper) => reach.isUsable(keeper) && reach.knowsDirectly(keeper, 'groups'));
+    return keepersOf(ring).some((keeper) => reach.isUsable(keeper) && reach.isDirectPeer(keeper));
   }
 
-  /**
-   * Whether the ring has a keeper whose link or list is missing. A linked keeper of an earlier protocol does not count, since it never sends a list.
-   */
+  /** Whether the ring has a keeper whose link or list is missing. */
   get lacksHub(): boolean {
     const { ring, reach } = this.#env;
     return !this.isOn && (this.reachesHub || keepersOf(ring).some((keeper) => !reach.isDirect(keeper)));
@@ -84,12 +82,12 @@ export class Group {
 
   /** Whether this node and the peer are in one group, as its tabs or its hub. */
   includes(peer: NodeId): boolean {
-    return this.isHub ? this.#env.reach.knowsDirectly(peer, 'groups') : peer === this.hub || this.has(peer);
+    return this.isHub ? this.#env.reach.isDirectPeer(peer) : peer === this.hub || this.has(peer);
   }
 
   /** Like `includes`, but also true for a linked keeper whose list has not arrived yet. */
   expects(peer: NodeId): boolean {
-    return this.includes(peer) || (this.isKeeper(peer) && this.#env.reach.knowsDirectly(peer, 'groups'));
+    return this.includes(peer) || (this.isKeeper(peer) && this.#env.reach.isDirectPeer(peer));
   }
 
   /**

@@ -131,7 +131,7 @@ export class HubRole {
   #isTab(peer: NodeId): boolean {
     const { reach, ring } = this.#parts.env;
     const declines = this.#statuses.get(peer)?.group?.declines || ring.members.get(peer)?.zone === keeperZone;
-    return !declines && reach.isUsable(peer) && reach.knowsDirectly(peer, 'groups');
+    return !declines && reach.isUsable(peer) && reach.isDirectPeer(peer);
   }
 
   #newList(tabs: readonly NodeId[]): TabList {

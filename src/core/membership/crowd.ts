@@ -48,7 +48,7 @@ export class Crowd {
     this.#env = env;
   }
 
-  /** The tabs of a group need no gateways. Its members still are gateways for other tabs, such as those of earlier builds ([GROUP-9]). */
+  /** The tabs of a group need no gateways. Its members still are gateways for other tabs, such as those without a link to the keeper ([GROUP-9]). */
   get isOn(): boolean {
     return (
       this.#isLarge && (!this.#env.group.isOn || (this.#meetsOutsiders && this.#env.ring.members.has(this.#env.self)))

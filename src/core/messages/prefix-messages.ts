@@ -35,7 +35,7 @@ export interface SourceSummary {
   readonly checksum: number;
   /** Set if the source holds the prefix: the checksum of all its keys ([HOLD-3]). */
   readonly held?: number;
-  /** The exact checksum of the keys that the source holds, or else owns. Gateways and earlier builds leave it out. */
+  /** The exact checksum of the keys that the source holds, or else owns. Gateways leave it out. */
   readonly exact?: number;
   readonly completeness: Completeness;
 }
@@ -59,12 +59,10 @@ export type PrefixMessage =
       readonly prefix: string;
       readonly lease: number;
       readonly shared: boolean;
-      /** Whether the sender holds the prefix. An earlier build leaves it out, and compares only the keys that its source owns. */
-      readonly holds?: boolean;
-      /** The exact checksums of a holder, or their last 16 bits, for ranges of equal width. A new subscription begins with the keys that differ ([PREFIX-14]). */
+      /** Whether the sender holds the prefix. */
+      readonly holds: boolean;
+      /** The last 16 bits of a holder's exact checksums, for ranges of equal width. A new subscription begins with the keys that differ ([PREFIX-14]). */
       readonly checksums?: readonly number[];
-      /** Set if pushes may omit versions. An earlier watcher leaves it out, and an earlier relay drops it. */
-      readonly deltas?: true;
     }
   /**
    * The keys that have changed, or the answer to a `prefix-watch`. The source sends the next one only when the watcher has confirmed this one.
@@ -91,7 +89,7 @@ export type PrefixMessage =
       readonly states: readonly KeyedState[];
       /** Where the answer ends: for `list` the first bucket that it leaves out, for `keys` the number of keys that it answers. */
       readonly next: number;
-      /** With a list: the digest of the source's reaped set. An earlier build leaves it out. */
+      /** With a list: the digest of the source's reaped set. */
       readonly reaped?: string;
       /** Set if values are left out since another message has brought them. A watcher that still lacks them asks again ([NET-18]). */
       readonly spares?: true;

@@ -1,7 +1,7 @@
 /**
  * The format of the state that the keeper saves before it sleeps. Its main part is a *summary* of the room's hashes, so that the keeper can
  * wake and compare with its peers without loading every key (keeper/waking.ts). These are extra fields of the node's *note*, its one record
- * of metadata. Earlier builds ignore them, and drop them when they first write the note.
+ * of metadata.
  */
 import type { NodeId } from '../ids.ts';
 import type { Alive, Opened } from '../storage.ts';
@@ -28,9 +28,9 @@ export interface RoomSummary {
    * load its entries to expire any. Left out if no entry has a write that expires ([WAKE-2]).
    */
   readonly nextToExpire?: number;
-  /** The keys that have changed last, the oldest first. Earlier builds leave it out, and `nextToExpire` and `ranges` too. */
+  /** The keys that have changed last, the oldest first. A stored summary may lack it, and `nextToExpire` and `ranges` too. */
   readonly log?: readonly string[];
-  /** The digests of the reaped set's shards, and the linked peers that lack only its old records. Earlier builds leave it out. */
+  /** The digests of the reaped set's shards, and the linked peers that lack only its old records. A stored summary may lack it. */
   readonly reaped?: { readonly digests: readonly string[]; readonly spared: readonly NodeId[] };
   readonly prefixes: readonly PrefixSums[];
   readonly subscriptions: readonly SavedSubscription[];

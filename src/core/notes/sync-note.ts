@@ -17,7 +17,7 @@ export const RUNS_MAX = 128;
 
 export interface SyncNote {
   readonly by: SyncedBy;
-  /** The keeper's runs that have confirmed the synced keys ([SYNC-12]). Earlier builds leave it out. */
+  /** The keeper's runs that have confirmed the synced keys ([SYNC-12]). A stored note may lack it. */
   readonly runs?: readonly string[];
   /** The serials up to this one are synced, apart from those in `except`. An entry without a serial has 0. */
   readonly upTo: number;
@@ -30,7 +30,7 @@ export interface SyncNote {
 /** The nodes and runs whose confirmations made a node's keys synced. */
 export type SyncGrounds = Pick<SyncNote, 'by' | 'runs'>;
 
-/** Without a note, as in a database of an earlier build, any entry may have a write that no other device has. */
+/** Without a note, any entry may have a write that no other device has. */
 export function isUnsynced({ serial = 0 }: { readonly serial?: number }, note: SyncNote | undefined): boolean {
   if (note === undefined || serial > note.upTo) return true;
   const place = placeIn(note.except, (end) => end < serial);

@@ -24,11 +24,11 @@ const nameOf = (key: string, { dot }: VersionMetadata): string => `${dotName(dot
 
 export class CarriedValues {
   readonly #passages = new Map<NodeId, Map<string, Passage>>();
-  readonly #asksAgain: (peer: NodeId) => boolean;
+  readonly #isDirectPeer: (peer: NodeId) => boolean;
 
-  /** `asksAgain`: false for a peer of an older build, which would treat an omitted value as lost. */
-  constructor(asksAgain: (peer: NodeId) => boolean) {
-    this.#asksAgain = asksAgain;
+  /** `isDirectPeer`: false behind a relay, where no value is left out. */
+  constructor(isDirectPeer: (peer: NodeId) => boolean) {
+    this.#isDirectPeer = isDirectPeer;
   }
 
   /** A message goes to the peer, or has come from it. */
@@ -57,7 +57,7 @@ export class CarriedValues {
    */
   spare(peer: NodeId, key: string, version: VersionMetadata): boolean {
     const passage = this.#passageOf(peer, key, version);
-    if (passage === undefined || passage.isSpared || !this.#asksAgain(peer)) return false;
+    if (passage === undefined || passage.isSpared || !this.#isDirectPeer(peer)) return false;
     passage.isSpared = !this.isUnderWay(peer, key, version);
     return true;
   }

@@ -62,7 +62,7 @@ export class MeshRest {
     if (holds.count === 0 || crowd.isOn) return [];
     const usable = reach.linked().filter((peer) => reach.isUsable(peer));
     if ([self, ...usable].some((node) => ring.members.get(node)?.zone === keeperZone)) return [];
-    const peers = usable.filter((peer) => reach.knowsDirectly(peer, 'meshRest')).sort();
+    const peers = usable.filter((peer) => reach.isDirectPeer(peer)).sort();
     return peers.length > 2 ? [...peers.filter((peer) => peer > self), ...peers.filter((peer) => peer < self)] : [];
   }
 

@@ -39,7 +39,8 @@ export class Offers {
     const rest = needed.filter(({ dot }) => !versionAt(came, dot));
     const askFor = (lacking: readonly Told[]): void => {
       // Values that do not fit into memory go to the disk. They come without the clock, so they replace nothing yet.
-      if (!waiting.add(key, came)) entrance.enter(key, onlyVersions(offer, came), { way: reason, from, hintFor, strict });
+      if (!waiting.add(key, came))
+        entrance.enter(key, onlyVersions(offer, came), { way: reason, from, hintFor, strict });
       out.send(from, { type: 'lacking', id, dots: lacking.map(({ dot }) => dot) });
     };
     const lacking = rest.filter((version) => dotsInBoth([version], own.live).length === 0);

@@ -31,8 +31,8 @@ interface Parts {
   };
   /** The linked node that gets the messages for this one: itself, or a gateway in a crowd. */
   nextHop(node: NodeId): NodeId | undefined;
-  /** False for a peer of an older build, or behind a relay that may be one. This node may then not be told that long messages are on their way. */
-  knowsPacing(peer: NodeId): boolean;
+  /** False behind a relay. This node is then not told how far long messages have got on the relay's other link. */
+  isDirectPeer(peer: NodeId): boolean;
 }
 
 export class Pacing implements LinkPacing {
@@ -45,7 +45,7 @@ export class Pacing implements LinkPacing {
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.carried = new CarriedValues(parts.knowsPacing);
+    this.carried = new CarriedValues(parts.isDirectPeer);
   }
 
   /** Whether long messages are under way, in either direction. */
@@ -59,11 +59,11 @@ export class Pacing implements LinkPacing {
   }
 
   isOverdue(peer: NodeId, { id, dueAt, bytes = 0, isAck = false }: Wait): boolean {
-    const { env, nextHop, knowsPacing } = this.#parts;
+    const { env, nextHop, isDirectPeer } = this.#parts;
     if (env.now < dueAt) return false;
     if (!env.reach.isReadable(peer) || env.now >= dueAt + LONGEST_DELAY_MS) return true;
     const link = this.#links.get(nextHop(peer) ?? peer);
-    const unseenMs = knowsPacing(peer) ? 0 : bytes / SLOWEST;
+    const unseenMs = isDirectPeer(peer) ? 0 : bytes / SLOWEST;
     const transitMs = id === undefined ? 0 : (link?.transitOf(id) ?? 0);
     const answeredBy = dueAt + transitMs + unseenMs;
     return env.now >= answeredBy && (isAck || !link?.isBringing(answeredBy));

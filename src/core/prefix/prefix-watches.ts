@@ -114,7 +114,14 @@ export class PrefixWatches {
     }
     // No watch has this subscription any more, and the sender has missed its end. A lease of 0 cancels it again.
     if (message.type === 'prefix-changed')
-      this.#env.out.send(from, { type: 'prefix-watch', id: message.id, prefix: '', lease: 0, shared: false });
+      this.#env.out.send(from, {
+        type: 'prefix-watch',
+        id: message.id,
+        prefix: '',
+        lease: 0,
+        shared: false,
+        holds: false,
+      });
   }
 
   /** Runs the work, and tells the watch's owner. Does nothing if the watch has ended. */

@@ -254,14 +254,11 @@ export class Source {
     this.#renewedAt = now;
     this.#unansweredSince ??= now;
     this.needsCheck = true;
-    const checksums = this.#env.reach.knowsDirectly(this.node, 'shortChecksums')
-      ? this.opening?.map(shortened)
-      : this.opening;
+    const checksums = this.opening?.map(shortened);
     out.send(this.node, {
       type: 'prefix-watch',
       id: this.id,
       lease: this.#leaseMs,
-      deltas: true,
       ...this.#subscription,
       ...(checksums && { checksums }),
     });
@@ -269,7 +266,14 @@ export class Source {
 
   end(): void {
     if (this.#env.rest.isAsleep(this.node)) return;
-    this.#env.out.send(this.node, { type: 'prefix-watch', id: this.id, prefix: '', lease: 0, shared: this.isHome });
+    this.#env.out.send(this.node, {
+      type: 'prefix-watch',
+      id: this.id,
+      prefix: '',
+      lease: 0,
+      shared: this.isHome,
+      holds: false,
+    });
   }
 
   /** Confirms a page of changes, and notes what it says of the source. */

@@ -47,11 +47,11 @@ interface Subscriber {
   readonly node: NodeId;
   readonly id: number;
   readonly topic: Topic;
-  /** Whether it holds the prefix; undefined if it is of an earlier build. */
-  readonly holds: boolean | undefined;
+  /** Whether it holds the prefix. */
+  readonly holds: boolean;
   /** The checksums with which it has subscribed, until the first page has left ([PREFIX-14]). */
   checksums: readonly number[] | undefined;
-  /** Undefined if it gets whole states: it is this node, or of an earlier build. */
+  /** Undefined if it gets whole states: it is this node. */
   readonly known: KnownStates | undefined;
   /** The end of its lease. */
   until: number;
@@ -132,19 +132,17 @@ export class Subscriptions {
 
   toStore(): SavedSubscription[] {
     const all = [...this.#topics].flatMap(({ isShared, subscribers }) => (isShared ? [] : [...subscribers]));
-    return all.flatMap(
-      ({ node, id, topic: { prefix }, holds = false, known, since, seq, changed, unconfirmed, isDormant }) => {
-        const isUpToDate = since !== undefined && changed.size === 0 && unconfirmed === undefined;
-        return isUpToDate && known && !isDormant ? [{ node, id, prefix, holds, since, seq }] : [];
-      },
-    );
+    return all.flatMap(({ node, id, topic: { prefix }, holds, known, since, seq, changed, unconfirmed, isDormant }) => {
+      const isUpToDate = since !== undefined && changed.size === 0 && unconfirmed === undefined;
+      return isUpToDate && known && !isDormant ? [{ node, id, prefix, holds, since, seq }] : [];
+    });
   }
 
   /** No key has changed since `toStore`, so the subscriptions keep their `since`. */
   resume(saved: readonly SavedSubscription[]): void {
     const { now, times } = this.#env;
     for (const { node, since, seq, ...asked } of saved) {
-      const subscriber = this.#begin(node, { ...asked, shared: false, deltas: true });
+      const subscriber = this.#begin(node, { ...asked, shared: false });
       if (subscriber?.topic.feed.isReady)
         Object.assign(subscriber, { since, seq, until: now + times.watchLease, isBeginning: false, isDormant: true });
     }
@@ -196,7 +194,7 @@ export class Subscriptions {
   /** Undefined at a limit. */
   #begin(
     node: NodeId,
-    { id, prefix, shared, holds, checksums, deltas }: Omit<MessageOf<'prefix-watch'>, 'type' | 'lease'>,
+    { id, prefix, shared, holds, checksums }: Omit<MessageOf<'prefix-watch'>, 'type' | 'lease'>,
   ): Subscriber | undefined {
     const ofNode = this.#subscribers.get(node) ?? new Map<number, Subscriber>();
     const topic = ofNode.size < this.#env.limits.watches ? this.#topicOf(prefix, shared) : undefined;
@@ -207,7 +205,7 @@ export class Subscriptions {
       topic,
       holds,
       checksums,
-      known: deltas && node !== this.#env.self ? new KnownStates() : undefined,
+      known: node === this.#env.self ? undefined : new KnownStates(),
       until: 0,
       since: undefined,
       isBeginning: true,
@@ -307,14 +305,14 @@ export class Subscriptions {
   /**
    * The changed keys to push to the subscriber. The `held` ones, which this node has only as a holder, are normally left out: if each holder pushed
    * each write, a write would cost a message for each pair of tabs ([HOLD-8]). A watcher that has missed the owners' pushes finds those keys by the
-   * checksum, unless it is of an earlier build. This node's own hold needs no push, since it shares the replica.
+   * checksum. This node's own hold needs no push, since it shares the replica.
    */
   #toPush({ node, holds, topic }: Subscriber, keys: readonly string[], held: readonly string[]): readonly string[] {
     const isOwn = node === this.#env.self;
     if (isOwn && holds) return [];
     if (this.#env.group.inPlaceOfHub.includes(node)) return [...keys, ...held];
     // If this node holds only a part of the watched prefix, no checksum covers the keys.
-    return isOwn || holds === undefined || !this.#env.holds.covers(topic.prefix) ? [...keys, ...held] : keys;
+    return isOwn || !this.#env.holds.covers(topic.prefix) ? [...keys, ...held] : keys;
   }
 
   #changed(subscriber: Subscriber, keys: readonly string[]): void {
@@ -348,7 +346,7 @@ export class Subscriptions {
     if (seq === subscriber.since) subscriber.isBeginning = false;
     // A returning holder may have sent its own edits since the first page, whose checksums lack them. Send the next page at once, or the holder
     // would compare twice.
-    subscriber.isDue ||= subscriber.holds === true && seq === subscriber.since && subscriber.changed.size > 0;
+    subscriber.isDue ||= subscriber.holds && seq === subscriber.since && subscriber.changed.size > 0;
     this.#push(subscriber);
   }
 
@@ -395,7 +393,7 @@ export class Subscriptions {
 
   #awaitsImport({ node, holds, topic }: Subscriber): boolean {
     const { self, holds: own } = this.#env;
-    return holds === true && node !== self && this.#import.isUnderWay() && own.covers(topic.prefix);
+    return holds && node !== self && this.#import.isUnderWay() && own.covers(topic.prefix);
   }
 
   #newPage(subscriber: Subscriber): Page {
@@ -420,7 +418,7 @@ export class Subscriptions {
    * Which values a page leaves out. A holder also gets values by puts and repairs, so it is sent only short ones unasked, and none that has just
    * crossed the link in either direction.
    */
-  #namingFor({ node, holds = false }: Subscriber): Naming {
+  #namingFor({ node, holds }: Subscriber): Naming {
     const { limits } = this.#env;
     const { carried } = this.#env.pacing;
     return {
@@ -458,7 +456,7 @@ export class Subscriptions {
     const freeUplink = mayWait ? this.#uplink.begin(node) : undefined;
     let hasSpared = false;
     const spares: Naming['spares'] = (key, version) => {
-      const isSpared = holds === true && carried.spare(node, key, version);
+      const isSpared = holds && carried.spare(node, key, version);
       hasSpared ||= isSpared;
       return isSpared;
     };

@@ -17,7 +17,7 @@ import { digestOfRoots } from '../replica/merkle.ts';
 import { bytesOf } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import { keepersOf } from '../ring/kept.ts';
-import { type ChunksInTrees, type Holders, WINDOW } from './comparison.ts';
+import { type Holders, WINDOW } from './comparison.ts';
 import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
@@ -35,7 +35,6 @@ export class AntiEntropyAnswers {
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
   readonly #holders: Holders;
-  readonly #older: ChunksInTrees;
   /** The comparison of each keeper that waits for this node's prefix watches, and until when. */
   readonly #waiting = new Map<NodeId, { readonly message: MessageOf<'compare'>; readonly until: number }>();
   /** How many keys this node has sent because a peer asked for them. */
@@ -49,7 +48,6 @@ export class AntiEntropyAnswers {
     forgetting: Forgetting,
     pulls: Pulls,
     holders: Holders,
-    older: ChunksInTrees,
   ) {
     this.#env = env;
     this.#replica = replica;
@@ -58,7 +56,6 @@ export class AntiEntropyAnswers {
     this.#forgetting = forgetting;
     this.#pulls = pulls;
     this.#holders = holders;
-    this.#older = older;
   }
 
   /** Whether the answer needs more than the roots. */
@@ -153,11 +150,7 @@ export class AntiEntropyAnswers {
     const partialHere = this.#handOff.partial(
       roots.map(([partition]) => partition).filter((each) => env.placement.owns(each)),
     );
-    this.#env.out.send(
-      from,
-      { type: 'compared', id, differ, foreign, ...partialHere, ...(brief && { needsRoots: false }) },
-      write,
-    );
+    this.#env.out.send(from, { type: 'compared', id, differ, foreign, ...partialHere }, write);
   }
 
   /** Declines the comparison for now. A `compared` with `uptime` means "not yet", and the peer begins another comparison a little later. */
@@ -184,7 +177,6 @@ export class AntiEntropyAnswers {
       );
     });
     const planted = leaves.flatMap((leaf) => this.#replica.forest.keys(partition, leaf));
-    if (prefix === undefined) planted.push(...this.#older.chunksToList(from, partition, leaves));
     const isDurable = this.#replica.isDurable(partition);
     const all: string[] = [];
     for (const key of prefix === undefined ? new Set([...fresh, ...planted]) : this.#replica.names())

@@ -33,7 +33,6 @@ import { dateOf } from '../version/seen.ts';
 import { dotsInBoth, type KeyState, lacks, nothing, sizeOf } from '../version/state.ts';
 import { lacksDates } from '../version/writer-limit.ts';
 import {
-  type ChunksInTrees,
   type Comparison,
   type Exchange,
   exchangesOf,
@@ -73,7 +72,6 @@ export class AntiEntropy {
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
   readonly #holders: Holders;
-  readonly #older: ChunksInTrees;
   readonly #loader: Loader;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
@@ -93,7 +91,6 @@ export class AntiEntropy {
     forgetting: Forgetting,
     pulls: Pulls,
     holders: Holders,
-    older: ChunksInTrees,
     loader: Loader,
   ) {
     this.#loader = loader;
@@ -105,7 +102,6 @@ export class AntiEntropy {
     this.#forgetting = forgetting;
     this.#pulls = pulls;
     this.#holders = holders;
-    this.#older = older;
   }
 
   /** Compares with a peer as soon as that is possible. */
@@ -269,7 +265,7 @@ export class AntiEntropy {
   #compared(session: Comparison, { differ, foreign, partial = [], uptime, needsRoots }: MessageOf<'compared'>): void {
     // A `compared` with `uptime` means that the peer cannot compare yet: it is still forgetting expired deletions, or moving many keys.
     if (uptime !== undefined) return this.#putOff(session, this.#env.times.syncAgain);
-    if (session.isBrief && needsRoots !== false) {
+    if (session.isBrief && needsRoots) {
       this.#putOff(session, 0);
       // The digest differs, so the comparison begins again with all roots. But if this node has loaded its entries since it sent
       // the digest, the peer's prefix watches have most likely caught up from them, and a digest is tried once more ([WAKE-4]).
@@ -442,7 +438,7 @@ export class AntiEntropy {
   }
 
   #lacks(listed: Listed): boolean {
-    if (!this.#env.storing.hasOwners(listed.key)) return this.#older.wantsChunk(listed);
+    if (!this.#env.storing.hasOwners(listed.key)) return false;
     return this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed);
   }
 

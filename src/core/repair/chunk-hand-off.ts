@@ -1,8 +1,8 @@
 /**
  * The chunks of files have no owners and are in no Merkle tree, so anti-entropy does not move them. This file sends the chunks
  * that this node should not keep to a node that stores all files, and then drops them ([BLOB-10]).
- * These *owed* chunks are those without the mark `heldOnly`: the application has released them, they were left here for an
- * absent node, or the ring of an earlier build has placed them here.
+ * These *owed* chunks are those without the mark `heldOnly`: the application has released them, or they were left here for an
+ * absent node.
  *
  * The invariant: a node drops a chunk only when a node that stores all files has just committed its state. For a leaving node, any member
  * that stays is enough: that member passes the chunk on.

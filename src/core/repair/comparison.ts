@@ -8,12 +8,6 @@ import type { Listed } from '../message.ts';
 /** Keys that one comparison asks for at once. */
 export const WINDOW = 64;
 
-/** Peers with an older version of Tabring have the chunks of files in their Merkle trees: see older-builds.ts. */
-export interface ChunksInTrees {
-  chunksToList(peer: NodeId, partition: Partition, leaves: readonly number[]): string[];
-  wantsChunk(listed: Listed): boolean;
-}
-
 /**
  * Tells of other transfers. A comparison waits while this node fetches many keys of a prefix that it *holds* (stores in
  * full), or sends those of an import, since it would move the same keys a second time ([AE-11]).

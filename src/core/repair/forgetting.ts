@@ -56,9 +56,9 @@ export class Forgetting {
 
   /** The cutoff that has been applied to all entries. Undefined if any of them may need another pass. */
   get finishedUpTo(): number | undefined {
-    const { slices, limits } = this.#env;
+    const { slices } = this.#env;
     const isBusy = slices.isUnderWay('forget') || slices.isUnderWay('purge');
-    return isBusy || this.#replica.retention.writersMax !== limits.writersMax ? undefined : this.#oldest;
+    return isBusy ? undefined : this.#oldest;
   }
 
   /**
@@ -88,11 +88,6 @@ export class Forgetting {
   #skipTo(oldest: number): void {
     this.#oldest = oldest;
     this.#replica.retention.oldest = oldest;
-  }
-
-  /** Entries may have too many writers now, so `catchUp` looks at all of them again. */
-  writerLimitFell(): void {
-    this.#oldest = undefined;
   }
 
   /** Storage was opened, or takes writes again. It may have refused the writes of the last pass, so that pass is repeated. */

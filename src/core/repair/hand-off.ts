@@ -334,7 +334,7 @@ export class HandOff {
    */
   toCompare(peer: NodeId): Partition[] {
     const { self, ring } = this.#env;
-    // Between a kept node and a tab, the kept node begins. Tabs of all builds rely on that.
+    // Between a kept node and a tab, the kept node begins.
     const isFirst = this.#isKept === this.#env.placement.isKept(peer) ? self < peer : this.#isKept;
     const begins = this.#unaware.delete(peer) || isFirst;
     const isBehindHub = this.#env.group.bringsKeysOf(peer);

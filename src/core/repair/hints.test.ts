@@ -3,6 +3,7 @@ import { defaultOptions } from '../config.ts';
 import { limits } from '../limits.ts';
 import { RingNode } from '../node.ts';
 import { Outgoing } from '../pacing/outgoing.ts';
+import { Pacing } from '../pacing/pacing.ts';
 import { asHint, open } from '../replica/opened.fixture.ts';
 import { Replica } from '../replica/replica.ts';
 import { ValueReader } from '../replica/value-reader.ts';
@@ -37,7 +38,7 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
   ];
   const opened = { storeId: self, epoch: 1, history, entries: [] };
   node.step(1, { type: 'opened', opened });
-  node.step(2, { type: 'peer-up', peer: back, protocol: 9 });
+  node.step(2, { type: 'peer-up', peer: back });
   const replica = new CountingReplica(parts.env.out, limits);
   open(replica, opened);
   // Keys of which the other two are the owners.
@@ -49,7 +50,9 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
     replica.ended(replica.merge(key, state, asHint([owner])) ?? 0, true, 0);
     parts.env.out.take(0);
   }
-  const { env, pacing } = parts;
+  const { env } = parts;
+  // As behind a relay, the node does not see the progress of its messages.
+  const pacing = new Pacing({ env, nextHop: (peer) => peer, isDirectPeer: () => false });
   const refusing = new RefusingPeers(env);
   const outgoing = new Outgoing({
     uplink: { longestFor: () => Number.POSITIVE_INFINITY, begin: () => () => undefined },
@@ -63,7 +66,9 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
   });
   const sent = (): number[] => {
     outgoing.stepped();
-    return env.out.take(0).sends.flatMap(({ message }) => (message.type === 'store' || message.type === 'offer' ? [message.id] : []));
+    return env.out
+      .take(0)
+      .sends.flatMap(({ message }) => (message.type === 'store' || message.type === 'offer' ? [message.id] : []));
   };
   return { node, replica, sent, outgoing, delivery: new Hints(env, replica, outgoing, refusing) };
 }
@@ -116,7 +121,7 @@ test('[HINT-1] a hint of several messages stays until the last is acknowledged, 
   expect(replica.hints.size).toBe(0);
 });
 
-test('[HINT-1] [NET-1] a large copy on its way to an older build is not sent again before it can have come', () => {
+test('[HINT-1] [NET-1] a large copy on its way through a relay is not sent again before it can have come', () => {
   const { node, sent, outgoing, delivery } = setUp([{ key: 'large', owner: back, size: 1_000_000 }]);
   const { requestTimeout } = defaultOptions.times;
   const again = (at: number): number => {

@@ -17,7 +17,6 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { RoomSummary } from '../notes/keeper-note.ts';
-import { shardOf } from '../replica/reaped-set.ts';
 import type { Replica } from '../replica/replica.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import { REAPED_SHARDS } from '../storage.ts';
@@ -195,10 +194,10 @@ export class ReapedAntiEntropy {
   }
 
   #answer(from: NodeId, message: MessageOf<'reaped'>): void {
-    const { id, digests, records, periods = [] } = message;
+    const { id, digests, records, periods } = message;
     const { reaped } = this.#replica;
     const { isCatchingUp, watches } = this.#neighbours;
-    // Records wait while held keys are still arriving. Older versions of Tabring record replaced writes as deleted.
+    // Records wait while held keys are still arriving. A stored set may have replaced writes as deleted ones ([REAP-11]).
     // Such a record would remove an item from a list until the write that replaced it arrives ([REAP-7]).
     // After a cut, the sender may still be a suspect here, and no hold has asked it for keys yet.
     const { holds, reach } = this.#env;
@@ -230,19 +229,16 @@ export class ReapedAntiEntropy {
     if (ack.differ.length === 0) return this.#end(from, digests);
     if (this.#owesWrites) return;
     const round = request.round ?? this.#beginRound(from, ack);
-    const records = request.round ? round.answered(ack.summaries ?? []) : round.begin();
+    const records = request.round ? round.answered(ack.summaries) : round.begin();
     if (records.length + round.periods.length > 0) this.#send(from, { digests, round }, records);
     else this.#end(from, digests);
   }
 
-  #beginRound(peer: NodeId, { differ, summaries, since }: MessageOf<'reaped-ack'>): ReapedRound {
+  #beginRound(peer: NodeId, { since }: MessageOf<'reaped-ack'>): ReapedRound {
     const { limits, now, random } = this.#env;
     if (!this.#metAt.has(peer)) this.#metAt.set(peer, now);
     let records = this.#replica.reaped.oldestFirst;
-    if (summaries === undefined) {
-      // A peer of an earlier build compares no periods, so it gets all records of the shards that differ.
-      records = records.filter(([fingerprint]) => differ.includes(shardOf(fingerprint)));
-    } else if (records.length > SMALL_SET && this.#maySpare(peer)) {
+    if (records.length > SMALL_SET && this.#maySpare(peer)) {
       records = records.filter(([, at]) => since !== undefined && at >= since);
       this.#spared.add(peer);
     }

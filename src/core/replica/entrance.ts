@@ -58,7 +58,7 @@ export class Entrance {
   #load(key: string, entry: OpenedEntry): number | undefined {
     const { env, replica, serials } = this.#parts;
     serials.loaded(key, replica.load(key, env.storing.fromDisk(key, entry)));
-    // Entries that an older version of Tabring has stored have no dates, and get the present one.
+    // A stored entry without dates gets the present one.
     return replica.date(key, env.clocks.second);
   }
 

@@ -37,8 +37,8 @@ export const noJump: Jump = { from: Number.POSITIVE_INFINITY, by: 0 };
 export class Retention {
   /** Keys that were deleted before this second are forgotten ([DEL-2]). */
   oldest = Number.NEGATIVE_INFINITY;
-  /** How many writers an entry keeps. The limit is higher while a peer with an older version of Tabring is linked ([VER-5], [VER-27]). */
-  writersMax: number;
+  /** How many writers an entry keeps ([VER-5]). */
+  readonly writersMax: number;
   readonly #reaped: ReapedSet;
   /**
    * The sightings merged since the node's start or its last long stall. If the room's time then jumps by the length of that

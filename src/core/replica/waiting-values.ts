@@ -4,8 +4,9 @@
  *
  * The invariant: nothing here is stored or acknowledged. So any value may be forgotten, and is then asked for again.
  */
-import type { Limits } from '../limits.ts';
+
 import { dotName } from '../ids.ts';
+import type { Limits } from '../limits.ts';
 import type { Told } from '../message.ts';
 import { dotsInBoth, sizeOf, type Version } from '../version/state.ts';
 

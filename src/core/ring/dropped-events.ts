@@ -23,7 +23,7 @@ export const DEPARTURES_REMEMBERED = 256;
 /** The last leave or removal of each node, also if the node has joined again since. */
 export function departuresOf(history: MembershipHistory): Departures {
   const checkpoint = checkpointOf(history);
-  // A checkpoint of an earlier build has no tombstones: nothing is known of the events in it.
+  // A stored checkpoint may have no tombstones. Then nothing is known of the events in it.
   const folded = checkpoint?.departures ?? { after: checkpoint?.stamp[0] ?? 0, nodes: [] };
   const lamports = new Map(folded.nodes);
   for (const event of history) {

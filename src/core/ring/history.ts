@@ -65,7 +65,7 @@ export interface Checkpoint {
   /** Digest of the prefix, and how many events it had. */
   readonly digest: string;
   readonly folded: number;
-  /** The lamport of the first event: when the room was founded, by wall time. Earlier builds leave it out. */
+  /** The lamport of the first event: when the room was founded, by wall time. A stored checkpoint may lack it. */
   readonly since?: number;
   /** The settings as the founder chose them. Partitions are always assigned by this `n` (claim.ts), even after a change of the settings. */
   readonly partitions: number;
@@ -84,7 +84,7 @@ export interface Checkpoint {
   readonly out?: readonly NodeId[];
   /** For each partition the place of its owner in `members`. */
   readonly owners: readonly number[];
-  /** Earlier builds leave it out. It is no part of any digest, so that their digests still equal this build's. */
+  /** A stored checkpoint may lack it. It is no part of any digest, so that such a checkpoint equals its later copies. */
   readonly departures?: Departures;
   /** The members that are regulars ([MEM-32]). Like `departures`, it is no part of any digest. */
   readonly regulars?: readonly NodeId[];
@@ -276,6 +276,6 @@ function configText(event: ConfigEvent): string {
 /** In a fixed order: an object from a peer or from disk may have another one. */
 export function timesOf({ times }: ConfigEvent): readonly number[] {
   const all = ringTimeNames.map((name) => times[name]);
-  // If the times that earlier builds do not have are all 0, the digest is the same as theirs.
+  // A stored event may have only the first six times, and the digests of stored checkpoints cover it in that form.
   return all.slice(6).some((ms) => ms > 0) ? all : all.slice(0, 6);
 }

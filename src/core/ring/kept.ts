@@ -1,8 +1,7 @@
 /**
  * Tells which members are kept nodes, and which of those are keepers. They keep data available while all tabs are closed ([KEEP-1]).
  *
- * A member is marked as kept by a prefix of its zone's name. So the membership history needs no new kind of event, and nodes of earlier
- * protocols store it, pass it on, and compute the same preference lists.
+ * A member is marked as kept by a prefix of its zone's name. So the membership history needs no kind of event for it.
  */
 import type { NodeId } from '../ids.ts';
 import type { Ring } from './fold.ts';

@@ -29,7 +29,7 @@ const GRACE_MS = 100;
 const LONGEST_GRACE_MS = 1000;
 /** In ms, between two rounds over all keys while a witness lacks some. Each key adds `perKey`. */
 const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
-/** In ms, between two rounds for a witness that answers no questions, such as one of an earlier build. Each round sends it the values. */
+/** In ms, between two rounds for a witness that answers no questions, such as the keeper behind a gateway. Each round sends it the values. */
 const REFILL_PAUSE_MS = 10_000;
 /** With more unsynced keys than this, a new witness is asked before any is sent, since it may have them already. */
 const FEW_KEYS = 256;

@@ -13,7 +13,7 @@ import { TrustedRuns } from './keeper-runs.ts';
 
 export class Devices {
   readonly #env: Needs<'reach'>;
-  /** The zone in the last `status` of each linked peer. An earlier build names none. */
+  /** The zone in the last `status` of each linked peer. A node without a sync state names none. */
   readonly #said = new Map<NodeId, string | undefined>();
   /** A keeper that is still in the ring, though its server no longer has the room. */
   #lostKeeper: NodeId | undefined;
@@ -69,7 +69,7 @@ export class Devices {
     return this.#said.get(peer) !== undefined;
   }
 
-  /** Whether the witness will never answer `unsynced`: it is of an earlier build, or it is the keeper behind a gateway. */
+  /** Whether the witness will never answer `unsynced`: it has no sync state, or it is the keeper behind a gateway. */
   neverAnswers(witness: NodeId): boolean {
     if (this.#said.has(witness)) return !this.answers(witness);
     return witness === this.by && !this.#env.reach.linked().includes(witness);

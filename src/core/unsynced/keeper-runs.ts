@@ -16,7 +16,7 @@ import type { KeeperNote } from '../notes/keeper-note.ts';
 import { RUNS_MAX } from '../notes/sync-note.ts';
 import { keeperZone } from '../ring/kept.ts';
 
-/** Stands for any run of a keeper of an earlier build, and for the runs that an earlier build has not noted. */
+/** Stands for any run of a keeper that names none, and for the runs that a stored note lacks. */
 const UNNAMED = [''];
 
 /** For how many peers the keeper remembers runs, and how many for each. One run is too few: a tab may close before it has saved the latest name. */

@@ -76,7 +76,7 @@ export class SecondHand implements CallOwner {
     return this.#parts.unsynced.isOn && this.#parts.devices.by !== 'devices';
   }
 
-  /** Reads the note. That of an earlier build does not say where chunks came from, so all chunks are then in doubt. */
+  /** Reads the note. If it does not say where chunks came from, all chunks are in doubt. */
   opened(alive: Alive | undefined): void {
     this.#opened = alive ? (alive.secondHand ?? [allChunks]) : [];
   }

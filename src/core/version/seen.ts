@@ -20,7 +20,7 @@ export type Sighting = readonly [actor: Actor, at: number, spans: readonly numbe
 /** Sorted by writer, each once. */
 export type Seen = readonly Sighting[];
 
-/** The time of entries from an earlier build, which noted none. */
+/** The time of a stored entry that has no dates. */
 export const UNDATED = -1;
 
 const noSpans: readonly number[] = [];

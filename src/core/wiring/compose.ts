@@ -3,7 +3,6 @@
  * The invariant: a part is given only the dependencies that it needs.
  */
 
-import { WaitingValues } from '../replica/waiting-values.ts';
 import { BusyTime } from '../batching/busy-time.ts';
 import type { NodeOptions } from '../config.ts';
 import { Bulk } from '../coordinator/bulk.ts';
@@ -65,7 +64,6 @@ import { FreeSpace } from '../repair/free-space.ts';
 import { HandOff } from '../repair/hand-off.ts';
 import { Hints } from '../repair/hints.ts';
 import { Inheritance } from '../repair/inheritance.ts';
-import { OlderBuilds } from '../repair/older-builds.ts';
 import { PullAnswers } from '../repair/pull-answers.ts';
 import { Pulls } from '../repair/pulls.ts';
 import { ReapedAntiEntropy } from '../repair/reaped-anti-entropy.ts';
@@ -78,6 +76,7 @@ import { PageAnswers } from '../replica/page-answers.ts';
 import { Replica } from '../replica/replica.ts';
 import { ReplicaAnswers } from '../replica/replica-answers.ts';
 import { ValueReader } from '../replica/value-reader.ts';
+import { WaitingValues } from '../replica/waiting-values.ts';
 import type { CallOwner, PeerPurpose } from '../step/calls.ts';
 import { Confirmations } from '../unsynced/confirmations.ts';
 import { Devices } from '../unsynced/devices.ts';
@@ -132,7 +131,7 @@ export function compose(options: NodeOptions) {
     refusing,
     stateOf: (key) => unsynced.stateOf(key),
     isAwaited: (key) => unsynced.keys.has(key),
-    takesOffers: (peer) => env.reach.knowsDirectly(peer, 'pacing'),
+    takesOffers: (peer) => env.reach.isDirectPeer(peer),
   });
   const answers = new ReplicaAnswers(env, replica, entrance, values, handOff);
 
@@ -225,7 +224,6 @@ export function compose(options: NodeOptions) {
     holds,
     runs: peers.runs,
   });
-  const olderBuilds = new OlderBuilds({ env, replica, forgetting });
   const hints = new Hints(env, replica, outgoing, refusing);
   const pulls: Pulls = new Pulls(env, replica, handOff, {
     entrance,
@@ -240,28 +238,8 @@ export function compose(options: NodeOptions) {
     },
     awaits: (peer) => prefixWatches.awaits(peer),
   };
-  const antiEntropy = new AntiEntropy(
-    env,
-    replica,
-    outgoing,
-    handOff,
-    refusing,
-    forgetting,
-    pulls,
-    holders,
-    olderBuilds,
-    loader,
-  );
-  const antiEntropyAnswers = new AntiEntropyAnswers(
-    env,
-    replica,
-    outgoing,
-    handOff,
-    forgetting,
-    pulls,
-    holders,
-    olderBuilds,
-  );
+  const antiEntropy = new AntiEntropy(env, replica, outgoing, handOff, refusing, forgetting, pulls, holders, loader);
+  const antiEntropyAnswers = new AntiEntropyAnswers(env, replica, outgoing, handOff, forgetting, pulls, holders);
   const freshness: Freshness = new Freshness({
     env,
     isOn: unsynced.isOn,
@@ -351,7 +329,6 @@ export function compose(options: NodeOptions) {
     presence: new PresenceExchange(env, peers.detector),
     forgetting,
     waking,
-    olderBuilds,
     reapedAntiEntropy,
     hints,
     antiEntropy,
@@ -391,7 +368,7 @@ function composePeers(env: Environment, uptime: Uptime) {
   const pacing = new Pacing({
     env,
     nextHop: (node) => env.reach.nextHop(node),
-    knowsPacing: (peer) => env.reach.knowsDirectly(peer, 'pacing'),
+    isDirectPeer: (peer) => env.reach.isDirectPeer(peer),
   });
   const rest = new Rest({
     env,

@@ -312,7 +312,6 @@ export class Reactions {
     detector.down(peer);
     this.#parts.pacing.lost(peer);
     this.#parts.reapedAntiEntropy.peerDown(peer);
-    this.#parts.olderBuilds.peerDown(peer);
     for (const part of [membership, crowd, topics, devices, runs, uptime, this.#parts.listedPeers]) part.lost(peer);
     this.#parts.confirmations.peerChanged(peer);
     this.#parts.subscriptions.lost(peer);

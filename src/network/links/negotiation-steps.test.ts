@@ -9,7 +9,7 @@ test('the steps of a connection pass, in their order', () => {
   expect(parseSteps(JSON.stringify(steps))).toEqual(steps);
 });
 
-test('[NET-5] fields of a later build are left out', () => {
+test('unknown fields are left out', () => {
   const later = [
     { ...offer, later: 1 },
     { ...candidate, later: 1, candidate: { ...candidate.candidate, usernameFragment: 'x' } },

@@ -110,7 +110,7 @@ describe('[SIG-1] introductions over links', () => {
   });
 });
 
-describe('[NET-5] payloads of a later build', () => {
+describe('[NET-5] payloads of another protocol', () => {
   test('unknown fields are left out', () => {
     const { is, world } = introductions();
     const later = { ...signal, later: 1 };

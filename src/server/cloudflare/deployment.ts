@@ -5,7 +5,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
-/** Raise it if the last release would misread an attachment. Those of 1.6.0 and earlier have format 1 without a stamp. */
+/** Raise it if the last release would misread an attachment. */
 const format = 1;
 
 /** The part of each attachment that all builds can read. */
@@ -44,7 +44,7 @@ export class Deployment {
     return this.#version ?? digestOf(String(admit));
   }
 
-  /** For a socket that the Worker of this name has admitted. A Worker of 1.6.0 or earlier gives no name. */
+  /** For a socket that the Worker of this name has admitted. */
   stamp(worker = ''): Stamp {
     if (this.#version !== undefined) return { format, admittedBy: worker };
     isolate ??= crypto.randomUUID();
