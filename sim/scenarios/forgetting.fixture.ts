@@ -33,7 +33,7 @@ export const recordsOn = ({ disk }: Host): number =>
 /** Adds records of no key to the host's reaped set. */
 export function addRecords(host: Host, from: Host, name: string, count: number, date = 0): void {
   const records = Array.from({ length: count }, (_, at): Sighting => [digest(`${name} ${at}`), date, [1, 1]]);
-  host.feed({ type: 'message', from: from.id, message: { type: 'reaped', id: 0, digests: [], records } });
+  host.feed({ type: 'message', from: from.id, message: { type: 'reaped', id: 0, digests: [], periods: [], records } });
 }
 
 /** Gives the host the records that an earlier build makes of the key's overwrites, and waits until its entry has forgotten them. */

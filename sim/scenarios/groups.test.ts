@@ -181,7 +181,8 @@ test('[GROUP-9] a tab without a link to the keeper exchanges edits with the othe
   const tab = club.last;
   const outsider = club.world.addHost();
   club.cut([outsider], [club.keeper], 'wall');
-  club.restart(outsider);
+  club.world.start(outsider);
+  club.until(() => outsider.joined, 'the tab to open');
   club.lists.set(outsider, holder(club, outsider));
   club.put(outsider, 'todo/a', 'tea');
   club.put(tab, 'todo/b', 'milk');

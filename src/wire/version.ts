@@ -5,4 +5,4 @@
 export const protocol = 13;
 
 /** A hash of this protocol's schemas, which `tests/repository/formats.test.ts` holds against the code. */
-export const protocolHash = '7d900b7e0af8df96';
+export const protocolHash = 'a5d5e8b84c2735bf';

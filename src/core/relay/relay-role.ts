@@ -48,7 +48,7 @@ export class RelayRole {
    * room, or their answers ([CROWD-3]).
    */
   forward(from: NodeId, to: NodeId, message: Relayed): void {
-    const isInGroup = this.#env.group.isHub && [from, to].every((node) => this.#direct.knows(node, 'groups'));
+    const isInGroup = this.#env.group.isHub && [from, to].every((node) => this.#direct.has(node));
     const mayPass = isInGroup || isVisitorMessage(message) ? this.#direct.has(to) : this.#announced.get(from)?.has(to);
     if (mayPass) this.#env.out.send(to, { type: 'relay', from, message });
     // The sender pings along a route that this member does not have, so it has missed an update. It gets its routes again.

@@ -2,7 +2,7 @@
  * Turns an exported copy of a key back into puts, one for each sibling, as an import needs them ([COPY-1]). Each put keeps the name (dot) of
  * its original write. So the copy merges as a replica would: newer data stays, and deletions hold.
  *
- * The invariant: each write is a part of the state that is true by itself ([VER-4]). So the writes may arrive in any order, and a missing
+ * The invariant: each write is a part of the state that is true by itself. So the writes may arrive in any order, and a missing
  * write costs no other version.
  */
 import type { Dot } from '../ids.ts';
