@@ -426,6 +426,117 @@ test('[APP-6] of 30 notes, a new one is in view, and a double click deletes one'
   await expect(page.getByRole('button', { name: 'Undo delete' })).toBeVisible();
 });
 
+for (const template of ['list', 'board'])
+  test(`[APP-30] [INIT-6] ${template}: a blank title is refused, and a double click presses once`, async ({
+    init,
+    ring,
+  }) => {
+    using server = await start(await init(template));
+    const [{ page }] = await ring.open(1, { url: `${server.url}/` });
+    const items = page.getByRole('checkbox');
+    for (const title of ['tea', '  ', 'rum', 'salt']) {
+      await page.getByLabel(/^New (item|card)$/).fill(title);
+      await press(page, 'Add');
+      if (title !== '  ') await expect(page.getByLabel(/^New (item|card)$/)).toHaveValue('');
+    }
+    await expect(items).toHaveCount(3);
+    await page.getByRole('button', { name: 'Delete' }).first().dblclick();
+    await expect(page.locator('#undo')).toContainText('Deleted “tea”');
+    await expect(items).toHaveCount(2);
+    await page.getByRole('button', { name: 'Room', exact: true }).dblclick();
+    await expect(page.getByRole('dialog')).toBeVisible();
+    if (template === 'list') return;
+
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Like' }).first().dblclick();
+    await expect(page.getByRole('button', { name: 'Like (2)' })).toBeVisible();
+    const field = page.getByLabel('Title').first();
+    await field.focus();
+    for (const text of ['r', ' ']) await field.fill(text);
+    await field.blur();
+    await expect(field).toHaveValue('rum');
+  });
+
+test('[INIT-6] the list edits the text of an item, while another device checks it', async ({ init, ring }) => {
+  using server = await start(await init('list'));
+  const { complaints, prepare } = listen();
+  const [ada] = await ring.open(1, { url: `${server.url}/`, prepare });
+  const [ben] = await ring.open(1, { url: ada.page.url(), prepare });
+  await ring.agreed();
+  const field = ada.page.getByRole('textbox', { name: 'Title' });
+  const titleOf = (page: Page) => page.locator('li label');
+  await ada.page.getByLabel('New item').fill('tea');
+  await press(ada.page, 'Add');
+
+  await press(ada.page, 'Edit');
+  await field.fill(' ');
+  await field.press('Enter');
+  await expect(field).toBeFocused();
+  await field.fill('green tea');
+  await ben.page.getByRole('checkbox').check();
+  await expect(ada.page.locator('[type=checkbox]')).toBeChecked();
+  expect(await misfitsOf(ada.page)).toEqual([]);
+  await field.press('Enter');
+  await expect(titleOf(ben.page)).toHaveText('green tea');
+  await expect(ada.page.getByRole('button', { name: 'Edit' })).toBeFocused();
+
+  for (const [text, key, title] of [
+    ['rum', 'Escape', 'green tea'],
+    ['', 'Tab', 'green tea'],
+    ['black tea', 'Tab', 'black tea'],
+  ] as const) {
+    await press(ada.page, 'Edit');
+    await field.fill(text);
+    await field.press(key);
+    await expect(field).toBeHidden();
+    for (const { page } of ring.tabs) await expect(titleOf(page)).toHaveText(title);
+  }
+
+  await press(ada.page, 'Edit');
+  await field.fill('too late');
+  await press(ben.page, 'Delete');
+  await expect(ada.page.getByRole('listitem')).toHaveCount(0);
+  expect(complaints).toEqual([]);
+});
+
+test('[INIT-6] the poll refuses a blank question, and counts one vote for all tabs of a device', async ({
+  init,
+  ring,
+}) => {
+  using server = await start(await init('poll'));
+  const [one] = await ring.open(1, { url: `${server.url}/` });
+  const two = await ring.openIn(one.page.context(), { url: one.page.url() });
+  await ring.agreed();
+  const counts = one.page.locator('fieldset strong');
+  await two.page.getByRole('radio', { name: 'Too slow' }).check();
+  await expect(counts).toHaveText(['1', '0', '0']);
+  await one.page.getByRole('radio', { name: 'Too fast' }).check();
+  await expect(two.page.getByRole('radio', { name: 'Too fast' })).toBeChecked();
+  await expect(counts).toHaveText(['0', '0', '1']);
+
+  await test.step('a vote under the id of a tab counts, until that tab votes again', async () => {
+    const script = `tabring.get('vote/' + tabring.view().self.zone)
+      .then(({ values }) => tabring.put('vote/' + tabring.view().self.id, values[0]))`;
+    await one.page.evaluate(script);
+    await expect(counts).toHaveText(['0', '0', '2']);
+    await one.page.getByRole('radio', { name: 'Just right' }).check();
+    await expect(counts).toHaveText(['0', '1', '0']);
+  });
+
+  await one.page.getByText('Ask a new question').click();
+  for (const [question, choices] of [
+    ['  ', 'Yes'],
+    ['Rum?', ' \n '],
+    [' Tea? ', 'Yes'],
+  ] as const) {
+    await expect(one.page.locator('#question')).toHaveText('How is the pace today?');
+    await one.page.getByRole('textbox', { name: 'Question' }).fill(question);
+    await one.page.getByRole('textbox', { name: 'Choices' }).fill(choices);
+    await press(one.page, 'Ask');
+  }
+  await expect(two.page.locator('#question')).toHaveText('Tea?');
+});
+
 test('[YJS-1] the notes store what they show, whatever line ends a text has', async ({ init, ring }) => {
   using server = await start(await init('notes'));
   const [{ page, store }] = await ring.open(1, { url: `${server.url}/` });

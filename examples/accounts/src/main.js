@@ -103,7 +103,7 @@ async function change(path, fields, message) {
 onAccount(followAccount);
 
 if (user) {
-  onSubmit('#add', ({ title }) => lists.get(shown).add(title));
+  onSubmit('#add', ({ title }) => lists.get(shown).add(title.trim()));
   onSubmit('#share', ({ guest }) => change('share', { guest }, `${guest} can now open your list.`));
   onSubmit('#unshare', ({ guest }) => change('unshare', { guest }, `${guest} can no longer open your list.`));
   onSubmit('#renew', () => change('renew', { secret: lists.get(user).options.secret }).then(() => leave()));

@@ -4,6 +4,7 @@ import { useCollection, usePresence, useStore, useUserName } from 'tabring/react
 import * as v from 'valibot';
 import { Photo, photoSchema } from './photo.tsx';
 import { byPosition, migrate, positionAt } from './positions.ts';
+import { Title } from './title.tsx';
 import { useUndoOffer } from './undo.tsx';
 
 const schema = v.object({
@@ -41,7 +42,7 @@ export function Board({ options, onOpen }: Props) {
   const add = (form: FormData) => {
     undo.forget();
     const position = positionAt(positions, rows.length);
-    void cards.set(cards.newId(), { title: String(form.get('title')), done: false, likes: 0, position });
+    void cards.set(cards.newId(), { title: String(form.get('title')).trim(), done: false, likes: 0, position });
   };
   const like = (id: string) => {
     undo.forget();
@@ -75,7 +76,15 @@ export function Board({ options, onOpen }: Props) {
       </div>
       {cards.error !== undefined && <p role="alert">{String(cards.error)}</p>}
       <form action={add}>
-        <input name="title" aria-label="New card" placeholder="What needs to be done?" autoComplete="off" required />
+        <input
+          name="title"
+          aria-label="New card"
+          placeholder="What needs to be done?"
+          autoComplete="off"
+          required
+          pattern=".*\S.*"
+          title="Type more than spaces"
+        />
         <button type="submit">Add</button>
       </form>
       <ol aria-label="Cards" className={cards.status} aria-busy={cards.status === 'loading' || cards.pending > 0}>
@@ -84,14 +93,7 @@ export function Board({ options, onOpen }: Props) {
             <label className="done">
               <input type="checkbox" aria-label="Done" checked={done} onChange={() => patch(id, { done: !done })} />
             </label>
-            <div className="title" data-text={title}>
-              <textarea
-                aria-label="Title"
-                rows={1}
-                value={title}
-                onChange={(e) => patch(id, { title: e.target.value })}
-              />
-            </div>
+            <Title title={title} onChange={(title) => patch(id, { title })} />
             {cards.unsynced.has(id) && (
               <small className="unsynced" title="This change is only on this device">
                 only here

@@ -20,7 +20,7 @@ export function showList(snapshot, actions) {
   form.inert = false;
   form.onsubmit = (event) => {
     event.preventDefault();
-    actions.add(new FormData(form).get('title'));
+    actions.add(new FormData(form).get('title').trim());
     form.reset();
     offerUndo([]);
   };
@@ -31,8 +31,8 @@ export function showList(snapshot, actions) {
 
   for (const [id, line] of lines) {
     if (snapshot.items.has(id)) continue;
-    line.remove();
     lines.delete(id);
+    line.remove();
   }
   for (const [at, [id, { title, done }]] of [...snapshot.items].entries()) {
     if (!lines.has(id)) lines.set(id, ul.insertBefore(newLine(id, actions), ul.children[at] ?? null));
@@ -48,10 +48,43 @@ function newLine(id, actions) {
     actions.check(id, target.checked);
     offerUndo([]);
   };
-  line.querySelector('button').onclick = () => {
+  line.querySelector('.edit').onclick = () => edit(id, actions);
+  line.querySelector('.delete').onclick = () => {
     actions.remove(id);
     offerUndo([...deleted, line.querySelector('span').textContent]);
     undo.querySelector('button').focus();
   };
   return line;
+}
+
+/** Shows a field in place of the item's title. Enter or leaving the field saves the text, and Escape discards it. */
+function edit(id, actions) {
+  const line = lines.get(id);
+  const [editor, button] = [line.querySelector('form'), line.querySelector('.edit')];
+  const [field] = editor.elements;
+  field.value = line.querySelector('span').textContent;
+  const before = field.value.trim();
+
+  function close(text) {
+    field.onblur = null;
+    line.classList.remove('editing');
+    editor.reset();
+    // Another tab may have renamed or deleted the item meanwhile. A text that the user has not changed must not undo that.
+    if (text === '' || text === before || !lines.has(id)) return;
+    actions.rename(id, text);
+    offerUndo([]);
+  }
+  field.onblur = () => close(field.value.trim());
+  field.onkeydown = ({ key, isComposing }) => {
+    if (key !== 'Escape' || isComposing) return;
+    close(before);
+    button.focus();
+  };
+  editor.onsubmit = (event) => {
+    event.preventDefault();
+    close(field.value.trim());
+    button.focus();
+  };
+  line.classList.add('editing');
+  field.focus();
 }

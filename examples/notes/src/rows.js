@@ -3,7 +3,7 @@
 /** By id. A row stays while its note changes, and so keeps the focus. */
 const rows = new Map();
 
-export const titleOf = (note) => note?.title || 'Untitled';
+export const titleOf = (note) => note?.title?.trim() || 'Untitled';
 
 export const buttonOf = (id) => rows.get(id)?.li.querySelector('button');
 

@@ -18,8 +18,9 @@ const questions = await openCollection(store, 'question/', { schema: question })
 const votes = await openCollection(store, 'vote/', { schema: vote });
 const people = openPresence(store);
 people.set({});
+const device = store.view().self.zone; // the same in all tabs of a browser profile
 
-mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people } });
+mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people, device } });
 
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
