@@ -8,7 +8,7 @@ import { server, signaling } from './page.fixture.ts';
 
 const open = (options: StoreOptions<unknown>) => openStore({ signaling, codec: json(), ...options });
 const alarmOf = (store: Store<unknown>) => store.view().alarms.find(({ code }) => code === 'no-links')?.message;
-const keeper = { isKept: false };
+const keeper = { isKept: false, hasRoom: false };
 const peers = [{ id: 'bbbbbbbbbbbb', instance: 'one' }];
 const advice = /no WebRTC, and no server keeps this room.*Lockdown Mode/;
 

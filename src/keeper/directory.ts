@@ -53,17 +53,10 @@ export class Directory<Room extends ListedRoom> {
   }
 
   /** `keep` answers a request that may have its room kept. It gets undefined if the room is new. */
-  keep<Answer>(
-    name: string,
-    request: KeepRequest,
-    keep: (known: Room | undefined) => Answer,
-    account?: Account,
-  ): KeepAnswer | Answer {
+  keep<Answer>(name: string, request: KeepRequest, keep: (known: Room | undefined) => Answer): KeepAnswer | Answer {
     // A client speaks only for the room that it is in. The name of a room with a secret is derived from that secret.
     const isSound = request.secret === undefined || isSecret(request.secret);
     if (!isSound || nameAtServer(request) !== name) return { refusal: 'other-room' };
-    if (request.successor !== undefined)
-      return this.#successions.takePlain(request, (room, secret) => mayChangeSecrets(account, name, room, secret));
     const key = keyOf(request);
     if (this.#index.isReplaced(name, key && handleOf(key))) return { refusal: 'replaced' };
     return keep(this.#index.named(name).find(({ record }) => record.secret === request.secret));

@@ -11,14 +11,11 @@ import {
   keysIn,
   lacksOf,
   lineageKeyOf,
-  toTold,
   withReplaced,
 } from '../room/revocation/lineage.ts';
 import { withAdmission } from '../room/revocation/rotation.ts';
 import { KeepersEnd, type Outcome, type Succession } from '../room/revocation/succession.ts';
-import { isSecret } from '../room/secret/keys.ts';
 import type { KeyPair } from '../room/secret/noise.ts';
-import type { KeepRequest } from '../wire/signaling/client-messages.ts';
 import type { KeepAnswer } from '../wire/signaling/protocol.ts';
 import type { ListedRoom, RoomRecord } from './record.ts';
 import type { RoomIndex } from './room-index.ts';
@@ -62,17 +59,6 @@ export class Successions<Room extends ListedRoom> {
     return { sealed: session?.answer(sealed, (told) => this.#take(told, mayChange)) };
   }
 
-  /** A tab of 1.2.0 sends both secrets as plain text. */
-  takePlain(request: KeepRequest, mayChange: MayChange<Room>): KeepAnswer {
-    const { app, room, successor } = request;
-    const key = keyOf(request);
-    if (key === undefined || !isSecret(successor)) return { refusal: 'other-room' };
-    const lineage = toTold(withReplaced({}, key, Date.now()));
-    const outcome = this.#take({ app, room, secret: successor, ...lineage, isRepeated: false }, mayChange);
-    const isUnkept = this.#index.keyWith(handleOf(key)) === undefined;
-    return outcome === 'taken' || isUnkept ? { isRevoked: true } : { refusal: outcome };
-  }
-
   /** Of two secrets that replace the same one, the first wins. Its client may tell it again. */
   #take(told: Succession, mayChange: MayChange<Room>): Outcome {
     const [key, earlier] = [lineageKeyOf(told), keysIn(fromTold(told))];
@@ -85,7 +71,7 @@ export class Successions<Room extends ListedRoom> {
     if (rooms.length === 0 || earlier.includes(key)) return 'replaced';
     // A secret that replaces none is a rotating tab's question whether the disk takes the record ([KEEP-9]).
     if (earlier.length === 0 && !told.isRepeated) return rooms.every((room) => room.rewrite()) ? 'taken' : 'failed';
-    // A tab of 1.2.0 draws a secret with any label.
+    // A device may repeat a secret that has another label.
     if (this.#host.isElsewhere?.(nameAtServer(told))) return 'failed';
     const outdated = rooms.filter(
       ({ record }) => record.secret !== told.secret || lacksOf(lineageIn(record), fromTold(told)),
@@ -106,7 +92,7 @@ function recordAfter(record: RoomRecord, told: Succession): RoomRecord {
   if (record.secret === told.secret) return withSecret(record, told.secret, joinLineages(own, heard));
   if (!told.isRepeated) return withSecret(record, told.secret, joinLineages(withReplaced(own, key, Date.now()), heard));
   if (!isRevokedIn(heard, key)) return withSecret(record, told.secret, joinLineages(own, heard));
-  // 1.2.0 has noted no time, neither of its revocations nor of its versions. Only those versions are certainly older.
+  // A revocation that 1.2.0 has stored has no time, and neither have its versions. Only those versions are certainly older.
   const since = Math.max(1, heard.revokedAt?.[key] ?? 1);
   // The lost device may have been here since, and may have added to the lineage too.
   return { ...withSecret(record, told.secret, heard), doubtedSince: Math.min(since, record.doubtedSince ?? since) };

@@ -52,7 +52,7 @@ export async function repeatRevocation(
   const client = await TestClient.join(addressOf({ signaling: url, room }).href, room, nodeIdOf(randomId()));
   await client.hear();
   const requests = new KeeperRequests((message) => client.say(message));
-  requests.welcomed({ isKept: true });
+  requests.welcomed({ isKept: true, hasRoom: true });
   client.socket.on('message', (text) => {
     const answer = JSON.parse(String(text));
     requests.answered(answer.id, answer);

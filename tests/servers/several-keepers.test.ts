@@ -14,6 +14,7 @@ import { nameAtServer } from '../../src/keeper/same-room.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { joinOf, TestClient } from '../../src/server/test-client.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
+import { repeatRevocation } from './kept-tabs.fixture.ts';
 import { killAt } from './kill-at.fixture.ts';
 import { roomWithin } from './labels.fixture.ts';
 
@@ -104,24 +105,23 @@ test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, sn
   expect([roomsIn(restored), labelsOf(restored)]).toEqual([['garden'], lower]);
 });
 
-test('[KEEP-55] an invitation that 1.2.0 has replaced stays void at the keeper of its label', async () => {
+test('[KEEP-55] an invitation whose successor has another label stays void at the keeper of its label', async () => {
   await using first = await serve(one);
-  async function revokeAs120(room: Room, successor: Room) {
+  async function revoke(room: Required<Room>, { secret }: Required<Room>) {
     const client = await joinAt(first, room);
     await client.hear();
     client.say({ type: 'keep', id: 1, app: '', ...room });
     await answerTo(client);
-    client.say({ type: 'keep', id: 2, app: '', ...room, successor: successor.secret });
-    return answerTo(client);
+    return repeatRevocation(first, room, secret, Date.now());
   }
   const [ofMoved, ofStaying] = [roomWithin(lower, 'moves'), roomWithin(upper, 'stays')];
-  await revokeAs120(ofMoved, roomWithin(upper, 'moves'));
-  await revokeAs120(ofStaying, roomWithin(lower, 'stays'));
+  await revoke(ofMoved, roomWithin(upper, 'moves'));
+  await revoke(ofStaying, roomWithin(lower, 'stays'));
   expect(await tabring.run(...moving(one, two))).toMatch(succeeds);
   await using second = await serve(two);
   for (const welcome of [await welcomeAt(first, ofMoved), await welcomeAt(second, ofStaying)])
     expect(welcome).toMatchObject({ keeper: { isReplaced: true } });
-  expect(await revokeAs120(roomWithin(lower, 'late'), roomWithin(upper, 'late'))).toMatchObject({ refusal: 'failed' });
+  expect(await revoke(roomWithin(lower, 'late'), roomWithin(upper, 'late'))).toBe('failed');
 });
 
 test('[KEEP-55] a room that two keepers have begun is merged by a move, also after a kill', async () => {

@@ -88,7 +88,7 @@ export async function startRoom({
     has: () => true,
     nameWith: (invitationId) => (invitationId === invitationIdFor('room') ? 'room' : undefined),
     isReplaced: () => false,
-    welcome: () => ({ isKept: true }),
+    welcome: () => ({ isKept: true, hasRoom: true }),
     keep: () => ({}),
     ask: () => ({}),
     metrics: () => '',

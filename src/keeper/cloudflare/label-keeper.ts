@@ -83,15 +83,10 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
     const open = ({ id }: LabelRoom) => this.#rooms.open(id);
     const answer =
       message.type === 'keep'
-        ? this.#directory.keep(
-            name,
-            message,
-            (known) => (known ? open(known) : this.#keepNew(from, name, message)),
-            account,
-          )
+        ? this.#directory.keep(name, message, (known) => (known ? open(known) : this.#keepNew(from, name, message)))
         : this.#directory.ask(name, message, from, open, account);
     const outdated = this.#outdated.splice(0);
-    const isSuccession = (message.type === 'keep' ? message.successor : message.sealed) !== undefined;
+    const isSuccession = message.type === 'ask-keeper' && message.sealed !== undefined;
     try {
       if (isSuccession) await this.#sendRecords([name, ...outdated]);
       return await answer;

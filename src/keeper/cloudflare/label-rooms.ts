@@ -120,7 +120,7 @@ export class LabelRooms {
     const answer = this.#host.isOwn(before.name) ? await this.#exchange(before) : {};
     const room = this.get(id);
     if (room === undefined || room.isSent || this.#host.isOwn(room.name)) return answer;
-    // A tab of 1.2.0 draws a secret with any label.
+    // The new secret has another label.
     await this.#objects.of('label', labelOf(room.name)).take({ ...listingOf(room), version: room.version + 1 });
     if (this.get(id) === room) this.#store({ ...room, isSent: true });
     return answer;

@@ -208,7 +208,7 @@ export class Keeper implements KeeperPort {
     if (!this.#labels.has(name)) return this.#sendAway(name);
     const keep = (known?: KeeperRoom): KeepAnswer =>
       known === undefined ? this.#keepNew(request, address, account) : this.#stateOf(known, address);
-    return this.#logged(this.#directory.keep(name, request, keep, account));
+    return this.#logged(this.#directory.keep(name, request, keep));
   }
 
   ask(name: string, question: KeeperQuestion, address: string, client: object, account?: Account): KeepAnswer {

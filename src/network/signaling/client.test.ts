@@ -166,7 +166,7 @@ describe('[SIG-1] the signaling client', () => {
     Object.assign(client().events, { isLinked: () => seconds < linkedFor });
     const socket = last();
     socket.opens();
-    socket.says({ ...welcome, keeper: { isKept: true } });
+    socket.says({ ...welcome, keeper: { isKept: true, hasRoom: true } });
     for (; last() === socket && seconds < 900; seconds += 5) {
       vi.advanceTimersByTime(5000);
       socket.says({ type: 'pong' });

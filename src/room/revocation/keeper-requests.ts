@@ -13,7 +13,7 @@ const stepMs = 10_000;
 export class KeeperRequests {
   /** As the last welcome or answer has said. */
   state: KeeperState = 'unknown';
-  /** Whether the keeper has the room under this secret, even if its node does not open. A server of 1.2.0 or earlier does not say. */
+  /** Whether the keeper has the room under this secret, even if its node does not open. Undefined unless the last welcome was a keeper's. */
   hasRoom: boolean | undefined;
   /** Whether the keeper has said that the room's secret was replaced ([KEEP-20]). */
   isReplaced = false;

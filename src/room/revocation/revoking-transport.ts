@@ -239,7 +239,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
     if (!reachesRoom(this) || this.#isKeeperBehind) return undefined;
     const begin = (): Promise<string> => secrets.intend(proposed).finally(() => this.#reportBegun());
     const result = await this.#atKeeper.revoke(begin, this.#life.pending !== undefined);
-    if (result === 'replaced' || result === 'outdated') {
+    if (result === 'replaced') {
       this.#life.on({ kind: 'refused' });
       await secrets.dropIntent();
     }
@@ -257,7 +257,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
   async #findNewSecret(): Promise<Due> {
     const { announced, disk } = this.#secrets;
     const keeper = this.current.keeperRequests;
-    if (announced && keeper?.isReplaced && keeper.hasRoom !== undefined) {
+    if (announced && keeper?.isReplaced) {
       const outcome = await this.#atKeeper.verifyRotation(announced);
       if (outcome === 'replaced') await this.#secrets.dropAnnounced();
       if (outcome === 'taken') void this.#accept(announced);
@@ -285,7 +285,6 @@ const whileRevoking =
   'the invitation cannot be replaced until the keeper confirms the pending revocation. This device keeps retrying, so do not erase the room here';
 
 const causes = {
-  outdated: "the room's server is of an earlier version: ask its operator to update it",
   failed: 'the keeper could not store the new one: its operator finds the cause in its log',
   guest: "only the room's owner may replace it: ask the owner",
   silent: 'the server does not answer: try again when this device is online',

@@ -11,8 +11,8 @@ import type { RoomSecrets } from './room-secrets.ts';
 import { serverClock } from './server-clock.ts';
 import type { Outcome } from './succession.ts';
 
-/** 'outdated': the server cannot revoke. 'guest': this account may not. Undefined: the server has not answered. */
-export type Result = Outcome | 'outdated' | 'guest' | undefined;
+/** 'guest': this account may not revoke. Undefined: the server has not answered. */
+export type Result = Outcome | 'guest' | undefined;
 
 /** 'unkept': the keeper does not have the room. */
 type Answer = Outcome | 'unkept' | undefined;
@@ -67,12 +67,9 @@ export class SecretAtKeeper {
 
   /** Has the keeper write the present secret again, which shows whether its disk works. */
   async tryDisk(): Promise<Answer> {
-    const keeper = this.#requests();
-    // A server of 1.2.0 or earlier cannot be asked.
-    if (keeper?.hasRoom === undefined && (keeper?.state === 'kept' || keeper?.state === 'offered')) return 'taken';
     const { named } = this.#secrets;
     const told = { ...named, secret: admissionOf(named.secret), isRepeated: false };
-    return keeper?.tell([this.#secrets.keyOf()], async () => told);
+    return this.#requests()?.tell([this.#secrets.keyOf()], async () => told);
   }
 
   /** Asks whether the room has gone on to the secret of a `rotate()` during which a tab has died ([SEC-3]). */
@@ -91,29 +88,15 @@ export class SecretAtKeeper {
     if (keeper === undefined || keeper.state === 'none') return 'taken';
     // The keeper may have taken a pending secret while this account was the owner.
     if (keeper.isGuest && !isPending) return 'guest';
-    const intend = async (): Promise<string> => admissionOf(await begin());
-    if (keeper.hasRoom === undefined) return this.#askEarlierKeeper(intend);
     const outcome = await keeper.tell([secrets.keyOf()], async () => ({
       ...secrets.named,
-      secret: await intend(),
+      secret: admissionOf(await begin()),
       ...toTold(withReplaced(secrets.record, secrets.keyOf(), serverClock.now())),
       isRepeated: false,
     }));
     this.#noteOutcome(outcome);
     if (outcome === 'taken') secrets.noteKept();
     return outcome === 'unkept' ? 'taken' : outcome;
-  }
-
-  /** A server of 1.2.0 takes the secret only as plain text, and one before that not at all. */
-  async #askEarlierKeeper(intend: () => Promise<string>): Promise<Result> {
-    const keeper = this.#requests();
-    if (keeper?.state === 'unknown') return undefined;
-    if (!keeper || !(keeper.state === 'kept' || keeper.isReplaced || this.#secrets.record.wasKept)) return 'taken';
-    const { app, room, secret } = this.#secrets.named;
-    const answer = await keeper.ask({ app, room, secret: admissionOf(secret), successor: await intend() });
-    if (answer === undefined) return undefined;
-    if (answer.refusal === undefined) return answer.isRevoked ? 'taken' : 'outdated';
-    return answer.refusal === 'replaced' ? 'replaced' : 'failed';
   }
 
   #noteOutcome(outcome: Answer): void {

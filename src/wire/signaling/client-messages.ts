@@ -13,8 +13,6 @@ const keepRequest = v.object({
   room: v.pipe(v.string(), v.minLength(1), v.maxLength(128)),
   secret: v.optional(v.pipe(v.string(), v.maxLength(64))),
   token: v.optional(v.pipe(v.string(), v.maxLength(256))),
-  /** A revocation, as tabs and servers of 1.2.0 know it: the room's next secret ([SEC-21]). An earlier server ignores it. */
-  successor: v.optional(v.pipe(v.string(), v.maxLength(64))),
 });
 
 /** A step of a succession (src/room/revocation/succession.ts). Without one, it asks how the room fares, and is answered as `keep` is. */
@@ -48,7 +46,7 @@ const clientMessage = v.variant('type', [
   v.object({ type: v.literal('pong') }),
   /** Asks for a kept node in the sender's room. Sent only after a welcome with `keeper` ([KEEP-4]). */
   v.object({ type: v.literal('keep'), id: requestId, ...keepRequest.entries }),
-  /** Sent only after a welcome with `hasRoom`. */
+  /** Sent only after a welcome with `keeper`. */
   v.object({ type: v.literal('ask-keeper'), id: requestId, ...keeperQuestion.entries }),
 ]);
 

@@ -67,8 +67,6 @@ const keepAnswer = v.object({
   refusal: v.optional(v.pipe(v.string(), v.maxLength(32))),
   space: v.optional(v.object({ usedBytes: v.number(), limitBytes: v.number() })),
   overflows: v.optional(v.number()),
-  /** Answers a request with a `successor`: the keeper has no room under the old secret any longer. */
-  isRevoked: v.optional(v.boolean()),
   /** The keeper's steps of a succession (src/room/revocation/succession.ts). */
   handle: v.optional(v.string()),
   sealed: v.optional(v.string()),
@@ -91,8 +89,8 @@ const revocation = v.object({ voucher: v.optional(shortKey) });
 const keeperWelcome = v.object({
   /** The room has a node of the keeper. */
   isKept: v.boolean(),
-  /** The keeper has the room, even if its node does not open. A keeper that sets this field answers `ask-keeper`. */
-  hasRoom: v.optional(v.boolean()),
+  /** The keeper has the room, even if its node does not open. */
+  hasRoom: v.boolean(),
   /** The keeper has followed the room to another secret ([KEEP-20]). */
   isReplaced: v.optional(v.boolean()),
   /** The keeper's nodes answer questions about snapshots ([DAY-4]). */

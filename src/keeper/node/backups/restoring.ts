@@ -91,7 +91,7 @@ export class Restoring implements Disposable {
     for (let waitedMs = 0; waiting().size > 0; ) {
       if (waitedMs >= patienceMs)
         throw new Error(
-          `the server has not taken the rooms that wait in ${join(folder.path, 'incoming')}: see its log. If it is of an earlier version, stop it and restore again`,
+          `the server has not taken the rooms that wait in ${join(folder.path, 'incoming')}: see its log, or stop it and restore again`,
         );
       const [ids, unlock] = [waiting(), folder.lock(0)];
       if (unlock !== undefined) await this.#merge(ids).finally(unlock);

@@ -126,6 +126,6 @@ async function relabel(folder: KeeperFolder, labels: Labels): Promise<void> {
     await wait(lookMs);
   }
   throw new Error(
-    `the server of ${folder.path} has not taken its new labels: see its log, and update it if it is of an earlier version. Then repeat this command`,
+    `the server of ${folder.path} has not taken its new labels: see its log. Then repeat this command`,
   );
 }

@@ -18,7 +18,7 @@ import { Labels } from './labels.ts';
 
 export const labelOfRoom = (record: RoomRecord): string => labelOf(derivedOf(record).name);
 
-/** Tabs of 1.2.0 and earlier give a room another label with each new secret. Its old invitations may then lead to another keeper. */
+/** A room's earlier secrets may have other labels. Its old invitations may then lead to another keeper. */
 export const replacedElsewhere = (record: RoomRecord): string[] =>
   (record.former ?? []).map(({ name }) => name).filter((name) => labelOf(name) !== labelOfRoom(record));
 
