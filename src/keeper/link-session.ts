@@ -35,7 +35,7 @@ export function textOfSession({ callee, peer, greeting, ciphers }: LinkSession):
   });
 }
 
-/** Undefined if the text is no session of this build. */
+/** Undefined if the text is no session. */
 export function parseSession(text: string): LinkSession | undefined {
   const found = parseJson(saved, text);
   if (found === undefined) return undefined;

@@ -1,6 +1,6 @@
 /**
  * The calls of the command `tabring` to a Worker ([EDGE-20], [EDGE-21]). Each is a POST of its argument as JSON to
- * `/tabring-operator/METHOD`, with `?id=` for a room. The two ends may be different builds, so fields may only be added.
+ * `/tabring-operator/METHOD`, with `?id=` for a room. A page names the format of its rows.
  */
 import type { KeptRoom } from '../server/admit.ts';
 import type { RoomRecord } from './record.ts';
@@ -20,7 +20,7 @@ export interface RoomDescription {
 }
 
 export interface ReadPage {
-  /** `fileVersion` of the Worker's build. */
+  /** The Worker's `fileVersion`. */
   readonly format: number;
   readonly record: RoomRecord;
   /** Only in the first answer: `contentStamp`. */

@@ -1,6 +1,6 @@
 /**
- * When a keeper got each version, and an entry with only those that it had at a given time ([SEC-26]). The times stand in an entry's JSON, where
- * earlier builds ignore them. The invariant: they are of the keeper's own clock, so no writer can forge them.
+ * When a keeper got each version, and an entry with only those that it had at a given time ([SEC-26]). The times stand in an entry's JSON.
+ * The invariant: they are of the keeper's own clock, so no writer can forge them.
  */
 import type { Entry } from '../core/storage.ts';
 import { includes } from '../core/version/seen.ts';

@@ -26,7 +26,7 @@ const keyBytes = 16_384;
 const mark = 'inline ';
 
 /** Has a row for each key that may have inline values. */
-export const inlineMarksSql = `select name from meta where name > '${mark}' and name < '${mark}~'`;
+const inlineMarksSql = `select name from meta where name > '${mark}' and name < '${mark}~'`;
 
 function fieldsIn(row: unknown): { readonly inline?: InlineValues; readonly changed?: number } {
   try {

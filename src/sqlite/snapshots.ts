@@ -18,6 +18,8 @@ import { randomId } from '../runtime/random-id.ts';
 import { allDocuments } from '../store/extensions/document-tools.ts';
 import { entryIn } from './arrivals.ts';
 import { hasInlineValues, moveInlineValues } from './inline-values.ts';
+import { addEmptyValuesSql } from './migrations/empty-values.ts';
+import { hasRowIdsOfValues } from './migrations/row-ids.ts';
 import { isInSchema, numberOf, type Sqlite, usedBytesOf } from './sqlite.ts';
 
 const minuteMs = 60_000;
@@ -182,12 +184,7 @@ function listAdded(sqlite: Sqlite): Totals {
   return totals;
 }
 
-/** Earlier builds have stored no row for an empty value. */
-const addEmptyValuesSql = `insert or ignore into bytes
-  select e.key, (v.value ->> '$.dot[0]') || ':' || (v.value ->> '$.dot[1]'), x'' from entries e, json_each(e.entry, '$.live') v
-  where instr(e.entry, '"size":0') and json_valid(e.entry) and v.value ->> 'size' = 0`;
-
-/** For the first snapshot that this build takes in a file. Damage or an earlier build may have removed values unnoticed. */
+/** For a file's first snapshot, and for the first after a repair or a merge, which may have removed values unnoticed. */
 function listAll(sqlite: Sqlite): Totals {
   sqlite.exec(createSnapshotsSql + addEmptyValuesSql);
   const taken = `select ${lastSnapshot} as n union all select max(since, ifnull(until, since)) from day_values`;
@@ -196,8 +193,7 @@ function listAll(sqlite: Sqlite): Totals {
     delete from meta where name = 'firstSurplus';
     update day_values as v set until = ${number - 1} where until is null and not exists (select 1 ${ofRoomSql()});
     insert or ignore into day_values select key, dot, ${number}, null, null from bytes b where not ${isListed};`);
-  // A file whose migration has failed has no rowids ([HOST-13]).
-  if (numberOf(sqlite, "select sql not like '%without rowid%' from sqlite_schema where name = 'bytes'"))
+  if (hasRowIdsOfValues(sqlite))
     sqlite.exec('create index day_values_ended on day_values (until) where until is not null');
   const totals = sqlite.prepare('select count(*) as count, total(length(bytes)) as size from bytes').get();
   return { ...Object(totals), number };

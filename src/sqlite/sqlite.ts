@@ -5,7 +5,7 @@
  *   entries  key       → Entry, in JSON
  *   bytes    key, dot  → values
  *
- * A keeper's file may also have the tables of snapshots.ts, which earlier builds ignore.
+ * A keeper's file may also have the tables of snapshots.ts.
  */
 
 export interface Statement {
@@ -22,7 +22,7 @@ export interface Sqlite {
   close(): void;
 }
 
-/** The version of the records. A build refuses a file with a later one. */
+/** The version of the records. A file with a higher one is refused. */
 export const fileVersion = 3;
 
 /** Keys are bytes, since text may end at its first NUL. */
@@ -44,6 +44,14 @@ export const isInSchema = (sqlite: Sqlite, name: string, schema = 'main'): boole
   numberOf(sqlite, `select exists (select 1 from ${schema}.sqlite_schema where name = '${name}')`) > 0;
 
 export const usedBytesOf = (sqlite: Sqlite): number => sqlite.databaseSize ?? numberOf(sqlite, usedBytesSql);
+
+export function rollBack(sqlite: Sqlite): void {
+  try {
+    sqlite.exec('rollback');
+  } catch {
+    // SQLite has done so by itself.
+  }
+}
 
 /** A key may begin with a byte order mark. */
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });

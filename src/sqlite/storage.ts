@@ -225,7 +225,7 @@ export class SqlStorage implements StoragePort {
     this.#forget();
   }
 
-  /** Lets 1.3.0 open the closed room. A deployment ends a room without `close`, so its values then stay inline. */
+  /** Keeps the entries short that a wake reads, and drops the marks of deleted keys. A deployment ends a room without `close`. */
   #moveInlineValues(): void {
     const connection = this.#connection;
     try {

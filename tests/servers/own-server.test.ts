@@ -261,6 +261,8 @@ test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the 
   const report = { pid: 1, at: Date.now(), hasEnded: true, jumpedAt: 7, rooms: {} };
   fs.mkdirSync(folder, { recursive: true });
   fs.writeFileSync(join(folder, 'keeper.json'), JSON.stringify(report));
+  expect([new KeeperFolder(folder).report, fs.readdirSync(folder)]).toEqual([undefined, ['keeper.json']]);
+  fs.writeFileSync(join(folder, 'keeper.lock'), '');
   await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
   expect(new KeeperFolder(folder).report).toMatchObject({ pid: server.pid, jumpedAt: 7 });
   expect(fs.readdirSync(folder, { recursive: true }).filter((name) => /\.([cm]?js|json)$/.test(`${name}`))).toEqual([]);

@@ -9,7 +9,6 @@ import { Workerd, type WorkerdOptions } from '../../e2e/support/workerd.ts';
 import { ann, bob, cat, payload } from '../../signaling-server/pair.fixture.ts';
 import { createSecret, openCollection, openSync, revokeInvitation, roomSpace, type Store } from '../../src/index.ts';
 import { nameAtServer } from '../../src/keeper/same-room.ts';
-import { proofOf } from '../../src/server/dispatcher.ts';
 import { joinOf, TestClient } from '../../src/server/test-client.ts';
 import { protocolsOf, resumeProtocol } from '../../src/wire/signaling/link-request.ts';
 import { keepKeys, openTab, valuesIn } from './kept-tabs.fixture.ts';
@@ -124,7 +123,7 @@ test('[EDGE-25] a new device that wakes the object finds the data of a room with
 const writing = (written: string): string => `const { serializeAttachment } = WebSocket.prototype;
   WebSocket.prototype.serializeAttachment = function (value) { serializeAttachment.call(this, value && (${written})); };`;
 
-const laterFormat = '{ format: 2, admittedBy: value.admittedBy, client: "unknown", session: 7 }';
+const laterFormat = '{ format: 1000, admittedBy: value.admittedBy, client: "unknown", session: 7 }';
 
 test('[EDGE-25] after attachments of an unknown format, only a join without a ring waits for their tabs', async () => {
   const workerd = await run({ prelude: writing(laterFormat) });
@@ -136,48 +135,24 @@ test('[EDGE-25] after attachments of an unknown format, only a join without a ri
   expect(await newcomer.hear()).toMatchObject({ type: 'welcome', peers: [peerOf(ann)] });
 });
 
-/** The attachments of the releases, recorded from a tab in a sleeping room. A link's values belong to its ciphers, so only its fields are here. */
-const recorded = {
-  signaling: {
-    address: '',
-    answersPings: true,
-    handle: 'Ax-ZEdPcPbdCP8WAaQyaTQ',
-    client: { room: 'kitchen', peer: peerOf(ann), proof: proofOf(`the token of ${ann}`), isMember: true, turn: 1 },
-  },
-  fields: 'address heardAt answersPings handle client protocol claim session'.split(' '),
-  stamps: { '1.6.0': {}, '1.7.0': { format: 1, admittedBy: 'one' } },
-};
+test.each([
+  ['one', 'open'],
+  ['two', 'closed'],
+])('[EDGE-25] a tab that version one has admitted is in its room under version %s, %s', async (id, end) => {
+  const workerd = await run({ variables: version(id), prelude: writing('{ ...value, admittedBy: "one" }') });
+  const client = await joinAs(workerd.url, ann, true);
+  await hibernate(workerd);
+  expect((await joinAs(workerd.url, bob, false)).welcome).toMatchObject({ peers: [peerOf(ann)] });
+  const heard = client.hear().then(
+    () => 'open',
+    () => 'closed',
+  );
+  expect(await heard).toBe(end);
+});
 
 test.each([
-  ['1.6.0', 'one', 'closed'],
-  ['1.7.0', 'one', 'open'],
-  ['1.7.0', 'two', 'closed'],
-] as const)(
-  '[EDGE-25] a tab with an attachment of %s is in its room under version %s, %s',
-  async (release, id, end) => {
-    const attachment = JSON.stringify({ ...recorded.stamps[release], ...recorded.signaling });
-    const workerd = await run({
-      variables: version(id),
-      prelude: writing(`{ ...${attachment}, heardAt: Date.now() }`),
-    });
-    const client = await joinAs(workerd.url, ann, true);
-    await hibernate(workerd);
-    expect((await joinAs(workerd.url, bob, false)).welcome).toMatchObject({ peers: [peerOf(ann)] });
-    const heard = client.hear().then(
-      () => 'open',
-      () => 'closed',
-    );
-    expect(await heard).toBe(end);
-  },
-);
-
-const asRelease = (release: keyof typeof recorded.stamps): string =>
-  `{ ...${JSON.stringify(recorded.stamps[release])},
-    ...Object.fromEntries(Object.entries(value).filter(([name]) => ${JSON.stringify(recorded.fields)}.includes(name))) }`;
-
-test.each([
-  ['1.6.0', asRelease('1.6.0')],
-  ['1.7.0', asRelease('1.7.0')],
+  ['no format', '{ ...value, format: undefined, admittedBy: undefined }'],
+  ['an earlier format', '{ ...value, format: 1 }'],
   ['a later format', laterFormat],
 ])('[EDGE-23] a tab whose sockets have attachments of %s connects again, and loses no write', async (_, written) => {
   const workerd = await run({ prelude: writing(written) });
@@ -186,7 +161,6 @@ test.each([
   await tab.keep();
   await hibernate(workerd);
   const before = await workerd.usage();
-  if (written !== laterFormat) expect(await askOthers(tab)).toHaveLength(1);
   await tab.put('tea', 'tea');
   await expect.poll(() => openSync(tab).snapshot().saved, patience).toBe('server');
   expect((await workerd.usage()).workerRequests).toBeGreaterThan(before.workerRequests);

@@ -64,7 +64,7 @@ export function isVouchedFor(prefix: string, keys: readonly string[]): boolean {
   return text !== undefined && keys.some((key) => voucherOf(key, node) === text);
 }
 
-/** Undefined if no tab has noted a contact, as tabs of 1.2.0 do not. */
+/** Undefined if no tab has noted a contact. */
 export function metAt(prefixes: readonly string[]): number | undefined {
   const times = prefixes.flatMap((prefix) => read('met', prefix) ?? []).map(Number);
   return times.length === 0 ? undefined : Math.max(...times);

@@ -25,7 +25,8 @@ import type { RecordChange } from '../../room/revocation/room-secrets.ts';
 import { withAdmission } from '../../room/revocation/rotation.ts';
 import { admissionOf } from '../../room/secret/sealed-secret.ts';
 import { allRecords, changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
-import { type Notes, recall } from './web-storage.ts';
+import { formerIn, isReplacedIn } from './migrations/secret-notes.ts';
+import type { Notes } from './web-storage.ts';
 
 const silent = (): never => {
   throw new StorageError(
@@ -81,7 +82,7 @@ export async function findNamespace(
     const record = records.get(namespace.prefix);
     const successor = record?.successor && withAdmission(secret, record.successor);
     if (!successor || seen.has(successor)) {
-      if (isReplacedIn(local, namespace)) throw replaced();
+      if (isReplacedIn(local, namespace.prefix)) throw replaced();
       const former = prefixes
         .concat(prefix)
         .flatMap((at) => [...(records.get(at)?.former ?? []), ...formerIn(local, at)]);
@@ -93,7 +94,7 @@ export async function findNamespace(
   }
 }
 
-/** The prefixes that this device has for the same secret ([ID-20]). Earlier builds have made one for each server. The first is the room's home. */
+/** The prefixes that this device has for the same secret ([ID-20]). There may be one for each server, since databases cannot be renamed. The first is the room's home. */
 function prefixesOfSecret(prefix: string, records: Records, databases: readonly string[]): string[] {
   const known = new Set([...records.keys(), ...databases.map((name) => name.slice(0, name.lastIndexOf('/') + 1))]);
   const same = [...known].filter((each) => isSameSecret(each, prefix)).sort();
@@ -168,12 +169,3 @@ export async function noteNamespace(
 const union = (one: readonly string[] = [], other: readonly string[] = []): string[] => [
   ...new Set([...one, ...other]),
 ];
-
-/** Earlier builds have noted this in localStorage. */
-const isReplacedIn = (local: Notes, { prefix }: Namespace): boolean =>
-  recall(local, `tabring/replaced/${prefix}`, /./) !== undefined;
-
-export function formerIn(local: Notes, prefix: string): string[] {
-  const former: unknown = JSON.parse(recall(local, `tabring/former/${prefix}`, /^\[.*\]$/) ?? '[]');
-  return Array.isArray(former) ? former.map(String) : [];
-}

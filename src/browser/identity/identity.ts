@@ -73,7 +73,7 @@ const profileMs = 3000;
 /** In ms. The same if localStorage has none, so that the tab makes one up. */
 const newProfileMs = 10_000;
 
-/** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
+/** The profile in localStorage: for when the database does not answer, or has none yet. */
 export const zoneName = 'tabring/zone';
 const secretName = 'tabring/secret';
 /** A note in sessionStorage: a tab that has no node yet makes one with this id, even if another is free. The demo writes it. */

@@ -23,8 +23,6 @@ export function answerRollCalls(node: NodeId, keyCommits = (): number => 0): () 
   channel?.addEventListener('message', ({ data }) => {
     if (data !== 'call' || isFrozen) return;
     channel.postMessage(`revision ${openedAt} ${keyCommits()}`);
-    // Earlier builds know only this answer.
-    channel.postMessage('here');
   });
   return () => {
     ended.abort();
@@ -32,16 +30,12 @@ export function answerRollCalls(node: NodeId, keyCommits = (): number => 0): () 
   };
 }
 
-/** In ms. A tab of 1.4.0 or earlier names no revision, so it counts as changed this often. */
-const unnamedRevisionMs = 10_000;
-
-/** A text that changes whenever the tab stores keys. Undefined if it does not answer in time, as a tab of a much earlier build. */
+/** A text that changes whenever the tab stores keys. Undefined if it does not answer in time. */
 export async function revisionOf(node: NodeId, answerMs: number): Promise<string | undefined> {
   const channel = channelOf(node);
   const answer = new Promise<string | undefined>((resolve) => {
     channel?.addEventListener('message', ({ data }) => {
-      if (data === 'here') resolve(`period ${Math.floor(Date.now() / unnamedRevisionMs)}`);
-      else if (String(data).startsWith('revision ')) resolve(data);
+      if (String(data).startsWith('revision ')) resolve(data);
     });
   });
   channel?.postMessage('call');

@@ -5,7 +5,7 @@ import { loadedHash, takeLoaded } from '../../room/invitations/loaded-invitation
 import { isSecret, keysOf } from '../../room/secret/keys.ts';
 import { nodeOf, nodePattern } from './identity.ts';
 
-/** A room on this device. Earlier builds have not stored the names of rooms with a secret. */
+/** A room on this device. The names of a room with a secret are unknown if it has no record. */
 export interface RoomHere {
   readonly prefixes: readonly string[];
   readonly app?: string | undefined;
@@ -35,7 +35,7 @@ export function forgetRoom(here: RoomHere): void {
 }
 
 /**
- * The inspector notes searches by node, as earlier builds did names. Only those of the tab's nodes in other rooms stay: a tab may have had several nodes in
+ * The inspector notes searches by node. Only those of the tab's nodes in other rooms stay: a tab may have had several nodes in
  * this room, as a duplicated one has.
  */
 function forgetInspected(storage: Storage, keys: readonly string[]): void {

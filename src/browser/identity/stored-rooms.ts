@@ -4,9 +4,9 @@ import type { StoredRoom } from '../../api/stored-room.ts';
 import { isSameSecret, isServerless, namespaceOf } from '../../network/namespace.ts';
 import { keysOf } from '../../room/secret/keys.ts';
 import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';
-import { formerIn } from './former-namespaces.ts';
 import { withHome } from './home.ts';
 import { browserApis, nodeOf, nodePattern } from './identity.ts';
+import { formerIn } from './migrations/secret-notes.ts';
 import type { RoomHere } from './room-notes.ts';
 
 type Records = ReadonlyMap<string, NamespaceRecord>;

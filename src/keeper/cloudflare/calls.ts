@@ -60,7 +60,7 @@ export interface NewRoom {
   readonly request: Omit<KeepRequest, 'secret'>;
   /** The same for all requests with one secret. */
   readonly fingerprint: string;
-  readonly tombstone?: string;
+  readonly tombstone: string;
   readonly label: string;
   readonly address: string;
   readonly account: Account | undefined;

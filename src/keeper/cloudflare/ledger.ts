@@ -34,14 +34,7 @@ export class Ledger implements LedgerCalls {
     if (!sqlite.hasTable('rooms')) sqlite.transact(() => sqlite.exec(tablesSql));
   }
 
-  async admit({
-    request,
-    fingerprint,
-    tombstone = '',
-    label,
-    address,
-    account,
-  }: NewRoom): ReturnType<LedgerCalls['admit']> {
+  async admit({ request, fingerprint, tombstone, label, address, account }: NewRoom): ReturnType<LedgerCalls['admit']> {
     const [sqlite, { settings }] = [this.#sqlite, this.#objects];
     const [known] = sqlite.rows<{ id: string }>('select id from rooms where fingerprint = ?', fingerprint);
     if (known !== undefined) return known;

@@ -17,36 +17,42 @@ function asObject(sqlite: Sqlite): ObjectSqlite {
 }
 
 export function objectDiskTests(open: (path: string) => Sqlite): void {
-  test('[EDGE-10] only a room with inline values has a format that 1.3.0 refuses, at no row per commit', async () => {
-    vi.setSystemTime(1e12);
-    onTestFinished(() => void vi.useRealTimers());
-    const sqlite = asObject(open(':memory:'));
-    const record = { app: '', room: 'kitchen', usedAt: 0, keys: 0 };
-    const disk = ObjectDisk.create(sqlite, { id: 'id', name: 'kitchen', version: 1, record });
-    const storage = disk.storage(1e9, { snapshotRules: () => undefined });
-    const format = () => numberOf(sqlite, 'select format from listing');
-    const changes = () => numberOf(sqlite, 'select total_changes()');
-    const write = (id: number) => {
-      const dot: Dot = ['abcdefghij', id];
-      const entry = { seen: [[dot[0], 0, [1, id]]], live: [{ dot, size: 1, time: 0 }], hintFor: [] } as const;
-      const values = [[dot, Uint8Array.of(id)] as const];
-      const drop: Dot[] = [[dot[0], id - 1]];
-      return storage.write({ id, strict: true, writes: [{ kind: 'key', key: 'note', entry, values, drop }] });
-    };
-    await storage.open(vi.fn());
-    await write(1);
-    expect(format()).toBe(3);
-    await write(2);
-    expect(format()).toBeGreaterThan(3);
-    const before = changes();
-    await write(3);
-    expect(changes() - before).toBe(1);
-    disk.save({ ...record, keys: 1 });
-    expect(format()).toBeGreaterThan(3);
-    expect(ObjectDisk.find(sqlite)?.listing.record.keys).toBe(1);
-    await storage.close();
-    expect(format()).toBe(3);
-    sqlite.exec('update listing set format = 4');
-    expect(() => ObjectDisk.find(sqlite)).toThrow('a newer version');
-  });
+  test.for([3, 3.5])(
+    '[EDGE-10] a room of format %d opens with its inline values, and is migrated once',
+    async (old) => {
+      vi.setSystemTime(1e12);
+      onTestFinished(() => void vi.useRealTimers());
+      const sqlite = asObject(open(':memory:'));
+      const record = { app: '', room: 'kitchen', usedAt: 0, keys: 0 };
+      const disk = ObjectDisk.create(sqlite, { id: 'id', name: 'kitchen', version: 1, record });
+      const storage = disk.storage(1e9, { snapshotRules: () => undefined });
+      const format = () => numberOf(sqlite, 'select format from listing');
+      const changes = () => numberOf(sqlite, 'select total_changes()');
+      const write = (id: number) => {
+        const dot: Dot = ['abcdefghij', id];
+        const entry = { seen: [[dot[0], 0, [1, id]]], live: [{ dot, size: 1, time: 0 }], hintFor: [] } as const;
+        const values = [[dot, Uint8Array.of(id)] as const];
+        const drop: Dot[] = [[dot[0], id - 1]];
+        return storage.write({ id, strict: true, writes: [{ kind: 'key', key: 'note', entry, values, drop }] });
+      };
+      await storage.open(vi.fn());
+      for (const id of [1, 2]) await write(id);
+      sqlite.exec('update listing set format = ?', old);
+
+      async function lastValue() {
+        const found = ObjectDisk.find(sqlite)?.storage(1e9, { snapshotRules: () => undefined });
+        await found?.open(vi.fn());
+        return (await found?.read({ id: 0, key: 'note', dots: [['abcdefghij', 2]], withEntry: false }))?.values;
+      }
+      sqlite.exec('pragma query_only = on');
+      expect([await lastValue(), format()]).toEqual([[Uint8Array.of(2)], old]);
+      sqlite.exec('pragma query_only = off');
+      expect([await lastValue(), format()]).toEqual([[Uint8Array.of(2)], 4]);
+      const before = changes();
+      ObjectDisk.find(sqlite);
+      expect(changes()).toBe(before);
+      sqlite.exec('update listing set format = 5');
+      expect(() => ObjectDisk.find(sqlite)).toThrow('a newer version');
+    },
+  );
 }

@@ -7,9 +7,8 @@
 
 import { StorageFailure } from '../../api/ports.ts';
 import { lastUseIn } from '../../sqlite/arrivals.ts';
-import { inlineMarksSql } from '../../sqlite/inline-values.ts';
 import { beginSnapshot } from '../../sqlite/snapshots.ts';
-import { fileVersion, numberOf, type Sqlite, tables } from '../../sqlite/sqlite.ts';
+import { numberOf, type Sqlite, tables } from '../../sqlite/sqlite.ts';
 import { type Disk, SqlStorage } from '../../sqlite/storage.ts';
 import { messageOf } from '../message-of.ts';
 import type { StagedBackup } from '../operator-calls.ts';
@@ -20,6 +19,7 @@ import { backupDays } from '../sqlite/merge.ts';
 import { hasAvailableSnapshots } from '../sqlite/snapshot-expiry.ts';
 import type { Listing } from './calls.ts';
 import { mergeStaged, noteDisplaced, sift } from './merging.ts';
+import { migrateRoom, roomFormat } from './migrations/room-format.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
 
 /** Cloudflare bills the row of an index as a further one. So only the table with long rows has an index beside it. */
@@ -27,13 +27,6 @@ const tablesSql = `
   create table if not exists listing (format int, json text);
   ${tables.map(([name, columns]) => `create table if not exists ${name} (${columns}) ${name === 'bytes' ? '' : 'without rowid'};`).join('')}
   create table if not exists aside (at int, key blob, dot text, bytes blob)`;
-
-/**
- * The format of a room while it has inline values. 1.3.0 would erase them, but refuses a higher format than its own ([EDGE-10]).
- * The next whole number stays free for a format that this build must refuse.
- */
-const inlineFormat = fileVersion + 0.5;
-const formatSql = `iif(exists (${inlineMarksSql}), ${inlineFormat}, ${fileVersion})`;
 
 /** Any member can cause values to be set aside, and each may be a last copy. So the room stays closed at this many times its space. */
 const asideMax = 3;
@@ -55,8 +48,7 @@ export class ObjectDisk implements RoomDisk {
       ? sqlite.rows<{ format: number; json: string }>('select * from listing')
       : [];
     if (row === undefined) return undefined;
-    if (row.format > inlineFormat)
-      throw new Error('a newer version of Tabring has written this room: deploy that one again');
+    migrateRoom(sqlite, row.format);
     return new ObjectDisk(sqlite, JSON.parse(row.json));
   }
 
@@ -87,7 +79,7 @@ export class ObjectDisk implements RoomDisk {
 
   list(listing: StoredListing): void {
     this.#sqlite.exec(
-      `insert or replace into listing (rowid, format, json) values (1, ${formatSql}, ?)`,
+      `insert or replace into listing (rowid, format, json) values (1, ${roomFormat}, ?)`,
       JSON.stringify(listing),
     );
     this.#listing = listing;
@@ -126,11 +118,7 @@ export class ObjectDisk implements RoomDisk {
   }
 
   change<T>(_isChecked: boolean, work: (sqlite: Sqlite) => T): T {
-    return this.#sqlite.transact(() => {
-      const result = work(this.#sqlite);
-      this.#sqlite.exec(`update listing set format = ${formatSql} where format != ${formatSql}`);
-      return result;
-    });
+    return this.#sqlite.transact(() => work(this.#sqlite));
   }
 
   /** The object of the label merges twins, since each has an object of its own. */

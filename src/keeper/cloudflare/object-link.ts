@@ -13,7 +13,7 @@ import type { BinarySocket } from './platform.ts';
 /** A Worker cannot pause a socket. A tab sends fewer frames than this before it waits for an answer. */
 const heldMax = 512;
 
-/** It outlasts a deployment, so other builds read it. A socket that has ended has none. */
+/** It outlasts a deployment. A socket that has ended has none. */
 export interface LinkAttachment extends Stamp {
   readonly protocol: string;
   readonly address: string;

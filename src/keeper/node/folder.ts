@@ -26,6 +26,7 @@ import { derivedOf } from '../same-room.ts';
 import { isTombstone, possibleTombstonesOf, tombstoneFor } from '../tombstones.ts';
 import { flushFolder, makeFolder, namesIn, writeWhole } from './disk/durable.ts';
 import { handOver } from './disk/hand-over.ts';
+import { migrateReportName } from './migrations/report-name.ts';
 
 const reportSchema = v.object({
   pid: v.number(),
@@ -51,9 +52,6 @@ const busy = 5;
 /** On most disks, a small file takes this much. */
 const blockBytes = 4096;
 
-/** The report's name up to 1.3.0. */
-const earlierReport = 'keeper.json';
-
 export class KeeperFolder {
   readonly path: string;
   readonly #rooms: string;
@@ -65,6 +63,7 @@ export class KeeperFolder {
     this.#rooms = join(path, 'rooms');
     this.#forget = join(path, 'forget');
     this.#deleted = join(path, 'deleted');
+    migrateReportName(path);
   }
 
   /** Whether a keeper has run here. */
@@ -202,14 +201,12 @@ export class KeeperFolder {
   }
 
   get report(): KeeperReport | undefined {
-    return read(reportSchema, join(this.path, earlierReport)) ?? read(reportSchema, join(this.path, 'keeper.report'));
+    return read(reportSchema, join(this.path, 'keeper.report'));
   }
 
   /** Throws the system's error. On a full disk, it has then written what fits into the place of the last report. */
   writeReport(report: KeeperReport): void {
     const path = join(this.path, 'keeper.report');
-    const earlier = join(this.path, earlierReport);
-    if (existsSync(earlier)) renameSync(earlier, path);
     const text = JSON.stringify(report);
     try {
       writeFileSync(`${path}.new`, text, { mode: 0o600 });

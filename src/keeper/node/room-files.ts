@@ -2,8 +2,8 @@
 
 import { sqliteOfNode, withSqlite } from '../../node/sqlite/sqlite.ts';
 import { SqliteStorage } from '../../node/sqlite/sqlite-storage.ts';
-import { hasKnownTables, isBlankFile, rollBack } from '../../node/sqlite/sqlite-tables.ts';
-import type { Sqlite } from '../../sqlite/sqlite.ts';
+import { hasKnownTables, isBlankFile } from '../../node/sqlite/sqlite-tables.ts';
+import { rollBack, type Sqlite } from '../../sqlite/sqlite.ts';
 import type { RoomRecord } from '../record.ts';
 import type { RoomDisk, StorageEvents, StoredRoom } from '../room-disk.ts';
 import type { KeeperFolder } from './folder.ts';

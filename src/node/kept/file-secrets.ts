@@ -89,7 +89,7 @@ export const continues = (storage: SqliteStorage, key = ''): boolean =>
 /** Whether a device that was shut out may have changed the `earlier` file ([SEC-22]), or may have made the present link ([SEC-27]). */
 export function isDoubtful(earlier: SqliteStorage, present: SqliteStorage): boolean {
   const key = earlier.note('lineage');
-  // An earlier build has noted nothing.
+  // A file without this note is from before revocations, and its key cannot be derived any more.
   if (key === undefined) return false;
   const lineage = recordIn(present);
   const hasRevoked = (record: SecretRecord): boolean => keysIn(record).some((each) => isRevokedIn(record, each));

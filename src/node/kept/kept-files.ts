@@ -4,14 +4,15 @@
  *   kitchen-13d436f7.sqlite         the node
  *   kitchen-8ce99b42.sqlite.alias   the name of that file, for another link of the same room ([SEC-3])
  *
- * An alias is a plain file, since Windows lets few users make symbolic links. Earlier builds made such links, and they still count.
+ * An alias is a plain file, since Windows lets few users make symbolic links.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { nameOfRoom } from '../../room/invitations/invitation-url.ts';
 import { admissionOf } from '../../room/secret/sealed-secret.ts';
 import type { Invitation } from '../invitation.ts';
+import { migrateLinkToAlias } from './migrations/aliases.ts';
 
 /** The end of a name, after the words of the room. */
 const digestAndType = /[\da-f]{8}\.sqlite$/;
@@ -32,6 +33,7 @@ export function findFile(folder: string, name: string): string {
   let next: string | undefined = name;
   for (let hops = 0; next !== undefined && hops < hopsMax; hops++) {
     const path = join(folder, next);
+    migrateLinkToAlias(path);
     if (existsSync(path)) return realpathSync(path);
     next = targetOf(path);
   }
@@ -39,12 +41,8 @@ export function findFile(folder: string, name: string): string {
 }
 
 function targetOf(path: string): string | undefined {
-  if (existsSync(`${path}.alias`)) return basename(readFileSync(`${path}.alias`, 'utf8').trim()) || undefined;
-  try {
-    return basename(readlinkSync(path));
-  } catch {
-    return undefined;
-  }
+  if (!existsSync(`${path}.alias`)) return undefined;
+  return basename(readFileSync(`${path}.alias`, 'utf8').trim()) || undefined;
 }
 
 /** Makes the name lead to the file, unless a file has that name itself. */

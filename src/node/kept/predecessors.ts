@@ -14,7 +14,7 @@ import { namesakesOf } from './kept-files.ts';
 export interface Predecessor {
   readonly file: string;
   readonly node: string;
-  /** The lineage key of its secret. Earlier builds have noted none. */
+  /** The lineage key of its secret, if the file notes it. */
   readonly key: string | undefined;
 }
 

@@ -3,11 +3,11 @@ import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { StorageFailure } from '../../api/ports.ts';
 import { hasSnapshots, type SnapshotRules } from '../../sqlite/snapshots.ts';
-import type { Sqlite, Statement } from '../../sqlite/sqlite.ts';
+import { rollBack, type Sqlite, type Statement } from '../../sqlite/sqlite.ts';
 import { type Connection, type Disk, notOpen, SqlStorage } from '../../sqlite/storage.ts';
 import { isDamage, mayLackSpace, type OpenSqlite, withSqlite } from './sqlite.ts';
 import { sumOf } from './sqlite-sums.ts';
-import { prepareTables, rollBack } from './sqlite-tables.ts';
+import { prepareTables } from './sqlite-tables.ts';
 
 /** Milliseconds that another process gets to close the file, as when a service is started again. */
 const busyMs = 1000;

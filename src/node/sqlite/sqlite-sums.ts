@@ -1,6 +1,6 @@
 /**
- * Checksums of a keeper's values, whose bytes SQLite's own check does not cover ([KEEP-33]). The sums are in an entry's JSON, by dot, where
- * earlier builds ignore them. Values that only snapshots have use the table day_sums. A value without a sum counts as sound.
+ * Checksums of a keeper's values, whose bytes SQLite's own check does not cover ([KEEP-33]). The sums are in an entry's JSON, by dot.
+ * Values that only snapshots have use the table day_sums. A value without a sum counts as sound.
  */
 import { hasSnapshots } from '../../sqlite/snapshots.ts';
 import { isInSchema, type Sqlite } from '../../sqlite/sqlite.ts';

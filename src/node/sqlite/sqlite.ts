@@ -1,4 +1,4 @@
-/** SQLite as Node.js has it. Earlier versions have none, and tell their users so. */
+/** SQLite as Node.js has it. Without it, an error names the version of Node.js that is needed. */
 
 import { createHash } from 'node:crypto';
 import { UnsupportedError } from '../../api/errors.ts';

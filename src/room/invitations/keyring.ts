@@ -11,10 +11,11 @@
 import { checksumIn, fingerprintOf } from './checksum.ts';
 import { formatInvitation, roomOfHash } from './invitation.ts';
 import type { RoomOfLink } from './invitation-url.ts';
+import { migrateToKeyring } from './migrations/keyring-entries.ts';
 import { ownPartOf } from './pasted-invitation.ts';
 
 export interface KnownRoom extends RoomOfLink {
-  /** Wall time in ms; 0 if only an earlier build has opened the room. */
+  /** Wall time in ms; 0 if it is unknown. */
   readonly openedAt: number;
 }
 
@@ -32,9 +33,7 @@ export class Keyring {
     this.#made = `tabring/made/${name}`;
     this.#tab = tabFolder + name;
     this.#prefix = `${folder}${encodeURIComponent(name)}/`;
-    // Earlier builds write only these two entries.
-    for (const room of [read(this.#last), read(this.#made)])
-      if (room !== undefined && read(this.#entryOf(room)) === undefined) this.add(room, 0);
+    migrateToKeyring([read(this.#last), read(this.#made)], this);
   }
 
   /** The room that was opened last comes first. */
@@ -46,6 +45,10 @@ export class Keyring {
   find(checksum: string): KnownRoom | undefined {
     const [room, other] = readAll(this.#prefix + checksum);
     return other === undefined ? room : undefined;
+  }
+
+  has(room: RoomOfLink): boolean {
+    return read(this.#entryOf(room)) !== undefined;
   }
 
   /** Returns false if the browser refuses to store the link. */

@@ -3,7 +3,7 @@
  * The invariant: the result of `segmentOf` is read as that very name, even if it was encoded once more on its way.
  *
  *   kitchen   caf%C3%A9   our%20flat   names as they are
- *   :6b69746368656e20                  by its bytes, a name that would be read as another one: "kitchen " from an earlier build
+ *   :6b69746368656e20                  by its bytes, a name that would be read as another one: "kitchen "
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 

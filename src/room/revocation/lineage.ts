@@ -12,9 +12,9 @@ import { keysOf } from '../secret/keys.ts';
 import { serverClock } from './server-clock.ts';
 
 export interface Lineage {
-  /** The newest come last. The key of a revoked secret ends with `!`, so 1.1.0 finds no room by it. */
+  /** The newest come last. The key of a revoked secret ends with `!`. */
   readonly earlier?: readonly string[];
-  /** By key, the time of the revocation in ms of `serverClock`. 1.2.0 has noted none. */
+  /** By key, the time of the revocation in ms of `serverClock`. One that 1.2.0 has stored has none. */
   readonly revokedAt?: Readonly<Record<string, number>>;
 }
 

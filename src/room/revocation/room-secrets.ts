@@ -21,7 +21,7 @@ export interface SecretRecord extends Lineage {
   readonly isOwn?: boolean;
   /** The admission of the secret by which this device has begun to revoke this one ([SEC-21]). */
   readonly intended?: string;
-  /** The time of that, in ms of `serverClock`. 1.2.0 has noted none. */
+  /** The time of that, in ms of `serverClock`. An intent that 1.2.0 has stored has none. */
   readonly intendedAt?: number;
   /** The admission of the secret of the last rotation that this device has begun. Perhaps only the keeper has heard it ([SEC-3]). */
   readonly announced?: string;

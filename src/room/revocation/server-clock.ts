@@ -12,7 +12,7 @@ class ServerClock {
   /** Whether a server has welcomed this program. */
   isSet = false;
 
-  /** `now`: that field of a welcome. Earlier servers leave it out, and the machine's own clock counts. */
+  /** `now`: that field of a welcome. Without it, the machine's own clock counts. */
   told(now: number | undefined): void {
     this.isSet = true;
     if (now === undefined) return;

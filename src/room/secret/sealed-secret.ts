@@ -7,7 +7,7 @@
  * The root is 256 random bits, and stays for the life of the room. A rotation replaces only the epoch: a generation that counts the
  * rotations, and 128 random bits. The tag is derived from root and epoch, so only a holder of the root can make an admission.
  *
- * The invariant: the root goes to no server and no peer. Because of the dot, version 1.0.0 takes neither text for a secret.
+ * The invariant: the root goes to no server and no peer. Because of the dot, neither text passes for the secret of an unsealed room.
  */
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';

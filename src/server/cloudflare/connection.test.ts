@@ -12,7 +12,7 @@ afterEach(() => void vi.useRealTimers());
 function connect() {
   const socket = { send: vi.fn(), close: vi.fn(), serializeAttachment: vi.fn(), deserializeAttachment: () => null };
   const handlers = { message: () => undefined, flooded: vi.fn(), ended: vi.fn(), heartbeatAt: () => 0 };
-  const attachment = { address: '', heardAt: Date.now() };
+  const attachment = { format: 2, admittedBy: '', address: '', heardAt: Date.now() };
   const connection = new Connection(socket, attachment, limitsWith({}), handlers);
   connection.joined(joinOf({ room: 'room', id: 'aaaaaaaaaaaa', instance: 'one' }));
   return { connection, socket, handlers };

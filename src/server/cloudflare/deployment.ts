@@ -5,13 +5,13 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
-/** Raise it if the last release would misread an attachment. */
-const format = 1;
+/** Of attachments. A socket with another one is closed and its tab connects again, so they need no migration. */
+const format = 2;
 
-/** The part of each attachment that all builds can read. */
+/** The part that each attachment has, whatever its format. */
 export interface Stamp {
-  readonly format?: number;
-  readonly admittedBy?: string;
+  readonly format: number;
+  readonly admittedBy: string;
 }
 
 /** A deployment with other code never shares an isolate with the previous one. Workers cannot make random values at their start. */
@@ -23,7 +23,7 @@ export function noteHook(admit: unknown): void {
   moduleHook = admit ?? moduleHook;
 }
 
-export const isReadable = (stamp: Stamp): boolean => (stamp.format ?? 1) === format;
+export const isReadable = (stamp: Stamp): boolean => stamp.format === format;
 
 const digestOf = (text: string): string => bytesToHex(sha256(utf8ToBytes(text))).slice(0, 32);
 

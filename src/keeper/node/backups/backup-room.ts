@@ -65,7 +65,7 @@ export async function backUpRoom(
   }
 }
 
-/** As bytes, so that the fields of a later build stay. */
+/** As bytes, so that unknown fields stay. */
 function copyRecord(folder: KeeperFolder, backup: KeeperFolder, id: string): void {
   const [source, target] = [folder.recordPath(id), backup.recordPath(id)];
   const bytes = readFileSync(source);

@@ -125,7 +125,5 @@ async function relabel(folder: KeeperFolder, labels: Labels): Promise<void> {
     if (report?.labels === labels.text && report.at > since) return;
     await wait(lookMs);
   }
-  throw new Error(
-    `the server of ${folder.path} has not taken its new labels: see its log. Then repeat this command`,
-  );
+  throw new Error(`the server of ${folder.path} has not taken its new labels: see its log. Then repeat this command`);
 }
