@@ -1,4 +1,7 @@
 /** A browser whose WebRTC may send no UDP, with a page that came by plain http. It needs no root, unlike keeper.spec.ts. */
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { pipeline } from 'node:stream';
 import { chromium, expect, test } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret } from '../../src/index.ts';
@@ -8,7 +11,20 @@ import { addressOf } from '../../tests/releases/served.ts';
 import { skip } from '../support/fixtures.ts';
 import { launchOptions } from '../support/launch.ts';
 
-test('[LINK-6] devices without UDP sync through the keeper, through a rotation and a restart', async () => {
+/** A proxy that drops the subprotocols of each upgrade. A browser sends that as the first request of a connection. */
+async function startProxy(to: string) {
+  const proxy = createServer((client) =>
+    client.once('data', (request) => {
+      const server = connect(Number(new URL(to).port), '127.0.0.1');
+      server.write(String(request).replace(/^Sec-WebSocket-Protocol:.*\r\n/im, ''));
+      pipeline(client, server, client, () => undefined);
+    }),
+  );
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  return { port: (proxy.address() as AddressInfo).port, [Symbol.dispose]: () => void proxy.close() };
+}
+
+test('[LINK-6] devices without UDP sync through the keeper, also behind a proxy that drops subprotocols, through a rotation and a restart', async () => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   await using deployment = await prepareDeployment(node);
@@ -32,7 +48,8 @@ test('[LINK-6] devices without UDP sync through the keeper, through a rotation a
   expect(await phone.evaluate(() => isSecureContext)).toBe(false);
   await setAll(phone, itemsOf(1));
   await phone.evaluate(() => tabring.keep());
-  await openList(laptop, address, place);
+  using proxy = await startProxy(server.url);
+  await openList(laptop, address.replace(/:\d+/, `:${proxy.port}`), place);
   await expect.poll(itemsIn(laptop)).toEqual(itemsOf(1));
 
   await phone.evaluate(() => tabring.rotate());
