@@ -21,8 +21,6 @@ export function backupArguments(args: readonly string[]): BackupArguments {
   const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
   const [path = '', second] = positionals;
   if (path.trim() === '') throw new UsageError('name the folder of the backup');
-  // A script's empty variable must not stand for the default folder.
-  if (values.data?.trim() === '') throw new UsageError("--data is empty: name the keeper's folder");
   if (second !== undefined)
     throw unusedArgument(second, "a room needs --room before it, and the keeper's folder --data");
   if (isUrl(path)) throw new UsageError("name the folder of the backup, and put --data before the Worker's URL");

@@ -47,7 +47,6 @@ function moveArguments(args: readonly string[]): { labels: Labels; from: KeeperF
     throw new UsageError('name the labels to move, from 000 to fff: one such as 3f9, or a range such as 800-fff');
   if (second !== undefined) throw unusedArgument(second, 'join labels by commas, and name folders by --data and --to');
   if (!values.to?.trim()) throw new UsageError("name the other keeper's folder with --to");
-  if (values.data?.trim() === '') throw new UsageError("--data is empty: name the keeper's folder");
   const [from, to] = [new KeeperFolder(dataFolder(values.data)), new KeeperFolder(values.to)];
   if (!from.exists) throw new Error(`no server has kept rooms in ${from.path}: name the right folder with --data`);
   if (to.exists && realpathSync(from.path) === realpathSync(to.path))

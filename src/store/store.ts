@@ -58,6 +58,7 @@ import type { StoreSettings } from './settings.ts';
 import { StoreParts } from './store-parts.ts';
 import {
   type CallOptions,
+  checkFilter,
   checkKey,
   describeValue,
   encodedBy,
@@ -195,6 +196,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   keys(options: KeysOptions & { [withRoomKeys]?: boolean } = {}): KeyListing {
+    checkFilter('keys', options, 'prefix');
     const given = this.#checkOptions(options);
     const ask = async (page: KeysRequest) => {
       await this.#parts.requests.waitForFirstLinks(given.signal);

@@ -60,6 +60,13 @@ function isFromObjectPrototype(given: object, name: string): boolean {
 export const optionOf = <O extends object, K extends keyof O & string>(options: O, name: K): O[K] | undefined =>
   isFromObjectPrototype(options, name) ? undefined : options[name];
 
+/** Throws a TypeError if an option that narrows a call is there and undefined: a missing id must not widen the call to everything ([API-32]). */
+export function checkFilter(call: string, options: unknown, name: string): void {
+  if (!isObject(options) || !(name in options) || isFromObjectPrototype(options, name)) return;
+  if (Reflect.get(options, name) === undefined)
+    throw new TypeError(`${call}: ${name} is undefined: pass a value, or leave the option out if you mean everything`);
+}
+
 /** How much two names differ in their letters and their length. The order of letters does not count, since it is the most common typo. */
 const distance = (name: string, known: string): number =>
   Math.abs(name.length - known.length) + [...name].filter((letter) => !known.includes(letter)).length;

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSecret, json, openSync, roomSpace } from '../../src/index.ts';
+import { keeperOf } from '../../src/keeper/cloudflare/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { attachKeeper, invitationIdOf } from '../../src/keeper/node/server.ts';
 import { openCollection, openStore } from '../../src/node/index.ts';
@@ -266,6 +267,11 @@ test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the 
   await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
   expect(new KeeperFolder(folder).report).toMatchObject({ pid: server.pid, jumpedAt: 7 });
   expect(fs.readdirSync(folder, { recursive: true }).filter((name) => /\.([cm]?js|json)$/.test(`${name}`))).toEqual([]);
+});
+
+test('[API-32] the keeper of a Worker lists no rooms for an undefined owner', () => {
+  const objects = Object({ idFromName: () => undefined });
+  expect(() => keeperOf({ SIGNALING: objects, KEEPER: objects }).rooms(Object().userId)).toThrow('owner is undefined');
 });
 
 test('[KEEP-50] attachKeeper says which argument is wrong', async () => {

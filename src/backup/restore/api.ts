@@ -7,7 +7,7 @@ export interface RestoreOptions {
   /** Brings back only what is missing. By default, the backup also replaces the items and documents that were edited since. */
   keepChanges?: boolean | undefined;
   /** Restores only these `entries` of a dry run's report, with their `files` and `documents`. */
-  only?: readonly RestoreEntry[] | undefined;
+  only?: readonly RestoreEntry[];
   /** Also lists what the room has and the backup lacks, as the report's `added`. */
   listAdded?: boolean | undefined;
   /**

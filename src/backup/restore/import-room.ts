@@ -13,7 +13,7 @@ import { attachmentsOf } from '../../store/internals.ts';
 import { type BulkRequest, outcomesOf } from '../../store/requests/bulk-requests.ts';
 import { asRestore, type CopyOptions, ofWriters } from '../../store/requests/copies.ts';
 import { KeyedQueue } from '../../store/requests/keyed-queue.ts';
-import { checkValue } from '../../store/validation.ts';
+import { checkFilter, checkValue } from '../../store/validation.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { type LineEffect, mergeLine, type Present, writersOf } from '../room-file/changes.ts';
 import { warningOfIgnored } from '../room-file/ignored-fields.ts';
@@ -76,6 +76,7 @@ export async function* importRoom<T>(
   options: ImportOptions = {},
 ): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined> {
   const { saving } = attachmentsOf(store, 'importRoom').unsynced();
+  checkFilter('importRoom', options, 'prefix');
   const outcomes = importLines(store, file, options);
   yield* options.dryRun ? outcomes : saving.importing(outcomes);
 }

@@ -5,6 +5,7 @@
  * The invariants: each of them either stays unchanged or ends up as in the backup, and the report counts it or names it as a problem. A restore
  * stores no progress, so an interrupted one is simply repeated.
  */
+
 import type { Store } from '../../api/api.ts';
 import { allFiles, isChunk } from '../../core/ring/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
@@ -12,6 +13,7 @@ import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';
 import { isUpToDate } from '../../store/extensions/up-to-date.ts';
 import { attachmentsOf } from '../../store/internals.ts';
+import { checkFilter } from '../../store/validation.ts';
 import type { FileSource } from '../room-file/lines.ts';
 import { OtherFileError } from '../room-file/other-file.ts';
 import { type ParsedLine, parseBackup } from '../room-file/parse.ts';
@@ -44,6 +46,7 @@ export async function restoreRoom(
     throw new TypeError(
       'restoreRoom: the second argument is no file: pass a File, a stream, or the lines of an export',
     );
+  checkFilter('restoreRoom', options, 'only');
   const {
     dryRun = false,
     keepChanges = false,

@@ -2,12 +2,14 @@
  * A room as a file ([FILE-1]): a function beside the store, so that a page that does not use it does not load it.
  * The invariant: each key has a line of its own, in order. The lines for the missing chunks of files come last.
  */
+
 import type { NodeId, Store } from '../../api/api.ts';
 import type { KeysOptions } from '../../api/request-options.ts';
 import { withRoomKeys } from '../../api/room-keys.ts';
 import { isChunk } from '../../core/ring/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { attachmentsOf } from '../../store/internals.ts';
+import { checkFilter } from '../../store/validation.ts';
 import { type ExportedLine, withParts } from './document-parts.ts';
 import { ExportedFiles } from './exported-files.ts';
 import { lineOf, textOf, withMembers } from './record.ts';
@@ -50,6 +52,7 @@ const bytesAtOnce = 16_777_216;
  * signal's reason.
  */
 export function exportRoom<T>(store: Store<T>, options: Omit<KeysOptions, 'deleted'> = {}): RoomExport {
+  checkFilter('exportRoom', options, 'prefix');
   return exportInDetail(store, options).lines;
 }
 

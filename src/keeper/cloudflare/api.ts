@@ -21,8 +21,10 @@ export interface KeeperWorker<Bindings> {
 
 /** The operator's commands. If one rejects, call it again. */
 export interface WorkerKeeper {
-  /** Lists all kept rooms, or those of one account. */
-  rooms(owner?: string): AsyncIterable<KeptRoom>;
+  /** Lists all kept rooms. */
+  rooms(): AsyncIterable<KeptRoom>;
+  /** Lists the rooms of one account. Throws a TypeError unless `owner` is a string. */
+  rooms(owner: string): AsyncIterable<KeptRoom>;
   /** Deletes a room's data and secret. If the room has an owner, no device can bring it back. Resolves with false if no room has this id. */
   forget(id: string): Promise<boolean>;
   /** Closes all sockets that were admitted with this owner. Their tabs call again, and the hook decides anew. The rooms stay. */

@@ -9,6 +9,7 @@
  */
 import { noteHook } from '../../server/cloudflare/deployment.ts';
 import { serve } from '../../server/cloudflare/front.ts';
+import { ownerIn } from '../owner-filter.ts';
 import type { KeeperWorker, WorkerKeeper, WorkerOptions } from './api.ts';
 import { problemsOf } from './health.ts';
 import { Objects } from './objects.ts';
@@ -64,7 +65,7 @@ export default worker;
 export function keeperOf(environment: KeeperEnvironment): WorkerKeeper {
   const objects = new Objects(environment);
   return {
-    rooms: (owner) => listRooms(objects, owner),
+    rooms: (...args: unknown[]) => listRooms(objects, ownerIn(args)),
     forget: operatorOf(objects).forget,
     async disconnect(owner) {
       if (typeof owner !== 'string')

@@ -14,6 +14,7 @@ import type { Admitted, KeptRoom } from '../../server/admit.ts';
 import { optionsFromEnvironment } from '../../server/service.ts';
 import { sharePort } from '../../server/shared-port.ts';
 import { invitationIdFor } from '../../wire/signaling/invitation-id.ts';
+import { ownerIn } from '../owner-filter.ts';
 import { derivedOf } from '../same-room.ts';
 import { keeperSettings } from '../settings.ts';
 import { KeeperFolder } from './folder.ts';
@@ -44,8 +45,10 @@ export interface KeeperOptions {
 
 /** The keeper inside an application's server. */
 export interface AttachedKeeper {
-  /** Lists all kept rooms, or those of one account. */
-  rooms(owner?: string): AsyncIterable<KeptRoom>;
+  /** Lists all kept rooms. */
+  rooms(): AsyncIterable<KeptRoom>;
+  /** Lists the rooms of one account. Throws a TypeError unless `owner` is a string. */
+  rooms(owner: string): AsyncIterable<KeptRoom>;
   /** Deletes a room's data and secret. If the room has an owner, no device can bring it back. Resolves with false if no room has this id. */
   forget(id: string): Promise<boolean>;
   /** Closes all sockets that were admitted with this owner. Their tabs call again, and the hook decides anew. The rooms stay. */
@@ -82,15 +85,16 @@ export async function attachKeeper(server: Server, options: KeeperOptions): Prom
   };
   const stopFollowing = closeWith(server, close);
   const files = new KeeperFolder(folder);
+  async function* roomsOf(asked: string | undefined): AsyncGenerator<KeptRoom> {
+    for (const [id, record] of (closed ? undefined : standby.keeper?.records()) ?? files.records()) {
+      if (record === undefined || (asked !== undefined && record.owner !== asked)) continue;
+      const { app, room, owner, usedAt } = record;
+      const invitationId = invitationIdFor(derivedOf(record).name);
+      yield { id, invitationId, app, room, owner, bytes: files.bytesOf(id), usedAt };
+    }
+  }
   return {
-    async *rooms(asked) {
-      for (const [id, record] of (closed ? undefined : standby.keeper?.records()) ?? files.records()) {
-        if (record === undefined || (asked !== undefined && record.owner !== asked)) continue;
-        const { app, room, owner, usedAt } = record;
-        const invitationId = invitationIdFor(derivedOf(record).name);
-        yield { id, invitationId, app, room, owner, bytes: files.bytesOf(id), usedAt };
-      }
-    },
+    rooms: (...args: unknown[]) => roomsOf(ownerIn(args)),
     forget: (id) => forgetRoom(files, id),
     disconnect(owner) {
       if (typeof owner !== 'string') throw new TypeError('disconnect takes the string that the hook gave as `owner`');
