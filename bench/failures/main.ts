@@ -12,7 +12,7 @@ import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
-import { startServer } from '../../signaling-server/server.ts';
+import { serveSignaling } from '../peers/signaling.ts';
 import { row } from '../figures.ts';
 import { level } from '../load/level.ts';
 import { type Bundled, filesOf, thisCheckout } from '../peers/bundles.ts';
@@ -106,12 +106,12 @@ const stores: Bundled[] = [
 await withFolder(times * stores.length * 600_000, async (folder) => {
   using served = await servePages(await filesOf(stores, values.built));
   const origin = `http://127.0.0.1:${served.port}`;
-  const signaling = await startServer({ origins: [origin] });
+  const signaling = await serveSignaling(stores, origin);
   try {
     console.log(row([`late: over ${level.ms} ms; longest, in ms`, ...columns]));
     for (const { name } of Array.from({ length: times }, () => stores).flat()) {
       await using devices = new Devices(folder, `${origin}/${name}/failures/`);
-      const pages = await devices.ofOneProfile(newRoom(signaling.port), tabs);
+      const pages = await devices.ofOneProfile(newRoom(signaling.portOf(name)), tabs);
       await whole(pages);
       await pages[0]?.evaluate(() => failing.fill());
       for (const fault of faults) console.log(row([`${name}, ${fault.name}`, ...(await measure(fault, pages))]));

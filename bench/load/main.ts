@@ -12,7 +12,7 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { startServer } from '../../signaling-server/server.ts';
+import { serveSignaling } from '../peers/signaling.ts';
 import { row } from '../figures.ts';
 import { type Bundled, filesOf, thisCheckout } from '../peers/bundles.ts';
 import { Devices } from '../peers/devices.ts';
@@ -83,12 +83,12 @@ async function compare(tabs: number, trialOf: (name: string) => Trial): Promise<
 await withFolder(benchMs, async (folder) => {
   using pages = await servePages(await filesOf(stores, values.built));
   const origin = `http://127.0.0.1:${pages.port}`;
-  const signaling = await startServer({ origins: [origin] });
+  const signaling = await serveSignaling(stores, origin);
   const trialOf =
     (name: string, tabs: number): Trial =>
     async (rate, length) => {
       await using devices = new Devices(folder, `${origin}/${name}/load/`);
-      const ring = await devices.ofOneProfile(newRoom(signaling.port), tabs);
+      const ring = await devices.ofOneProfile(newRoom(signaling.portOf(name)), tabs);
       const outcome = await run(ring, { rate, seconds, endAfter: lengths[length] });
       console.log(row([`${name}, ${tabs} tabs, ${rate}/s`, ...cellsOf(outcome)]));
       return outcome.isMet;

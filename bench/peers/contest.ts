@@ -5,7 +5,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { startServer } from '../../signaling-server/server.ts';
+import { serveSignaling } from './signaling.ts';
 import { quantiles, row } from '../figures.ts';
 import { type Bundled, filesOf, thisCheckout } from './bundles.ts';
 import { Devices } from './devices.ts';
@@ -78,7 +78,7 @@ export async function contest(folder: string, options: ContestOptions): Promise<
   using topics = await serveTopics();
   using documents = await serveDocuments();
   const origin = `http://127.0.0.1:${pages.port}`;
-  const signaling = await startServer({ origins: [origin] });
+  const signaling = await serveSignaling(stores, origin);
   const results: Contest = {};
   try {
     const all = Object.entries({ ...works, ...listWorks, ...openingWorks, ...textWorks });
@@ -88,7 +88,7 @@ export async function contest(folder: string, options: ContestOptions): Promise<
         const { name, checkout, keys, isLocal = false } = store;
         await using devices = new Devices(folder, `${origin}/${name}/${work.page}/`);
         const ofPeer = name === 'y-websocket' ? documents : topics;
-        const rows = await work.run({ devices, port: (checkout ? signaling : ofPeer).port, keys, isLocal });
+        const rows = await work.run({ devices, port: checkout ? signaling.portOf(name) : ofPeer.port, keys, isLocal });
         for (const [title, figure] of Object.entries(rows)) {
           results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), figure] };
           measured(`${name}: ${title}: ${cellOf(figure)}`);

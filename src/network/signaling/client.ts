@@ -344,7 +344,7 @@ export class SignalingClient {
   #receive(data: unknown, socket: WebSocket): void {
     const message = typeof data === 'string' ? parseServerMessage(data) : undefined;
     if (message === undefined) {
-      const server = typeof data === 'string' ? otherVersionOf('welcome', data) : undefined;
+      const server = socket === this.#next && typeof data === 'string' ? otherVersionOf('welcome', data) : undefined;
       return server ? this.#lost({ kind: 'version', server }) : this.#events.rejected('signaling');
     }
     if (message.type === 'welcome') {

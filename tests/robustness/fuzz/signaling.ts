@@ -103,7 +103,7 @@ function room() {
       if (delivery) mustBeTaken(delivery.message);
     } else if (message?.type === 'join') {
       for (const { message: told } of rooms.leave(socket, now)) mustBeTaken(told);
-      const { id, instance, token, isMember = true } = message;
+      const { id, instance, token, isMember } = message;
       const joined = rooms.join(socket, message.room, { peer: { id, instance }, proof: token, isMember }, now);
       for (const { message: told } of joined.ok ? joined.deliveries : []) mustBeTaken(told);
     }
