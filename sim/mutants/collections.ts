@@ -140,7 +140,7 @@ const ofHolds: readonly Change[] = [
   {
     name: 'hold: each holder pushes each write',
     file: 'prefix/subscriptions.ts',
-    find: 'isOwn || holds === undefined',
+    find: 'isOwn || !this.#env.holds.covers(topic.prefix)',
     replace: 'true',
   },
 ];
