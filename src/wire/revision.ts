@@ -2,7 +2,6 @@
  * Tells the files of a build from other answers of its host ([APP-20]). The build, the service worker and `tabring check` share these rules.
  * A file's revision is the beginning of its SHA-256. Hosts add scripts to HTML and minify it, so a page also names its revision in a stamp.
  */
-import { bytesToHex } from '@noble/hashes/utils.js';
 
 export interface BuiltFile {
   /** Relative to the service worker. */
@@ -21,7 +20,8 @@ export const isPage = (path: string): boolean => /\.html?$/i.test(path);
 
 export async function revisionOf(content: ArrayBuffer): Promise<string> {
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', content), 0, revisionLength / 2);
-  return bytesToHex(hash);
+  // The service worker is one classic script, so it can share no library with the page.
+  return Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
 export async function isContentOf({ url, revision }: BuiltFile, content: ArrayBuffer): Promise<boolean> {
