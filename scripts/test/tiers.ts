@@ -97,7 +97,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...specs('tests/package', 'backend'),
     ...specs('tests/package', 'application', 'automerge', 'board', 'cloudflare', 'elements', 'examples'),
     ...specs('tests/package', 'file-server', 'home-screen', 'hosts', 'inspector', 'install', 'keeper', 'node'),
-    ...specs('tests/package', 'one-file', 'pages', 'releases', 'scripts', 'sealed'),
+    ...specs('tests/package', 'one-file', 'pages', 'peers', 'releases', 'scripts', 'sealed'),
   ],
 };
 
@@ -105,7 +105,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
 export const retried: readonly string[] = [
   ...specs('e2e/page', 'budgets', 'classroom', 'first-screen', 'languages', 'lessons', 'links', 'log'),
   ...specs('e2e/page', 'not-started', 'phone', 'ring'),
-  ...specs('tests/package', 'elements', 'inspector', 'install'),
+  ...specs('tests/package', 'elements', 'inspector', 'install', 'peers'),
 ];
 
 export function tierOf(file: string): Tier {

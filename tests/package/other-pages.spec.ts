@@ -193,6 +193,7 @@ test('[FILE-3] the menu says what is wrong with a file', async ({ page }) => {
     [Buffer.from('{\\rtf1 text}'), 'as plain text'],
     [Buffer.from('<!doctype html>'), 'download the file itself'],
     [Buffer.from(line, 'latin1'), 'save it as UTF-8'],
+    [Buffer.from(line, 'utf16le'), 'unknown encoding'],
     [Buffer.from('%PDF-1.7'), 'is not a backup'],
   ] as const;
   for (const [buffer, advice] of files) {

@@ -176,6 +176,7 @@ export const english = {
   noBackup: '“{name}” is not a backup. Choose a file created with “Save a backup”.',
   backupPacked: '“{name}” is an archive or an office document. If the backup is inside, unpack it, and open that file.',
   backupRichText: '“{name}” was saved as rich text. Open the original backup, or save this file as plain text.',
+  backupEncoding: '“{name}” was saved in an unknown encoding. Open the original backup, or save this file as UTF-8.',
   backupPage: '“{name}” is a web page, not a backup. If that page shows the backup, download the file itself.',
   backupDatabase:
     '“{name}” is a database, not a backup. If it is from the server, ask its operator to export the room.',

@@ -188,6 +188,8 @@ export const german: Record<TextName, string> = {
     '„{name}“ ist ein Archiv oder ein Office-Dokument. Wenn die Sicherung darin liegt, entpacke sie und öffne diese Datei.',
   backupRichText:
     '„{name}“ wurde als formatierter Text gespeichert. Öffne die ursprüngliche Sicherung oder speichere diese Datei als reinen Text.',
+  backupEncoding:
+    '„{name}“ wurde in einer unbekannten Kodierung gespeichert. Öffne die ursprüngliche Sicherung oder speichere diese Datei als UTF-8.',
   backupPage:
     '„{name}“ ist eine Webseite, keine Sicherung. Wenn diese Seite die Sicherung zeigt, lade die Datei selbst herunter.',
   backupDatabase:

@@ -7,6 +7,7 @@ import { german } from './german.ts';
 export const otherFiles: Readonly<Record<string, TextName>> = {
   archive: 'backupPacked',
   'rich-text': 'backupRichText',
+  encoding: 'backupEncoding',
   page: 'backupPage',
   database: 'backupDatabase',
   table: 'backupTable',
