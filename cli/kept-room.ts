@@ -12,6 +12,8 @@ import { everyMs, type KeptStatus, removeStatus, statusOf, writeStatus } from '.
 
 /** The pause after a refusal, which may pass. */
 const againMs = 5000;
+/** The same if the server has another protocol, which only a deployment can change ([SIG-47]). */
+const otherVersionMs = 60_000;
 /** The log says what a node holds at most once in this time. */
 const logMs = 60_000;
 
@@ -73,7 +75,8 @@ export class KeptRoom {
         if (signal.aborted) break;
         if (!hasOpened && !(error instanceof SignalingError)) throw error;
         this.#report({ state: 'opening', holds: messageOf(error) });
-        await wait(againMs, undefined, { signal }).catch(() => undefined);
+        const isOtherVersion = error instanceof SignalingError && (error.server === 'older' || error.server === 'newer');
+        await wait(isOtherVersion ? otherVersionMs : againMs, undefined, { signal }).catch(() => undefined);
       }
     }
     this.#report({ state: 'ended' });

@@ -92,9 +92,10 @@ const leastGapMs = 250;
 const refreshMs = 1000;
 /** On a slow device, meeting the other tabs takes a moment. */
 const slowAfterMs = 4000;
-/** These failures may pass: the server may admit this tab later, and a database may answer again. */
+/** These failures may pass: the server may admit this tab later, and a database may answer again. Another version needs an update. */
 const againMs = 5000;
-const mayPass = (error: unknown): boolean => error instanceof SignalingError || error instanceof StorageError;
+const mayPass = (error: unknown): boolean =>
+  error instanceof StorageError || (error instanceof SignalingError && error.server !== 'newer' && error.server !== 'older');
 
 /** Helpers tell no names by presence, but their stores are in this page. */
 const helperWith = (actor: string, helpers: Helpers | undefined): NodeId | undefined =>
