@@ -228,7 +228,7 @@ test('[SIG-1] if the signaling server is away, or the tab has left, the page say
   await expect(health(page)).toContainText('the server cannot be reached');
   await expect(facts(page)).toContainText('only tabs of this browser can join for now');
   await expect(health(page)).toHaveAttribute('data-level', 'degraded');
-  await store.evaluate((store) => store.leave());
+  await store.evaluate((store) => store.leave({ force: true }));
   await expect(health(page)).toContainText('has left the room and saves nothing: reload the page to join again');
   await expect(health(page)).toHaveAttribute('data-level', 'bad');
   await add(page, 'Eggs');

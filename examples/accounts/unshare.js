@@ -22,6 +22,7 @@ async function revoke(owner, guest, signaling) {
     await store.keep().catch(console.warn);
     await revokeInvitation(store);
   } finally {
-    await store.close();
+    // This store has written nothing, and must not stay open if the keeper has refused the list.
+    await store.close({ force: true });
   }
 }

@@ -20,6 +20,6 @@ rolls.subscribe(({ items }) => {
   }
 });
 
-// The bot's data is in memory. close() hands it to the tabs, and lets the process end.
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => store.close());
+// The bot's data is in memory. close() hands it to the open tabs. With force, the process also ends if there are none.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => store.close({ force: true }));
 console.log('The bot is in the room. Ctrl+C ends it.');

@@ -326,11 +326,13 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   configure(change: Partial<RingConfig>): Promise<void>;
   /**
    * Replaces the room's secret, and resolves with the new one ([SEC-3]). Linked tabs get it by themselves. Give it to everybody else.
+   * If the room has a keeper, the call resolves only when the keeper's disk has the new secret ([KEEP-9]).
    *
    * A sealed room keeps its data key ([SEAL-4]).
    *
    * Rejects with a TypeError if the store has no secret or a keeper's, and with a StorageError, with nothing changed, if the disk refuses. If the
-   * room's keeper is out of reach or cannot write, it changes nothing and rejects with a KeepError.
+   * room's keeper is out of reach or cannot write, it changes nothing and rejects with a KeepError. If the keeper fails during the call,
+   * the KeepError has the new `secret`, which the room uses from then on.
    */
   rotate(): Promise<string>;
   /**
@@ -342,11 +344,12 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    */
   keep(options?: KeepOptions): Promise<void>;
   /**
-   * Leaves the ring for good: hands all data over, closes the store and deletes its database. The last node takes all data with it. If
-   * data belongs to owners out of reach, and no kept node takes it, it waits for them. The alarm `leave-waits` names them; `remove` or `close`
-   * ends the wait.
+   * Leaves the ring for good: hands all data over, closes the store and deletes its database. If data belongs to owners out of reach, and no
+   * kept node takes it, it waits for them. The alarm `leave-waits` names them; `remove` or `close` ends the wait.
+   *
+   * If no other node is left to take the data, it rejects with an UnsyncedError, and the node stays ([XFER-6]). With `force`, the data is deleted.
    */
-  leave(): Promise<void>;
+  leave(options?: { force?: boolean | undefined }): Promise<void>;
   /** Aborts when the store has ended: after `close` or `leave`, or because it had to stop, as its alarms say ([ID-4]). */
   readonly closed: AbortSignal;
   /**

@@ -162,13 +162,19 @@ export class KeepError extends TabringError {
    * store the room. 'unreachable': the server or its node does not answer.
    */
   readonly reason: 'no-keeper' | 'token' | 'full' | 'rate' | 'too-large' | 'failed' | 'unreachable';
-  constructor(reason: KeepError['reason'], message: string) {
+  /** The room's new secret, if `rotate()` has replaced it and the keeper has not confirmed that. It is not enumerable, so logs omit it. */
+  declare readonly secret?: string;
+  constructor(reason: KeepError['reason'], message: string, secret?: string) {
     super(message);
     this.reason = reason;
+    if (secret !== undefined) Object.defineProperty(this, 'secret', { value: secret });
   }
 }
 
-/** `eraseRoom` has deleted nothing, since only this device has some writes, or perhaps the room's new invitation ([ID-9]). */
+/**
+ * A call has deleted nothing, since it might have ended the only copy of some data or of the room's new invitation: `eraseRoom` ([ID-9]),
+ * `leave()` ([XFER-6]), or the `close()` of a script without a folder ([HOST-32]). Each takes `{ force: true }`.
+ */
 export class UnsyncedError extends TabringError {
   override readonly name = 'UnsyncedError';
   readonly code = 'unsynced';

@@ -40,7 +40,7 @@ export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: Pending
     remove: (node) => calls.promise(store.remove(node)),
     rotate: () => calls.promise(store.rotate()),
     keep: (options) => calls.promise(store.keep(options)),
-    leave: () => calls.promise(store.leave()),
+    leave: (options) => calls.promise(store.leave(options)),
     bytes: {
       get: (key, options) => calls.promise(store.bytes.get(key, options)),
       put: (key, value, options) => calls.promise(store.bytes.put(key, value, options)),

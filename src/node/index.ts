@@ -5,4 +5,4 @@
  */
 export * from '../index.ts';
 export { openStore } from './script/open-store.ts';
-export type { NodeStoreOptions, RoomAddress } from './script/options.ts';
+export type { NodeStoreOptions, RoomAddress, ScriptStore } from './script/options.ts';

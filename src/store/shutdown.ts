@@ -4,8 +4,10 @@
  */
 import { ClosedError, StorageError } from '../api/errors.ts';
 import { StorageFailure } from '../api/ports.ts';
+import type { RingNode } from '../core/node.ts';
 import type { Driver } from '../runtime/driver.ts';
 import type { StoreHost } from '../runtime/host.ts';
+import { lastCopyError, mayFindHeir } from './last-copy.ts';
 import { expectReply } from './requests/answers.ts';
 
 type ShutdownHost = Pick<StoreHost, 'fresh' | 'release' | 'copies'>;
@@ -19,6 +21,8 @@ export class Shutdown {
   #deletionError: unknown;
   #closing: Promise<void> | undefined;
   #leaving: Promise<void> | undefined;
+  /** Whether a call that waits for the leave accepts the loss of the last copy. */
+  #isForced = false;
 
   /** The host is released when nothing is left to do. */
   constructor(driver: Driver, host: ShutdownHost) {
@@ -32,16 +36,28 @@ export class Shutdown {
     return this.#closing;
   }
 
-  leave(): Promise<void> {
-    this.#leaving ??= this.#leave().catch((error: unknown) => {
+  leave(node: RingNode, force: boolean): Promise<void> {
+    this.#isForced ||= force;
+    this.#leaving ??= this.#leave(node).catch((error: unknown) => {
       this.#leaving = undefined;
+      this.#isForced = false;
       throw error;
     });
     return this.#leaving;
   }
 
-  async #leave(): Promise<void> {
+  async #leave(node: RingNode): Promise<void> {
+    this.#driver.closed.throwIfAborted();
+    const refusal = () => (this.#isForced ? undefined : lastCopyError(node));
+    const early = mayFindHeir(node) ? undefined : refusal();
+    if (early) throw early;
     expectReply(await this.#driver.request({ kind: 'leave' }), 'done');
+    // The other nodes may have left too, or have been removed meanwhile.
+    const late = refusal();
+    if (late) {
+      expectReply(await this.#driver.request({ kind: 'join', time: Date.now() }), 'done');
+      throw late;
+    }
     this.leavesNothing = true;
     await this.close(new ClosedError('this node has left the ring'));
     await this.#host.copies?.remove();

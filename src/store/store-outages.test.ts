@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { ClosedError, StorageError } from '../api/errors.ts';
 import { StorageFailure } from '../api/ports.ts';
 import type { KeyOutcome } from '../api/request-options.ts';
+import { openCollection } from '../collection/open-collection.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import {
@@ -176,6 +177,40 @@ test('[XFER-1] a leaving node that reaches no other refuses puts, and says what 
   await expect(within(a.put('cart', ['milk']))).rejects.toThrow(ClosedError);
   heal(opened);
   await within(left);
+});
+
+test('[XFER-6] the last member leaves with the only copy only if it is forced', async () => {
+  const { disks, a } = await ring(1);
+  await within(a.put('cart', ['tea']));
+  const { hash } = a.view().ring;
+  await expect(within(a.leave())).rejects.toMatchObject({ name: 'UnsyncedError', unsynced: 1 });
+  expect(a.view().ring.hash).toBe(hash);
+  expect((await within(a.get('cart'))).values).toEqual([['tea']]);
+  await within(a.leave({ force: true }));
+  expect(disks[0]?.keys.size).toBe(0);
+});
+
+test('[XFER-6] if all members leave at once, the data stays in the room', async () => {
+  const { opened, a } = await ring(2);
+  await within(a.put('cart', ['tea']));
+  await within(Promise.allSettled(opened.map((store) => store.leave())));
+  const stayed = opened.filter(({ closed }) => !closed.aborted);
+  expect(stayed).not.toEqual([]);
+  for (const store of stayed) expect((await within(store.get('cart'))).values).toEqual([['tea']]);
+});
+
+test('[XFER-6] a node that becomes the last member while it leaves joins again, and its lists go on', async () => {
+  const { a, b } = await ring(2);
+  const list = await within(openCollection(a, 'list/'));
+  await within(list.set('tea', {}));
+  const gone = idOf(b);
+  await within(b.close());
+  const refused = expect(a.leave()).rejects.toMatchObject({ name: 'UnsyncedError' });
+  await until(() => a.view().alarms.some(({ code }) => code === 'leave-waits'));
+  await within(a.remove(gone));
+  await within(refused);
+  expect(await within(list.set('milk', {}))).toMatchObject({ quorum: 'met' });
+  expect([[...new Set(a.view().ring.owners)], [...list.snapshot().items.keys()].sort()]).toEqual([[idOf(a)], ['milk', 'tea']]);
 });
 
 test('[MEM-9] a member that is gone for good is removed by another', async () => {

@@ -377,12 +377,13 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   /** The nodes of this profile's closed tabs leave with this one, so that no database stays behind ([XFER-11]). */
-  readonly leave: Store<T>['leave'] = () =>
+  readonly leave: Store<T>['leave'] = (options) =>
     this.#partsAsTheyAre.attachments.flushThen(async () => {
-      if (this.#parts.host.ports.transport.revocation?.()?.isConfirmed === false) throw unconfirmed();
+      const force = options?.force === true;
+      if (!force && this.#parts.host.ports.transport.revocation?.()?.isConfirmed === false) throw unconfirmed();
       if (this.#parts.introduction) await this.#parts.introduction;
       if (this.#parts.orphanHandoff !== undefined) await this.#parts.orphanHandoff.takeOverAll();
-      return this.#parts.shutdown.leave();
+      return this.#parts.shutdown.leave(this.#parts.node, force);
     });
 
   close(): Promise<void> {

@@ -58,13 +58,14 @@ test('[HOST-30] a process ends after it has closed its stores, and after failed 
     await other.put('list', ['tea']);
     await other.close();
     console.log((await one.get('list')).values.join());
-    await one.close();
+    await one.close().catch((error) => console.log(error.name));
+    await one.close({ force: true });
     const away = { room: 'kitchen', signaling: '127.0.0.1:1', signalingTimeoutMs: 500 };
     await openStore(away).catch((error) => console.log(error instanceof SignalingError));
     await openStore({ ...away, signal: AbortSignal.abort() }).catch((error) => console.log(error.name));`,
   );
-  expect(stdout).toBe('tea\ntrue\nAbortError\n');
-  expect(stderr).toMatch(/^tabring: this store was closed, and no other node has taken over the key [^\n]*\n$/);
+  expect(stdout).toBe('tea\nUnsyncedError\ntrue\nAbortError\n');
+  expect(stderr).toBe('');
 });
 
 test('[HOST-32] a process that exits with data in memory says so', { tag: '@ci' }, async ({ folder, server }) => {

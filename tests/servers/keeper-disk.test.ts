@@ -1,9 +1,11 @@
 /** Backups, restores, damage and a full disk, with a real keeper. Nodes in this process stand for tabs. */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { inspect } from 'node:util';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
@@ -379,7 +381,7 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     await expect(tab.rotate()).rejects.toThrow('until the keeper confirms the pending revocation');
   });
 
-  test('[KEEP-9] rotate() returns the new secret if the disk fails during the call, and rejects while it fails', async () => {
+  test('[KEEP-9] rotate() resolves only when the disk has the new secret, and changes nothing while the disk fails', async () => {
     await using server = await serve();
     const drafts = () => filesIn(data, '.room').map((record) => `${record}.new`);
     const onSecret = vi.fn().mockImplementationOnce(() => {
@@ -388,13 +390,16 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     const invitation = { page: new URL(server.url), room: 'kitchen', secret: createSecret() };
     await using tab = await openNode<unknown>(invitation, { codec: json(), keep: true, onSecret });
     await save(tab, 'tea');
-    const first = await tab.rotate();
+    const error = await tab.rotate().catch((error) => error);
+    expect(error).toMatchObject({ reason: 'failed', message: expect.stringContaining('has a new invitation') });
+    const first = error.secret;
+    expect(inspect(error)).not.toContain(first);
     await expect(tab.rotate()).rejects.toThrow('is still valid');
     expect(onSecret.mock.calls.map(([secret]) => secret)).toEqual([first]);
     for (const draft of drafts()) fs.rmdirSync(draft);
     const secret = await tab.rotate();
     const stored = () => filesIn(data, '.room').map((path) => JSON.parse(fs.readFileSync(path, 'utf8')).secret);
-    await expect.poll(stored, patience).toEqual([secret]);
+    expect(stored()).toEqual([secret]);
   });
 
   test('[KEEP-9] rotate() rejects if the server has ended just after the last rotation', async () => {
@@ -403,8 +408,9 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     await using tab = await openStore({ ...room, codec: json<unknown>(), keep: true });
     await save(tab, 'tea');
     await tab.rotate();
-    // The tab has no welcome under the new secret, and still takes the keeper to be up.
+    // The tab still takes the keeper to be up.
     await Promise.all([server.stop('SIGKILL'), expect(tab.rotate()).rejects.toMatchObject({ reason: 'unreachable' })]);
+    await tab.close({ force: true });
   });
 
   test('[KEEP-34] the status tells a keeper that cannot write its report from a killed one', async () => {

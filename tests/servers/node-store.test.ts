@@ -81,15 +81,31 @@ test.each([
   await expect(opening).rejects.toThrow(message);
 });
 
-test('[HOST-32] a store that is alone warns of the data that ends with it, and only of that', async () => {
-  const warned = warnings();
+test('[HOST-32] a store that is alone refuses to close with data, and closes once another node takes it', async () => {
   await (await openStore(linkTo('unused'))).close();
-  expect(warned).toEqual([]);
   const store = await openStore(linkTo('alone'), { codec });
   await store.put('list', ['tea']);
-  await Promise.all([store.close(), store[Symbol.asyncDispose]()]);
-  expect(warned).toEqual([[expect.stringMatching(/no other node has taken over the key .*"folder"/)]]);
+  const refusal = { name: 'UnsyncedError', unsynced: 1, message: expect.stringMatching(/"folder".*force: true/) };
+  await expect(store.close()).rejects.toMatchObject(refusal);
+  await store.put('more', ['milk']);
+  await using later = await openNode(linkTo('alone'), { codec });
+  await store.close();
+  expect([(await later.get('list')).values, (await later.get('more')).values]).toEqual([[['tea']], [['milk']]]);
   await expect(openStore(linkTo('empty'), { whenAlone: 'reject' })).rejects.toThrow(UnreachableError);
+});
+
+test('[HOST-32] a store that is alone ends silently by force, and with a warning by its signal', async () => {
+  const warned = warnings();
+  const end = new AbortController();
+  const forced = await openStore(linkTo('forced'), { codec });
+  const aborted = await openStore(linkTo('aborted'), { codec, signal: end.signal });
+  for (const store of [forced, aborted]) await store.put('list', ['tea']);
+  await forced.close({ force: true });
+  await forced.close();
+  expect([forced.closed.aborted, warned]).toEqual([true, []]);
+  end.abort();
+  await expect.poll(() => warned).toEqual([[expect.stringContaining('no other node has taken over the key')]]);
+  expect(aborted.closed.aborted).toBe(true);
 });
 
 test('[HOST-32] a store that has founded its room hands its data to a later visitor when its signal aborts', async () => {
@@ -105,19 +121,16 @@ test('[HOST-32] a store that has founded its room hands its data to a later visi
   expect(warned).toEqual([]);
 });
 
-test('[HOST-32] edits of a collection that wait at the close reach the room, or are warned of', async () => {
-  const warned = warnings();
+test('[HOST-32] edits of a collection that wait at the close reach the room, or cause an error', async () => {
   const editAndClose = async (): Promise<void> => {
     await using store = await openStore(linkTo('edits'));
     const list = await openCollection(store, 'list/');
     void list.set('tea', { done: false }).catch(() => undefined);
   };
-  await editAndClose();
-  expect(warned).toHaveLength(1);
+  await expect(editAndClose()).rejects.toThrow(UnreachableError);
   await using member = await openNode(linkTo('edits'));
   await editAndClose();
   await expect.poll(async () => (await member.get('list/tea')).found, patience).toBe('value');
-  expect(warned).toHaveLength(1);
 });
 
 test("[HOST-34] a collection of a store in memory opens with the room's items", async () => {

@@ -8,7 +8,7 @@ import { base, controls } from '../theme/shared.ts';
 import { explained } from '../words/errors.ts';
 import type { Inspected } from './inspected.ts';
 import './plan-question.ts';
-import type { Planned } from './ring-after.ts';
+import { keepersAfter, type Planned } from './ring-after.ts';
 
 export class OwnNode extends LitElement {
   static override properties = {
@@ -63,9 +63,11 @@ export class OwnNode extends LitElement {
         await session.store.close();
         location.reload();
       } else {
+        // The question has then said that all keys are deleted.
+        const force = !keepersAfter(session.view, { kind: 'leave', node: planned.node })[0]?.length;
         this.isLeaving = true;
         await this.#keep();
-        await session.store.leave();
+        await session.store.leave({ force });
       }
     } catch (error) {
       this.failed = `${msg('That did not work.')} ${explained(error)}`;

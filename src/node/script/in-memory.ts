@@ -1,28 +1,24 @@
 /**
  * A script's node in memory ([HOST-32]). It is a visitor, and mostly holds no data. But it keeps the writes that no other node could
- * take, and it is a member if the room had none. It never comes back, so `close` hands that data over, and takes the node out of the ring.
+ * take, and it is a member if the room had none. So `close` first hands that data over (hand-over.ts).
  *
- * The invariant: data that may be on no other node never ends with the store, or with the process, without a warning or an error.
+ * The invariant: data that may be on no other node never ends with the store, or with the process, without a warning or an error,
+ * unless `close` is forced.
  */
 
-import type { NodeView, Store, StoreOptions } from '../../api/api.ts';
-import { KeepError, UnreachableError } from '../../api/errors.ts';
+import type { Store } from '../../api/api.ts';
+import { KeepError, UnreachableError, UnsyncedError } from '../../api/errors.ts';
 import type { KeeperAnswer } from '../../api/ports.ts';
 import { onAbort } from '../../async/on-abort.ts';
-import { withTimeout } from '../../async/timeout.ts';
-import { isChunk } from '../../core/ring/file-keys.ts';
 import { attachmentsOf } from '../../store/internals.ts';
-import { keepersIn } from '../../store/keeper/keep.ts';
 import { refusalError } from '../../store/keeper/keeper-errors.ts';
-import { messageOf } from '../commands/output.ts';
 import { isUp } from '../is-up.ts';
 import { openNode } from '../open-node.ts';
+import { causeOfLoss, handOver, type KeepWish, type Rest, tokenOf } from './hand-over.ts';
 import { waitForPrefixes } from './loaded-prefixes.ts';
+import type { ScriptStore } from './options.ts';
 import type { Opening } from './read-arguments.ts';
-import { alarmText, isAlone, isRevoked, refusalIn } from './refusal.ts';
-
-/** In ms. A hand-over is given up when it has not advanced for this long. A request to another node takes less. */
-const stalledMs = 5000;
+import { isAlone, isRevoked, refusalIn } from './refusal.ts';
 
 const nobody =
   'nobody is in this room now: open it in a browser tab, and try again. If the server kept it, it may have been deleted';
@@ -30,24 +26,16 @@ const nobody =
 /** The stores that are open. */
 const open = new Set<Store<unknown>>();
 
-export async function openInMemory<T>({ invitation, whenAlone, options }: Opening<T>): Promise<Store<T>> {
+export async function openInMemory<T>({ invitation, whenAlone, options }: Opening<T>): Promise<ScriptStore<T>> {
   const { signal, ...rest } = options;
-  // The signal ends the opening. Later it closes the store, as `close` does.
+  // The signal ends the opening. Later it hands the data over, and closes the store.
   const opening = new AbortController();
   const stopAborting = onAbort([signal], (reason) => opening.abort(reason));
-  const store = await openNode(invitation, { join: 'visit', ...rest, signal: opening.signal }).finally(stopAborting);
-
+  const node = await openNode(invitation, { join: 'visit', ...rest, signal: opening.signal }).finally(stopAborting);
+  const wish = options.readOnly ? false : options.keep;
+  const store = guardClosing(node, wish, whenAlone === 'reject');
   waitForPrefixes(store, options.signalingTimeoutMs ?? Number.POSITIVE_INFINITY);
 
-  const wish = options.readOnly ? false : options.keep;
-  const closeAtOnce = store.close;
-  let closing: Promise<void> | undefined;
-  store.close = () => {
-    // Collections first send the edits that wait.
-    const end = () => handOverAndClose(store, closeAtOnce, whenAlone, wish);
-    closing ??= attachmentsOf(store).flushThen(end);
-    return closing;
-  };
   const answer = await askKeeper(store, wish);
   if (answer?.refusal === 'deleted') {
     await store.close();
@@ -64,20 +52,16 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
 
   if (open.size === 0) process.on('exit', warnOfOpenStores);
   open.add(store);
-  const stopClosing = onAbort([signal], () => void store.close().catch((error: Error) => warn(error.message)));
+  const stopClosing = onAbort(
+    [signal],
+    () => void store[Symbol.asyncDispose]().then(undefined, (error: Error) => warn(error.message)),
+  );
   onAbort([store.closed], () => {
     stopClosing();
     open.delete(store);
     if (open.size === 0) process.off('exit', warnOfOpenStores);
   });
   return store;
-}
-
-type KeepWish = StoreOptions<unknown>['keep'];
-
-async function tokenOf(wish: KeepWish): Promise<string | undefined> {
-  if (typeof wish === 'function') return withTimeout(stalledMs, Promise.resolve(wish()), () => undefined);
-  return typeof wish === 'string' && wish !== 'auto' ? wish : undefined;
 }
 
 /** A deleted room looks like a new one. The keeper tells them apart only when it is asked to keep the room. */
@@ -90,58 +74,32 @@ async function askKeeper(store: Store<unknown>, wish: KeepWish): Promise<KeeperA
     .catch(() => undefined);
 }
 
-/** Resolves with the reason if the keeper has not taken the room. */
-const handToKeeper = (store: Store<unknown>, wish: KeepWish): Promise<string | undefined> =>
-  tokenOf(wish)
-    .then((token) => store.keep(token ? { token } : {}))
-    .then(() => undefined, messageOf);
-
-async function handOverAndClose(
-  store: Store<unknown>,
-  closeAtOnce: () => Promise<void>,
-  whenAlone: 'warn' | 'reject',
-  wish: KeepWish,
-): Promise<void> {
-  // After `leave`, or a crash.
-  if (store.closed.aborted) return closeAtOnce();
-  const before = store.view();
-  // The chunks of an upload count as keys only once the node leaves.
-  const hasData = before.keys > 0 || [...attachmentsOf(store).unsynced().keys()].some(isChunk);
-  const isIdleVisitor = before.self.visits && !hasData;
-  // Without data, only nodes within reach need to hear that this member is gone.
-  const isUnmissed = !hasData && isAlone(before);
-  // The keeper of a new room may not have joined yet.
-  const refusal = wish && hasData && !before.self.visits && (await handToKeeper(store, wish));
-  // Leaving may close the store, which then knows no cause.
-  const earlierCause = refusalIn(store.view()) ?? (refusal || causeOfLoss(store));
-  const hasLeft = !isIdleVisitor && !isUnmissed && (await leaveWhileAdvancing(store));
-  const cause = earlierCause ?? causeOfLoss(store);
-  await closeAtOnce();
-
-  const after = store.view();
-  // The last member leaves with its data.
-  const isHandedOver = hasLeft && after.members.some(({ id, status }) => id !== after.self.id && status !== 'left');
-  if (isHandedOver || after.keys === 0) return;
-  const message = lossOf('this store was closed', after, cause);
-  if (whenAlone === 'reject') throw new UnreachableError(message);
-  warn(message);
-}
-
-/** Returns whether the node has left. */
-async function leaveWhileAdvancing(store: Store<unknown>): Promise<boolean> {
-  const leaving = store.leave().then(
-    () => true,
-    () => false,
-  );
-  let before = store.view().keys;
-  for (;;) {
-    const hasLeft = await withTimeout<boolean | undefined>(stalledMs, leaving, () => undefined);
-    if (hasLeft !== undefined) return hasLeft;
-    const { keys } = store.view();
-    // The number first rises if the node has held keys, which it then hands over too.
-    if (keys === before) return false;
-    before = keys;
-  }
+/** `close()` refuses to end the only copy. A store that its caller cannot use again ends all the same, with an error. */
+function guardClosing<T>(store: Store<T>, wish: KeepWish, isJob: boolean): ScriptStore<T> {
+  const closeAtOnce = store.close;
+  let handing: Promise<Rest | undefined> | undefined;
+  const handOverOnce = async (): Promise<Rest | undefined> => {
+    let rest: Rest | undefined;
+    // Collections first send the edits that wait.
+    await attachmentsOf(store).flushThen(async () => {
+      rest = await handOver(store, wish);
+    });
+    return rest;
+  };
+  const end = async (withRest: 'stay' | 'reject' | 'drop'): Promise<void> => {
+    handing ??= handOverOnce().finally(() => {
+      handing = undefined;
+    });
+    const rest = await handing;
+    if (rest && withRest === 'stay') throw new UnsyncedError(rest.keys, refusalOf(rest));
+    await closeAtOnce();
+    if (rest && withRest === 'reject') throw new UnreachableError(lossOf('this store was closed', rest));
+  };
+  return Object.assign(store, {
+    close: (options?: { force?: boolean | undefined }) =>
+      end(options?.force === true ? 'drop' : isJob ? 'reject' : 'stay'),
+    [Symbol.asyncDispose]: () => end('reject'),
+  });
 }
 
 function warnOfOpenStores(): void {
@@ -149,21 +107,20 @@ function warnOfOpenStores(): void {
     const view = store.view();
     const hasCopies = view.members.some((member) => member.id !== view.self.id && isUp(member));
     if (view.hints.held > 0 || (view.keys > 0 && !hasCopies))
-      warn(lossOf('the process ends with an open store', view, causeOfLoss(store)));
+      warn(lossOf('the process ends with an open store', { keys: view.keys, cause: causeOfLoss(store) }));
   }
 }
 
-function causeOfLoss(store: Store<unknown>): string | undefined {
-  const view = store.view();
-  const isDropped = keepersIn(view).length > 0 && attachmentsOf(store).files().keeper()?.state === 'offered';
-  const dropped = isDropped
-    ? 'the server no longer keeps this room: ask its operator whether it was deleted'
-    : undefined;
-  return refusalIn(view) ?? alarmText(view, 'keeper') ?? dropped;
-}
+const untaken = ({ keys }: Rest): string =>
+  `no other node has taken over the ${keys === 1 ? 'key' : `${keys} keys`} in its memory`;
 
-const lossOf = (event: string, { keys }: NodeView, cause: string | undefined): string =>
-  `${event}, and no other node has taken over the ${keys === 1 ? 'key' : `${keys} keys`} in its memory: writes that only this ` +
-  `node had are lost. ${cause ? `Cause: ${cause}` : 'Pass "folder" to openStore, or keep a tab or a kept node in the room'}`;
+const adviceFor = ({ cause }: Rest): string =>
+  cause ? `Cause: ${cause}` : 'Pass "keep: true" or "folder" to openStore, or keep a tab or a kept node in the room';
+
+const refusalOf = (rest: Rest): string =>
+  `this store is still open, since ${untaken(rest)}. ${adviceFor(rest)}. To close it and lose that data, call close({ force: true })`;
+
+const lossOf = (event: string, rest: Rest): string =>
+  `${event}, and ${untaken(rest)}: writes that only this node had are lost. ${adviceFor(rest)}`;
 
 const warn = (message: string): void => console.warn(`tabring: ${message}.`);

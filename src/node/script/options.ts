@@ -1,5 +1,5 @@
 /** The options of `openStore` in Node.js. */
-import type { StoreOptions } from '../../api/api.ts';
+import type { Store, StoreOptions } from '../../api/api.ts';
 import type { SignalingFunction } from '../../api/signaling-function.ts';
 
 /** The options of a page's `openStore`, and those that only Node.js needs. */
@@ -19,8 +19,9 @@ export interface NodeStoreOptions<T> extends Omit<StoreOptions<T>, 'room' | 'sig
   /** The failure domain, at most 256 characters. Default: this machine. */
   zone?: string;
   /**
-   * What a store in memory does without other nodes. 'warn', the default: it opens, and prints a warning if it closes with data that no
-   * other node has taken. 'reject': both the opening and such a `close()` reject with an UnreachableError.
+   * What a store in memory does without other nodes. 'warn', the default: it opens, with a warning if its invitation was replaced.
+   * 'reject' is for a job that can run again: the opening rejects with an UnreachableError. So does a `close()` whose data no other
+   * node takes, and the store closes all the same.
    */
   whenAlone?: 'warn' | 'reject';
   /**
@@ -44,4 +45,15 @@ export interface RoomAddress {
   room: string;
   /** As in `NodeStoreOptions`. */
   signaling: string | URL | SignalingFunction;
+}
+
+/** A store in Node.js. */
+export interface ScriptStore<T> extends Store<T> {
+  /**
+   * Closes the store. Without a folder, it first hands the data in memory over. If no other node takes that, it rejects with an
+   * UnsyncedError, and the store stays open ([HOST-32]).
+   */
+  close(): Promise<void>;
+  /** With `force`, the store also closes if no other node takes its data, which is then lost. */
+  close(options: { force?: boolean | undefined }): Promise<void>;
 }

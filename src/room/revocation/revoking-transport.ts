@@ -113,16 +113,21 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
   }
 
   /**
-   * The keeper follows a rotation even if its disk refuses, and a restart would undo that. So its disk is tried first ([KEEP-9]). A
-   * rejection afterwards would keep the new secret from the caller.
+   * The keeper follows a rotation even if its disk refuses, and a restart would undo that ([KEEP-9]). So it confirms the new secret
+   * afterwards. It also confirms the old one first, so that a disk which fails already changes nothing.
    */
   override async rotate(secret: string): Promise<void> {
     if (this.#mayBeKept && this.#life.pending === undefined) {
-      const result = await this.#confirmSecret();
+      const result = await this.#confirmSecret(() => this.#mayBeKept);
       if (result !== 'taken') throw errorOf(result, false);
     }
     if (this.current.keeperRequests?.isGuest) throw errorOf('guest', false);
+    // Under the new secret, the server denies having the room until the keeper has followed.
+    const isKept = this.#mayBeKept;
     await super.rotate(secret);
+    if (!isKept) return;
+    const result = await this.#confirmSecret(() => true);
+    if (result !== 'taken') throw unconfirmedRotation(result, this.secret());
   }
 
   get #mayBeKept(): boolean {
@@ -133,12 +138,12 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
   }
 
   /** Has the keeper write the present secret to its disk. It may hear of that secret only meanwhile. */
-  async #confirmSecret(): Promise<Result> {
+  async #confirmSecret(isKept: () => boolean): Promise<Result> {
     for (const until = performance.now() + wait.server; performance.now() < until; ) {
       if (this.isStopped) throw new ClosedError('the store was closed before the keeper confirmed a new secret');
       const outcome = await this.#life.inTurn(() => this.#atKeeper.tryDisk());
       if (outcome !== undefined && outcome !== 'unkept') return outcome;
-      if (!this.#mayBeKept) return 'taken';
+      if (!isKept()) return 'taken';
       await sleep(outcome === undefined ? wait.again : wait.unkept);
     }
     return undefined;
@@ -297,4 +302,10 @@ function errorOf(result: Exclude<Result, 'taken'>, isPending: boolean): KeepErro
     ? `it is unknown whether the old invitation is revoked, since ${cause}. This device goes on asking, so do not erase the room here`
     : `the old invitation is still valid, since ${cause}`;
   return new KeepError(result === undefined ? 'unreachable' : 'failed', message);
+}
+
+function unconfirmedRotation(result: Exclude<Result, 'taken'>, secret: string): KeepError {
+  if (result === 'replaced') return errorOf(result, false);
+  const message = `the room has a new invitation, but the old one may work again if the server restarts, since ${causes[result ?? 'silent']}. Keep the new invitation, and leave the room open until the server works`;
+  return new KeepError(result === undefined ? 'unreachable' : 'failed', message, secret);
 }
