@@ -90,7 +90,10 @@ test('the example of the sync state in the guide runs, and prints what it says',
   // example begins
   const sync = openSync(store);
   const words = { checking: '', device: 'On this device only', devices: 'Synced', server: 'Saved on the server' };
-  sync.subscribe(({ saved, saving }) => console.log(saving ? 'Saving …' : words[saved])); // now, and after each change
+  sync.subscribe(({ stopped, lost, saving, saved }) => {
+    if (stopped || lost) console.log('Changes may be lost');
+    else console.log(saving ? 'Saving …' : words[saved]);
+  }); // now, and after each change
 
   const id = todos.newId();
   await todos.set(id, { title: 'Buy tea' });

@@ -35,7 +35,7 @@ const erase = (page: Page, force = false): Promise<string> =>
     force,
   );
 
-/** All that a tab can find on its device, apart from the profile. */
+/** All that a tab can find on its device, apart from the profile and the marks of a logout. */
 const traces = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
     const resultOf = <T>(request: IDBRequest<T>) =>
@@ -45,7 +45,9 @@ const traces = (page: Page): Promise<string[]> =>
     places.close();
     const databases = (await indexedDB.databases()).map(({ name = '' }) => name);
     const all = [...databases, ...records.map(String), ...Object.keys(localStorage), ...Object.keys(sessionStorage)];
-    return [...all, location.hash].filter((name) => !/^(tabring\/(profile|places|zone|secret))?$/.test(name));
+    return [...all, location.hash].filter(
+      (name) => !/^(tabring\/(profile|places|zone|secret|logged-out\/\w{8}))?$/.test(name),
+    );
   });
 
 test('[ID-9] [ID-10] a room is erased offline, with open and closed tabs and former secrets, and another room stays', async ({
@@ -207,4 +209,26 @@ test('[KEEP-20] [SEC-20] [XFER-11] an old bookmark says so, and its writes come 
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
+});
+
+test('[INV-7] the options from before a logout open the room no more, unlike its invitation', async ({
+  cluster,
+  server,
+}) => {
+  const device = await cluster.newContext();
+  const first = await visit(device, `${server.url}/invited.html`);
+  const link = first.url();
+  const second = await visit(device, link);
+  const reopening = await second.evaluateHandle(() => {
+    const closed = new Promise((resolve) => tabring.closed.addEventListener('abort', resolve));
+    return { error: closed.then(() => invitedPage.library.openStore({ ...invitedPage.options })).catch(String) };
+  });
+  expect(await erase(first)).toBe('erased');
+  expect(await reopening.evaluate(({ error }) => error)).toContain('was removed from this device');
+  expect(await rooms(first)).toEqual([]);
+  await second.evaluate(async (link) => {
+    const { openStore, readInvitation } = invitedPage.library;
+    await openStore(readInvitation(link));
+  }, link);
+  expect(await rooms(first)).toHaveLength(1);
 });

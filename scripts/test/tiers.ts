@@ -69,7 +69,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...specs('tests/package', 'accounts'),
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),
     ...specs('tests/package', 'other-pages', 'outdated-text', 'restore-conflict', 'search'),
-    ...specs('tests/package', 'inspector-edits', 'inspector-history'),
+    ...specs('tests/package', 'inspector-edits', 'inspector-history', 'logout'),
   ],
 
   // Matrices, further cases of a feature, and tests of the measuring tools.

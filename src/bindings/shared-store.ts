@@ -10,6 +10,7 @@ import { raw } from '../api/codec.ts';
 import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort } from '../async/on-abort.ts';
+import { refuseLoggedOut } from '../room/invitations/logged-out.ts';
 import { forElementsOf } from '../store/internals.ts';
 import { openStore } from '../store/open-store.ts';
 import { serverOfPage } from '../store/server-of-page.ts';
@@ -174,6 +175,8 @@ export class SharedStore {
 
   async #open(): Promise<void> {
     try {
+      // The store gets another `onSecret`, so `openStore` cannot tell.
+      refuseLoggedOut(this.#options);
       const store = await openStore(this.#storeOptions());
       forElementsOf(store).openedWith = this.#options;
       this.#set({ state: 'ready', store, error: undefined });

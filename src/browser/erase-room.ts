@@ -1,7 +1,7 @@
 /**
  * Erases a room from this browser profile ([ID-9]):
  *
- *   count unsynced keys ─► close its stores in all tabs ─► lock its nodes ─► count again ─► delete databases, records and notes
+ *   count unsynced keys ─► mark its invitations ─► close its stores in all tabs ─► lock its nodes ─► count again ─► delete databases, records and notes
  *
  * The invariant: without `force`, no write that the room may lack and no unconfirmed secret is deleted. The records go last, so that an erasure that was cut short can be repeated.
  */
@@ -11,10 +11,11 @@ import { StorageError, UnsyncedError } from '../api/errors.ts';
 import type { StoredRoom } from '../api/stored-room.ts';
 import { sleep } from '../async/sleep.ts';
 import { withTimeout } from '../async/timeout.ts';
+import { markLoggedOut, removeMark } from '../room/invitations/logged-out.ts';
 import { countEditing } from './edit-guard.ts';
 import { evict, markErased } from './evictions.ts';
 import { browserApis, hold, nodesAmong } from './identity/identity.ts';
-import { forgetRoom } from './identity/room-notes.ts';
+import { forgetRoom, invitationsOf, type RoomHere } from './identity/room-notes.ts';
 import { findRoom } from './identity/stored-rooms.ts';
 import { clearDatabase, removeDatabase } from './indexeddb/contents.ts';
 import { allRecords, deleteRecords, type NamespaceRecord } from './indexeddb/namespaces.ts';
@@ -46,7 +47,23 @@ export async function erase(given: StoreOptions<unknown> | StoredRoom, force: bo
     tell('counting');
     refuseAny(await countWithin(secondHandMs, () => countSecondHand(prefixes)), keeperMayLack);
   }
+  const invitations = invitationsOf(here);
+  // A page may reload, or open its store again, as soon as that closes.
+  invitations.forEach(markLoggedOut);
   tell('erasing');
+  try {
+    await removeAll(here, force);
+  } catch (error) {
+    invitations.forEach(removeMark);
+    throw error;
+  }
+  // A full storage has space for the marks now.
+  invitations.forEach(markLoggedOut);
+  tell('erased');
+}
+
+async function removeAll(here: RoomHere, force: boolean): Promise<void> {
+  const { prefixes } = here;
   const lock = (database: string) => hold(browserApis.locks, database, { signal: AbortSignal.timeout(closingMs) });
   const nodes = await nodesOf(prefixes);
   const locks = await Promise.all(nodes.map(lock));
@@ -58,7 +75,6 @@ export async function erase(given: StoreOptions<unknown> | StoredRoom, force: bo
     await Promise.all([...databases, ...prefixes.map((prefix) => `copies of ${prefix}`)].map(remove));
     await answered(deleteRecords(prefixes));
     forgetRoom(here);
-    tell('erased');
   } finally {
     for (const held of locks) held?.release();
   }

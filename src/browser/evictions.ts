@@ -64,13 +64,18 @@ export function awaitEviction(database: string, here: () => RoomHere): Evictions
   let end = (_: Eviction): void => undefined;
   let closed = (): void => undefined;
   let isErasing = false;
+  let isReplaced = false;
   const evicted = new Promise<Eviction>((resolve) => {
     end = resolve;
   });
   const released = new Promise<void>((resolve) => {
     closed = resolve;
   });
-  void released.then(() => (isErasing ? setTimeout(() => channel?.close(), lingerMs) : channel?.close()));
+  void released.then(() => {
+    if (isErasing) setTimeout(() => channel?.close(), lingerMs);
+    // A tab that was left open with a replaced link still has notes of the room.
+    else if (!isReplaced) channel?.close();
+  });
 
   const removeRest = async (room: RoomHere): Promise<void> => {
     end(erased);
@@ -88,6 +93,7 @@ export function awaitEviction(database: string, here: () => RoomHere): Evictions
     const hasDatabase = kind !== 'replaced' && nodesAmong([database], prefixes).length > 0;
     if (!hasDatabase && !prefixes.includes(here().prefixes[0] ?? '')) return;
     isErasing ||= kind === 'erasing';
+    isReplaced ||= kind === 'replaced';
     if (kind === 'counting') hurry();
     else if (kind === 'erased') removeRest(heard).catch(() => undefined);
     else end(kind === 'replaced' ? replaced : erased);

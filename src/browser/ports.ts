@@ -11,6 +11,7 @@ import { withTimeout } from '../async/timeout.ts';
 import type { NodeId } from '../core/ids.ts';
 import { namespaceOf } from '../network/namespace.ts';
 import { type RoomOptions, transportOf } from '../network/room-transport.ts';
+import { refuseLoggedOut } from '../room/invitations/logged-out.ts';
 import { BorrowingStorage } from '../runtime/borrowing-storage.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
@@ -69,6 +70,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Brows
     const ports = { ...others, transport: transportOf(options, () => token), storage: given.storage };
     return { ports, starts, onHidden, exposeFaults, guardEdits: editGuardOf() };
   }
+  refuseLoggedOut(options);
   let copyWatch: CopyWatch | undefined;
   const { room, transport, claimed, resumeHere } = await findNode({ ...options, onTaken: () => copyWatch?.taken() });
   const { namespace } = room;

@@ -210,7 +210,10 @@ test('[XFER-6] a node that becomes the last member while it leaves joins again, 
   await within(a.remove(gone));
   await within(refused);
   expect(await within(list.set('milk', {}))).toMatchObject({ quorum: 'met' });
-  expect([[...new Set(a.view().ring.owners)], [...list.snapshot().items.keys()].sort()]).toEqual([[idOf(a)], ['milk', 'tea']]);
+  expect([[...new Set(a.view().ring.owners)], [...list.snapshot().items.keys()].sort()]).toEqual([
+    [idOf(a)],
+    ['milk', 'tea'],
+  ]);
 });
 
 test('[MEM-9] a member that is gone for good is removed by another', async () => {

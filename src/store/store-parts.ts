@@ -140,6 +140,8 @@ export class StoreParts {
       setAside: () => this.setAside,
       isBlocked: () => this.otherTabs?.isBlocked ?? false,
       isDiskSlow: () => !closed.aborted && this.driver.alarms().some(isSlowDisk),
+      isDiskRefusing: () => this.driver.alarms().some(({ code }) => diskRefusals.includes(code)),
+      hasLostData: () => this.driver.alarms().some(({ code }) => diskLosses.includes(code)),
       keeperTrouble: () => this.keeperCare?.trouble,
       now: () => deadlines.now(),
     });
@@ -254,6 +256,7 @@ export class StoreParts {
 }
 
 const diskRefusals: readonly string[] = ['storage-full', 'storage-failed', 'storage-lost'];
+const diskLosses: readonly string[] = ['records-lost', 'storage-cleared'];
 
 /** The other devices are closed, as they mostly are. That is no error ([SYNC-11]). */
 function isAloneOnline(transport: TransportPort): boolean {

@@ -10,7 +10,7 @@ export const packedCommand = (node: string): Tabring =>
 
 export const cardsOf = (page: Page): Locator => page.getByRole('list', { name: 'Cards' });
 
-export async function add({ page }: RingTab, title: string): Promise<void> {
+export async function add({ page }: Pick<RingTab, 'page'>, title: string): Promise<void> {
   await page.getByLabel('New card').fill(title);
   await page.getByRole('button', { name: 'Add', exact: true }).click();
 }

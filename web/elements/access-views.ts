@@ -14,11 +14,21 @@ import type { TextName } from './english.ts';
 import { saveBackup } from './save-backup.ts';
 import type { Menu, View } from './view.ts';
 
+/** The room's invitation, if it works. Only an open store hears that it was replaced. */
+export function validLinkOf({ store, link }: Menu): string | undefined {
+  const state = store && openSync(store).snapshot();
+  return state && !state.replaced && !state.revoking ? link : undefined;
+}
+
 /** `secret`: that of a revocation whose outcome is unknown. The page's address does not have it yet. */
 export const invitation = (title: TextName, note: TextName, secret?: string): View => ({
   title,
-  content({ link: present = '', options, words: { say }, button, field, tell }) {
-    const link = secret && options ? formatInvitation({ room: options.room, secret }, location.href) : present;
+  content(menu) {
+    const { options, button, field, tell } = menu;
+    const { say } = menu.words;
+    const link =
+      secret && options ? formatInvitation({ room: options.room, secret }, location.href) : validLinkOf(menu);
+    if (link === undefined) return html`<p>${say('noValidLink')}</p>`;
     const copy = async (): Promise<void> => {
       try {
         await navigator.clipboard.writeText(link);
@@ -96,7 +106,7 @@ export const remove = (isElsewhere: boolean): View => ({
       store &&
       revocationOf(store) &&
       html`<p class="warning">${say('lastInvitation')}</p>${button(say('newInvitation'), () => showNewInvitation(menu, store))}`;
-    return html`<p>${say('removeQuestion')}</p>
+    return html`<p>${say('removeQuestion')} ${say('linkInHistory')}</p>
       ${isElsewhere ? nothing : html`<p class="warning">${say('lastCopy')}</p>`}
       ${store && !isElsewhere ? button(say('backup'), (signal) => saveBackup(menu, store, signal)) : nothing}
       ${ownInvitation ?? nothing}

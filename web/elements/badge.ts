@@ -153,7 +153,7 @@ export class Badge extends RoomElement implements BadgeElement {
     const alert = failure ? this.#failureCard(failure) : (this.#errorCard() ?? this.#skippedCard());
     const card = alert ? undefined : notices.find(({ weight, text }) => weight !== 'line' && !this.#putOff.has(text));
     const line = notices.find((notice) => notice !== card);
-    const isBad = failure || notices.some(({ weight }) => weight === 'serious');
+    const isBad = failure || report?.state.stopped || notices.some(({ weight }) => weight === 'serious');
     const hasOutput = this.#ownsOutput || this.querySelector('output')?.textContent === this.#status;
     return html`<div class="row ${menuOf(this.store)?.isOpen ? 'behind-menu' : ''}">
       <div class="lines">

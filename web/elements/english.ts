@@ -5,6 +5,8 @@ export const english = {
   notOpen: 'Not open',
   checking: 'Checking …',
   saving: 'Saving …',
+  notSaving: 'Changes are not being saved',
+  maybeLost: 'Changes may be lost',
   savedOnDevice: 'Saved on this device',
   savedOnDevices: 'Saved on other devices',
   savedOnServer: 'Saved on the server',
@@ -29,6 +31,8 @@ export const english = {
   roomDeleted: 'This room was deleted on the server. To keep your copy, save a backup and open it in a new room.',
   deviceFull: 'This device is running out of space and may not save your changes. Free up some space.',
   stopped: 'This page can no longer save changes. Reload it.',
+  dataLost:
+    'Data on this device was deleted or damaged. Reload the page, and check that your latest changes are there.',
   newVersion: 'A new version is ready.',
   outdatedText:
     'This page can no longer save changes to the text. Any text that it hides is safe, and shows after a reload.',
@@ -76,6 +80,7 @@ export const english = {
   working: 'Working …',
   invite: 'Invite',
   inviteNote: 'Anyone with this link can view and edit the room.',
+  noValidLink: 'This page no longer has a working invitation.',
   localLink: 'Only this computer can open the link.',
   invitation: 'Invitation',
   qrCode: 'QR code of the invitation',
@@ -146,6 +151,7 @@ export const english = {
   unsyncedQuestion: 'Some changes are only on this device. Remove the room and lose them?',
   unsyncedYes: 'Lose the changes',
   removed: 'The room was removed from this device.',
+  linkInHistory: 'The browser’s history still has the room’s link. If others use this device, clear the history.',
   continue: 'Continue in another room',
   groupRooms: 'Rooms',
   groupData: 'Data',

@@ -6,6 +6,8 @@ export const german: Record<TextName, string> = {
   notOpen: 'Nicht geöffnet',
   checking: 'Wird geprüft …',
   saving: 'Speichern …',
+  notSaving: 'Änderungen werden nicht gespeichert',
+  maybeLost: 'Änderungen können fehlen',
   savedOnDevice: 'Auf diesem Gerät gespeichert',
   savedOnDevices: 'Auf anderen Geräten gespeichert',
   savedOnServer: 'Auf dem Server gespeichert',
@@ -33,6 +35,8 @@ export const german: Record<TextName, string> = {
   deviceFull:
     'Auf diesem Gerät wird der Platz knapp, Änderungen werden vielleicht nicht gespeichert. Gib Speicher frei.',
   stopped: 'Diese Seite kann keine Änderungen mehr speichern. Lade sie neu.',
+  dataLost:
+    'Daten auf diesem Gerät wurden gelöscht oder beschädigt. Lade die Seite neu und prüfe, ob deine letzten Änderungen da sind.',
   newVersion: 'Eine neue Version ist bereit.',
   outdatedText:
     'Diese Seite kann Änderungen am Text nicht mehr speichern. Text, den sie ausblendet, ist sicher und erscheint nach dem Neuladen.',
@@ -83,6 +87,7 @@ export const german: Record<TextName, string> = {
   working: 'In Arbeit …',
   invite: 'Einladen',
   inviteNote: 'Alle, die diesen Link haben, können den Raum lesen und ändern.',
+  noValidLink: 'Diese Seite hat keine gültige Einladung mehr.',
   localLink: 'Nur dieser Computer kann den Link öffnen.',
   invitation: 'Einladung',
   qrCode: 'QR-Code der Einladung',
@@ -156,6 +161,8 @@ export const german: Record<TextName, string> = {
   unsyncedQuestion: 'Einige Änderungen gibt es nur auf diesem Gerät. Den Raum entfernen und sie verlieren?',
   unsyncedYes: 'Änderungen verwerfen',
   removed: 'Der Raum wurde von diesem Gerät entfernt.',
+  linkInHistory:
+    'Der Link des Raums steht noch im Verlauf des Browsers. Lösche den Verlauf, wenn andere dieses Gerät nutzen.',
   continue: 'In einem anderen Raum weitermachen',
   groupRooms: 'Räume',
   groupData: 'Daten',

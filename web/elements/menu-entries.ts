@@ -3,7 +3,7 @@
 import { openRoomName, openSync, openUserName, pageRooms, type Store } from '../../src/index.ts';
 import { keepsSnapshots } from '../../src/store/extensions/keeper-snapshots.ts';
 import { conflictsOf } from '../../src/store/internals.ts';
-import { branches, invitation, remove, setAside, showNewInvitation, shutOut } from './access-views.ts';
+import { branches, invitation, remove, setAside, showNewInvitation, shutOut, validLinkOf } from './access-views.ts';
 import { showConflict } from './conflict-view.ts';
 import { promptToInstall, wayToInstall } from './installation.ts';
 import { openBackup } from './restore-views.ts';
@@ -21,9 +21,8 @@ const when = (works: unknown, press: Press): Press | undefined => (works ? press
 
 /** Without a store, as after a damaged link, the menu still leads to other rooms. */
 export function entriesOf(menu: Menu): Entries {
-  const { store, options, link, show } = menu;
-  const state = store && openSync(store).snapshot();
-  const hasValidLink = link && !state?.replaced && !state?.revoking;
+  const { store, options, show } = menu;
+  const hasValidLink = validLinkOf(menu) !== undefined;
   const install = wayToInstall();
   return {
     invite: when(hasValidLink, () => show(invitation('invite', 'inviteNote'))),

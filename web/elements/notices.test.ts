@@ -10,6 +10,7 @@ test.each<[Partial<SyncState>, string[]]>([
   [{ replaced: true, reach: 'offline' }, ['serious', 'paste']],
   [{ revoking: true, server: 'login' }, ['serious', 'logIn', 'invite', 'backup']],
   [{ keeper: 'full' }, ['serious', 'space']],
+  [{ lost: true }, ['serious', 'reload']],
   [{ branched: true }, ['card', 'branches']],
   [{ reach: 'offline' }, ['line']],
   [{ movedTo }, ['card', 'openMoved']],

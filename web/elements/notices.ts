@@ -59,13 +59,12 @@ export interface Situation {
 export function noticesOf(situation: Situation): Notice[] {
   const { state, alarms, isClosed, hasConflict, options } = situation;
   const notices = versionNotices(situation);
-  const problem = state && problemOf(state, alarms);
-  // A closed store is offline too, but nobody can go on working with it. Neither can a viewer.
-  const isMoot = isClosed
-    ? problem !== 'stopped'
-    : options?.readOnly && (problem === 'offline' || problem === 'serverDown');
+  const problem = state && problemOf(state, alarms, isClosed);
+  // A viewer cannot go on working.
+  const isMoot = options?.readOnly && (problem === 'offline' || problem === 'serverDown');
   if (options?.readOnly && !options.secret?.startsWith('sealed.')) notices.push(notice('readOnly', 'card', 'rooms'));
   if (problem && !isMoot) notices.push(problemNotice(problem, state, situation));
+  if (state?.lost && !isClosed) notices.push(notice('dataLost', 'serious', 'reload'));
   if (hasConflict) notices.push(notice('conflictNotice', 'card', 'compareTexts'));
   if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));
   return notices;

@@ -1,7 +1,8 @@
 /** `<tabring-room-menu>`: a button, and a dialog with one view at a time ([APP-4]). Invariant: one action runs at a time, and its failure shows. */
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { eraseRoom, openRoomName, openSync, pageLink } from '../../src/index.ts';
+import { logoutFolder } from '../../src/api/logout-marks.ts';
+import { eraseRoom, openRoomName, openSync, openUserName, pageLink } from '../../src/index.ts';
 import { keepTyping } from '../room-parts/keep-typing.ts';
 import { qrStyles } from '../room-parts/qr-code.ts';
 import type { RoomMenuElement } from './api.ts';
@@ -11,8 +12,9 @@ import { icon } from './icons.ts';
 import { isInstalled } from './installation.ts';
 import { entriesOf } from './menu-entries.ts';
 import { addMenu, menusChanged, type PageMenu } from './page-menus.ts';
+import { showRemovedPage } from './removed-page.ts';
 import { RoomElement } from './room-element.ts';
-import { menuStyles, pageButtonStyle } from './styles.ts';
+import { menuStyles } from './styles.ts';
 import type { EntryName, Menu, Press, View } from './view.ts';
 
 interface Action {
@@ -48,16 +50,27 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
     };
     addEventListener('hashchange', followAddress, { signal });
     addMenu(this, signal);
+    let isCleared = false;
+    const removed = (): void => {
+      if (!isCleared && !this.#isErasing) this.#clearPage();
+      isCleared = true;
+    };
+    // A store that has closed before the logout, or has never opened, reports nothing.
+    const lookForLogout = (): void => {
+      if (opened && !this.link && (!store || store.closed.aborted)) removed();
+    };
+    addEventListener('storage', ({ key }) => key?.startsWith(logoutFolder) && lookForLogout(), { signal });
+    addEventListener('pageshow', ({ persisted }) => persisted && lookForLogout(), { signal });
     if (!store) return;
 
     const closed = (): void => {
-      if (!this.#isErasing && store.view().alarms.some(({ code }) => code === 'erased')) this.#clearPage();
+      if (store.view().alarms.some(({ code }) => code === 'erased')) removed();
       this.refresh();
     };
     if (store.closed.aborted) closed();
     else store.closed.addEventListener('abort', closed, { signal });
     const refreshEntries = (): void => {
-      if (this.#view?.title === 'menu') this.refresh();
+      if (['menu', 'invite', 'install'].includes(this.#view?.title ?? '')) this.refresh();
     };
     for (const { subscribe } of [openSync(store), openRoomName(store)])
       signal.addEventListener('abort', subscribe(refreshEntries));
@@ -99,20 +112,14 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
     } finally {
       this.#isErasing = false;
     }
+    await openUserName().set('');
     this.#clearPage();
   }
 
   #clearPage(): void {
     this.#close();
     if (!this.dispatchEvent(new Event('room-removed', { bubbles: true, composed: true, cancelable: true }))) return;
-    const note = Object.assign(document.createElement('p'), { textContent: this.words.say('removed') });
-    note.setAttribute('role', 'alert');
-    // An installed app has no button that reloads it.
-    const next = Object.assign(document.createElement('button'), { textContent: this.words.say('continue') });
-    next.style.cssText = pageButtonStyle.cssText;
-    next.addEventListener('click', () => location.reload());
-    document.body.replaceChildren(note, next);
-    next.focus();
+    showRemovedPage(this.words);
   }
 
   /** Also opens the dialog, so the user sees the result of an action that has outlasted it. */

@@ -54,7 +54,7 @@ export class StoreReport {
   }
 
   get hasStopped(): boolean {
-    return this.isClosed && problemOf(this.state, this.alarms) === 'stopped';
+    return this.isClosed && problemOf(this.state, this.alarms, true) === 'stopped';
   }
 
   get isWell(): boolean {

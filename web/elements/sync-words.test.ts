@@ -23,6 +23,9 @@ test.each([
   [{ saved: 'device' }, 'Saved on this device', false],
   [{ freshness: 'receiving' }, 'Saved on the server · receiving …', false],
   [{ freshness: 'stale' }, 'Saved on the server · may be out of date', false],
+  [{ stopped: true }, 'Changes are not being saved', false],
+  [{ stopped: true, saving: true }, 'Changes are not being saved', false],
+  [{ lost: true }, 'Changes may be lost', false],
 ] as const)('[APP-3] with %o, the badge says "%s"', (change, text, isGreen) => {
   const state = { ...well, ...change };
   expect([statusOf(state, new Words('en')), isAllWell(state)]).toEqual([text, isGreen]);
@@ -34,6 +37,8 @@ test('[APP-3] a device that cannot save is not told to go on working, and to be 
   expect(problemOf(offline, ['storage-full'])).toBe('noSpace');
   expect(problemOf({ ...offline, blocked: true, slowDisk: true }, ['slow'])).toBe('slowDisk');
   expect(problemOf(offline, ['taken'])).toBe('stopped');
+  expect(problemOf(offline, ['link-replaced'], true)).toBe('stopped');
+  expect(problemOf(offline, [], true)).toBeUndefined();
   expect(problemOf({ ...well, keeper: 'full' }, ['keeper'])).toBe('serverFull');
   expect(problemOf({ ...well, keeper: 'full', refusal: 'quota' }, ['keeper'])).toBe('quotaFull');
   expect(problemOf({ ...well, keeper: 'refused', refusal: 'deleted' }, ['keeper'])).toBe('roomDeleted');

@@ -5,7 +5,9 @@ import type { Words } from './words.ts';
 const places = { device: 'savedOnDevice', devices: 'savedOnDevices', server: 'savedOnServer' } as const;
 
 /** Where this device's edits are. It says more unless this device has the edits of the others. */
-export function statusOf({ saved, saving, freshness, heardAt }: SyncState, words: Words): string {
+export function statusOf({ stopped, lost, saved, saving, freshness, heardAt }: SyncState, words: Words): string {
+  if (stopped) return words.say('notSaving');
+  if (lost) return words.say('maybeLost');
   if (saved === 'checking') return words.say(saving ? 'saving' : 'checking');
   const place = words.say(saving ? 'saving' : places[saved]);
   if (freshness === 'current') return place;
@@ -15,15 +17,17 @@ export function statusOf({ saved, saving, freshness, heardAt }: SyncState, words
 }
 
 /** Whether all is saved elsewhere, and this device is up to date. */
-export const isAllWell = ({ saved, saving, setAside, freshness }: SyncState): boolean =>
-  !saving && !setAside && freshness === 'current' && (saved === 'devices' || saved === 'server');
+export const isAllWell = ({ stopped, lost, saved, saving, setAside, freshness }: SyncState): boolean =>
+  !stopped && !lost && !saving && !setAside && freshness === 'current' && (saved === 'devices' || saved === 'server');
 
 export type Problem = NonNullable<ReturnType<typeof problemOf>>;
 
 /** The most urgent thing that the user should know. To be alone in the room is normal. */
-export function problemOf(state: SyncState, alarms: readonly AlarmCode[]) {
+export function problemOf(state: SyncState, alarms: readonly AlarmCode[], isClosed = false) {
   const has = (...codes: AlarmCode[]): boolean => codes.some((code) => alarms.includes(code));
   if (has('storage-failed', 'storage-lost', 'taken', 'crashed', 'erased')) return 'stopped';
+  // Another tab has the new invitation, and has closed this one's store. Otherwise the page has closed it, and knows why.
+  if (isClosed) return state.replaced || has('link-replaced') ? 'stopped' : undefined;
   if (has('storage-full')) return 'noSpace';
   // A revocation cannot end without the login.
   if (state.server === 'login' && !state.movedTo) return 'needsLogin';

@@ -1,6 +1,7 @@
 /** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
 import { replaceAddress } from '../../room/invitations/address.ts';
-import { isDangling, tabFolder } from '../../room/invitations/keyring.ts';
+import type { RoomOfLink } from '../../room/invitations/invitation-url.ts';
+import { isDangling, roomsInKeyrings, tabFolder } from '../../room/invitations/keyring.ts';
 import { loadedHash, takeLoaded } from '../../room/invitations/loaded-invitation.ts';
 import { isSecret, keysOf } from '../../room/secret/keys.ts';
 import { nodeOf, nodePattern } from './identity.ts';
@@ -11,6 +12,9 @@ export interface RoomHere {
   readonly app?: string | undefined;
   readonly room?: string | undefined;
 }
+
+/** The room's invitations that `pageInvitation` has opened, and so has put into the browser's history. */
+export const invitationsOf = (here: RoomHere): RoomOfLink[] => roomsInKeyrings((link) => leadsTo(here, link));
 
 /** An entry that has more than one link or secret belongs to the application, and stays. */
 export function forgetRoom(here: RoomHere): void {

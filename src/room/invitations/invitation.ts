@@ -101,9 +101,13 @@ export function formatInvitation(
 }
 
 /** Undefined unless the text is just the part of a link from its # on. */
-export function roomOfHash(text: string): RoomOfLink | undefined {
+export const roomOfHash = (text: string): RoomOfLink | undefined =>
+  text.startsWith('#/r/') ? roomOfLink(text) : undefined;
+
+/** Undefined unless the text has a whole invitation. */
+export function roomOfLink(text: string): RoomOfLink | undefined {
   try {
-    return text.startsWith('#/r/') ? readInvitation(text) : undefined;
+    return readInvitation(text);
   } catch {
     return undefined;
   }

@@ -11,8 +11,10 @@
 import { checksumIn, fingerprintOf } from './checksum.ts';
 import { formatInvitation, roomOfHash } from './invitation.ts';
 import type { RoomOfLink } from './invitation-url.ts';
+import { isLoggedOut } from './logged-out.ts';
 import { migrateToKeyring } from './migrations/keyring-entries.ts';
 import { ownPartOf } from './pasted-invitation.ts';
+import { withStorage } from './with-storage.ts';
 
 export interface KnownRoom extends RoomOfLink {
   /** Wall time in ms; 0 if it is unknown. */
@@ -72,6 +74,7 @@ export class Keyring {
     const link = withStorage((storage) => storage.getItem(this.#tab), 'sessionStorage') ?? '';
     const checksum = checksumIn(ownPartOf(link)[1]);
     const whole = roomOfHash(link);
+    if (isLoggedOut(whole)) return undefined;
     return checksum === undefined ? whole && read(this.#entryOf(whole)) : (whole ?? this.find(checksum));
   }
 
@@ -99,6 +102,13 @@ export function isDangling(hash: string): boolean {
   return checksum !== undefined && !entriesBelow(folder).some((entry) => entry.includes(`/${checksum}`));
 }
 
+/** The invitations that pages have opened under any name, if their links pass the test. */
+export const roomsInKeyrings = (passes: (link: string) => boolean): RoomOfLink[] =>
+  entriesBelow(folder).flatMap((entry) => {
+    const link = withStorage((storage) => storage.getItem(entry)) ?? '';
+    return (passes(link) && roomOfHash(link)) || [];
+  });
+
 /** Whether the hash is the link of this tab's room, under any name. */
 export function isOfTab(hash: string): boolean {
   const linksIn = (storage: Storage) => namesIn(storage, tabFolder).map((entry) => storage.getItem(entry));
@@ -106,22 +116,12 @@ export function isOfTab(hash: string): boolean {
   return links.includes(hash) || links.includes(hash.replace(/&s=.*/, ''));
 }
 
-/** Undefined if the browser allows no storage, or its storage is full. */
-function withStorage<T>(
-  use: (storage: Storage) => T,
-  name: 'localStorage' | 'sessionStorage' = 'localStorage',
-): T | undefined {
-  try {
-    return use(globalThis[name]);
-  } catch {
-    return undefined;
-  }
-}
-
+/** A room counts as gone as soon as its erasure begins. */
 function read(entry: string): KnownRoom | undefined {
   const link = withStorage((storage) => storage.getItem(entry)) ?? '';
   const room = roomOfHash(link);
-  return room && { ...room, openedAt: Number(/[?&]opened=(\d+)/.exec(link)?.[1] ?? 0) };
+  if (room === undefined || isLoggedOut(room)) return undefined;
+  return { ...room, openedAt: Number(/[?&]opened=(\d+)/.exec(link)?.[1] ?? 0) };
 }
 
 const readAll = (prefix: string): KnownRoom[] => entriesBelow(prefix).flatMap((entry) => read(entry) ?? []);

@@ -6,7 +6,8 @@
  * and no change to another room.
  */
 import { takeFollowed } from '../../api/followed-link.ts';
-import { type Invitation, readInvitation as read } from './invitation.ts';
+import { type Invitation, readInvitation as read, roomOfLink } from './invitation.ts';
+import { removeMark } from './logged-out.ts';
 
 export interface LoadedAddress {
   /** The hash of the address when the page imported Tabring. */
@@ -26,15 +27,20 @@ export interface LoadedAddress {
 const key = Symbol.for('tabring.loaded-address');
 const page: typeof globalThis & { [key]?: { loaded?: LoadedAddress | undefined } } = globalThis;
 
+/** The DOM of a test has none, and may lack the method. */
+export const navigationEntry = (): (PerformanceEntry & { readonly type?: string }) | undefined =>
+  globalThis.performance?.getEntriesByType?.('navigation')?.[0];
+
 function loadedNow(): LoadedAddress {
-  // The DOM of a test may lack this method.
-  const entry: (PerformanceEntry & { readonly type?: string }) | undefined =
-    globalThis.performance?.getEntriesByType?.('navigation')?.[0];
+  const entry = navigationEntry();
   const hash = globalThis.location?.hash ?? '';
   const isNoted = hash !== '' && takeFollowed() === hash;
+  const isFollowed = entry?.type === 'navigate' || isNoted;
+  // This cannot wait for `pageInvitation`: the page may first show its login, and reload ([INV-7]).
+  if (isFollowed) removeMark(roomOfLink(hash));
   return {
     hash,
-    isFollowed: entry?.type === 'navigate' || isNoted,
+    isFollowed,
     isRead: false,
     reportedHash: /#.*/s.exec(entry?.name ?? '')?.[0] ?? '',
   };

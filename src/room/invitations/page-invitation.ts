@@ -4,10 +4,11 @@
  */
 
 import { noteFailure } from '../../api/failed-opening.ts';
-import { noteFollowed, setInvitationSkipped } from '../../api/followed-link.ts';
+import { setInvitationSkipped } from '../../api/followed-link.ts';
 import { withAdmission } from '../revocation/rotation.ts';
 import { isKeeperSecret, isSealed } from '../secret/sealed-secret.ts';
 import { replaceAddress } from './address.ts';
+import { watchAddress } from './address-changes.ts';
 import { checksumIn } from './checksum.ts';
 import {
   createInvitation,
@@ -16,10 +17,12 @@ import {
   InvitationError,
   type InvitationOptions,
   readInvitation,
+  roomOfLink,
 } from './invitation.ts';
 import { nameOfRoom, type RoomOfLink, roomIn } from './invitation-url.ts';
 import { isOfTab, Keyring } from './keyring.ts';
-import { type LoadedAddress, takeLoaded } from './loaded-invitation.ts';
+import { type LoadedAddress, navigationEntry, takeLoaded } from './loaded-invitation.ts';
+import { isLoggedOut, ofPageInvitation, removeMark } from './logged-out.ts';
 import { returnFromLogin } from './login.ts';
 import { ownPartOf } from './pasted-invitation.ts';
 
@@ -53,7 +56,7 @@ const ofKeeper =
  * Returns the options of `openStore` for the room in this page's address. Without one, the page returns to the room of this tab, else
  * to the last room of this browser, or makes a new room with this name. The address names the room from then on, and the browser keeps
  * its invitation until `eraseRoom`. If a router has removed the invitation that the user has followed, the first call
- * still opens it, provided that its room has this name.
+ * still opens it, provided that its room has this name. After `eraseRoom`, an invitation counts only if the user follows it again.
  *
  * Throws an InvitationError if the address has a damaged invitation.
  */
@@ -67,7 +70,7 @@ export function pageInvitation(
   // A room that the address names comes first.
   const routed = newRoom || namesRoom(location.hash) ? undefined : loaded;
   const removed = routed && isMeantFor(name, routed) ? routed.hash : undefined;
-  globalThis.addEventListener?.('hashchange', noteHashChange);
+  watchAddress();
   returnFromLogin();
   const keyring = new Keyring(name);
   const known = newRoom
@@ -76,6 +79,7 @@ export function pageInvitation(
   const found = known ?? createInvitation(name, options);
   const { room, secret } = found;
   if (known === undefined) keyring.setMadeHere(found);
+  removeMark(found);
 
   const enter = (entered: RoomOfLink): void => {
     const isStored = keyring.add(entered);
@@ -97,6 +101,7 @@ export function pageInvitation(
     if (hasLeft) keyring.add(current);
     else enter(current);
   };
+  ofPageInvitation.add(onSecret);
   return {
     room,
     ...(secret !== undefined && { secret }),
@@ -144,8 +149,6 @@ function recovered(keyring: Keyring, { room, secret: admission = '' }: RoomOfLin
   throw new InvitationError('cut', ofKeeper);
 }
 
-const noteHashChange = ({ newURL }: HashChangeEvent): void => noteFollowed(newURL);
-
 /** A router may lead to a part of the application that has other rooms. Each part gives its rooms its own name. */
 function isMeantFor(name: string, { hash, isFollowed, isRead }: LoadedAddress): boolean {
   const [, segment = ''] = ownPartOf(hash)[0].replace(/^\//, '').split('/');
@@ -158,12 +161,15 @@ function reportSkipped({ hash, reportedHash, isRead }: LoadedAddress): void {
   if (invitation === undefined || isOfTab(invitation)) return;
   // A page that has read the invitation talks to its user itself.
   setInvitationSkipped(!isRead);
+  if (isLoggedOut(roomOfLink(invitation))) return;
   console.warn(
     'tabring: pageInvitation has not opened the invitation with which this page was loaded, since the page has removed it from the address. To open such invitations, call pageInvitation before your router starts.',
   );
 }
 
 function invitedBy(keyring: Keyring, hash: string): RoomOfLink | undefined {
+  // A test's DOM has no history from which the link could come.
+  if (isLoggedOut(roomOfLink(hash)) && navigationEntry()) return undefined;
   try {
     return inHash(keyring, hash);
   } catch (error) {

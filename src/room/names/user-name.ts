@@ -29,7 +29,8 @@ function followName(): LiveName {
     async set(name) {
       checkName(name);
       try {
-        localStorage.setItem(entry, name);
+        if (name === '') localStorage.removeItem(entry);
+        else localStorage.setItem(entry, name);
         unstored = undefined;
       } catch {
         unstored = name;

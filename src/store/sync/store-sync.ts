@@ -30,6 +30,8 @@ export interface SyncHost {
   setAside(): { readonly count: number; readonly hasBranch: boolean } | undefined;
   isBlocked(): boolean;
   isDiskSlow(): boolean;
+  isDiskRefusing(): boolean;
+  hasLostData(): boolean;
   /** The node's clock, in ms. */
   now(): number;
 }
@@ -110,6 +112,8 @@ export class StoreSync {
       saved: this.#saved(view),
       // A put that has timed out may still wait for the disk.
       saving: this.#host.keys.saving.hasWrites || (isDiskSlow && this.#host.keys.size > 0),
+      stopped: this.#host.closed.aborted || this.#host.isDiskRefusing() || undefined,
+      lost: this.#host.hasLostData() || undefined,
       unsynced: this.#host.keys.size,
       reach,
       server: reach === 'keeper' ? undefined : trouble,

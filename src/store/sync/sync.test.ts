@@ -311,3 +311,28 @@ describe('with a keeper', () => {
     await expect(server.tab({ keep: 7 as never })).rejects.toThrow('keep must be true, "auto", the token');
   });
 });
+
+test('[SYNC-18] the state tells its listeners of a lost database, a full disk and a closed store', async () => {
+  const {
+    a,
+    disks: [disk],
+  } = await ring(1);
+  let told = {};
+  openSync(a).subscribe(({ stopped, lost }) => {
+    told = { stopped, lost };
+  });
+  const after = async (write: Promise<unknown>) => {
+    await within(write.catch(() => undefined));
+    await vi.advanceTimersByTimeAsync(2000);
+    return told;
+  };
+  expect(await after(a.put('cart', ['tea']))).toEqual({});
+  disk?.fill();
+  expect(await after(a.put('cart', ['rum']))).toEqual({ stopped: true });
+  disk?.free();
+  expect(await after(a.put('cart', ['rum']))).toEqual({});
+  disk?.wipe();
+  await until(() => codesOf(a).includes('storage-cleared'));
+  expect(await after(a.put('cart', ['milk']))).toEqual({ lost: true });
+  expect(await after(a.close())).toEqual({ stopped: true, lost: true });
+});
