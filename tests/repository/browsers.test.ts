@@ -58,8 +58,6 @@ const notMissed = {
   'Navigator.share': 'the menu offers to copy the link',
   'HTMLElement.togglePopover': 'a notice floats by its z-index',
   reportError: 'the console is told',
-  'Navigator.userActivation': 'only the inputs since the import are known',
-  'UserActivation.hasBeenActive': 'as above',
   'Navigator.permissions': 'such a browser has no Local Network Access either',
   'Permissions.query': 'as above',
   BroadcastChannel: 'tabs meet through the signaling server alone',
