@@ -46,7 +46,7 @@ if (!(wakes >= 0 && open >= wakes && rooms >= open + wakes && keys > 0 && second
 const node = findNewerNode();
 if (node === undefined) throw new Error(withoutNewerNode);
 
-/** A folder in which the command finds the package for WebRTC. */
+/** A folder in which the command finds its packages. */
 const built = fileURLToPath(new URL('../node_modules/.cache/tabring-cli-bench', import.meta.url));
 const value = 'x'.repeat(198);
 

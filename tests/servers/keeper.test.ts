@@ -27,7 +27,7 @@ import { protocolsOf } from '../../src/wire/signaling/link-request.ts';
 import { recordedFamily, restoreFolder } from '../releases/family.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 
-/** A folder in which the command finds the package for WebRTC. */
+/** A folder in which the command finds its packages. */
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-keeper', import.meta.url));
 const node = findNewerNode() ?? '';
 const tabring = new Tabring(node, join(built, 'main.js'));

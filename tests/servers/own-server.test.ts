@@ -262,11 +262,18 @@ test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the 
   const report = { pid: 1, at: Date.now(), hasEnded: true, jumpedAt: 7, rooms: {} };
   fs.mkdirSync(folder, { recursive: true });
   fs.writeFileSync(join(folder, 'keeper.json'), JSON.stringify(report));
-  expect([new KeeperFolder(folder).report, fs.readdirSync(folder)]).toEqual([undefined, ['keeper.json']]);
   fs.writeFileSync(join(folder, 'keeper.lock'), '');
   await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
   expect(new KeeperFolder(folder).report).toMatchObject({ pid: server.pid, jumpedAt: 7 });
   expect(fs.readdirSync(folder, { recursive: true }).filter((name) => /\.([cm]?js|json)$/.test(`${name}`))).toEqual([]);
+});
+
+test('[KEEP-82] a file named keeper.json stays in a folder in which no keeper has run', () => {
+  const other = join(folder, 'other');
+  fs.mkdirSync(other, { recursive: true });
+  fs.writeFileSync(join(other, 'keeper.json'), '{}');
+  expect([new KeeperFolder(other).report, fs.readdirSync(other)]).toEqual([undefined, ['keeper.json']]);
+  fs.rmSync(other, { recursive: true });
 });
 
 test('[API-32] the keeper of a Worker lists no rooms for an undefined owner', () => {
