@@ -287,8 +287,13 @@ test('[HOST-1] the lessons work without the server, and the node runs on meanwhi
   await expect(page.getByRole('heading', { name: 'Your cart' })).toBeVisible();
 });
 
-test('if a lesson cannot be loaded, the page says what to do', async ({ page, server }) => {
-  await page.route(isLessons, (route) => route.abort());
-  await page.goto(`${server.url}/#/learn/walk`);
-  await expect(page.getByRole('alert')).toContainText('reload this page');
+test.describe(() => {
+  // A worker that has taken the tab over would answer in place of the route.
+  test.use({ serviceWorkers: 'block' });
+
+  test('if a lesson cannot be loaded, the page says what to do', async ({ page, server }) => {
+    await page.route(isLessons, (route) => route.abort());
+    await page.goto(`${server.url}/#/learn/walk`);
+    await expect(page.getByRole('alert')).toContainText('reload this page');
+  });
 });

@@ -51,7 +51,7 @@ export function naming(room: NamedRoom, retry: () => void): () => void {
   return retry;
 }
 
-/** Undefined if the source is a store, `undefined`, or a test double of an opening. */
+/** Undefined if the source is a store, `undefined`, or an opening that no hook or controller has made. */
 export const roomNamedBy = (source: StoreSource<unknown>): NamedRoom | undefined =>
   isOpening(source) ? rooms.get(source.retry) : undefined;
 

@@ -7,7 +7,7 @@ const commandsIn = (keys: Iterable<string> = []): number => [...keys].filter(isC
 
 /** How many keys this tab stores. */
 export const keysHere = (store: Store<unknown>, view: NodeView): number =>
-  Math.max(0, view.keys - commandsIn(faultPortOf(store)?.keys()));
+  Math.max(0, view.keys - commandsIn(faultPortOf(store).keys()));
 
 export function syncStateOf(store: Store<unknown>): SyncState {
   const sync = openSync(store);
