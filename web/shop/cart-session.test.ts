@@ -366,10 +366,15 @@ describe('two tabs that change one quantity apart', () => {
 
   test('the cart does not grow with presses', async () => {
     const { cart, stored } = await openCart({ values: { [key]: [five] } });
-    for (let presses = 0; presses < 500; presses++) cart.add('lemon', presses % 2 ? -1 : 2);
-    await settled();
+    /** The stored size, with one digit for each number. */
+    const sizeAfter = async (presses: number): Promise<number> => {
+      for (let press = 0; press < presses; press++) cart.add('lemon', press % 2 ? -1 : 2);
+      await settled();
+      return JSON.stringify(await stored()).replaceAll(/\d+/g, '0').length;
+    };
+    const early = await sizeAfter(4);
+    expect(await sizeAfter(496)).toBe(early);
     expect(cart.state.lines).toEqual([{ item: 'lemon', quantity: 255 }]);
-    expect(JSON.stringify(await stored()).length).toBeLessThan(250);
   });
 });
 
