@@ -50,6 +50,9 @@ export const english = {
   notLetIn:
     'The server or your network refuses the connection. You can keep working. If this continues, try another network or contact the operator.',
   tryAgain: 'Try again',
+  newerServer: 'This page is out of date. Reload it.',
+  olderServer: 'The server needs an update. If this continues, contact the operator.',
+  staysHere: 'Until then, your changes stay on this device.',
   serverDown: 'The server is not working right now. You can keep working.',
   moved: 'This app has moved to {host}.',
   movedSending: 'Your changes are being sent there …',

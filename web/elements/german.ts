@@ -56,6 +56,9 @@ export const german: Record<TextName, string> = {
   notLetIn:
     'Der Server oder dein Netzwerk lehnt die Verbindung ab. Du kannst weiterarbeiten. Wenn es so bleibt, wechsle das Netzwerk oder wende dich an den Betreiber.',
   tryAgain: 'Erneut versuchen',
+  newerServer: 'Diese Seite ist veraltet. Lade sie neu.',
+  olderServer: 'Der Server braucht ein Update. Wenn es so bleibt, wende dich an den Betreiber.',
+  staysHere: 'Bis dahin bleiben deine Änderungen auf diesem Gerät.',
   serverDown: 'Der Server ist gerade gestört. Du kannst weiterarbeiten.',
   moved: 'Diese App ist nach {host} umgezogen.',
   movedSending: 'Deine Änderungen werden dorthin gesendet …',

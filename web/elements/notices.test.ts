@@ -67,6 +67,17 @@ test('[ID-21] a copied profile is asked to reload, and not to contact the operat
 });
 
 test.each([
+  ['newer', 'newerServer', ['reload']],
+  ['older', 'olderServer', []],
+])('[SIG-47] beside a server that is %s, the badge says which side to update', (server, text, remedies) => {
+  const state = { server, reach: 'offline' } as SyncState;
+  const notices = noticesOf({ state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined });
+  expect(notices).toMatchObject([{ text, remedies, additions: ['staysHere'] }]);
+});
+
+test.each([
+  [new SignalingError('refused', '', 'newer'), 'newerServer', 'reload'],
+  [new SignalingError('refused', '', 'older'), 'olderServer', 'reload'],
   [new StorageError('', { reason: 'full' }), 'openNoSpace', 'reload'],
   [new SignalingError('refused', '', 'login'), 'needsLogin', 'logIn'],
   ['any text', 'openFailed', 'reload'],

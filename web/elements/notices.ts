@@ -30,6 +30,8 @@ const looks: Record<Exclude<Problem, 'moved' | 'needsLogin'>, Look> = {
   quotaFull: ['serious', 'backup'],
   roomDeleted: ['serious', 'backup', 'rooms'],
   notLetIn: ['card', 'tryAgain'],
+  newerServer: ['card', 'reload'],
+  olderServer: ['card'],
   branchedNotice: ['card', 'branches'],
   setAsideNotice: ['card', 'setAside'],
   deviceFull: ['card', 'backup'],
@@ -79,6 +81,8 @@ function versionNotices({ hasNewVersion, isOutdated, options }: Situation): Noti
 
 function problemNotice(problem: Problem, state: SyncState, { hasOtherRooms, isCopied }: Situation): Notice {
   if (problem === 'notLetIn' && isCopied) return notice('copiedProfile', 'card', 'reload');
+  if (problem === 'newerServer' || problem === 'olderServer')
+    return { ...notice(problem, ...looks[problem]), additions: ['staysHere'] };
   // A page cannot tell each move from a login.
   if (problem === 'needsLogin')
     return { ...notice(problem, 'serious', 'logIn', 'invite', 'backup'), additions: ['loginOrMove'] };
@@ -122,6 +126,8 @@ export function failureNotice(error: unknown): Notice {
       : notice('openUnsupported', 'serious');
   if (code !== 'signaling') return notice('openFailed', 'serious', 'reload');
   if (server === 'login') return notice('needsLogin', 'serious', 'logIn');
+  if (server === 'newer') return notice('newerServer', 'serious', 'reload');
+  if (server === 'older') return notice('olderServer', 'serious', 'reload');
   if (reason === 'full') return notice('openCrowded', 'serious', 'reload');
   const isSilent = reason === 'silent' || server === 'down';
   return isSilent ? notice('needsServer', 'serious', 'reload') : notice('openRefused', 'serious', 'tryAgain');

@@ -34,6 +34,8 @@ export function problemOf(state: SyncState, alarms: readonly AlarmCode[], isClos
   if (state.revoking) return 'shutOutUnknown';
   if (state.replaced) return 'linkReplaced';
   if (state.movedTo) return 'moved';
+  if (state.server === 'newer') return 'newerServer';
+  if (state.server === 'older') return 'olderServer';
   if (state.server === 'refused') return 'notLetIn';
   // A slow disk also makes the databases of other tabs look blocked.
   if (state.slowDisk) return 'slowDisk';
