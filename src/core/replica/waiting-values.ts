@@ -8,7 +8,8 @@
 import { dotName } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Told } from '../message.ts';
-import { dotsInBoth, sizeOf, type Version } from '../version/state.ts';
+import { dotsInBoth, type Version } from '../version/state.ts';
+import { pagedBytes } from './message-bytes.ts';
 
 /** In ms. Values outlast a broken link, so that their transfer goes on where it has stopped. */
 const PATIENCE_MS = 600_000;
@@ -29,6 +30,7 @@ export class WaitingValues {
   readonly #env: Env;
   /** By key. The one that has waited longest for a part comes first. */
   readonly #keys = new Map<string, Waiting>();
+  #bytes = 0;
 
   constructor(env: Env) {
     this.#env = env;
@@ -47,20 +49,20 @@ export class WaitingValues {
     const { now, limits } = this.#env;
     const versions = this.#keys.get(key)?.versions ?? new Map<string, Version>();
     for (const version of more) versions.set(dotName(version.dot), version);
-    const bytes = sizeOf([...versions.values()]);
+    const bytes = pagedBytes(key, { seen: [], live: [...versions.values()] });
     this.forget(key);
     if (bytes > limits.waitingBytes) return false;
-    let total = [...this.#keys.values()].reduce((sum, other) => sum + other.bytes, bytes);
-    for (const [other, waiting] of this.#keys) {
-      if (total <= limits.waitingBytes) break;
-      total -= waiting.bytes;
+    for (const other of this.#keys.keys()) {
+      if (this.#bytes + bytes <= limits.waitingBytes) break;
       this.forget(other);
     }
+    this.#bytes += bytes;
     this.#keys.set(key, { versions, bytes, at: now });
     return true;
   }
 
   forget(key: string): void {
+    this.#bytes -= this.#keys.get(key)?.bytes ?? 0;
     this.#keys.delete(key);
   }
 
