@@ -1,5 +1,5 @@
 /** `tabring serve --keep` with sealed rooms. One phone fills a room; the others are copies of its two files, under other secrets. */
-import { copyFileSync, existsSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { createInvitation, keeperSecretOf } from '../../src/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
@@ -18,10 +18,8 @@ export async function tabring(checkout: string, folder: string, rooms: number, i
   const { buildCli }: typeof import('../../scripts/build-cli.mjs') = await load('scripts/build-cli.mjs');
   const { openCollection, openSync }: typeof import('../../src/index.ts') = await load('src/index.ts');
   const { openNode }: typeof import('../../src/node/open-node.ts') = await load('src/node/open-node.ts');
-  // In a checkout of 1.7.0 or earlier, the module is in src/node itself.
-  const storageFolder = existsSync(resolve(checkout, 'src/node/sqlite')) ? 'src/node/sqlite' : 'src/node';
   const { SqliteStorage }: typeof import('../../src/node/sqlite/sqlite-storage.ts') = await load(
-    `${storageFolder}/sqlite-storage.ts`,
+    'src/node/sqlite/sqlite-storage.ts',
   );
   // In this folder, the command finds its dependencies.
   const built = resolve(checkout, 'node_modules/.cache/tabring-cli-cost');

@@ -17,7 +17,7 @@ export const uploaderOf = (id: string): string => id.slice(0, id.lastIndexOf('.'
 export const recordKey = (id: string): string => allRecords + id;
 /** Has the time since which no item names the file. */
 export const unusedKey = (id: string): string => `${recordKey(id)}/unused`;
-/** Earlier builds hold this prefix for the uploads of their node. */
+/** A stored database can have a hold of this prefix, for all uploads of its node. */
 export const chunksBy = (node: string): string => `${allChunks}${node}.`;
 export const chunksOf = (id: string): string => `${allChunks}${id}/`;
 const chunkKeys = (id: string, count: number): string[] =>

@@ -18,7 +18,7 @@ test('the lock file, the changelog and the names of the packed file have the ver
 
 test('COMPATIBILITY has the protocol and the database of this version', () => {
   const build = read('CHANGELOG.md').includes('## [Unreleased]') ? 'unreleased' : version;
-  expect(read('docs/COMPATIBILITY.md')).toContain(`| ${build} | | ${protocol} | ${databaseVersion} |`);
+  expect(read('docs/COMPATIBILITY.md')).toContain(`| ${build} | ${protocol} | ${databaseVersion} |`);
 });
 
 test('`release:check` has an example for each package that the manual installs', () => {

@@ -42,7 +42,7 @@ export interface CutState {
   readonly isHeld?: boolean;
 }
 
-/** The room when a cut began. Commands of earlier builds say only who is on which side. */
+/** The room when a cut began. */
 interface CutBeginning {
   /** The nodes on the other side. */
   readonly far: readonly NodeId[];

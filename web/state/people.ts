@@ -13,7 +13,7 @@ import { watchStoredNames } from './stored-names.ts';
 
 interface Person {
   readonly name: string;
-  /** The node's latest actors: it takes a new one at each opening. Pages of earlier builds send none. */
+  /** The node's latest actors: it takes a new one at each opening. */
   readonly actors?: unknown;
 }
 

@@ -12,7 +12,7 @@ export interface NamespaceRecord extends SecretRecord {
   readonly former: readonly string[];
   /** The secret that replaced this one. */
   readonly successor?: string;
-  /** The options that name the room, for `listRooms`. Earlier builds leave out this field and the following. */
+  /** The options that name the room, for `listRooms`. A stored record can lack this field and the following. */
   readonly names?: { readonly app: string; readonly room: string };
   /** By these, a later secret finds the namespace (identity/lineage.ts). */
   readonly family?: string;
@@ -32,7 +32,7 @@ const name = 'tabring/places';
 
 /**
  * The n-th change of a record also adds its n-th *turn*, which only one tab can do. So a change needs no transaction that lasts from its read
- * to its write ([ID-12]). To earlier builds, a turn is the empty record of a namespace without databases.
+ * to its write ([ID-12]). A turn is stored as the empty record of a namespace without databases.
  */
 const allTurns = 'turn of ';
 const turnOf = (prefix: string, number: number | string): string => `${allTurns}${prefix} ${number}`;

@@ -43,7 +43,7 @@ type Where = 'memory' | 'disk';
 
 /**
  * A fingerprint has 64 bits: a version matches one of 64,000 records by chance once in 10^14 times. The prefix `overwritten:` is unambiguous, since
- * no writer's name has a colon. Older versions of Tabring apply only `deleted` records, and pass the others on without effect.
+ * no writer's name has a colon.
  */
 export const fingerprintOf = (key: string, writer: Actor, fate: Fate = 'deleted'): string =>
   digest(`${fate === 'deleted' ? '' : 'overwritten:'}${writer} ${key}`);

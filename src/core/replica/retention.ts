@@ -60,8 +60,8 @@ export class Retention {
   kept(key: string, state: KeyState): Seen {
     if (state.seen.length > 0 && this.#hasExpired(state)) return [];
     const seen = remembered(state.seen, state.live, this.writersMax);
-    // Older versions of Tabring forget every old replaced write, record it as deleted, and never merge it back. This
-    // entry forgets the writes with such a record too. Otherwise it would never become equal to theirs ([REAP-11]).
+    // A stored reaped set can record an old replaced write as deleted. A node that has forgotten the write never merges it back, so this
+    // entry forgets it too. Otherwise the two would never become equal ([REAP-11]).
     const stays = (sighting: Sighting): boolean =>
       sighting[1] >= this.oldest ||
       state.live.some(({ dot }) => dot[0] === sighting[0]) ||

@@ -4,7 +4,7 @@ import { linkReplaced } from '../../api/link-replaced.ts';
 
 const texts = {
   'no-keeper':
-    'this room has no server that keeps rooms: start its signaling server as "tabring serve --keep DIR", or let its Worker use "tabring/cloudflare/keeper". A static host and an older server have no keeper',
+    'this room has no server that keeps rooms: start its signaling server as "tabring serve --keep DIR", or let its Worker use "tabring/cloudflare/keeper". A static host has no keeper',
   token:
     'the keeper takes a new room only with a token: get one from the backend of this application, and pass it as openStore({ keep: token }) or keep({ token })',
   full: 'the keeper has as many rooms as it may: its operator can forget some, or raise TABRING_KEEPER_ROOMS',

@@ -133,7 +133,7 @@ export class WorkerClient {
     const advice =
       status === 429 || status >= 500
         ? 'see its log, and whether the Cloudflare plan is used up'
-        : 'give the URL of a Worker with "tabring/cloudflare/keeper", of a version after 1.3.0. For a keeper in Node.js, --data takes its folder';
+        : 'give the URL of a Worker with "tabring/cloudflare/keeper". For a keeper in Node.js, --data takes its folder';
     throw new Error(`${this.path} answers ${status}: ${advice}`);
   }
 }
