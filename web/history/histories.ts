@@ -134,7 +134,7 @@ export class Histories {
     this.#requests.set(id, { ...this.#requests.get(id), request });
     if (request.kind !== 'put') return;
     this.#record(request.key, (history) => {
-      if (request.isCopy && request.deleted) history.copiedDeletion(request.context.seen);
+      if (request.isRestore && request.deleted) history.copiedDeletion(request.context.seen);
     });
   }
 
@@ -147,7 +147,7 @@ export class Histories {
         // A shortened clock that this tab cannot complete would look like a smaller context.
         const state = wholeOf(told, this.#port.state(told.key).seen) ?? wholeOf(told, history.state.seen);
         if (!state) return;
-        if (message.type === 'store' && message.copy && state.live.length === 0) history.copiedDeletion(state.seen);
+        if (message.type === 'store' && message.restores && state.live.length === 0) history.copiedDeletion(state.seen);
         if (isPut) history.put(state, from);
         else if (message.type === 'changed') history.whole(state);
         else history.part(state);
