@@ -61,7 +61,7 @@ const keeper = await attachKeeper(server, {
   admit(request, _, invitationId) {
     const query = new URL(request.url).searchParams;
     const [owner, roomOwner] = [query.get('user') ?? '', query.get('roomOwner') ?? undefined];
-    if (query.has('tabring-id') || (query.has('only') && query.get('only') !== invitationId)) return false;
+    if (request.url.includes('tabring-') || (query.has('only') && query.get('only') !== invitationId)) return false;
     const quota = quotas.get(roomOwner ?? owner);
     return quota && { owner, roomOwner, quota };
   },

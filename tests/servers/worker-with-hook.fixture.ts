@@ -10,7 +10,7 @@ const worker = createWorker({
   admit(request, _, invitationId) {
     const query = new URL(request.url).searchParams;
     const [owner, roomOwner] = [query.get('user') ?? '', query.get('roomOwner') ?? undefined];
-    if (query.has('tabring-id') || (query.has('only') && query.get('only') !== invitationId)) return false;
+    if (request.url.includes('tabring-') || (query.has('only') && query.get('only') !== invitationId)) return false;
     const quota = quotas.get(roomOwner ?? owner);
     return quota && { owner, roomOwner, quota };
   },
