@@ -11,11 +11,14 @@ interface NavigateEvent extends Event {
   readonly destination: { readonly url: string };
 }
 
+/** Only the Navigation API tells a link that is followed within the page from the Back button. Its event comes before `hashchange`. */
+export function watchLinks(): void {
+  const { navigation }: { navigation?: EventTarget } = Object(globalThis);
+  navigation?.addEventListener?.('navigate', navigates);
+}
+
 /** A further call adds no listener. */
 export function watchAddress(): void {
-  // Only the Navigation API tells a link that is followed within the page from the Back button. Its event comes before `hashchange`.
-  const { navigation }: { navigation?: EventTarget } = Object(globalThis);
-  navigation?.addEventListener('navigate', navigates);
   globalThis.addEventListener?.('hashchange', hashChanged);
   // Another tab has logged out, perhaps while this page was in the browser's cache.
   for (const type of ['storage', 'pageshow']) globalThis.addEventListener?.(type, dropLoggedOut);

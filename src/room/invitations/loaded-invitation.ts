@@ -6,6 +6,7 @@
  * and no change to another room.
  */
 import { takeFollowed } from '../../api/followed-link.ts';
+import { watchLinks } from './address-changes.ts';
 import { type Invitation, readInvitation as read, roomOfLink } from './invitation.ts';
 import { removeMark } from './logged-out.ts';
 
@@ -36,8 +37,9 @@ function loadedNow(): LoadedAddress {
   const hash = globalThis.location?.hash ?? '';
   const isNoted = hash !== '' && takeFollowed() === hash;
   const isFollowed = entry?.type === 'navigate' || isNoted;
-  // This cannot wait for `pageInvitation`: the page may first show its login, and reload ([INV-7]).
+  // Neither can wait for `pageInvitation`: the page may first show its login, and reload ([INV-7]).
   if (isFollowed) removeMark(roomOfLink(hash));
+  watchLinks();
   return {
     hash,
     isFollowed,

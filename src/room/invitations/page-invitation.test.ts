@@ -4,6 +4,7 @@ import { createSecret, keysOf } from '../secret/keys.ts';
 import { createSealedSecret, keeperSecretOf, withNextEpoch } from '../secret/sealed-secret.ts';
 import { createInvitation, formatInvitation, InvitationError } from './invitation.ts';
 import { Keyring } from './keyring.ts';
+import { markLoggedOut } from './logged-out.ts';
 import { type PageInvitationOptions, pageInvitation, pageLink } from './page-invitation.ts';
 
 const address = new URL('https://a.example/app/?lang=de');
@@ -291,6 +292,30 @@ test.each([true, false])('[INV-6] a logout ends that invitation, opened before: 
   items.clear();
   forgetRoom({ prefixes: [`tabring+secret:a.example/${keysOf(secret, '', room).room}/`] });
   expect(enter('board').secret).not.toBe(secret);
+});
+
+/** After a logout, the browser loads a page that does not call `pageInvitation` at once. Its address then changes to the invitation. */
+async function changeAfterLogout(event: { hashChange: boolean; navigationType: string }) {
+  const { room, secret = '' } = createInvitation('board');
+  markLoggedOut({ room, secret });
+  const navigation = new EventTarget();
+  vi.stubGlobal('navigation', navigation);
+  const page = await load('');
+  address.hash = formatInvitation({ room, secret });
+  navigation.dispatchEvent(Object.assign(new Event('navigate'), event, { destination: { url: address.href } }));
+  return { isOpened: page.enter('board').secret === secret, ...page.told() };
+}
+
+test('[INV-7] an invitation that is followed within a login page opens its room again', async () => {
+  expect(await changeAfterLogout({ hashChange: true, navigationType: 'push' })).toEqual({ isOpened: true, ...nobody });
+});
+
+test.each([
+  { hashChange: true, navigationType: 'traverse' },
+  { hashChange: false, navigationType: 'push' },
+  { hashChange: false, navigationType: 'replace' },
+])('[INV-7] the user is told if Back or a router brings the invitation of a logout: %j', async (event) => {
+  expect(await changeAfterLogout(event)).toEqual({ isOpened: false, ...both });
 });
 
 test('[INV-6] a damaged invitation that a router has removed is refused until the page removes it', async () => {

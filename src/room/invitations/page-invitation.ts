@@ -73,9 +73,12 @@ export function pageInvitation(
   watchAddress();
   returnFromLogin();
   const keyring = new Keyring(name);
+  const hash = removed ?? location.hash;
+  // A test's DOM has no history from which the link could come.
+  const isBarred = !newRoom && isLoggedOut(roomOfLink(hash)) && navigationEntry() !== undefined;
   const known = newRoom
     ? undefined
-    : (invitedBy(keyring, removed ?? location.hash) ?? remembered(keyring, isWritable, loaded));
+    : ((isBarred ? undefined : invitedBy(keyring, hash)) ?? remembered(keyring, isWritable, loaded));
   const found = known ?? createInvitation(name, options);
   const { room, secret } = found;
   if (known === undefined) keyring.setMadeHere(found);
@@ -92,6 +95,7 @@ export function pageInvitation(
   };
   enter(found);
   if (routed && removed === undefined) reportSkipped(routed);
+  if (isBarred && hash !== loaded?.hash) reportBarred();
   let current: RoomOfLink = found;
   const onSecret = (successor: string): void => {
     const ofTab = keyring.ofTab() ?? current;
@@ -167,9 +171,15 @@ function reportSkipped({ hash, reportedHash, isRead }: LoadedAddress): void {
   );
 }
 
+/** A router may repeat an address of the previous account, so it ends no logout. But the user may have pressed one of its links. */
+function reportBarred(): void {
+  setInvitationSkipped(true);
+  console.warn(
+    'tabring: pageInvitation has not opened the invitation in the address, since this browser has logged out of its room. To return to that room, pass the invitation to location.assign, and not to a router or to history.pushState.',
+  );
+}
+
 function invitedBy(keyring: Keyring, hash: string): RoomOfLink | undefined {
-  // A test's DOM has no history from which the link could come.
-  if (isLoggedOut(roomOfLink(hash)) && navigationEntry()) return undefined;
   try {
     return inHash(keyring, hash);
   } catch (error) {
