@@ -464,6 +464,10 @@ export class RingNode {
     return this.#parts.unsynced.isNoted;
   }
 
+  get isCopiedElsewhere(): boolean {
+    return this.#parts.handOff.isCopiedElsewhere;
+  }
+
   outcomeOfStored(key: string, isDiskRefusing: boolean): PutOutcome {
     const isSynced = !this.isReading && !this.#parts.unsynced.keys.has(key);
     return outcomeOfStored(this.#parts, key, { isSynced, isDiskRefusing });

@@ -46,6 +46,11 @@ export class Shutdown {
     return this.#leaving;
   }
 
+  /** Takes back a leave, also one that is under way. */
+  async stay(): Promise<void> {
+    expectReply(await this.#driver.request({ kind: 'join', time: Date.now() }), 'done');
+  }
+
   async #leave(node: RingNode): Promise<void> {
     this.#driver.closed.throwIfAborted();
     const refusal = () => (this.#isForced ? undefined : lastCopyError(node));
@@ -55,7 +60,7 @@ export class Shutdown {
     // The other nodes may have left too, or have been removed meanwhile.
     const late = refusal();
     if (late) {
-      expectReply(await this.#driver.request({ kind: 'join', time: Date.now() }), 'done');
+      await this.stay();
       throw late;
     }
     this.leavesNothing = true;

@@ -94,6 +94,24 @@ test('[HOST-32] a store that is alone refuses to close with data, and closes onc
   await expect(openStore(linkTo('empty'), { whenAlone: 'reject' })).rejects.toThrow(UnreachableError);
 });
 
+test('[HOST-32] a store whose close() has waited in vain for an absent member takes writes, and closes once another has them', async () => {
+  const store = await openStore(linkTo('deserted'), { codec });
+  const list = await openCollection(store, 'list/');
+  const member = await openNode(linkTo('deserted'), { codec, join: 'now' });
+  await expect.poll(() => store.view().members.length, patience).toBe(2);
+  await member.close();
+  await list.set('tea', {});
+  await expect(store.close()).rejects.toMatchObject({ name: 'UnsyncedError' });
+  await list.set('milk', {});
+  expect([...list.snapshot().items.keys()]).toEqual(['milk', 'tea']);
+
+  await using later = await openNode(linkTo('deserted'), { codec, join: 'now' });
+  await expect.poll(async () => (await later.get('list/milk')).values.length, patience).toBe(1);
+  await list.set('rice', {});
+  await store.close();
+  expect((await later.get('list/rice')).values).toHaveLength(1);
+});
+
 test('[HOST-32] a store that is alone ends silently by force, and with a warning by its signal', async () => {
   const warned = warnings();
   const end = new AbortController();

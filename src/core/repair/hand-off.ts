@@ -456,6 +456,17 @@ export class HandOff {
     );
   }
 
+  /** Whether all that this leaving node has is also at an owner that stays. That may be too few copies for the leave to end ([HOST-32]). */
+  get isCopiedElsewhere(): boolean {
+    const { self, ring, placement, reach, holds, inventory } = this.#env;
+    if (ring.members.has(self) || !holds.isHandedOver || inventory.partitionsOutsideTrees().length > 0) return false;
+    const hasCopy = (peer: NodeId, partition: Partition): boolean =>
+      reach.isLeaving(peer) === false && !this.#isUncovered(peer, partition);
+    return inventory
+      .extras()
+      .every((partition) => placement.preference(partition).primaries.some((peer) => hasCopy(peer, partition)));
+  }
+
   #isHandedOver(partition: Partition): boolean {
     const { ring, leaves } = this.#env;
     const { primaries } = this.#env.placement.preference(partition);

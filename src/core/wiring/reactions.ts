@@ -720,6 +720,8 @@ export class Reactions {
       this.#joining.push({ request, time });
       return;
     }
+    // A join takes back a leave that is under way.
+    for (const leave of this.#leaving.splice(0)) env.out.reply(leave, { kind: 'failed', error: 'closed' });
     this.wallIs(time);
     const ahead = this.#ahead;
     this.#ahead = undefined;

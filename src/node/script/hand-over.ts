@@ -41,6 +41,8 @@ export async function handOver(store: Store<unknown>, wish: KeepWish): Promise<R
   const refusal = wish && hasData && !before.self.visits && (await handToKeeper(store, wish));
   const earlierCause = refusalIn(store.view()) ?? (refusal || causeOfLoss(store));
   if (await leaveWhileAdvancing(store)) return undefined;
+  // The leave also waits for absent owners, but no data is lost without them.
+  if (attachmentsOf(store).leaving().isCopiedElsewhere()) return undefined;
   const keys = keysIn(store);
   return keys === 0 ? undefined : { keys, cause: earlierCause ?? causeOfLoss(store) };
 }

@@ -91,7 +91,11 @@ function guardClosing<T>(store: Store<T>, wish: KeepWish, isJob: boolean): Scrip
       handing = undefined;
     });
     const rest = await handing;
-    if (rest && withRest === 'stay') throw new UnsyncedError(rest.keys, refusalOf(rest));
+    if (rest && withRest === 'stay') {
+      // The hand-over may still wait for absent members. It would refuse all writes, and close the store at their return.
+      await attachmentsOf(store).leaving().stay();
+      throw new UnsyncedError(rest.keys, refusalOf(rest));
+    }
     await closeAtOnce();
     if (rest && withRest === 'reject') throw new UnreachableError(lossOf('this store was closed', rest));
   };

@@ -16,6 +16,14 @@ const flushMs = 3000;
 
 export type Condition = Pick<NodeView, 'keys' | 'alarms'>;
 
+/** A `leave()` that waits. */
+export interface Leaving {
+  /** Whether a node that stays has all of this node's data by now. */
+  isCopiedElsewhere(): boolean;
+  /** Takes the call back, so that the node accepts writes again. The call rejects. */
+  stay(): Promise<void>;
+}
+
 type Flush = () => Promise<unknown> | undefined;
 
 /** Its members are closures, so that it also works behind a Proxy such as Vue's. */
@@ -45,6 +53,7 @@ export interface Attachments {
   deleteListeners(): Set<DeleteListener>;
   /** Calls `end` after the flushes ([COLL-12]): at once if none has anything to wait for. */
   flushThen(end: () => Promise<void>): Promise<void>;
+  leaving(): Leaving;
 }
 
 export function createAttachments(
@@ -56,6 +65,7 @@ export function createAttachments(
   condition: () => Condition,
   receiptOfStored: (key: string) => Omit<Receipt, 'context'>,
   pendingDeletes: () => PendingDeletes,
+  leaving: Leaving,
 ): Attachments {
   const { closed, alarms } = driver;
   const flushes = new Set<Flush>();
@@ -72,6 +82,7 @@ export function createAttachments(
     condition,
     receiptOfStored,
     pendingDeletes,
+    leaving: () => leaving,
     files,
     snapshots: () => snapshots,
     borrowing,
