@@ -1,5 +1,6 @@
 /** The keeper's end of a socket link from `tabring check` ([SIG-16]). Any client can begin such a trial, so they are few and short. */
 
+import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { Connection, ConnectionEvents } from '../network/links/connection.ts';
 import type { Callee } from '../network/webrtc/connection.ts';
 import { openGate } from '../room/secret/open-gate.ts';
@@ -11,9 +12,9 @@ export const trialsMax = 4;
 export const trialMs = 15_000;
 
 /** A trial has a room of its own, without a node or a file. */
-export const newTrialRoom = (): string => `keeper-trial-${crypto.randomUUID()}`;
+export const newTrialRoom = (): string => `keeper-trial-${bytesToHex(randomBytes(18))}`;
 
-export const isTrialRoom = (name: string): boolean => /^keeper-trial-[\da-f-]{36}$/.test(name);
+export const isTrialRoom = (name: string): boolean => /^keeper-trial-[\da-f]{36}$/.test(name);
 
 /** The events of a connection that only carries the message of a trial. */
 export const trialEvents = (onMessage: (bytes: Uint8Array) => void, closed: () => void): ConnectionEvents => ({
