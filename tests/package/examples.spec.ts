@@ -201,6 +201,7 @@ for (const template of ['list', 'board', 'poll', 'bot', 'notes'])
   test(`${template} of 1.8.0 builds, and passes its tests`, { tag: template === 'list' ? '@ci' : '@all' }, async ({
     installed,
   }) => {
+    test.slow(template === 'list', 'it also runs the samples of the guide');
     const release = await mkdtemp(join(installed, 'release-'));
     await unpackRelease('templates', release);
     const folder = join(release, template);
