@@ -464,6 +464,12 @@ export class RingNode {
     return this.#parts.unsynced.isNoted;
   }
 
+  /** The number of keys, also deleted ones, that this node has as a replica or as hints. */
+  get entries(): number {
+    const { forest, hints } = this.#parts.replica;
+    return forest.partitions().reduce((sum, partition) => sum + forest.allKeys(partition).length, hints.size);
+  }
+
   get isCopiedElsewhere(): boolean {
     return this.#parts.handOff.isCopiedElsewhere;
   }

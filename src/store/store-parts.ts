@@ -113,7 +113,11 @@ export class StoreParts {
         return receiptOf(key, this.node.outcomeOfStored(key, isDiskRefusing));
       },
       () => this.requests.deletes,
-      { isCopiedElsewhere: () => this.node.isCopiedElsewhere, stay: () => this.shutdown.stay() },
+      {
+        entries: () => this.node.entries,
+        isCopiedElsewhere: () => this.node.isCopiedElsewhere,
+        stay: () => this.shutdown.stay(),
+      },
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({

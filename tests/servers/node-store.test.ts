@@ -112,6 +112,20 @@ test('[HOST-32] a store whose close() has waited in vain for an absent member ta
   expect((await later.get('list/rice')).values).toHaveLength(1);
 });
 
+test('[HOST-32] a visitor refuses to close with a deletion that no other node has', async () => {
+  await using member = await openNode(linkTo('deleting'), { codec });
+  const { context } = await member.put('list', ['tea']);
+  const store = await openStore(linkTo('deleting'), { codec });
+  store.faults.cut([member.view().self.id]);
+  await expect.poll(() => store.view().members[0]?.status, patience).not.toBe('up');
+  await store.delete('list', { context });
+  for (const call of [1, 2])
+    await expect(store.close(), `call ${call}`).rejects.toMatchObject({ name: 'UnsyncedError', unsynced: 1 });
+  store.faults.heal([member.view().self.id]);
+  await store.close();
+  expect((await member.get('list')).values).toEqual([]);
+});
+
 test('[HOST-32] a store that is alone ends silently by force, and with a warning by its signal', async () => {
   const warned = warnings();
   const end = new AbortController();

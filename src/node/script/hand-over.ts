@@ -47,9 +47,11 @@ export async function handOver(store: Store<unknown>, wish: KeepWish): Promise<R
   return keys === 0 ? undefined : { keys, cause: earlierCause ?? causeOfLoss(store) };
 }
 
-/** The chunks of an upload count among the keys of the view only once the node leaves. */
-const keysIn = (store: Store<unknown>): number =>
-  store.view().keys || [...attachmentsOf(store).unsynced().keys()].filter(isChunk).length;
+/** The keys of the view lack deletions. The chunks of an upload count among them only once the node leaves. */
+function keysIn(store: Store<unknown>): number {
+  const { leaving, unsynced } = attachmentsOf(store);
+  return store.view().keys || leaving().entries() || [...unsynced().keys()].filter(isChunk).length;
+}
 
 /** Returns whether the node has left. */
 async function leaveWhileAdvancing(store: Store<unknown>): Promise<boolean> {
@@ -57,11 +59,11 @@ async function leaveWhileAdvancing(store: Store<unknown>): Promise<boolean> {
     () => true,
     () => false,
   );
-  let before = store.view().keys;
+  let before = keysIn(store);
   for (;;) {
     const hasLeft = await withTimeout<boolean | undefined>(stalledMs, leaving, () => undefined);
     if (hasLeft !== undefined) return hasLeft;
-    const { keys } = store.view();
+    const keys = keysIn(store);
     // The number first rises if the node has held keys, which it then hands over too.
     if (keys === before) return false;
     before = keys;

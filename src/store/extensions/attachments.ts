@@ -16,8 +16,10 @@ const flushMs = 3000;
 
 export type Condition = Pick<NodeView, 'keys' | 'alarms'>;
 
-/** A `leave()` that waits. */
+/** For a caller that cannot wait for ever for `leave()` ([HOST-32]). */
 export interface Leaving {
+  /** The number of keys that the node has to hand over, also deleted ones. */
+  entries(): number;
   /** Whether a node that stays has all of this node's data by now. */
   isCopiedElsewhere(): boolean;
   /** Takes the call back, so that the node accepts writes again. The call rejects. */
