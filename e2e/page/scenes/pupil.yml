@@ -45,8 +45,6 @@
     - list "Schlüssel":
       - listitem:
         - button "cart/main 1 × eggs, 2 × honey, 2 × lemon Eistaucher 32 (du) Ben Koala 83"
-      - listitem:
-        - button "~control/people ein Befehl an alle Tabs Eistaucher 32 (du) Ada Koala 83"
     - heading "Geräte" [level=2]
     - list "Geräte":
       - listitem: Eistaucher 32 (du) dieses Gerät

@@ -62,7 +62,7 @@
           - cell "20"
           - cell "3.2 ms"
           - cell "77 ms"
-    - paragraph: 30 of 305 events
+    - paragraph: 305 events
     - button "Pause"
     - button "Export"
     - searchbox "Filter"
@@ -84,11 +84,11 @@
       - listitem:
         - button "… asked get Loon 32 · cart/office"
       - listitem:
-        - button "… received stored Tapir 41 → Loon 32 · cart/picnic"
+        - button "… received stored (put) Tapir 41 → Loon 32 · cart/picnic"
       - listitem:
         - button "… answered put Loon 32 · cart/picnic"
       - listitem:
-        - button "… received stored Dove 84 → Loon 32 · cart/picnic"
+        - button "… received stored (put) Dove 84 → Loon 32 · cart/picnic"
       - listitem:
         - button "… committed write Loon 32 · cart/picnic"
       - listitem:
@@ -114,11 +114,11 @@
       - listitem:
         - button "… asked get Loon 32 · counter"
       - listitem:
-        - button "… received stored Tapir 41 → Loon 32 · menu/friday"
+        - button "… received stored (put) Tapir 41 → Loon 32 · menu/friday"
       - listitem:
         - button "… answered put Loon 32 · menu/friday"
       - listitem:
-        - button "… received stored Dove 84 → Loon 32 · menu/friday"
+        - button "… received stored (put) Dove 84 → Loon 32 · menu/friday"
       - listitem:
         - button "… committed write Loon 32 · menu/friday"
       - listitem:

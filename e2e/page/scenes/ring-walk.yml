@@ -19,7 +19,7 @@
 - main:
   - region "The ring":
     - heading "The ring" [level=1]
-    - 'img "The ring: 256 partitions, owned by Loon 32, Dove 84, Tapir 41, Koala 83, Jay 23, and Marten 30. cart/main is stored by Jay 23, Loon 32, and Dove 84."': 1 ×
+    - 'img "The ring: 256 partitions, owned by Loon 32, Dove 84, Tapir 41, Koala 83, Jay 23, and Marten 30. cart/main is stored by Jay 23."': 1 ×
     - group "Tabs":
       - button "Loon 32, up, you"
       - button "Dove 84, up"

@@ -51,9 +51,9 @@
       - listitem: 0.0 ms This tab saves cart/main
       - listitem: 0.3 ms Sent to Shrew 28 and Dove 84 (hint for Seal 17)
       - listitem: 0.9 ms It is on the disk of this tab
-      - listitem: 2.1 ms Shrew 28 has it on disk
+      - listitem: 2.1 ms Shrew 28 confirms it to this tab
       - listitem: "2.2 ms Done: 2 copies saved"
-      - listitem: 2.9 ms Dove 84 has it on disk
+      - listitem: 2.9 ms Dove 84 confirms it to this tab
     - button "Save it again"
 - contentinfo:
   - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.

@@ -62,7 +62,7 @@
       - text: Timeouts, deletions, absent tabs
       - group "Timeouts":
         - text: Timeouts Suspicion
-        - spinbutton "Suspicion": "0.003"
+        - spinbutton "Suspicion": "1"
         - combobox "Unit of Suspicion":
           - option "ms"
           - option "s" [selected]
@@ -71,7 +71,7 @@
           - option "days"
         - paragraph: A tab that is silent for this long is suspected of being down. Hidden tabs get longer.
         - text: Asking another tab
-        - spinbutton "Asking another tab": "1"
+        - spinbutton "Asking another tab": "600"
         - combobox "Unit of Asking another tab":
           - option "ms" [selected]
           - option "s"
@@ -80,7 +80,7 @@
           - option "days"
         - paragraph: If a tab has not answered by then, the request also goes to the next one.
         - text: Request timeout
-        - spinbutton "Request timeout": "0.001"
+        - spinbutton "Request timeout": "0.5"
         - combobox "Unit of Request timeout":
           - option "ms"
           - option "s" [selected]
@@ -89,20 +89,12 @@
           - option "days"
         - paragraph: After this time, a request returns the answers received so far.
         - list "What this would do":
-          - listitem: "A silent tab is suspected after 3 ms, not 1.8 s: other tabs stand in for it sooner, and a slow tab is suspected more often."
-          - listitem:
-            - strong: "Careful:"
-            - text: "A round trip takes up to 2.4 ms here: healthy tabs would be suspected."
-          - listitem:
-            - strong: "Careful:"
-            - text: "The next tab is asked after 1 ms at the latest, not 400 ms: more than half of this tab’s reads take that long, so most are asked twice."
+          - listitem: "A silent tab is suspected after 1 s, not 1.8 s: other tabs stand in for it sooner, and a slow tab is suspected more often."
+          - listitem: "The next tab is asked after 600 ms at the latest, not 400 ms: fewer than 1% of this tab’s reads take that long."
           - listitem:
             - strong: "Careful:"
             - text: "This is not shorter than the request timeout: no other tab is asked in time."
-          - listitem: A request without enough answers times out after 1 ms, not 4 s.
-          - listitem:
-            - strong: "Careful:"
-            - text: "1 in 100 saves from this tab took longer than 11 ms: these would reach too few tabs."
+          - listitem: A request without enough answers times out after 500 ms, not 4 s.
       - group "Deletions and absent tabs":
         - text: Deletions and absent tabs Deletion history
         - spinbutton "Deletion history": "0.0001"
