@@ -92,6 +92,18 @@ test('[VER-9] a copy that is sent again with its whole clock is no refusal, and 
   expect(shown(again).steps).toEqual(shown(put).steps);
 });
 
+test('a push is a step only if it has brought the version', () => {
+  const told = (...parts: Partial<TraceEvent>[]) =>
+    shown(
+      parts.flatMap((part) => put.slice(0, 1).map((event) => ({ ...event, request: undefined, dots, ...part }))),
+    ).steps.map(({ text }) => text);
+  const push = { kind: 'received', name: 'prefix-changed', from: b, news: dots } as const;
+  const copy = { ...push, name: 'store', from: a, reason: 'put' } as const;
+  const committed = { kind: 'committed', name: 'write' } as const;
+  expect(told(push, committed)).toEqual([`${name(b)} passes on a new version`, 'It is on the disk of this tab']);
+  expect(told(push, copy, committed)).toEqual([`${name(a)} sends a new version`, 'It is on the disk of this tab']);
+});
+
 test('a relayed copy and its answer fly through the relay', () => {
   const { steps, flights } = shown(
     put.map((event) => (event.to === b || event.from === b ? { ...event, via: a } : event)),

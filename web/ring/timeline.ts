@@ -29,14 +29,14 @@ export function timelineOf(write: SeenWrite, surroundings: Surroundings, commits
   const { id, key, dot, first } = write;
   // Writes of different keys may have the same dot.
   const reported = commits.filter((commit) => commit.key === key && dot !== undefined && commit.dots.includes(dot));
-  const own = withOneCommit(withoutRetries(write.events));
+  const own = withOneCommit(withoutRetries(withoutEcho(write.events)));
   const all = [...withCommits(own, reported), ...deliveries(own, reported)].toSorted((a, b) => a.at - b.at);
   const texts = all.map((event) => textOf([event], write, surroundings));
   const steps = grouped(all.filter((_, at) => texts.indexOf(texts[at] ?? '') === at));
   return {
     id,
     steps: steps.map((step) => ({
-      ms: step[0].at - first.at,
+      ms: step[0].at - (all[0] ?? first).at,
       text: textOf(step, write, surroundings),
       isOutcome: step[0].kind === 'answered',
     })),
@@ -46,6 +46,12 @@ export function timelineOf(write: SeenWrite, surroundings: Surroundings, commits
 
 const answers = (answer: TraceEvent, { from, to, call }: TraceEvent): boolean =>
   isAnswer(answer) && answer.from === to && answer.to === from && answer.call === call;
+
+/** A push may overtake the copy that it tells of. If the copy has come before the commit, the push has brought nothing. */
+function withoutEcho(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const [first, second] = events;
+  return first?.kind === 'received' && !isCopy(first) && second && isCopy(second) ? events.slice(1) : events;
+}
 
 /** Leaves out a copy that was sent again for lack of an answer, and a refusal that only asked for the whole clock ([VER-9]). */
 function withoutRetries(events: readonly TraceEvent[]): readonly TraceEvent[] {
