@@ -5,6 +5,7 @@ import { isCommandKey } from '../command-keys.ts';
 import { explained } from '../words/errors.ts';
 import { count, listed, shortened } from '../words/words.ts';
 import type { Inspected } from './inspected.ts';
+import { importedPart } from './without-commands.ts';
 
 /** How many lines and keys are named one by one. */
 const namedMax = 5;
@@ -51,7 +52,8 @@ export async function readFile(
       control.enqueue(chunk);
     },
   });
-  for await (const outcome of importRoom(store, file.stream().pipeThrough(counter), { ...options, onIncomplete })) {
+  const source = file.stream().pipeThrough(counter);
+  for await (const outcome of importRoom(importedPart(store), source, { ...options, onIncomplete })) {
     if (isCommandKey(outcome.key ?? '')) continue;
     if (outcome.status === 'fulfilled') {
       keys += 1;

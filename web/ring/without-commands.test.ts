@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { exportRoom, openSync } from '../../src/index.ts';
 import { ring, within } from '../../src/store/store.fixture.ts';
 import { commandKey } from '../state/network-partition.ts';
+import { readFile } from './file-reading.ts';
 import { firstKeys } from './key-rows.ts';
 import { exportedPart, keysHere, syncStateOf } from './without-commands.ts';
 
@@ -22,4 +23,20 @@ test('a command is in no list, count or file', async () => {
   };
   await within(read());
   expect(lines).toEqual([expect.objectContaining({ key: 'tea', keys: 1, last: true })]);
+});
+
+test.each([false, true])('a file of the whole room gives no command (restore: %s)', async (restore) => {
+  const { a: store } = await ring(1);
+  const { a: other } = await ring(1);
+  for (const key of ['tea', commandKey]) await within(other.put(key, ['old']));
+  await within(store.put(commandKey, ['present']));
+  const lines: string[] = [];
+  const save = async (): Promise<void> => {
+    for await (const line of exportRoom(other)) lines.push(line);
+  };
+  await within(save());
+  const { keys, failedLines } = await within(readFile(store, new File(lines, 'room.jsonl'), { restore }, () => {}));
+  expect([Object.values(keys).flat(), failedLines]).toEqual([['tea'], []]);
+  expect((await within(store.get('tea'))).values).toEqual([['old']]);
+  expect((await within(store.get(commandKey))).values).toEqual([['present']]);
 });

@@ -1,4 +1,4 @@
-/** The counts and the file of a room, without the keys in which its pages command each other. */
+/** The counts and the files of a room, without the keys in which its pages command each other. */
 import { type NodeView, openSync, type Store, type SyncState } from '../../src/index.ts';
 import { faultPortOf } from '../../src/store/internals.ts';
 import { isCommandKey } from '../command-keys.ts';
@@ -24,5 +24,15 @@ export function exportedPart(store: Store<unknown>): Store<unknown> {
     }
     return Object.create(all, { [Symbol.asyncIterator]: { value: data } });
   };
-  return new Proxy(store, { get: (_, name) => (name === 'keys' ? keys : Reflect.get(store, name)) });
+  return withMethod(store, 'keys', keys);
 }
+
+/** The store as the target of an import. The files of `tabring export` and the server's backups have the commands. */
+export function importedPart(store: Store<unknown>): Store<unknown> {
+  const putCopy = async (...copy: Parameters<Store<unknown>['putCopy']>) =>
+    isCommandKey(copy[0]) ? undefined : store.putCopy(...copy);
+  return withMethod(store, 'putCopy', putCopy);
+}
+
+const withMethod = (store: Store<unknown>, replaced: keyof Store<unknown>, method: unknown): Store<unknown> =>
+  new Proxy(store, { get: (_, name) => (name === replaced ? method : Reflect.get(store, name)) });
