@@ -140,7 +140,9 @@ export class Server implements Machine {
     this.program = program;
     servers.set(program, this);
     await program.do(async () => {
-      const keeper = this.hasKeeper ? Keeper.open(this.folder, keeperSettings(this.environment)) : undefined;
+      // The comparison also runs the last release's keeper, which takes network options, and opens asynchronously.
+      const open: (...options: [...Parameters<typeof Keeper.open>, object]) => Keeper | Promise<Keeper> = Keeper.open;
+      const keeper = this.hasKeeper ? await open(this.folder, keeperSettings(this.environment), {}) : undefined;
       const rule = { origins: [pageOrigin], hosts: [], allowNoOrigin: false };
       const signaling = new Signaling(limitsWith({}), rule, new Proxies([]), () => [], keeper);
       listening.set(host, {
