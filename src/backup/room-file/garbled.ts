@@ -19,11 +19,14 @@ export function checkCharacters(record: Fields): void {
   );
 }
 
-/** A code page turns each character into several, so a Latin letter with an accent that stands alone has not passed through one. */
-const loneLetter = /(?<!\P{ASCII})[\u00a1-\u017f](?!\P{ASCII})/u;
+/**
+ * A code page turns each character into several, or into East Asian ones, which begin at U+2E80. So a character below those that stands
+ * alone has not passed through one. Nor has an emoji from U+1F000 on, which no code page has.
+ */
+const ungarbled = /(?<!\P{ASCII})[\u00a1-\u2e7f](?!\P{ASCII})|[\u{1f000}-\u{1faff}]/u;
 
 /** Exports up to 1.8.0 have the number of the line's question marks in place of the check mark. */
 function mayBeGarbled(record: Fields, questionMarks: number): boolean {
   const text = JSON.stringify({ ...record, room: undefined });
-  return isAscii(text) ? text.split('?').length - 1 > questionMarks : !loneLetter.test(text);
+  return isAscii(text) ? text.split('?').length - 1 > questionMarks : !ungarbled.test(text);
 }

@@ -251,11 +251,25 @@ describe('characters', () => {
     await set(room, 'food', 'Möhren');
     const file = withCount(await fileOf(room));
     const effectsOf = (edited: string) => take(room, edited, { dryRun: true });
-    for (const edit of ['Käse', 'tea']) expect(await effectsOf(file.replace('Möhren', edit))).toEqual(['replaced']);
+    for (const edit of ['Käse', 'tea', 'Tom’s tea', '5 €', 'чай и кофе', 'tea 🍵🍵'])
+      expect(await effectsOf(file.replace('Möhren', edit))).toEqual(['replaced']);
     const doubtful = file.replace('Möhren', 'чай');
     expect(await effectsOf(doubtful)).toEqual([expect.stringContaining('with ".✓" in place of ".0"')]);
     expect(await effectsOf(doubtful.replace('.0"', '.✓"'))).toEqual(['replaced']);
   });
+
+  test.each(['shift_jis', 'gbk', 'big5', 'euc-kr', 'macintosh', 'ibm866', 'windows-1250', 'windows-1251'])(
+    '[FILE-4] that %s has garbled do not pass for an edit of a line without a check mark',
+    async (label) => {
+      const room = await newRoom();
+      await set(room, 'food', 'Möhren');
+      const file = withCount(await fileOf(room));
+      for (const text of ['Käse', 'Tom’s tea', '5 € each', 'и so on', '🍵 tea'])
+        expect(await take(room, readAs(label)(file.replace('Möhren', text)), { dryRun: true })).toEqual([
+          expect.stringMatching(/garbled its characters|lost characters/),
+        ]);
+    },
+  );
 
   test('[FILE-4] of any kind may come by an edit', async () => {
     const room = await newRoom();
