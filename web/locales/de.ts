@@ -339,6 +339,7 @@
 's40907771b95bee5b': `vermerkt`,
 's40917eafc7620b49': str`${0} speichert dann ${1} aller Schlüssel, bisher ${2}.`,
 's4092bed8d3d24093': `Angenommen, Ameise, Biene und Dachs verlieren alles, was sie gespeichert haben. Welche Tabs haben eine halbe Minute später den Apfel?`,
+'s40a162961784ab56': str`Die Seite von ${0} verringert ${1} von ${2} auf ${3}.`,
 's40a50548cfc7f457': `Nach Schlüssel, Tab, Ereignis`,
 's411145c46756fa7f': `Namen brauchen Platz, also werden sie am Ende vergessen: hier nach Sekunden, normalerweise nach sieben Tagen mit offenen Tabs.`,
 's4134a752525d26e7': `Dieser Tab hat den Raum verlassen und speichert nichts: Lade die Seite neu, um wieder dabei zu sein`,

@@ -339,6 +339,7 @@
 's40907771b95bee5b': `noted`,
 's40917eafc7620b49': str`${0} then stores ${1} of all keys, not ${2}.`,
 's4092bed8d3d24093': `Suppose Ant, Bee and Dog lose all their data. Which tabs have the apple half a minute later?`,
+'s40a162961784ab56': str`${0}’s side reduces ${1} from ${2} to ${3}.`,
 's40a50548cfc7f457': `Filter by key, tab or event`,
 's411145c46756fa7f': `IDs take up space, so they are eventually forgotten: here after seconds, normally after seven days with tabs open.`,
 's4134a752525d26e7': `This tab has left the room and saves nothing: reload the page to join again`,

@@ -33,3 +33,15 @@ test('a side with tabs that the recording does not list is counted', () => {
   );
   expect(carts.map(({ title }) => title)).toEqual(['9 tabs', 'at least 2 tabs']);
 });
+
+test.each([
+  [4, 'adds Honey.'],
+  [1, 'reduces Honey from 3 to 1.'],
+  [0, 'removes Honey.'],
+])('a change from 3 jars to %i: "%s"', (quantity, words) => {
+  const steps = recorded.steps.map((step, at) => ({
+    ...step,
+    lines: [{ item: 'honey', quantity: at < 2 ? 3 : quantity }].filter((line) => line.quantity > 0),
+  }));
+  expect(viewOfStep({ ...recorded, steps }, 2).sentence).toContain(`Ada’s side ${words}`);
+});

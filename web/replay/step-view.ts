@@ -119,8 +119,10 @@ function changeOf(before: Lines, after: Lines, own: string): string {
   const [item, another] = changedItems(before, after);
   if (item === undefined || another !== undefined) return msg(str`The cart changes on ${own}’s side.`);
   const { name } = productOf(item);
-  return quantityOf(after, item) > quantityOf(before, item)
-    ? msg(str`${own}’s side adds ${name}.`)
+  const [was, is] = [quantityOf(before, item), quantityOf(after, item)];
+  if (is > was) return msg(str`${own}’s side adds ${name}.`);
+  return is > 0
+    ? msg(str`${own}’s side reduces ${name} from ${was} to ${is}.`)
     : msg(str`${own}’s side removes ${name}.`);
 }
 
