@@ -71,6 +71,8 @@ export interface FaultPort {
   readOtherTabs(): Promise<void>;
   /** The stored keys that have a value, without the chunks of files. */
   keys(): string[];
+  /** The keys that the node keeps for absent owners. */
+  hintedKeys(): string[];
   /** Whether the node holds all keys of the prefix. */
   holds(prefix: string): boolean;
   /** The names of the key's stored versions. Undefined if the node neither owns nor holds the key. */

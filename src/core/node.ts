@@ -530,6 +530,10 @@ export class RingNode {
     return heldBy(this.#parts);
   }
 
+  hintedKeys(): Iterable<string> {
+    return this.#parts.replica.hints.keys();
+  }
+
   /** How many keys this node keeps for each absent owner ([HINT-1]). */
   hintsByOwner(): { for: NodeId; held: number }[] {
     const { hints } = this.#parts.replica;

@@ -11,6 +11,7 @@ import { EventLog } from '../state/event-log.ts';
 import { KnownDevices } from '../state/known-devices.ts';
 import { Outages } from '../state/outages.ts';
 import { roomModel } from '../state/room-model.ts';
+import { shownView } from '../state/shown-view.ts';
 import { commandStoreOf } from './command-store.ts';
 import { OwnCuts } from './own-cuts.ts';
 
@@ -111,7 +112,7 @@ export class StoreFollower {
     if (!this.#host.isShown()) return this.#rest();
     this.#showing ??= new AbortController();
     const embedded = { roomFaults: this.#roomFaults, hidden: this.#showing.signal };
-    const view = store.view();
+    const view = shownView(store);
     const devices = this.#devices;
     devices.note(view, eventLog.writers);
     const cuts = cutControl.state(view);

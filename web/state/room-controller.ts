@@ -26,6 +26,7 @@ import { Outages, outageSeconds } from './outages.ts';
 import { People } from './people.ts';
 import type { Authority } from './room-commands.ts';
 import { type RoomModel, roomModel } from './room-model.ts';
+import { shownView } from './shown-view.ts';
 import { SplitNote } from './split-note.ts';
 
 export type OpenStore = (
@@ -95,7 +96,8 @@ const slowAfterMs = 4000;
 /** These failures may pass: the server may admit this tab later, and a database may answer again. Another version needs an update. */
 const againMs = 5000;
 const mayPass = (error: unknown): boolean =>
-  error instanceof StorageError || (error instanceof SignalingError && error.server !== 'newer' && error.server !== 'older');
+  error instanceof StorageError ||
+  (error instanceof SignalingError && error.server !== 'newer' && error.server !== 'older');
 
 /** Helpers tell no names by presence, but their stores are in this page. */
 const helperWith = (actor: string, helpers: Helpers | undefined): NodeId | undefined =>
@@ -290,7 +292,7 @@ export class RoomController implements ReactiveController {
 
   #look(open: Attached): Look {
     const { store, cutControl, people, helpers, outages, eventLog } = open;
-    const taken = store.view();
+    const taken = shownView(store);
     this.#takenAt = performance.now();
     const connecting = this.#connecting.note(taken, this.#takenAt);
     const view = withoutExpectedAlarm(taken, connecting);

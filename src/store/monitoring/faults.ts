@@ -56,6 +56,7 @@ export const createFaultPort = (parts: StoreParts, store: Store<unknown>): Fault
     await parts.otherTabs?.copying;
   },
   keys: () => [...parts.node.held()].map(({ key }) => key).filter((key) => !isChunk(key)),
+  hintedKeys: () => [...parts.node.hintedKeys()],
   holds: (prefix) => parts.node.env.holds.covers(prefix),
   versions(key) {
     const { node } = parts;

@@ -1,0 +1,11 @@
+/** The view of a store, as the pages show it. */
+import type { NodeView, Store } from '../../src/index.ts';
+import { faultPortOf } from '../../src/store/internals.ts';
+import { isCommandKey } from '../command-keys.ts';
+
+/** Commands are no data of the room, so they do not count among the held hints. */
+export function shownView(store: Store<unknown>): NodeView {
+  const view = store.view();
+  const commands = faultPortOf(store).hintedKeys().filter(isCommandKey).length;
+  return { ...view, hints: { ...view.hints, held: Math.max(0, view.hints.held - commands) } };
+}
