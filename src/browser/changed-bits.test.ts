@@ -2,7 +2,7 @@
 import { type IDBPDatabase, openDB } from 'idb';
 import { expect, test, vi } from 'vitest';
 import type { Store } from '../api/api.ts';
-import { json, openCollection, openStore, openSync } from '../index.ts';
+import { eraseRoom, json, openCollection, openStore, openSync } from '../index.ts';
 import { MemoryHub, MemoryStorage } from '../testing/index.ts';
 import { signaling } from './page.fixture.ts';
 
@@ -92,9 +92,9 @@ test.for([
 );
 
 test.for([
-  ['synced', true, []],
-  ['unsynced', false, ['records-lost']],
-] as const)('[STO-43] a changed key stays an alarm only if it is unsynced: %s', async ([room, isSynced, alarms]) => {
+  ['synced', true],
+  ['unsynced', false],
+] as const)('[STO-43] a changed key is an alarm once, and its bytes are kept: %s', async ([room, isSynced]) => {
   const hub = new MemoryHub();
   const ports = { transport: hub.transport(), storage: new MemoryStorage() };
   await using _other = isSynced ? await openStore({ room, signaling, ports }) : undefined;
@@ -103,11 +103,42 @@ test.for([
   if (isSynced) await expect.poll(() => openSync(before).snapshot().unsynced, patient).toBe(0);
   await before.close();
   await inDatabase(before, inKey);
-  for (const expected of [['records-lost'], alarms]) {
+  for (const expected of [['records-lost'], []]) {
     await using store = await open(room, hub);
     await (await billsOf(store)).set('gas', { pay: 'EUR 1' });
     expect([alarmsOf(store)(), await keptIn(store)]).toEqual([expected, expect.stringContaining('EUR 1742')]);
   }
+});
+
+test.for([
+  ['short', short, inValue],
+  ['long', long, inLongValue],
+] as const)(
+  '[STO-43] [SYNC-18] a reload ends `lost` for a %s last copy, until new damage',
+  async ([size, bill, damage]) => {
+    const room = `reload of ${size}`;
+    for (const note of ['first', 'second']) {
+      const before = await open(room);
+      await before.put('bill/rent', { note, ...bill });
+      await before.close();
+      await inDatabase(before, damage);
+      for (const lost of [true, undefined]) {
+        await using store = await open(room);
+        expect((await store.get('bill/rent')).values).toEqual([]);
+        await store.put('other', short);
+        expect(openSync(store).snapshot().lost, `${note} damage`).toBe(lost);
+      }
+    }
+  },
+);
+
+test('[STO-43] a damaged last copy still keeps its room from being erased after a reload', async () => {
+  const before = await open('erased');
+  await before.put('bill/rent', short);
+  await before.close();
+  await inDatabase(before, inValue);
+  for (const _opening of [1, 2]) await (await open('erased')).close();
+  await expect(eraseRoom({ room: 'erased', signaling })).rejects.toMatchObject({ name: 'UnsyncedError', unsynced: 1 });
 });
 
 test('[STO-43] if the disk has no room for the damaged bytes, only their own key refuses writes', async () => {

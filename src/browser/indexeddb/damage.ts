@@ -18,6 +18,8 @@ export class Damage {
   readonly #found = new Set<string>();
   /** The keys whose bytes have no copy yet. */
   readonly #exposed = new Set<string>();
+  /** By key, the checksums of the entries that earlier openings have copied, and so reported. */
+  readonly #reported = new Map<string, number[]>();
   #listener = (): void => undefined;
 
   /** The number of damaged records. */
@@ -33,10 +35,32 @@ export class Damage {
     this.#listener = listener;
   }
 
-  /** The record of this key, or one of its values, is damaged. */
-  inKey(key: string): void {
+  /** Reads which entries earlier openings have reported. An unsynced one stays on the disk, and must not be an alarm for ever. */
+  async recall(database: Database): Promise<void> {
+    try {
+      for (const [[, key], [live, deleted]] of await copiesIn(database)) {
+        const checksum = checksumOf(key, live === undefined ? deleted : live);
+        this.#reported.set(key, [...(this.#reported.get(key) ?? []), checksum]);
+      }
+    } catch {
+      // The copies may be damaged too. Their entries are then reported again.
+    }
+  }
+
+  /** Whether an earlier opening has reported this very damage. */
+  wasReported(key: string, entry: unknown): boolean {
+    try {
+      return this.#reported.get(key)?.includes(checksumOf(key, entry)) === true && isChanged(key, entry);
+    } catch {
+      // Damage can make a record contain itself.
+      return false;
+    }
+  }
+
+  /** The entry of this key, or one of its values, is damaged. */
+  inKey(key: string, entry: unknown): void {
     this.#exposed.add(key);
-    this.elsewhere(`key ${key}`);
+    if (!this.wasReported(key, entry)) this.elsewhere(`key ${key}`);
   }
 
   /** A record is damaged whose bytes need no copy, such as a note. */
@@ -49,6 +73,7 @@ export class Damage {
   clear(): void {
     this.#found.clear();
     this.#exposed.clear();
+    this.#reported.clear();
   }
 
   /**
@@ -74,15 +99,21 @@ export class Damage {
 
   /** Copies the bytes, and all earlier copies, to the database of an heir. */
   async handOver(from: Database, to: Database, ofHeir: Damage): Promise<void> {
-    const range = IDBKeyRange.bound(['damaged'], ['damaged', []]);
-    const [keys, records] = await atOnce(from.transaction('meta'), ({ store }) => [
-      store.getAllKeys(range),
-      store.getAll(range).catch(() => []),
-    ]);
-    const earlier = records.map((record, at) => [keys[at], record] as Copy);
-    await store(to, [...earlier, ...(await copiesOf(from, [...this.#exposed]))], 'strict');
+    await store(to, [...(await copiesIn(from)), ...(await copiesOf(from, [...this.#exposed]))], 'strict');
     for (const key of this.#exposed) ofHeir.elsewhere(`key ${key}`);
   }
+}
+
+/** The browser gives no record if it cannot read one, so nothing tells that damage from an earlier one. */
+const isChanged = (key: string, entry: unknown): boolean => entry !== undefined && !isIntact(key, entry);
+
+async function copiesIn(database: Database): Promise<Copy[]> {
+  const range = IDBKeyRange.bound(['damaged'], ['damaged', []]);
+  const [keys, records] = await atOnce(database.transaction('meta'), ({ store }) => [
+    store.getAllKeys(range),
+    store.getAll(range).catch(() => []),
+  ]);
+  return records.map((record, at) => [keys[at], record] as Copy);
 }
 
 /** Leaves out what the browser cannot read. */

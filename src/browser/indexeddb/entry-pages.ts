@@ -87,13 +87,11 @@ export class EntryPages {
     keys.forEach((recordKey, at) => {
       const key = isWanted(recordKey) ? this.#order.keyOf(recordKey) : undefined;
       if (key === undefined) return;
-      entries.push([
-        key,
-        openedEntryOf(
-          intact(key, records[at], this.#damage),
-          withValues.some((prefix) => key.startsWith(prefix)),
-        ),
-      ]);
+      const record = intact(key, records[at], this.#damage);
+      // The driver would report it again.
+      if (record === undefined && this.#damage.wasReported(key, records[at])) return;
+      const isHeld = withValues.some((prefix) => key.startsWith(prefix));
+      entries.push([key, openedEntryOf(record, isHeld)]);
     });
     return entries;
   }

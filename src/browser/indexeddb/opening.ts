@@ -14,8 +14,11 @@ import type { Database } from './schema.ts';
 const keysAtOnce = 5000;
 
 /** Takes the next epoch, and reads the node's notes and its first entries. */
-export const readAll = (database: Database, pages: EntryPages, damage: Damage): Promise<Stored> =>
-  readWith(database, pages, takeEpoch(database, damage));
+export function readAll(database: Database, pages: EntryPages, damage: Damage): Promise<Stored> {
+  // No entry is checked before the identity is there.
+  const identity = Promise.all([takeEpoch(database, damage), damage.recall(database)]).then(([taken]) => taken);
+  return readWith(database, pages, identity);
+}
 
 /** As `readAll`, for the database of another node: it writes nothing, and leaves out the store id and the epoch. */
 export async function peekAll(database: Database, damage: Damage): Promise<Stored> {

@@ -61,7 +61,7 @@ export async function commit(
 /** Undefined if the record is damaged. The driver checks the shape of the others. */
 export function intact(key: string, record: KeyRecord | undefined, damage: Damage): KeyRecord | undefined {
   if (isIntact(key, record)) return record;
-  damage.inKey(key);
+  damage.inKey(key, record);
   return undefined;
 }
 
@@ -99,7 +99,7 @@ export async function readKey(transaction: Reading, { key, dots, withEntry }: Re
     // An earlier build has stored it, unless damage has removed its checksum.
     if (checksum === undefined) return record === stored ? value : undefined;
     if (checksum === checksumOf(key, value)) return value;
-    damage.inKey(key);
+    damage.inKey(key, stored);
     return undefined;
   };
   const values = names.map((name, at) => record?.values?.get(name) ?? checked(name, large[at]));
