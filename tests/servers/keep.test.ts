@@ -228,7 +228,5 @@ describe('a kept node', { timeout: 180_000 }, () => {
       await expect.poll(async () => (await visitor.get('list')).values, patience).toEqual([['tea']]);
       await kept.stop();
     }
-    expect(await readFile(join(data, 'kitchen-8ce99b42.sqlite.alias'), 'utf8')).toBe('kitchen-13d436f7.sqlite\n');
-    expect(await readdir(data)).not.toContain('kitchen-8ce99b42.sqlite');
   });
 });

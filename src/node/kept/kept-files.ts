@@ -12,7 +12,7 @@ import { basename, dirname, join } from 'node:path';
 import { nameOfRoom } from '../../room/invitations/invitation-url.ts';
 import { admissionOf } from '../../room/secret/sealed-secret.ts';
 import type { Invitation } from '../invitation.ts';
-import { migrateLinkToAlias } from './migrations/aliases.ts';
+import { targetOfLink } from './migrations/symbolic-links.ts';
 
 /** The end of a name, after the words of the room. */
 const digestAndType = /[\da-f]{8}\.sqlite$/;
@@ -33,7 +33,6 @@ export function findFile(folder: string, name: string): string {
   let next: string | undefined = name;
   for (let hops = 0; next !== undefined && hops < hopsMax; hops++) {
     const path = join(folder, next);
-    migrateLinkToAlias(path);
     if (existsSync(path)) return realpathSync(path);
     next = targetOf(path);
   }
@@ -41,7 +40,7 @@ export function findFile(folder: string, name: string): string {
 }
 
 function targetOf(path: string): string | undefined {
-  if (!existsSync(`${path}.alias`)) return undefined;
+  if (!existsSync(`${path}.alias`)) return targetOfLink(path);
   return basename(readFileSync(`${path}.alias`, 'utf8').trim()) || undefined;
 }
 
