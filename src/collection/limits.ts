@@ -24,6 +24,8 @@ export const collectionLimits = {
   unsavedPuts: 2,
   /** [COLL-2] How long an opening waits for a failing disk, and an edit for an item that is on its way. */
   diskMs: 5000,
+  /** [COLL-36] How long an opening waits for the other nodes, if the device has no copy of the list. */
+  firstLoadMs: 1000,
   /** [COLL-16] The steps that undo can take back. */
   undoSteps: 200,
   /** [COLL-22] A time that is further ahead of this tab's clock counts as wrong. */

@@ -7,14 +7,16 @@ import { attachmentsOf } from '../store/internals.ts';
 import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
 import type { Collection, CollectionOptions } from './api.ts';
 import { LiveCollection } from './collection.ts';
+import { collectionLimits } from './limits.ts';
 import { checkEnding, checkOverlaps } from './overlaps.ts';
 import type { CollectionStore } from './surroundings.ts';
 
 /**
  * Opens the items whose keys begin with `prefix`, as a list that follows all changes and works offline. The key of an item is the prefix
  * and its id. The store may have any codec. Its node holds the prefix from then on, as after `holdPrefix`. Resolves with the items
- * on that node's disk, without waiting for other tabs ([COLL-2]). Only if that disk fails, it resolves without them after 5 s, with
- * the status `loading`. A script without a folder waits for the room's items, or rejects with an UnreachableError ([HOST-34]).
+ * on that node's disk ([COLL-2]). If that disk fails, it resolves without them after 5 s, with the status `loading`. A device that has no
+ * copy of the list first waits for the other nodes within reach: until the status is no longer `loading`, and at most 1 s ([COLL-36]).
+ * A script without a folder waits for the room's items, or rejects with an UnreachableError ([HOST-34]).
  *
  * Rejects with a TypeError or KeyError for wrong arguments, such as a prefix that needs `allowOverlap`, with a ClosedError if the store is
  * closed, and with an OverloadedError if 64 of its collections are open.
@@ -29,15 +31,34 @@ export function openCollection<T = Record<string, unknown>, Input = T>(
   prefix: string,
   options?: CollectionOptions<T>,
 ): Promise<Collection<T, Input>>;
-export function openCollection(
+export async function openCollection(
   store: CollectionStore,
   prefix: string,
   options: CollectionOptions<unknown> = {},
 ): Promise<unknown> {
-  return openLiveCollection(store, prefix, options);
+  const hasCopy = typeof prefix === 'string' && attachmentsOf(store, 'openCollection').hasCopyOf(prefix);
+  const collection = await openLiveCollection(store, prefix, options);
+  if (!hasCopy) await firstLoad(store, collection);
+  return collection;
 }
 
-/** `openCollection`, with the members that only the bindings use. `isShown`: whether a component shows the list; only then can it overlap another. */
+/** The caller would take an item that has not loaded for a missing one, and might replace it by its defaults ([COLL-36]). */
+async function firstLoad(store: CollectionStore, collection: LiveCollection<unknown>): Promise<void> {
+  const isLoaded = (): boolean => collection.snapshot().status !== 'loading';
+  let unsubscribe = (): void => undefined;
+  // It needs no timer, which a test's fake clock may never fire.
+  const loaded = new Promise<void>((resolve) => {
+    unsubscribe = collection.subscribe(() => isLoaded() && resolve());
+  });
+  const waited = attachmentsOf(store).awaitPeers(isLoaded, collectionLimits.firstLoadMs);
+  await Promise.race([loaded, waited]).finally(unsubscribe);
+  store.closed.throwIfAborted();
+}
+
+/**
+ * `openCollection` for the bindings. It waits for no other node, since a component sees the status, and its edits wait for the opening.
+ * `isShown`: whether a component shows the list; only then can it overlap another.
+ */
 export async function openLiveCollection(
   store: CollectionStore,
   prefix: string,

@@ -40,7 +40,12 @@ export async function enterRoom(
   });
   const hasHistory = stored.history.length > 0;
   const options = nodeOptionsOf(stored.storeId, host, { ...settings, zone });
-  parts.opened = { storeId: stored.storeId, self: options.self, synced: stored.alive?.synced };
+  parts.opened = {
+    storeId: stored.storeId,
+    self: options.self,
+    synced: stored.alive?.synced,
+    holds: stored.alive?.holds,
+  };
   parts.shutdown.leavesNothing = !hasHistory && stored.entries.length === 0 && stored.rest === undefined;
   driver.closed.throwIfAborted();
   followVisibility(parts);

@@ -61,7 +61,12 @@ export class StoreParts {
   #holdsEventsBack = false;
 
   // enter-room.ts sets these, in this order.
-  opened: { readonly storeId: string; readonly self: NodeId; readonly synced?: SyncNote | undefined } = {
+  opened: {
+    readonly storeId: string;
+    readonly self: NodeId;
+    readonly synced?: SyncNote | undefined;
+    readonly holds?: readonly string[] | undefined;
+  } = {
     storeId: '',
     self: '',
   };
@@ -118,6 +123,10 @@ export class StoreParts {
         isCopiedElsewhere: () => this.node.isCopiedElsewhere,
         stay: () => this.shutdown.stay(),
       },
+      {
+        hasCopyOf: (prefix) => this.opened.holds?.some((held) => prefix.startsWith(held)) ?? false,
+        awaitPeers: (isDone, ms) => this.driver.until(() => isDone() || !this.#expectsPeers(), ms),
+      },
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({
@@ -126,9 +135,7 @@ export class StoreParts {
       unsynced: keys,
       isReadOnly,
       times: () => this.node.env.times,
-      expectsKeeper: () =>
-        this.node.expectsKeeper(host.ports.transport.server?.().isConnecting === true) &&
-        globalThis.navigator?.onLine !== false,
+      expectsKeeper: () => this.#expectsKeeper(),
       holds: (key) => this.node.env.holds.covers(key),
       beforeRead: (key) => this.beforeRead(key),
       copying: (fetchesChunk) => {
@@ -207,6 +214,19 @@ export class StoreParts {
     return deleting.finally(this.attachments.beforeClose(() => deleting.catch(() => undefined)));
   }
 
+  #expectsKeeper(): boolean {
+    return this.node.expectsKeeper(this.host.ports.transport.server?.().isConnecting === true) && hasNetwork();
+  }
+
+  /** Whether another node is linked, or its link may be on its way. */
+  #expectsPeers(): boolean {
+    const { transport } = this.host.ports;
+    if (transport.links().some(({ state }) => state === 'open')) return true;
+    if (!hasNetwork() || this.sync.api.snapshot().reach === 'offline') return false;
+    if (!reachesRoom(transport)) return !transport.troubles?.().signaling && this.node.env.ring.members.size > 1;
+    return Boolean(transport.unlinked?.().length) || this.#expectsKeeper();
+  }
+
   isUnsyncedOnDisk(entry: Pick<Entry, 'serial'>): boolean {
     return this.startedNode?.isUnsyncedOnDisk(entry) ?? isUnsynced(entry, this.opened.synced);
   }
@@ -259,6 +279,8 @@ export class StoreParts {
     else if (notice.kind === 'membership') this.changeEvents.membership();
   }
 }
+
+const hasNetwork = (): boolean => globalThis.navigator?.onLine !== false;
 
 const diskRefusals: readonly string[] = ['storage-full', 'storage-failed', 'storage-lost'];
 const diskLosses: readonly string[] = ['records-lost', 'storage-cleared'];

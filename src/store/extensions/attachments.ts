@@ -26,10 +26,18 @@ export interface Leaving {
   stay(): Promise<void>;
 }
 
+/** For a list that this device opens for the first time ([COLL-36]). */
+interface FirstLoad {
+  /** Whether this device has a copy of the prefix's keys. Ask before the watch begins, which holds the prefix. */
+  hasCopyOf(prefix: string): boolean;
+  /** Resolves when `isDone` holds, when no other node can send keys, or after `ms` of the store's clock. Rejects with a ClosedError. */
+  awaitPeers(isDone: () => boolean, ms: number): Promise<void>;
+}
+
 type Flush = () => Promise<unknown> | undefined;
 
 /** Its members are closures, so that it also works behind a Proxy such as Vue's. */
-export interface Attachments {
+export interface Attachments extends FirstLoad {
   /** The id of the storage, as it was when the store opened. */
   storeId(): string;
   /** The id of the node. Unlike `view()`, it lets the node wait for the page's first paint ([STO-40]). */
@@ -68,6 +76,7 @@ export function createAttachments(
   receiptOfStored: (key: string) => Omit<Receipt, 'context'>,
   pendingDeletes: () => PendingDeletes,
   leaving: Leaving,
+  firstLoad: FirstLoad,
 ): Attachments {
   const { closed, alarms } = driver;
   const flushes = new Set<Flush>();
@@ -75,6 +84,7 @@ export function createAttachments(
   const deleteListeners = new Set<DeleteListener>();
   const unsynced = new UnsyncedKeys();
   return {
+    ...firstLoad,
     storeId: () => opened().storeId,
     self: () => opened().self,
     room,

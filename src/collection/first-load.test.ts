@@ -1,0 +1,71 @@
+/** The opening of a list on a device that has no copy of it. "At once" means that the fake clock stands still. */
+import { expect, test, vi } from 'vitest';
+import { ClosedError } from '../api/errors.ts';
+import { idOf, newDisk, nobody, open, ring, until, within } from '../store/store.fixture.ts';
+import { slowPair } from './call-order.fixture.ts';
+import { type Todo, tea, todosOf } from './collection.fixture.ts';
+import { collectionLimits } from './limits.ts';
+import { openCollection, openLiveCollection } from './open-collection.ts';
+
+/** The other device has 50 items, of which the ring gives a visitor none. Its answers take `ms`. */
+async function firstVisit(ms: number) {
+  const { store, other, line } = await slowPair(0, 1, { join: 'visit' });
+  const theirs = await todosOf(other);
+  await within(Promise.all(Array.from({ length: 50 }, (_, id) => theirs.set(`${id}`, tea))));
+  line.backMs = ms;
+  return store;
+}
+
+test('[COLL-36] a first visit opens with the items of the room', async () => {
+  const store = await firstVisit(100);
+  const opened = await within(openCollection(store, 'todo/').then((todos) => todos.snapshot()));
+  expect([opened.status, opened.items.size]).toEqual(['live', 50]);
+});
+
+test('[COLL-36] a first visit on a slow connection opens after `firstLoadMs`, and says that it is loading', async () => {
+  const store = await firstVisit(5000);
+  const opened = vi.fn();
+  void openCollection(store, 'todo/').then((todos) => opened(todos.snapshot().status));
+  await vi.advanceTimersByTimeAsync(collectionLimits.firstLoadMs - 1);
+  expect(opened).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(50);
+  expect(opened).toHaveBeenCalledWith('loading');
+});
+
+test('[COLL-36] an opening that waits rejects when its store closes', async () => {
+  const store = await firstVisit(5000);
+  const opening = openCollection(store, 'todo/').catch((error: unknown) => error);
+  await vi.advanceTimersByTimeAsync(100);
+  await store.close();
+  expect(await opening).toBeInstanceOf(ClosedError);
+});
+
+test('[COLL-36] the list of a component opens at once, so that its edits do not wait', async () => {
+  const todos = await openLiveCollection(await firstVisit(5000), 'todo/', {});
+  expect(todos.snapshot().status).toBe('loading');
+});
+
+test('[COLL-36] a returning device opens at once, also with an empty list', async () => {
+  const { hub, a, b, disks } = await ring(2);
+  await todosOf(b);
+  await within(b.close());
+  a.faults.pause(10_000);
+  const todos = await openCollection(await open(hub, disks[1] ?? nobody()), 'todo/');
+  expect(todos.snapshot().status).toBe('loading');
+});
+
+test('[COLL-36] a new room, and a device that reaches no other, open at once', async () => {
+  const { hub, a } = await ring(1);
+  await openCollection(a, 'first/');
+  const b = await open(hub, newDisk());
+  await until(() => b.view().members.length === 2);
+  b.faults.cut([idOf(a)]);
+  expect((await openCollection(b, 'second/')).snapshot().status).toBe('loading');
+});
+
+test('[COLL-36] stores in memory load a list while a fake clock stands still', async () => {
+  const { hub, a } = await ring(1);
+  await within((await todosOf(a)).set('1', tea));
+  const todos = await openCollection<Todo>(await open(hub), 'todo/');
+  expect(todos.get('1')).toEqual(tea);
+});
