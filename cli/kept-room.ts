@@ -75,7 +75,8 @@ export class KeptRoom {
         if (signal.aborted) break;
         if (!hasOpened && !(error instanceof SignalingError)) throw error;
         this.#report({ state: 'opening', holds: messageOf(error) });
-        const isOtherVersion = error instanceof SignalingError && (error.server === 'older' || error.server === 'newer');
+        const isOtherVersion =
+          error instanceof SignalingError && (error.server === 'older' || error.server === 'newer');
         await wait(isOtherVersion ? otherVersionMs : againMs, undefined, { signal }).catch(() => undefined);
       }
     }

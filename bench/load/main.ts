@@ -12,11 +12,11 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { serveSignaling } from '../peers/signaling.ts';
 import { row } from '../figures.ts';
 import { type Bundled, filesOf, thisCheckout } from '../peers/bundles.ts';
 import { Devices } from '../peers/devices.ts';
 import { servePages } from '../peers/servers.ts';
+import { serveSignaling } from '../peers/signaling.ts';
 import { newRoom } from '../peers/works.ts';
 import { withFolder } from '../served.ts';
 import { highestRate, type Trial } from './level.ts';

@@ -5,13 +5,13 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { serveSignaling } from './signaling.ts';
 import { quantiles, row } from '../figures.ts';
 import { type Bundled, filesOf, thisCheckout } from './bundles.ts';
 import { Devices } from './devices.ts';
 import { listWorks } from './list-works.ts';
 import { openingWorks } from './opening-works.ts';
 import { serveDocuments, servePages, serveTopics } from './servers.ts';
+import { serveSignaling } from './signaling.ts';
 import { textWorks } from './text-works.ts';
 import { type Work, works } from './works.ts';
 

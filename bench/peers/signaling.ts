@@ -10,7 +10,9 @@ export async function serveSignaling(stores: readonly Pick<Bundled, 'name' | 'ch
   const byStore = new Map<string, RunningServer>();
   for (const { name, checkout } of stores) {
     if (checkout === undefined) continue;
-    const module: { startServer: typeof startServer } = await import(pathToFileURL(join(checkout, 'signaling-server/server.ts')).href);
+    const module: { startServer: typeof startServer } = await import(
+      pathToFileURL(join(checkout, 'signaling-server/server.ts')).href
+    );
     byStore.set(name, await module.startServer(options));
   }
   return {
