@@ -88,6 +88,7 @@ export type {
   Collection,
   CollectionOptions,
   CollectionSnapshot,
+  EditOptions,
   ElementOf,
   NumberField,
 } from './collection/api.ts';

@@ -113,17 +113,17 @@ export class CollectionUse implements CollectionUser {
   };
 
   readonly methods: CollectionMethods<unknown, Fields> = {
-    set: (id, item) => {
+    set: (...args) => {
       const seesItems = this.#opened() !== undefined;
-      return this.#editWith(id, item, (collection, fields) => collection[seesItems ? 'set' : 'setUnseen'](id, fields));
+      return this.#editWith(args, (collection, copy) => collection[seesItems ? 'set' : 'setUnseen'](...copy));
     },
-    seed: (id, item) => this.#editWith(id, item, (collection, fields) => collection.seed(id, fields)),
-    patch: (id, change) => this.#editWith(id, change, (collection, fields) => collection.patch(id, fields)),
-    unset: (id, field) => this.#edit(id, (collection) => collection.unset(id, field)),
-    increment: (id, field, by) => this.#edit(id, (collection) => collection.increment(id, field, by)),
+    seed: (...args) => this.#editWith(args, (collection, copy) => collection.seed(...copy)),
+    patch: (...args) => this.#editWith(args, (collection, copy) => collection.patch(...copy)),
+    unset: (...args) => this.#editWith(args, (collection, copy) => collection.unset(...copy)),
+    increment: (...args) => this.#editWith(args, (collection, copy) => collection.increment(...copy)),
     delete: (id) => this.#edit(id, (collection) => collection.delete(id)),
-    add: (id, field, value) => this.#editWith(id, value, (collection, copy) => collection.add(id, field, copy)),
-    remove: (id, field, value) => this.#editWith(id, value, (collection, copy) => collection.remove(id, field, copy)),
+    add: (...args) => this.#editWith(args, (collection, copy) => collection.add(...copy)),
+    remove: (...args) => this.#editWith(args, (collection, copy) => collection.remove(...copy)),
     undo: () => this.#edit(undefined, (collection) => collection.undo()),
     redo: () => this.#edit(undefined, (collection) => collection.redo()),
     conflicts: (id) => this.#opened()?.conflicts(id) ?? {},
@@ -138,19 +138,18 @@ export class CollectionUse implements CollectionUser {
     return this.#name && SharedCollection.find(this.#name);
   }
 
-  /** An edit that has to wait takes a copy of its fields, since the caller may reuse its object. */
-  #editWith<Given, Result>(
-    id: string,
+  /** An edit that has to wait takes a copy of its arguments, since the caller may reuse its objects. */
+  #editWith<Given extends [id: string, ...rest: unknown[]], Result>(
     given: Given,
-    call: (collection: Parameters<EditCall<Result>>[0], fields: Given) => Promise<Result>,
+    call: (collection: Parameters<EditCall<Result>>[0], copy: Given) => Promise<Result>,
   ): Promise<Result> {
-    let fields = given;
+    let copy = given;
     try {
-      if (this.#opened() === undefined) fields = copyOf(given) as Given;
+      if (this.#opened() === undefined) copy = copyOf(given) as Given;
     } catch {
       // Such as a cycle. The collection refuses it, and says why.
     }
-    return this.#edit(id, (collection) => call(collection, fields));
+    return this.#edit(given[0], (collection) => call(collection, copy));
   }
 
   /** `madeIn`: the use whose method was called. */

@@ -217,6 +217,18 @@ test('[BIND-8] a collection controller has seeds, sets, undo and redo', async ()
   expect(cards).toMatchObject({ canUndo: true, canRedo: false, leftOut: 0, outdated: false });
 });
 
+test('[COLL-40] an edit of a collection controller creates its item, also before the collection is open', async () => {
+  const { cards } = document.body.appendChild(new Board(new MemoryHub()));
+  const initial = { title: 'tea', tags: ['hot'] };
+  const added = cards.add('a', 'tags', 'green', { initial });
+  initial.title = 'changed by the caller';
+  await Promise.all([added, cards.patch('b', { title: 'rum' }, { initial })]);
+  expect([...cards.items.values()]).toEqual([
+    { title: 'tea', tags: ['hot', 'green'] },
+    { title: 'rum', tags: ['hot'] },
+  ]);
+});
+
 test('[SYNC-10] controllers show what is unsynced, until another device has it', async () => {
   const hub = new MemoryHub();
   const board = new Board(hub);

@@ -243,7 +243,7 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
     return this.#now.unsynced;
   }
 
-  /** The items that `items` leaves out, each with the reason. */
+  /** As `Collection.invalid`. */
   get invalid(): CollectionValues<T>['invalid'] {
     return this.#now.invalid;
   }
@@ -277,14 +277,13 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
   readonly set: CollectionMethods<T, Input>['set'] = (id, item) => this.#methods.set(id, item);
 
   /** As `Collection.patch`. */
-  readonly patch: CollectionMethods<T, Input>['patch'] = (id, fields) => this.#methods.patch(id, fields);
+  readonly patch: CollectionMethods<T, Input>['patch'] = (...args) => this.#methods.patch(...args);
 
   /** As `Collection.unset`. */
-  readonly unset: CollectionMethods<T, Input>['unset'] = (id, field) => this.#methods.unset(id, field);
+  readonly unset: CollectionMethods<T, Input>['unset'] = (...args) => this.#methods.unset(...args);
 
   /** As `Collection.increment`. */
-  readonly increment: CollectionMethods<T, Input>['increment'] = (id, field, by) =>
-    this.#methods.increment(id, field, by);
+  readonly increment: CollectionMethods<T, Input>['increment'] = (...args) => this.#methods.increment(...args);
 
   /** As `Collection.delete`. */
   readonly delete: CollectionMethods<T, Input>['delete'] = (id) => this.#methods.delete(id);
@@ -293,10 +292,10 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
   readonly seed: CollectionMethods<T, Input>['seed'] = (id, item) => this.#methods.seed(id, item);
 
   /** As `Collection.add`. */
-  readonly add: CollectionMethods<T, Input>['add'] = (id, field, value) => this.#methods.add(id, field, value);
+  readonly add: CollectionMethods<T, Input>['add'] = (...args) => this.#methods.add(...args);
 
   /** As `Collection.remove`. */
-  readonly remove: CollectionMethods<T, Input>['remove'] = (id, field, value) => this.#methods.remove(id, field, value);
+  readonly remove: CollectionMethods<T, Input>['remove'] = (...args) => this.#methods.remove(...args);
 
   /** As `Collection.undo`. */
   readonly undo: CollectionMethods<T, Input>['undo'] = () => this.#methods.undo();

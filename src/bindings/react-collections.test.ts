@@ -63,6 +63,17 @@ test('[BIND-8] components share a collection, and an edit of one shows in the ot
   await until(() => expect(watchPrefix.mock.calls.map(([, options]) => options?.signal?.aborted)).toEqual([true]));
 });
 
+test('[COLL-40] an edit of a hook creates its item at once', async () => {
+  const { other: store } = await room();
+  const schema = todo();
+  const list = using(() => useCollection(store, 'todo/', { schema }));
+  await render(list.component, {});
+  await until(() => expect(list.now().status).toBe('live'));
+  act(() => void list.now().increment('a', 'likes', 2, { initial: { title: 'tea' } }));
+  expect([...list.now().items]).toEqual([['a', { title: 'tea', likes: 2 }]]);
+  await until(() => expect(list.now().pending).toBe(0));
+});
+
 test('[SYNC-10] hooks show what is unsynced, until another device has it', async () => {
   const { other: store, options } = await room();
   const app = using((props: Pick<Props, 'store'>) => ({

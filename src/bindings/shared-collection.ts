@@ -18,7 +18,7 @@ import { partsOf } from './store-handle.ts';
 
 /** The state of a collection in a component. */
 export interface CollectionValues<T> extends CollectionSnapshot<T> {
-  /** The items that `items` leaves out, each with the reason. */
+  /** The invalid items, each with the reason. `items` has their latest valid versions, or leaves them out. */
   readonly invalid: ReadonlyMap<string, InvalidItemError>;
   /** Why the last edit has failed and was taken back, until the next edit. Or why the collection cannot be opened or followed. */
   readonly error: unknown;

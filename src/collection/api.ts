@@ -32,6 +32,15 @@ export interface CollectionOptions<T, Input = unknown> {
   allowOverlap?: boolean | undefined;
 }
 
+/** The options of `patch`, `unset`, `increment`, `add` and `remove`. */
+export interface EditOptions<Input> {
+  /**
+   * The item before the edit, if this tab has none ([COLL-40]). The edit then shows at once, also offline and after a delete. If the item
+   * exists on another device, it keeps its values, and gets only the edit. The schema checks the edited item, not this one.
+   */
+  initial?: Input | undefined;
+}
+
 /** A collection at one moment. It never changes, and its items are frozen. */
 export interface CollectionSnapshot<T> {
   /** The valid items with this tab's edits, in the order of `sort()` of their ids. An item is the same object until it changes. */
@@ -94,16 +103,17 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   /**
    * Writes these fields, and keeps the others. An object or array in a field is replaced as a whole.
    *
-   * If the tab does not have the item, the collection reads it first, and rejects with a MissingItemError if there is none ([COLL-8]).
+   * If the tab does not have the item, the edit creates it from `initial`. Without that option, the collection reads the item first, and
+   * rejects with a MissingItemError if there is none ([COLL-8]).
    */
-  patch(id: string, fields: Partial<Input>): Promise<Receipt>;
+  patch(id: string, fields: Partial<Input>, options?: EditOptions<Input>): Promise<Receipt>;
   /** Removes a field. Needs an item, like `patch`. */
-  unset(id: string, field: keyof Input & string): Promise<Receipt>;
+  unset(id: string, field: keyof Input & string, options?: EditOptions<Input>): Promise<Receipt>;
   /**
    * Adds `by`, default 1, to a number. The increments of all tabs count, once each ([COLL-7]). A missing field counts as 0, or as the
    * schema's default. Needs an item, like `patch`.
    */
-  increment(id: string, field: NumberField<Input>, by?: number): Promise<Receipt>;
+  increment(id: string, field: NumberField<Input>, by?: number, options?: EditOptions<Input>): Promise<Receipt>;
   /**
    * Deletes the item. If another tab edits it concurrently, the whole item stays ([COLL-8]).
    *
@@ -119,9 +129,19 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
    * Adds an element to an array, which then is a set: it has equal elements once, and keeps the additions of all tabs ([COLL-15]).
    * A missing field counts as empty, or as the schema's default. Needs an item, like `patch`.
    */
-  add<Field extends ArrayField<Input>>(id: string, field: Field, value: ElementOf<Input[Field]>): Promise<Receipt>;
+  add<Field extends ArrayField<Input>>(
+    id: string,
+    field: Field,
+    value: ElementOf<Input[Field]>,
+    options?: EditOptions<Input>,
+  ): Promise<Receipt>;
   /** Removes an element from a set. If another tab adds it concurrently, it stays. Needs an item, like `patch`. */
-  remove<Field extends ArrayField<Input>>(id: string, field: Field, value: ElementOf<Input[Field]>): Promise<Receipt>;
+  remove<Field extends ArrayField<Input>>(
+    id: string,
+    field: Field,
+    value: ElementOf<Input[Field]>,
+    options?: EditOptions<Input>,
+  ): Promise<Receipt>;
   /**
    * Takes back the last step of this collection, and leaves the edits of other tabs alone ([COLL-16]). Edits without an `await` between
    * them are one step, and so is the typing in one form control. Resolves with whether anything has changed, and rejects like an edit.
@@ -134,7 +154,10 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
    * the conflict. When the result changes, there is a new snapshot.
    */
   conflicts(id: string): { readonly [K in keyof Input]?: readonly Input[K][] };
-  /** The items that the snapshot leaves out, each with the reason. An edit that makes one valid, or a delete, repairs it. */
+  /**
+   * The invalid items, each with the reason. If concurrent edits have made one invalid, the snapshot has its latest valid version ([COLL-41]).
+   * It leaves the others out. Edits apply to the `fields` of the error. An edit that makes them valid, or a delete, repairs the item.
+   */
   invalid(): ReadonlyMap<string, InvalidItemError>;
   /** Sends the edits that wait, and resolves when they have ended ([COLL-12]). Further edits reject with a ClosedError. */
   close(): Promise<void>;

@@ -15,7 +15,7 @@ import type { DeleteListener, OpenCollection } from '../store/extensions/open-co
 import { attachmentsOf } from '../store/internals.ts';
 import type { PendingDeletes } from '../store/requests/pending-deletes.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
-import type { Collection, CollectionOptions, CollectionSnapshot } from './api.ts';
+import type { Collection, CollectionOptions, CollectionSnapshot, EditOptions } from './api.ts';
 import { type Edit, needsItem } from './editing/edit.ts';
 import type { EditOrder, Turn } from './editing/edit-order.ts';
 import {
@@ -26,6 +26,7 @@ import {
   seedOf,
   setOf,
   unsetOf,
+  withOptions,
 } from './editing/given-edits.ts';
 import { type Direction, History, type Step } from './editing/history.ts';
 import { type Change, CollectionModel, checkPending } from './editing/model.ts';
@@ -194,7 +195,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const counts = {
       status: this.#status,
       pending: this.#pending.size,
-      leftOut: invalid.size,
+      leftOut: this.#list.leftOut,
       outdated: this.#markers.outdated !== undefined,
       canUndo: this.#history.has('undo'),
       canRedo: this.#history.has('redo'),
@@ -257,24 +258,24 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     });
   }
 
-  patch(id: string, fields: Partial<Fields>): Promise<Receipt> {
-    return this.#edit(id, () => patchOf(fields));
+  patch(id: string, fields: Partial<Fields>, options?: EditOptions<Fields>): Promise<Receipt> {
+    return this.#edit(id, () => withOptions(patchOf(fields), options));
   }
 
-  unset(id: string, field: string): Promise<Receipt> {
-    return this.#edit(id, () => unsetOf(field));
+  unset(id: string, field: string, options?: EditOptions<Fields>): Promise<Receipt> {
+    return this.#edit(id, () => withOptions(unsetOf(field), options));
   }
 
-  increment(id: string, field: string, by = 1): Promise<Receipt> {
-    return this.#edit(id, () => incrementOf(field, by));
+  increment(id: string, field: string, by = 1, options?: EditOptions<Fields>): Promise<Receipt> {
+    return this.#edit(id, () => withOptions(incrementOf(field, by), options));
   }
 
-  add(id: string, field: string, value: unknown): Promise<Receipt> {
-    return this.#edit(id, () => elementEditOf('add', field, value));
+  add(id: string, field: string, value: unknown, options?: EditOptions<Fields>): Promise<Receipt> {
+    return this.#edit(id, () => withOptions(elementEditOf('add', field, value), options));
   }
 
-  remove(id: string, field: string, value: unknown): Promise<Receipt> {
-    return this.#edit(id, () => elementEditOf('remove', field, value));
+  remove(id: string, field: string, value: unknown, options?: EditOptions<Fields>): Promise<Receipt> {
+    return this.#edit(id, () => withOptions(elementEditOf('remove', field, value), options));
   }
 
   undo(): Promise<boolean> {

@@ -6,7 +6,9 @@ export class MissingItemError extends Error {
   readonly code = 'missing-item';
   readonly id: string;
   constructor(id: string) {
-    super(`there is no item ${JSON.stringify(id)}: it was deleted, or has not reached this tab; set() creates it`);
+    super(
+      `there is no item ${JSON.stringify(id)}: it was deleted, or has not reached this tab; set() creates it, and so does an edit with { initial }`,
+    );
     this.id = id;
   }
 }
@@ -30,7 +32,22 @@ export interface ItemIssue {
 const unreadableAdvice =
   "it may be intact. A recovery link or a keeper's secret cannot decrypt a sealed room: if you used one, open the room with the invitation from `tabring invitation RECOVERY_LINK --old OLD_INVITATION`";
 
-/** An item is no JSON object, or the schema refuses it ([COLL-11]). An edit was not written; an item from elsewhere is left out. */
+const refusal = 'the edit was refused, and nothing was written:';
+
+/** The message for each thing that can be invalid. `item` and `reasons` are ready for print. */
+const messages = {
+  item: (item: string, reasons: string) => `${item} is invalid (${reasons}): write valid fields, or delete it`,
+  merge: (item: string, reasons: string) =>
+    `${item} is invalid after concurrent edits (${reasons}), so the list shows its latest valid version: patch it with valid values`,
+  edit: (item: string, reasons: string) => `${refusal} ${item} is invalid with it (${reasons}); pass other values`,
+  repair: (item: string, reasons: string) =>
+    `${refusal} ${item} is invalid with it (${reasons}), and was so before; patch it with valid values first`,
+};
+
+/**
+ * An item is no JSON object, or the schema refuses it ([COLL-11]). An edit was not written. An item from elsewhere shows as its latest
+ * valid version, or is left out if it has none.
+ */
 export class InvalidItemError extends Error {
   override readonly name = 'InvalidItemError';
   readonly code = 'invalid-item';
@@ -38,10 +55,15 @@ export class InvalidItemError extends Error {
   readonly issues: readonly ItemIssue[];
   /** The fields that the schema has refused; undefined if the value is no JSON object. */
   readonly fields: Readonly<Record<string, unknown>> | undefined;
-  constructor(id: string, issues: readonly ItemIssue[], fields?: Readonly<Record<string, unknown>>) {
+  constructor(
+    id: string,
+    issues: readonly ItemIssue[],
+    fields?: Readonly<Record<string, unknown>>,
+    subject: 'item' | 'merge' | 'edit' | 'repair' = 'item',
+  ) {
     const reasons = issues.slice(0, 3).map(({ message, path }) => [...path.map(String), message].join(': '));
-    const advice = fields === undefined ? unreadableAdvice : 'write valid fields, or delete it';
-    super(`the item ${JSON.stringify(id)} is invalid (${reasons.join('; ')}): ${advice}`);
+    const [item, why] = [`the item ${JSON.stringify(id)}`, reasons.join('; ')];
+    super(fields === undefined ? `${item} is invalid (${why}): ${unreadableAdvice}` : messages[subject](item, why));
     this.id = id;
     this.issues = issues;
     this.fields = fields;

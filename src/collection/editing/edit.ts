@@ -3,6 +3,7 @@
  * The invariant: both ways give the same fields, unless the item has a write that the edit's author could not see.
  */
 import { MissingItemError } from '../errors.ts';
+import { forgetCreation, writeInitial } from '../item/initial-values.ts';
 import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, type Write } from '../item/item.ts';
 import { readItem } from '../item/item-format.ts';
 import {
@@ -45,6 +46,10 @@ export type Edit = (
 ) & {
   /** Values that the item shows without storing them, by a default or by `migrate`. They are stored first, as weak writes. */
   readonly implied?: Fields;
+  /** Of an edit of fields: the item that it creates first if there is none ([COLL-40]). */
+  readonly initial?: Fields | undefined;
+  /** The edited fields as the schema has accepted them. Other versions may come before the put, and make the item invalid ([COLL-41]). */
+  readonly checked?: Fields | undefined;
   /** The siblings that the tab had when the edit was made. Default: those that it has when the model takes the edit. */
   readonly saw?: readonly string[];
   /** Whether the application could not see the item. The values that a set or a patch replaces then stay as conflicts. */
@@ -56,7 +61,8 @@ export type Edit = (
 };
 
 /** Whether the edit fails if there is no item. */
-export const needsItem = ({ kind }: Edit): boolean => kind !== 'set' && kind !== 'seed' && kind !== 'delete';
+export const needsItem = ({ kind, initial }: Edit): boolean =>
+  initial === undefined && kind !== 'set' && kind !== 'seed' && kind !== 'delete';
 
 /** The names of the fields that the edit writes. */
 export function writtenBy(edit: Edit): string[] {
@@ -103,7 +109,7 @@ function editedArray(array: readonly unknown[], edit: ElementEdit): unknown[] {
 /** Undefined stands for no item. Throws a MissingItemError, or a TypeError if the field's type does not fit the edit. */
 export function editedFields(id: string, stored: Fields | undefined, edit: Edit): Fields | undefined {
   if (stored === undefined && needsItem(edit)) throw new MissingItemError(id);
-  const fields = stored && edit.implied ? patched(stored, edit.implied) : (stored ?? {});
+  const fields = stored && edit.implied ? patched(stored, edit.implied) : (stored ?? edit.initial ?? {});
   switch (edit.kind) {
     case 'delete':
       return undefined;
@@ -136,7 +142,8 @@ const stampsOf = (writes: readonly Write[]): string => writes.map(({ stamp }) =>
 export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author): void {
   const { item, exists } = draft;
   if (!exists && needsItem(edit)) throw new MissingItemError(id);
-  if (exists && edit.implied) writeImplied(item, edit.implied, author);
+  if (!exists) beginItem(id, item, edit, author);
+  else if (edit.implied) writeImplied(item, edit.implied, author);
   switch (edit.kind) {
     case 'delete':
       // An edit that has come meanwhile keeps the item ([COLL-8]). A tab that had no item deletes whatever there is ([DEL-4]).
@@ -164,6 +171,20 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
       writeChanges(draft, edit, author);
   }
   draft.exists = edit.kind !== 'delete';
+}
+
+/** Prepares an item without fields for the edit that creates it. */
+function beginItem(id: string, item: Item, edit: Edit, { stamp }: Author): void {
+  if (edit.kind === 'delete' || edit.isUndo) return;
+  forgetCreation(item);
+  if (edit.initial === undefined) return;
+  // An edit that does not fit the initial item throws here, before the item has changed.
+  const edited = editedFields(id, undefined, edit) ?? {};
+  writeInitial(item, edit.initial, stamp.time);
+  // A patch is meant for the item that may exist elsewhere, so it also writes the values that the initial item has.
+  if (edit.kind !== 'patch') return;
+  for (const name of Object.keys(edit.fields))
+    if (isSameJson(fieldOf(edited, name), fieldOf(edit.initial, name))) item.fields.delete(name);
 }
 
 function writeChanges(draft: Draft, edit: Edit & FieldsEdit, editor: Author): void {

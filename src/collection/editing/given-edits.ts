@@ -25,6 +25,15 @@ function givenName(method: string, field: unknown): string {
   throw new TypeError(`${method}: the name of a field must be a string, not ${describeValue(field)}`);
 }
 
+/** Adds the options of an edit of fields. */
+export function withOptions(edit: Edit, options: unknown): Edit {
+  if (options === undefined) return edit;
+  if (!isRecord(options) || Object.keys(options).some((name) => name !== 'initial'))
+    throw new TypeError(`${edit.kind}: the only option is the item to begin with: pass { initial: item }`);
+  const { initial } = options;
+  return initial === undefined ? edit : { ...edit, initial: givenFields(`${edit.kind}, option initial`, initial) };
+}
+
 export const setOf = (item: unknown): Edit => ({ kind: 'set', fields: givenFields('set', item) });
 
 export const seedOf = (item: unknown): Edit => ({ kind: 'seed', fields: givenFields('seed', item) });

@@ -85,10 +85,28 @@ export class ItemWriter {
 
   /** `siblings`: the values that the put replaces. `now`: wall time in ms. */
   write(siblings: readonly string[], edits: readonly Edit[], now: number): Written {
+    // The item that an edit creates after a delete shares nothing with the deleted one, as on a device that never had that ([COLL-40]).
+    const starts = [...edits.keys()].filter(
+      (at) => at === 0 || (edits[at]?.initial && edits[at - 1]?.kind === 'delete'),
+    );
+    const errors = new Map<number, unknown>();
+    let [text, texts]: [string | undefined, readonly string[]] = [undefined, siblings];
+    for (const [index, start] of starts.entries()) {
+      const part = edits.slice(start, starts[index + 1]);
+      const written = this.#write(texts, part, now);
+      for (const [at, error] of written.errors) errors.set(start + at, error);
+      if (written.errors.size === part.length) continue;
+      text = written.text;
+      texts = text === undefined ? [] : [text];
+    }
+    return { text, errors };
+  }
+
+  #write(siblings: readonly string[], edits: readonly Edit[], now: number): Written {
     const [first] = edits;
     if (first?.kind === 'seed' && areSeeds(edits)) return { text: seedTextOf(first.fields), errors: new Map() };
     const found = readItem(siblings);
-    const item = found ?? readItem(this.remains) ?? emptyItem();
+    const item = found ?? readItem(first?.initial ? [] : this.remains) ?? emptyItem();
     const isCurrent = ({ saw = siblings }: Edit): boolean =>
       saw.length === siblings.length && saw.every((text, at) => text === siblings[at]);
     // A write that stands beside an unseen one must be the later, because the tab shows it already.
@@ -116,7 +134,7 @@ export class ItemWriter {
     // The writes of an undo, and those beside a wrong clock, are earlier than the ones that they replace.
     const mayBeEarlier = edits.some(({ isUndo }) => isUndo) || stamp.time < lastStamp.time;
     if (mayBeEarlier || hasRemoval(before, fieldsOf(item))) item.removedAt = Math.max(item.removedAt, lastStamp.time);
-    const text = boundedTextOf(item);
+    const text = boundedTextOf(item, draft.exists ? edits.findLast(({ checked }) => checked)?.checked : undefined);
     this.#deleted = draft.exists ? undefined : text;
     this.#deletedWrites = draft.deletedWrites;
     if (draft.exists) return { text, errors };
@@ -159,10 +177,10 @@ function seedTextOf(fields: Fields): string {
 const fits = (text: string): boolean =>
   3 * text.length <= limits.valueBytes || utf8Of(text).length <= limits.valueBytes;
 
-/** If the item does not fit into a value, it drops the confirmations of its seeds, and then its conflicts and tags. */
-function boundedTextOf(item: Item): string {
+/** If the item does not fit into a value, it drops the checked fields and the confirmations of its seeds, and then its conflicts and tags. */
+function boundedTextOf(item: Item, checked: Fields | undefined): string {
   trim(item, collectionLimits.valuesOfField);
-  const text = textOf(item);
+  const text = textOf(item, checked);
   if (fits(text)) return text;
   for (const editor of item.seen.keys()) if (isConfirmation(editor)) item.seen.delete(editor);
   const shorter = textOf(item);

@@ -6,7 +6,7 @@
 import { totalOf } from '../item/counter.ts';
 import { emptyItem, type Item, seenStampsOf, tagsOf, valuesOf } from '../item/item.ts';
 import { readItem } from '../item/item-format.ts';
-import { isOfSet, type Stamp } from '../item/stamp.ts';
+import { isOfSet, isSeedEditor, type Stamp } from '../item/stamp.ts';
 import { stampsIn } from '../item/tagged-set.ts';
 import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, picked } from '../json.ts';
 import type { Edit, ElementEdit } from './edit.ts';
@@ -37,6 +37,7 @@ export function inverseOf<Ticket>(change: Change, model: CollectionModel<Ticket>
 function inverseIn(present: Present, change: Change): Edit | undefined {
   const { fields, item, isNews } = present;
   const { edit, before, saw } = change;
+  if (before === undefined && edit.initial) return inverseOfCreation(present, change, edit.initial);
   if (before === undefined && !seenStampsOf(item).some(isNews)) return { kind: 'delete' };
   if (edit.kind === 'add' || edit.kind === 'remove')
     return inverseOfElement(present, edit, fieldOf(before ?? {}, edit.field));
@@ -46,6 +47,20 @@ function inverseIn(present: Present, change: Change): Edit | undefined {
   const [write] = item.fields.get(field) ?? [];
   const isReplaced = write && isNews(write.stamp) && write.counted !== totalBefore;
   return isReplaced || typeof fieldOf(fields, field) !== 'number' ? undefined : { kind: 'increment', field, by: -by };
+}
+
+/** If the item has existed elsewhere, or another tab has edited it, it stays, and only the edit itself is taken back ([COLL-40]). */
+function inverseOfCreation(present: Present, change: Change, initial: Fields): Edit | undefined {
+  const { item, isNews } = present;
+  const stamps = seenStampsOf(item);
+  const isSeeded = [...item.fields.values()].flat().some(({ stamp }) => isSeedEditor(stamp.editor));
+  if (!isSeeded && !stamps.some(isNews)) return { kind: 'delete' };
+  if (!('field' in change.edit) || change.edit.kind === 'unset')
+    return inverseIn(present, { ...change, before: initial });
+  // A number or an array that was written before this tab's edits has replaced none of them.
+  const editedAt = stamps.reduce((latest, stamp) => (isNews(stamp) ? latest : Math.max(latest, stamp.time)), 0);
+  const isLater = (stamp: Stamp): boolean => isNews(stamp) && stamp.time >= editedAt;
+  return inverseIn({ ...present, isNews: isLater }, { ...change, before: initial, saw: [] });
 }
 
 function inverseOfFields({ fields, item, isNews }: Present, { edit, before, after = {} }: Change): Edit | undefined {

@@ -7,16 +7,28 @@
  *       "fields": [[name, checksum of the value above, stamp]  or  [name, checksum, [[stamp, counted, value], …]], …],
  *       "sets": [[name, [the tags of each element above, …]], …],
  *       "horizons": [stamp with a device as its editor, …], "removedAt": time,
+ *       "checked": [[name, value]  or  [name], …]: the fields that differ in what the author's schema has accepted,
  *       "counters", "steps" and "gaps": see counter-format.ts } }
  *
  * The invariant: the fields at the top level are the truth. A program that knows nothing of collections may change them, and keep or drop
  * the metadata. The checksums show which fields it has changed, and each such change counts as a *foreign* write.
  */
 import * as v from '../../wire/validation/valibot.ts';
-import { canonicalOf, checksumText, type Fields, fieldOf, isDeeperThan, isRecord, isSameJson } from '../json.ts';
+import {
+  canonicalOf,
+  checksumText,
+  differingFields,
+  type Fields,
+  fieldOf,
+  isDeeperThan,
+  isRecord,
+  isSameJson,
+  patched,
+} from '../json.ts';
 import { collectionLimits } from '../limits.ts';
 import { totalOf } from './counter.ts';
 import { countersIn, countersSchema, stampSchema, storedCounters, sumSchema, timeSchema } from './counter-format.ts';
+import { createdAt, keepFirstCreation } from './initial-values.ts';
 import {
   emptyItem,
   fieldsOf,
@@ -49,6 +61,7 @@ const tagSchema = v.pipe(
   v.check((tag) => stampPattern.test(stampTextOf(tag))),
 );
 const writeSchema = v.strictTuple([stampSchema, sumSchema, v.unknown()]);
+const checkedSchema = v.array(v.union([v.strictTuple([v.string()]), v.strictTuple([v.string(), v.unknown()])]));
 const metadataSchema = v.object({
   v: v.literal(formatVersion),
   seen: v.array(stampSchema),
@@ -56,12 +69,15 @@ const metadataSchema = v.object({
   sets: v.optional(v.array(v.strictTuple([v.string(), v.array(v.array(tagSchema))]))),
   horizons: v.optional(v.array(stampSchema)),
   removedAt: v.optional(timeSchema),
+  checked: v.optional(checkedSchema),
   ...countersSchema.entries,
 });
 type Metadata = v.InferOutput<typeof metadataSchema>;
 
-export function textOf(item: Item): string {
-  const fields = Object.entries(fieldsOf(item));
+/** `checked`: as in an `Edit`. */
+export function textOf(item: Item, checked?: Fields): string {
+  const shown = fieldsOf(item);
+  const fields = Object.entries(shown);
   const metadata: Metadata = {
     v: formatVersion,
     seen: [...item.seen].map(([editor, time]) => stampText({ editor, time })),
@@ -72,6 +88,10 @@ export function textOf(item: Item): string {
   if (item.horizons.size > 0)
     metadata.horizons = Array.from(item.horizons, ([editor, time]) => stampText({ editor, time }));
   if (item.removedAt > 0) metadata.removedAt = item.removedAt;
+  if (checked && !isSameJson(checked, shown))
+    metadata.checked = differingFields(checked, shown).map((name) =>
+      Object.hasOwn(checked, name) ? [name, checked[name]] : [name],
+    );
   const members = fields.map(([name, value]) => [escaped(name), value]);
   return JSON.stringify(Object.fromEntries([...members, [metadataName, metadata]]));
 }
@@ -127,6 +147,13 @@ export const isSeedText = (text: string): boolean => siblingsIn([text]).map(desc
 /** Whether a collection has written the text. */
 export const hasMetadata = (text: string): boolean => isRecord(siblingIn(text)?.metadata);
 
+/** The fields that the author of a sibling has checked; undefined if they are the sibling's own. */
+export function checkedFieldsIn(text: string): Fields | undefined {
+  const { fields = {}, metadata } = siblingIn(text) ?? {};
+  const parsed = v.safeParse(checkedSchema, Object(metadata).checked);
+  return parsed.success ? patched(fields, Object.fromEntries(parsed.output)) : undefined;
+}
+
 /** The merged fields of a key's siblings; undefined if none is a JSON object. A single sibling needs no look at its metadata. */
 export function readFields(texts: readonly string[]): Fields | undefined {
   const siblings = siblingsIn(texts);
@@ -148,10 +175,13 @@ interface Described {
 const isSeed = ({ item, foreign }: Described): boolean =>
   foreign.length === 0 && item.seen.size > 0 && [...item.seen.keys()].every(isSeedEditor);
 
+/** Whether an edit has created the item without knowing of a seed. A seed then counts as the item that existed before ([COLL-40]). */
+const yieldsToSeeds = ({ item }: Described): boolean => createdAt(item) > 0 && !hasSeen(item, seededStamp);
+
 /** Beside any other item, seeds only say that the id was seeded. */
 function withoutSeeds(all: readonly Described[]): readonly Described[] {
   const others = all.filter((each) => !isSeed(each));
-  if (others.length === 0 || others.length === all.length) return all;
+  if (others.length === all.length || others.every(yieldsToSeeds)) return all;
   const item = emptyItem();
   noteSeen(item, seededStamp);
   return [...others, { item, foreign: [] }];
@@ -161,6 +191,7 @@ function mergeSiblings(siblings: readonly Sibling[]): Item {
   const described = withoutSeeds(siblings.map(describedPartOf));
   const items = described.map(({ item }) => item);
   keepIncrementsApart(items);
+  keepFirstCreation(items);
   // All stamps are made before the first is added, so that the order of the siblings does not matter.
   const foreignWrites = described.flatMap(({ item, foreign }) => {
     const time = timeAfter(item);

@@ -56,6 +56,17 @@ export const isSeedEditor = (editor: string): boolean => editor.startsWith('!');
 
 /** A write of values that the item showed already, by a default or by `migrate`. All tabs give the same values the same stamp. */
 export const impliedStamp = (fields: Fields): Stamp => ({ time: 2, editor: `==${checksumText(fields)}` });
+/** A value with which an edit has created its item. Equal values are the same write, so an edit that has replaced one has replaced all. */
+export const initialStamp = (field: string, value: unknown): Stamp => ({
+  time: 2,
+  editor: `==#${checksumText([field, value])}`,
+});
+export const isInitial = ({ editor }: Stamp): boolean => editor.startsWith('==#');
+/** An item has seen this stamp if an edit of fields has created it at this time. No write has it. */
+export const creationStamp = (time: number): Stamp => ({ time: 2, editor: `==@${time.toString(36)}` });
+/** Undefined for any other stamp. */
+export const creationTimeOf = ({ editor }: Stamp): number | undefined =>
+  /^==@[0-9a-z]+$/.test(editor) ? Number.parseInt(editor.slice(3), 36) : undefined;
 /** Whether no user has chosen the value of the write. */
 export const isAutomatic = ({ editor }: Stamp): boolean => isSeedEditor(editor) || editor.startsWith('==');
 

@@ -7,13 +7,15 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
 import type { CollectionModel } from '../editing/model.ts';
-import { InvalidItemError } from '../errors.ts';
+import { InvalidItemError, MissingItemError } from '../errors.ts';
 import { type Item, isSet } from '../item/item.ts';
 import { readFields, readItem } from '../item/item-format.ts';
 import { differingFields, type Fields, fieldOf, frozen, isSameJson, picked } from '../json.ts';
 import { fitEdit } from './fit-edit.ts';
+import { fitCreation } from './initial-item.ts';
 import { andThen, type Checked, type Checking, type Eventually, ItemSchema, validOutputOf } from './schema.ts';
 import { type Migrate, Upgrade, withoutRecords } from './upgrade.ts';
+import { setOnMerge, versionsIn } from './valid-version.ts';
 
 export interface Plan<T> {
   readonly edit: Edit;
@@ -21,7 +23,18 @@ export interface Plan<T> {
   readonly valid?: { readonly fields: Fields; readonly item: T };
 }
 
-type Model = Pick<CollectionModel<unknown>, 'items' | 'preview' | 'siblingsOf' | 'conflicts' | 'rehearse'>;
+/** What the last check has found out about invalid stored fields. */
+interface Invalid {
+  readonly error: InvalidItemError;
+  readonly siblings: readonly string[];
+  /** The schema's input for the latest valid version. */
+  version?: Fields;
+}
+
+type Model = Pick<
+  CollectionModel<unknown>,
+  'items' | 'unreadable' | 'preview' | 'siblingsOf' | 'conflicts' | 'rehearse'
+>;
 
 export class ItemLens<T> {
   readonly #model: Model;
@@ -29,6 +42,7 @@ export class ItemLens<T> {
   readonly #migrate: Migrate | undefined;
   /** The result of the last check of stored fields whose upgrade depends on their metadata. */
   readonly #merged = new WeakMap<Fields, Fields>();
+  readonly #invalid = new WeakMap<Fields, Invalid>();
 
   constructor(model: Model, schema: StandardSchemaV1<unknown, T> | undefined, migrate: Migrate | undefined) {
     this.#model = model;
@@ -40,11 +54,36 @@ export class ItemLens<T> {
   check(id: string, stored: Fields): Eventually<Checked<T>> {
     const { fields, upgrade, error } = this.#read(id, stored);
     if (upgrade?.isEditedByBoth) this.#merged.set(stored, fields);
-    return error ? { error } : this.#schema.check(id, fields);
+    return andThen(error ? { error } : this.#schema.check(id, fields), (checked: Checked<T>) => {
+      if (checked.error) return this.#schema.run(id, this.#withStandIn(id, stored, checked.error));
+      this.#invalid.delete(stored);
+      return checked;
+    });
   }
 
-  /** Whether the same fields read differently since their check, because one has become a counter or a set, or no longer is one. */
+  *#withStandIn(id: string, stored: Fields, error: InvalidItemError): Checking<Checked<T>> {
+    const invalid: Invalid = { error, siblings: this.#model.siblingsOf(id) };
+    this.#invalid.set(stored, invalid);
+    const found = yield* this.#firstValid(id, versionsIn(this.#model.rehearse(id)), stored);
+    if (found === undefined) return { error };
+    invalid.version = found.input;
+    return { error: new InvalidItemError(id, error.issues, error.fields, 'merge'), standIn: { item: found.item } };
+  }
+
+  /** `refused`: stored fields that need no check. */
+  *#firstValid(id: string, versions: readonly Fields[], refused: Fields) {
+    for (const stored of versions.filter((version) => !isSameJson(version, refused))) {
+      const { fields: input, error } = this.#read(id, stored);
+      const checked: Checked<unknown> = error ? { error } : yield input;
+      if (!checked.error) return { stored, input, item: checked.item as T };
+    }
+    return undefined;
+  }
+
+  /** Whether the same fields may read differently since their check: they are invalid and have other versions, or one has begun or ceased to merge. */
   isStale(id: string, stored: Fields): boolean {
+    const invalid = this.#invalid.get(stored);
+    if (invalid && !isSameJson(invalid.siblings, this.#model.siblingsOf(id))) return true;
     const checked = this.#merged.get(stored);
     return checked !== undefined && !isSameJson(checked, this.#read(id, stored).fields);
   }
@@ -86,14 +125,36 @@ export class ItemLens<T> {
   /** `shown`: the item as the application could see it. Throws or rejects if the edit is refused. */
   plan(id: string, edit: Edit, shown: T | undefined): Eventually<Plan<T>> {
     if (edit.kind === 'delete') return { edit };
-    return this.#schema.run(id, edit.isUndo ? this.#planUndo(id, edit) : this.#plan(id, edit, shown));
+    return this.#schema.run(id, this.#planOrRefuse(id, edit, shown));
+  }
+
+  *#planOrRefuse(id: string, given: Edit, shown: T | undefined): Checking<Plan<T>> {
+    const stored = this.#model.items.get(id);
+    const invalid = stored && this.#invalid.get(stored);
+    try {
+      if (given.isUndo) return yield* this.#planUndo(id, given);
+      if (given.kind !== 'set' || !stored || !invalid?.version || shown === undefined)
+        return yield* this.#plan(id, given, shown);
+      const edit = yield* setOnMerge(given, invalid.version, this.#read(id, stored).fields, invalid.error);
+      return yield* this.#plan(id, edit, shown);
+    } catch (error) {
+      if (!(error instanceof InvalidItemError)) throw error;
+      throw new InvalidItemError(id, error.issues, error.fields, invalid && given.kind !== 'set' ? 'repair' : 'edit');
+    }
+  }
+
+  #withChecked(edit: Edit, checked: Fields | undefined): Edit {
+    return this.#schema.isGiven ? { ...edit, checked } : edit;
   }
 
   *#plan(id: string, given: Edit, shown: T | undefined): Checking<Plan<T>> {
     const stored = this.#model.items.get(id);
     const saw = this.#model.siblingsOf(id);
     const read = stored && this.#read(id, stored);
-    const fitted = yield* fitEdit(id, given, read?.fields, shown);
+    const initial = stored ? undefined : given.initial;
+    // The put would replace a value that may be intact.
+    if (initial && this.#model.unreadable.has(id)) throw new MissingItemError(id);
+    const fitted = yield* initial ? fitCreation(id, given, initial) : fitEdit(id, given, read?.fields, shown);
     let edit: Edit = { ...fitted.edit, saw };
     if (stored && read?.upgrade && this.#needsUpgrade(id, stored, edit, read.fields, fitted.fields))
       edit = { ...edit, implied: { ...read.upgrade.implied(shown), ...edit.implied } };
@@ -106,16 +167,22 @@ export class ItemLens<T> {
     const input = this.#inputOf(id, fields, edit);
     const item = isSameJson(input, fitted.fields) ? fitted.item : yield* validOutputOf(input);
     yield* this.#checkAgain(id, edit, stored);
+    edit = this.#withChecked(edit, fields);
     return read?.upgrade?.isEditedByBoth ? { edit } : { edit, valid: { fields, item: item as T } };
   }
 
   /** A deleted item comes back as it was, also if this page cannot read it. */
   *#planUndo(id: string, edit: Edit): Checking<Plan<T>> {
-    if (edit.kind === 'set') return { edit };
+    if (edit.kind === 'set') {
+      const versions = this.#schema.isGiven ? versionsIn(edit.saw ?? []) : [];
+      const found = versions.length > 1 ? yield* this.#firstValid(id, [edit.fields, ...versions], {}) : undefined;
+      return { edit: this.#withChecked(edit, found?.stored) };
+    }
     const stored = this.#model.items.get(id);
-    yield* validOutputOf(this.#inputOf(id, this.#model.preview(id, edit) ?? {}, edit));
+    const fields = this.#model.preview(id, edit) ?? {};
+    yield* validOutputOf(this.#inputOf(id, fields, edit));
     yield* this.#checkAgain(id, edit, stored);
-    return { edit };
+    return { edit: this.#withChecked(edit, fields) };
   }
 
   /** The item may have changed while an asynchronous schema was at work. `checked`: its fields before that. */

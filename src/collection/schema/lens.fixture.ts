@@ -26,12 +26,18 @@ export class Page extends Tab {
     return checked?.error ? undefined : checked?.item;
   }
 
+  /** What the list has: the item, or its latest valid version. */
+  get listed(): Fields | undefined {
+    const checked = this.item && atOnce(this.#lens.check(id, this.item));
+    return (checked?.error ? checked.standIn : checked)?.item;
+  }
+
   override get conflicts(): Fields {
     return this.#lens.conflicts(id);
   }
 
   plan(edit: Edit) {
-    return atOnce(this.#lens.plan(id, edit, this.shown));
+    return atOnce(this.#lens.plan(id, edit, this.listed));
   }
 
   /** Makes the edits as the application does, each in a put of its own. */

@@ -68,7 +68,7 @@ test('[COLL-11] a default is stored once for all tabs, and a transform is applie
   for (const each of [one, two]) expect(each.get('1')).toEqual({ serial: 1, due: new Date('2030-01-01'), stock: 9 });
 });
 
-test('[COLL-11] a merge of valid edits that is invalid is left out until an edit repairs it', async () => {
+test('[COLL-41] an invalid merge of valid edits shows as its latest valid version until an edit repairs it', async () => {
   const { opened, a, b } = await ring(2);
   const schema = schemas.Zod.refine(({ likes }) => likes <= 1);
   const [one, two] = [await todosOf(a, { schema, onError: vi.fn() }), await todosOf(b, { schema, onError: vi.fn() })];
@@ -78,9 +78,10 @@ test('[COLL-11] a merge of valid edits that is invalid is left out until an edit
   await within(Promise.all([one.increment('1', 'likes'), two.increment('1', 'likes')]));
   heal(opened);
   await until(() => one.invalid().has('1') && two.invalid().has('1'));
-  expect(one.snapshot().items.size).toBe(0);
-  await within(one.increment('1', 'likes', -1));
-  await until(() => two.get('1')?.likes === 1);
+  expect([one.get('1')?.likes, one.snapshot().leftOut, one.invalid().get('1')?.fields?.likes]).toEqual([1, 0, 2]);
+  await within(one.increment('1', 'likes', -2));
+  await until(() => two.get('1')?.likes === 0);
+  expect(two.invalid().size).toBe(0);
 });
 
 test('[COLL-11] with an asynchronous schema, edits keep their order, and `live` waits for the checks', async () => {

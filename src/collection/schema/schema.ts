@@ -4,7 +4,10 @@ import { InvalidItemError, type ItemIssue } from '../errors.ts';
 import { type Fields, frozen } from '../json.ts';
 import { isSameOutput } from './same-output.ts';
 
-export type Checked<T> = { readonly item: T; readonly error?: undefined } | { readonly error: InvalidItemError };
+export type Checked<T> =
+  | { readonly item: T; readonly error?: undefined }
+  /** `standIn`: the output for the latest valid version of the item, if it has one ([COLL-41]). */
+  | { readonly error: InvalidItemError; readonly standIn?: { readonly item: T } };
 
 export type Eventually<T> = T | Promise<T>;
 
@@ -32,6 +35,10 @@ export class ItemSchema<T> {
 
   constructor(schema: StandardSchemaV1<unknown, T> | undefined) {
     this.#schema = schema;
+  }
+
+  get isGiven(): boolean {
+    return this.#schema !== undefined;
   }
 
   /** Never throws or rejects: if the schema does, the item is invalid. */

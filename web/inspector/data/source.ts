@@ -52,7 +52,9 @@ export class CollectionSource implements Source {
     if (this.#last?.items === items && this.#last.invalid === invalid) return this.#last.rows;
     const rows = [
       ...Array.from(invalid, ([id, { fields = {}, message }]) => ({ key: prefix + id, id, fields, problem: message })),
-      ...Array.from(items, ([id, item]) => ({ key: prefix + id, id, fields: isRecord(item) ? item : { value: item } })),
+      ...[...items]
+        .filter(([id]) => !invalid.has(id))
+        .map(([id, item]) => ({ key: prefix + id, id, fields: isRecord(item) ? item : { value: item } })),
     ];
     this.#last = { items, invalid, rows };
     return rows;
