@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { html, LitElement } from 'lit';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import type { Codec } from '../api/api.ts';
+import type { Codec, Store } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import { nextTask } from '../async/next-task.ts';
@@ -247,4 +247,29 @@ test('[BIND-6] a key controller has its own edit at once', async () => {
   await written;
   await expect(element.list.update(() => ['x'.repeat(2 ** 20)])).rejects.toMatchObject({ name: 'ValueTooLargeError' });
   expect(element.list).toMatchObject({ value: ['tea'], editError: { name: 'ValueTooLargeError' } });
+});
+
+/** Shows a list, and passes its prefix on to `depth` nested elements. */
+class Folder extends LitElement {
+  static override properties = { store: {}, path: {}, depth: {} };
+  declare store: Store<unknown>;
+  declare path: string;
+  declare depth: number;
+  readonly list = new CollectionController(this, () => [this.store, this.path]);
+
+  override render() {
+    const { store, path, depth } = this;
+    return depth > 0 ? html`<test-folder .store=${store} .path=${path} .depth=${depth - 1}></test-folder>` : '';
+  }
+}
+customElements.define('test-folder', Folder);
+
+test('[COLL-23] nested elements may change to an overlapping prefix, although they update one after the other', async () => {
+  await using store = await openStore({ room: 'kitchen', signaling, ports: portsOf() });
+  const folder = document.body.appendChild(Object.assign(new Folder(), { store, path: 'list/', depth: 3 }));
+  await until(() => expect(folder.list.status).toBe('live'));
+  folder.path = 'list/a/';
+  await folder.list.set('tea', {});
+  await until(() => expect(folder.list).toMatchObject({ status: 'live', error: undefined }));
+  expect([...folder.list.items.keys()]).toEqual(['tea']);
 });

@@ -6,12 +6,14 @@
  * which mounts a component twice, opens it once.
  */
 import { callListener } from '../async/call-listener.ts';
+import { nextTask } from '../async/next-task.ts';
 import { editGuardOf } from '../browser/edit-guard.ts';
 import type { CollectionOptions, CollectionSnapshot } from '../collection/api.ts';
 import type { LiveCollection } from '../collection/collection.ts';
 import type { InvalidItemError } from '../collection/errors.ts';
 import { consoleReport } from '../collection/list/console-report.ts';
 import { openLiveCollection } from '../collection/open-collection.ts';
+import { areNested } from '../collection/overlaps.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
 import { Registry } from './registry.ts';
 import { partsOf } from './store-handle.ts';
@@ -133,6 +135,8 @@ export class SharedCollection {
     const onError = (error: unknown, id: string | undefined): void => this.#report(error, id);
     // By then this render's components are added, and those that it replaces are gone: their prefixes may overlap ([COLL-23]).
     await Promise.resolve();
+    // Lit updates nested elements one after the other, so a child may be about to leave such a prefix.
+    if (shared.find((other) => other.#users.size > 0 && areNested(prefix, other.#name.prefix))) await nextTask();
     try {
       this.collection = await openLiveCollection(store, prefix, { ...options, onError }, () => this.#users.size > 0);
     } catch (error) {

@@ -12,11 +12,15 @@ export function checkEnding(prefix: string): void {
   );
 }
 
-/** Throws a TypeError if an open collection has a longer or shorter prefix that overlaps this one. The same prefix is the same list. */
+/** Whether one prefix begins with the other. The same prefix is the same list. */
+export const areNested = (one: string, other: string): boolean =>
+  one !== other && (one.startsWith(other) || other.startsWith(one));
+
+/** Throws a TypeError if an open collection has a longer or shorter prefix that overlaps this one. */
 export function checkOverlaps(prefix: string, open: Iterable<OpenCollection>): void {
   for (const other of open) {
-    const [outer = '', inner = ''] = [prefix, other.prefix].sort();
-    if (outer === inner || !inner.startsWith(outer) || !other.refusesOverlaps()) continue;
+    if (!areNested(prefix, other.prefix) || !other.refusesOverlaps()) continue;
+    const [outer, inner] = [prefix, other.prefix].sort();
     throw new TypeError(
       `openCollection: the prefixes ${quoted(outer)} and ${quoted(inner)} overlap, so the first list would show, and could delete, the items of the second: ` +
         'choose prefixes of which none begins with another. If the overlap is meant, or items are stored under both, pass { allowOverlap: true }',
