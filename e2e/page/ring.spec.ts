@@ -484,3 +484,14 @@ test('[AE-1] the ring shows how two tabs found the keys that one of them lacked,
   // The last difference is older than the last comparison.
   await expect(page.getByTestId('differed')).toContainText('ago.');
 });
+
+test('the Write view stops saying that a key is empty once it is written', async ({ cluster }) => {
+  const tab = nth(await cluster.open(1), 0);
+  await openRing(tab.page, 'Write');
+  await tab.page.getByRole('button', { name: 'Save it again' }).click();
+  const note = tab.page.locator('tb-write').getByText('Nothing is stored under this key yet.');
+  await expect(note).toBeVisible();
+  await tab.put('cart/main', { entries: [], seen: [] });
+  await expect(tab.page.getByTestId('life')).toContainText('This tab saves');
+  await expect(note).toHaveCount(0);
+});

@@ -27,6 +27,7 @@ export class WritePanel extends LitElement {
     commits: { attribute: false },
     chosen: { state: true },
     step: { state: true },
+    unfit: { state: true },
     problem: { state: true },
   };
   declare session: Inspected;
@@ -39,9 +40,13 @@ export class WritePanel extends LitElement {
   declare chosen: Pick<SeenWrite, 'id' | 'key'> | undefined;
   /** The step that the picture shows. */
   declare step: number;
+  /** Why the key's versions cannot be saved again. */
+  declare unfit: string | undefined;
   declare problem: string | undefined;
   #timeline: Timeline | undefined;
   #seen: readonly SeenWrite[] = [];
+  /** The key's last write. The next one outdates `unfit`. */
+  #last: SeenWrite['id'] | undefined;
 
   static override styles = [
     base,
@@ -78,6 +83,9 @@ export class WritePanel extends LitElement {
         histories.get(key)?.versions.some((version) => version.isTombstone && dotName(version.dot) === dot) === true,
     });
     const ofKey = this.#seen.filter(({ key }) => key === keyName);
+    const last = ofKey.at(-1)?.id;
+    if (changed.has('keyName') || last !== this.#last) this.unfit = undefined;
+    this.#last = last;
     const shown =
       ofKey.find(({ id }) => id === chosen?.id) ?? ofKey.findLast(({ first }) => !this.isOwn || first.kind === 'asked');
     const isOwner = this.placement?.walk.some(({ node, role }) => node === view.self.id && role === 'primary') === true;
@@ -108,19 +116,24 @@ export class WritePanel extends LitElement {
   readonly #again = async (): Promise<void> => {
     const { session, keyName } = this;
     if (!keyName) return;
+    this.unfit = undefined;
     this.problem = undefined;
     this.chosen = undefined;
     const store = verbatim(session);
     try {
       const { values, context } = await store.get(keyName);
       if (values.length === 1) await store.put(keyName, values[0], { context });
-      else if (values.length === 0) this.problem = msg('Nothing is stored under this key yet.');
-      else this.problem = msg('This key has several versions: choose one of them first.');
+      else if (values.length === 0) this.unfit = msg('Nothing is stored under this key yet.');
+      else this.unfit = msg('This key has several versions: choose one of them first.');
     } catch (error) {
       this.problem = `${msg('Your change was not saved.')} ${explained(error)}`;
     }
-    if (this.problem) announce(this, this.problem);
+    if (this.#remark) announce(this, this.#remark);
   };
+
+  get #remark(): string | undefined {
+    return this.unfit ?? this.problem;
+  }
 
   protected override render() {
     const writes = this.#seen.slice(-mostWrites).toReversed();
@@ -140,7 +153,7 @@ export class WritePanel extends LitElement {
         <button class="compact" @click=${this.#again}>${msg('Save it again')}</button>
         ${isFixed ? html`<button class="plain compact" @click=${this.#watchAny}>${msg('Watch the last change by any tab')}</button>` : nothing}
       </div>
-      ${this.problem ? html`<p class="small">${this.problem}</p>` : nothing}
+      ${this.#remark ? html`<p class="small">${this.#remark}</p>` : nothing}
     </section>`;
   }
 
