@@ -1,10 +1,12 @@
 /** Plain keys in rings with more members than copies. `UnsyncedChecker` watches each scenario, and sim/histories has the collections. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Message } from '../../src/core/message.ts';
 import { isUnsynced } from '../../src/core/notes/sync-note.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
+import { copiedWrites } from '../../src/core/version/copy.ts';
 import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
+import { bytesOf } from '../world/text.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
 import { day, forgetOverwrites, keysOf, remembers, short } from './forgetting.fixture.ts';
@@ -121,6 +123,60 @@ test('[SYNC-3] a put that other devices have waits for the keeper, also at a wri
   expect([unsynced(writer), unsynced(cluster.host(1))]).toEqual([keys, []]);
   start(keeper);
   untilSynced(writer, 30_000);
+});
+
+/** Five members, whose room has no keeper yet, or one that is away. */
+function withoutKeeper(keeperIs: 'away' | 'wished') {
+  const observed = room(5, { syncedBy: 'keeper' });
+  const { cluster, world, start } = observed;
+  const keeper = world.addKeptNode(keeperZone);
+  if (keeperIs === 'away') cluster.crash(start(keeper));
+  cluster.wait(4000);
+  /** The writer counts all keys after a reload. Once the keeper has them, the writer stores only those that it owns. */
+  const expectRemembered = (writer: Host): void => {
+    cluster.wait(30_000);
+    observed.reload(writer);
+    expect(observed.unsynced(writer)).toEqual(keys);
+    start(keeper);
+    observed.untilSynced(writer, 30_000);
+    const isStray = (key: string): boolean =>
+      !cluster.owners(key).includes(writer) && writer.disk.entry(key) !== undefined;
+    cluster.until(() => !keys.some(isStray), 'the writer to drop its copies', 120_000);
+  };
+  return { ...observed, expectRemembered };
+}
+
+describe.each(['away', 'wished'] as const)('[SYNC-2] while the keeper is %s, a reload does not forget', (keeperIs) => {
+  test('the puts of a member', () => {
+    const { cluster, expectRemembered } = withoutKeeper(keeperIs);
+    for (const key of keys) cluster.put(cluster.host(0), key, 'rum');
+    expectRemembered(cluster.host(0));
+  });
+
+  test('offline puts that their owners have got as hints', () => {
+    const { cluster, expectRemembered } = withoutKeeper(keeperIs);
+    cluster.isolate(cluster.host(0));
+    cluster.wait(4000);
+    for (const key of keys) cluster.put(cluster.host(0), key, 'rum');
+    cluster.heal();
+    expectRemembered(cluster.host(0));
+  });
+
+  test('the puts of a tab that only visits', () => {
+    const { cluster, world, start, expectRemembered } = withoutKeeper(keeperIs);
+    const visitor = start(world.addHost(undefined, { onlyVisits: true }));
+    for (const key of keys) cluster.put(visitor, key, 'rum');
+    expectRemembered(visitor);
+  });
+
+  test('an import', () => {
+    const { cluster, expectRemembered } = withoutKeeper(keeperIs);
+    const other = new Cluster(1);
+    for (const key of keys)
+      for (const write of copiedWrites(other.put(other.host(0), key, 'rum').context))
+        cluster.outcome(cluster.ask(cluster.host(0), { kind: 'put', key, value: bytesOf('rum'), w: 0, ...write }));
+    expectRemembered(cluster.host(0));
+  });
 });
 
 function keptCrowd() {

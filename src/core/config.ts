@@ -29,6 +29,8 @@ export interface NodeOptions {
    * sync state.
    */
   readonly syncedBy?: 'devices' | 'keeper';
+  /** Whether the node's storage ends with its process, so that it need not remember the sync state ([SYNC-2]). */
+  readonly isVolatile?: boolean;
   /** Used only if this node founds the ring; else the ring's own values hold. */
   readonly replication: { readonly n: number; readonly r: number; readonly w: number };
   readonly partitions: number;

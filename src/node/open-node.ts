@@ -10,6 +10,7 @@ import type { SignalingFunction } from '../api/signaling-function.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { type RoomOptions, transportOf } from '../network/room-transport.ts';
 import { isSealed } from '../room/secret/sealed-secret.ts';
+import { volatileStorages } from '../runtime/host.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
@@ -59,6 +60,12 @@ export async function openNode<T = Uint8Array>(
   }
 }
 
+function volatileStorage(): StoragePort {
+  const storage = new MemoryStorage();
+  volatileStorages.add(storage);
+  return storage;
+}
+
 /** `ending` ends the opening, and the search for the server. */
 async function open<T>(
   { page, ...invited }: Invitation,
@@ -66,7 +73,7 @@ async function open<T>(
   ending: AbortController,
 ): Promise<Store<T>> {
   const {
-    storage = new MemoryStorage(),
+    storage = volatileStorage(),
     token = madeUp(),
     secret = invited.secret,
     signalingTimeoutMs = Number.POSITIVE_INFINITY,

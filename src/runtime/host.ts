@@ -152,6 +152,9 @@ export interface StoreHost {
   onHidden?(call: (hidden: boolean) => void, closed: AbortSignal): void;
 }
 
+/** The storages that end with their process, and that no node opens again. */
+export const volatileStorages = new WeakSet<StoragePort>();
+
 export const randomSeed = (): number => crypto.getRandomValues(new Int32Array(1))[0] ?? 0;
 
 /** A host made of the given ports. There is no page, so no other tab can have the node. */

@@ -10,7 +10,7 @@ import { isStoreId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import { isSecret } from '../room/secret/keys.ts';
 import { isSealed } from '../room/secret/sealed-secret.ts';
-import type { StoreHost } from '../runtime/host.ts';
+import { type StoreHost, volatileStorages } from '../runtime/host.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { isWellFormed } from '../wire/text.ts';
 import { isToken } from './keeper/keep.ts';
@@ -38,7 +38,16 @@ export function nodeOptionsOf(
   if (!isStoreId(storeId)) throw new StorageError('the storage must give a store id of 12 characters a-z2-7');
   const self = node ?? nodeIdOf(storeId);
   const syncedBy = isWished(keep) && keep !== 'auto' ? 'keeper' : 'devices';
-  return { ...defaultOptions, ...settings, syncedBy, self, asksForFirstKeys: fresh, seed: seedOf(ports.random) };
+  const isVolatile = volatileStorages.has(ports.storage);
+  return {
+    ...defaultOptions,
+    ...settings,
+    syncedBy,
+    isVolatile,
+    self,
+    asksForFirstKeys: fresh,
+    seed: seedOf(ports.random),
+  };
 }
 
 /** A fraction, as Math.random gives it, would become 0: every run would use the same names. */

@@ -103,6 +103,10 @@ export interface SharedParts {
     committed(node: NodeId, key: string, seen: Seen): void;
     /** These nodes have acked a write of this device. A client's import of an earlier write also counts as a write of this device ([SYNC-1]). */
     acknowledged(key: string, seen: Seen, acks: readonly NodeId[]): void;
+    /** Whether this node must store a write with these acks, so that a reload still finds the key unsynced ([SYNC-2]). */
+    needsCopy(key: string, acks: readonly NodeId[]): boolean;
+    /** Whether it must keep the key's entry for that reason, though the owners have it. */
+    needsEntry(key: string): boolean;
   };
 }
 

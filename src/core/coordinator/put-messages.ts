@@ -57,6 +57,12 @@ export function addHints(env: Env, put: Put, node: NodeId, hintFor: readonly Nod
   env.out.send(node, offer ?? { type: 'store', id, key, ...write, hintFor, reason: 'repair', strict });
 }
 
+/** Makes this node store a repeated write by the same rules as the owners ([REAP-5]). No put waits for the answer. */
+export function copyToSelf({ calls, out, options, self }: Env, { key, write, reason, isRestore }: Put): void {
+  const about = { hintFor: [], reason, strict: mustBeStrict(options), ...(isRestore && { restores: true as const }) };
+  out.send(self, { type: 'store', id: calls.nextId(), key, ...write, ...about });
+}
+
 /** The write without its value, if that is long and has just crossed the link. */
 function offerOf(
   { limits, options, pacing }: Env,

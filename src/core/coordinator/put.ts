@@ -29,7 +29,7 @@ import type { HedgeBudget } from './hedging.ts';
 import { acksBeyondN, awaitsKeptNode, expectsKeptNode, standIn, withKeptNodes } from './kept-puts.ts';
 import { type Put, untroubled } from './open-put.ts';
 import { isRefused, keepHere, makesUpQuorum, needsOwnCommit } from './own-copy.ts';
-import { addHints, ship, shipToFallback } from './put-messages.ts';
+import { addHints, copyToSelf, ship, shipToFallback } from './put-messages.ts';
 import { Tally } from './quorum.ts';
 import { goesThroughHub } from './spread.ts';
 import type { Writer } from './writer.ts';
@@ -404,9 +404,11 @@ export class Puts implements CallOwner {
     // clock that the owners do not have, and they would ask for that put a second time, with its whole clock ([VER-9]).
     const context = contextOf(withLastWriters(write, this.#env.limits.writersMax));
     const outcome = { ok: true, context, acks, quorum, durable, needed, ...copies } as const;
-    if (put.reason === 'repair') this.#env.unsynced.acknowledged(put.key, write.seen, acks);
+    if (put.reason === 'put') return this.succeed(put, outcome);
     // The write of a `putCopy` is not reported as committed, since the owners may have dropped it, or stored it under another dot ([REAP-5]).
-    if (put.reason === 'put') this.succeed(put, outcome);
-    else this.#ended(client, put.key, outcome);
+    const { unsynced, self } = this.#env;
+    unsynced.acknowledged(put.key, write.seen, acks);
+    if (unsynced.needsCopy(put.key, acks) && !fanout.asks(self)) copyToSelf(this.#env, put);
+    this.#ended(client, put.key, outcome);
   }
 }

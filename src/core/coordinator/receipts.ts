@@ -5,7 +5,6 @@
  * the write, and this node's prefix watches and local copies of prefixes (*holds*) have it.
  */
 import type { Needs } from '../capabilities/needs.ts';
-import type { NodeId } from '../ids.ts';
 import type { PutOutcome } from '../message.ts';
 import type { Entrance } from '../replica/entrance.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
@@ -16,7 +15,6 @@ interface Parts {
   readonly env: Needs<'out' | 'unsynced'>;
   readonly loader: Pick<EntryLoader, 'whenKnown'>;
   readonly entrance: Entrance;
-  readonly unsynced: { needsCopy(key: string, acks: readonly NodeId[]): boolean };
   readonly holds: { wrote(key: string, write: KeyState<Version>, then: () => void): void };
   readonly prefixClients: { wrote(key: string, write: KeyState<Version>): void };
 }
@@ -30,13 +28,13 @@ export class Receipts {
 
   /** `write`: set if some node has committed the put. It is undefined for a `putCopy`, whose write the owners may have stored under another dot. */
   give(client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>): void {
-    const { env, loader, entrance, unsynced, holds, prefixClients } = this.#parts;
+    const { env, loader, entrance, holds, prefixClients } = this.#parts;
     const reply = (): void =>
       env.out.reply(client, { kind: 'put', outcome: underPolicy(outcome, env.options.underQuorum) });
     if (write === undefined) return reply();
     const { acks } = outcome;
     env.unsynced.acknowledged(key, write.seen, acks);
-    if (unsynced.needsCopy(key, acks)) loader.whenKnown(key, () => entrance.enter(key, write, { way: 'receipt' }));
+    if (env.unsynced.needsCopy(key, acks)) loader.whenKnown(key, () => entrance.enter(key, write, { way: 'receipt' }));
     holds.wrote(key, write, () => {
       prefixClients.wrote(key, write);
       reply();

@@ -439,7 +439,7 @@ export class HandOff {
   #handedOverKeys(partition: Partition): string[] {
     const env = this.#env;
     const { forest } = this.#replica;
-    if (this.#isHandedOver(partition)) return forest.allKeys(partition);
+    if (this.#isHandedOver(partition)) return forest.allKeys(partition).filter((key) => !env.unsynced.needsEntry(key));
     const present = env.placement.preference(partition).primaries.filter((peer) => env.reach.isUsable(peer));
     if (present.length === 0 || present.some((peer) => this.#isUncovered(peer, partition))) return [];
     // If some keys are not held, none is given up, so that this node can still tell a new owner that it has the whole partition ([GET-13]).

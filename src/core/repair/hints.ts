@@ -21,7 +21,7 @@ import type { Seen } from '../version/seen.ts';
 import { merge } from '../version/state.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 
-type Env = Needs<'out' | 'slices' | 'clocks' | 'placement' | 'reach' | 'holds'>;
+type Env = Needs<'out' | 'slices' | 'clocks' | 'placement' | 'reach' | 'holds' | 'unsynced'>;
 
 /** Old hints that stay because too few other primaries are within reach, and their owners. */
 export interface Stranded {
@@ -105,7 +105,7 @@ export class Hints {
     if (this.#env.placement.isKept(owner)) this.#keptBy.set(seen, [...(this.#keptBy.get(seen) ?? []), owner]);
     this.#since.delete(owner);
     const rest = hintFor.filter((other) => other !== owner);
-    if (rest.length > 0) this.#replica.setHintFor(key, rest);
+    if (rest.length > 0 || this.#env.unsynced.needsEntry(key)) this.#replica.setHintFor(key, rest);
     else this.#replica.drop(key, this.#env.holds.covers(key));
   }
 

@@ -269,8 +269,21 @@ export class Unsynced implements Serials {
    */
   needsCopy(key: string, acks: readonly NodeId[]): boolean {
     const { env, devices } = this.#parts;
-    if (!this.isOn || devices.by === 'devices' || env.options.join === 'visit' || env.leaves) return false;
+    if (!this.#remembersForKeeper) return false;
     return !env.holds.covers(key) && !acks.some((node) => devices.isWitness(node) || devices.isHere(node));
+  }
+
+  /** For the same reason, an entry with such a write stays here after its owners have taken it over. A held one stays anyway. */
+  needsEntry(key: string): boolean {
+    const { env, replica } = this.#parts;
+    if (!this.#remembersForKeeper || !this.#keys.has(key)) return false;
+    return !env.holds.covers(key) && replica.entryOf(key)?.serial !== undefined;
+  }
+
+  /** Without a keeper, any node that takes a key over is a witness, or a tab of this device. */
+  get #remembersForKeeper(): boolean {
+    const { env, devices } = this.#parts;
+    return this.isOn && devices.by !== 'devices' && !env.options.isVolatile && !env.leaves;
   }
 
   #grow(key: string, seen: Seen, copyOf: NodeId | undefined): UnsyncedKey {

@@ -201,7 +201,7 @@ export function compose(options: NodeOptions) {
     puts,
     bulk,
     importing,
-    receipts: new Receipts({ env, loader, entrance, unsynced, holds, prefixClients }),
+    receipts: new Receipts({ env, loader, entrance, holds, prefixClients }),
     isHidden: () => peers.membership.isHidden(env.self),
   });
   const inspections = new Inspections(env, loads);

@@ -4,9 +4,10 @@ import type { Store, StoreOptions } from '../../api/api.ts';
 import type { KeeperAnswer, KeeperState } from '../../api/ports.ts';
 import { keeperZone } from '../../core/ring/kept.ts';
 import { openStore, openSync } from '../../index.ts';
+import { volatileStorages } from '../../runtime/host.ts';
 import type { MemoryDisk } from '../../testing/memory-storage.ts';
 import { MemoryHub } from '../../testing/memory-transport.ts';
-import { type CartItems, newDisk, open, optionsOn, within } from '../store.fixture.ts';
+import { type CartItems, newDisk, nobody, open, optionsOn, within } from '../store.fixture.ts';
 
 export const stateOf = (store: Store<CartItems>) => openSync(store).snapshot();
 export const keysOf = (store: Store<CartItems>) => [...openSync(store).keys()].sort();
@@ -39,7 +40,17 @@ export class Server {
   }
 
   tab(more: Partial<StoreOptions<CartItems>>, disk: MemoryDisk = newDisk()): Promise<Store<CartItems>> {
+    return this.#open(more, disk, false);
+  }
+
+  /** A node in memory. */
+  script(more: Partial<StoreOptions<CartItems>>): Promise<Store<CartItems>> {
+    return this.#open(more, newDisk(), true);
+  }
+
+  #open(more: Partial<StoreOptions<CartItems>>, disk: MemoryDisk, isVolatile: boolean): Promise<Store<CartItems>> {
     const { ports } = optionsOn(this.hub, disk);
+    if (isVolatile) volatileStorages.add(ports?.storage ?? nobody());
     const state = (): KeeperState => (this.node ? 'kept' : this.hasKeeper ? 'offered' : 'none');
     const ask = async (token: string | undefined): Promise<KeeperAnswer> => {
       this.tokens.push(token);

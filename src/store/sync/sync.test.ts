@@ -185,13 +185,13 @@ describe('with a keeper', () => {
     expect(server.tokens.length).toBe(asked);
   });
 
-  test('[SYNC-3] an import waits for the keeper, also in a tab that stores nothing', async () => {
+  test('[SYNC-3] an import waits for the keeper, also in a script that stores nothing', async () => {
     const elsewhere = await open(new MemoryHub());
     await within(elsewhere.put('cart', ['tea']));
     const copy = await within(elsewhere.getCopy('cart'));
     const server = new Server();
     await server.tab({ keep: true });
-    const script = await server.tab({ keep: true, join: 'visit' });
+    const script = await server.script({ keep: true, join: 'visit' });
     await until(() => stateOf(script).keeper === 'connected');
     await server.stop();
     await within(script.putCopy('cart', copy));
