@@ -176,7 +176,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       input: (id) => this.#lens.input(id),
       siblings: (id) => this.#driver.model.siblingsOf(id),
       set: (id, item) => this.#edit(id, () => setOf(item)),
-      patch: (id, fields, arraysBefore) => this.#edit(id, () => inspectorPatchOf(fields, arraysBefore)),
+      patch: (id, fields) => this.#edit(id, () => inspectorPatchOf(fields)),
       delete: this.delete,
       beforeRead: (prefix) => this.#driver.beforeRead(prefix),
       beforeDelete: () => {

@@ -27,25 +27,51 @@ export function isDeeperThan(value: unknown, levels: number): boolean {
 
 export const compareTexts = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
 
-/** The same text in whatever order objects have their members. */
-export const canonicalOf = (value: unknown): string =>
-  JSON.stringify(value, (_, member: unknown) =>
-    isRecord(member) ? Object.fromEntries(Object.entries(member).sort(([a], [b]) => compareTexts(a, b))) : member,
+/** The value with the members of all its objects in order. */
+function sorted(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(sorted);
+  const members = Object.entries(value);
+  const isReady = members.every(
+    ([name, member], at) => typeof member !== 'object' && (at === 0 || (members[at - 1]?.[0] ?? '') < name),
   );
-
-export function isSameJson(one: unknown, other: unknown): boolean {
-  if (one === other) return true;
-  if (typeof one !== 'object' || typeof other !== 'object') return false;
-  // Sorting the members is slow, and rarely needed.
-  const [text, otherText] = [JSON.stringify(one), JSON.stringify(other)];
-  return text === otherText || (text.length === otherText.length && canonicalOf(one) === canonicalOf(other));
+  if (isReady) return value;
+  return Object.fromEntries(members.sort(([a], [b]) => compareTexts(a, b)).map(([name, each]) => [name, sorted(each)]));
 }
 
-/** The names of the fields that only one of both has, or that have different values. */
-export const differingFields = (one: Fields, other: Fields): string[] =>
-  [...new Set([...Object.keys(one), ...Object.keys(other)])].filter(
-    (name) => !isSameJson(fieldOf(one, name), fieldOf(other, name)),
+/** The same text in whatever order objects have their members. */
+export const canonicalOf = (value: unknown): string => JSON.stringify(sorted(value));
+
+const namesIn = (fields: Fields): string[] => Object.keys(fields).filter((name) => fields[name] !== undefined);
+
+/** Parts that both values share cost no time. */
+function isEqual(one: unknown, other: unknown, isOrdered: boolean): boolean {
+  if (one === other) return true;
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.length === other.length && one.every((element, at) => isEqual(element, other[at], isOrdered));
+  if (!isRecord(one) || !isRecord(other)) return false;
+  const [names, otherNames] = [namesIn(one), namesIn(other)];
+  return (
+    names.length === otherNames.length &&
+    names.every(
+      (name, at) => (!isOrdered || name === otherNames[at]) && isEqual(one[name], fieldOf(other, name), isOrdered),
+    )
   );
+}
+
+export const isSameJson = (one: unknown, other: unknown): boolean => isEqual(one, other, false);
+
+/** Like `isSameJson`, but objects must also have their members in the same order. */
+export const isIdenticalJson = (one: unknown, other: unknown): boolean => isEqual(one, other, true);
+
+/** The names of the fields that only one of both has, or that have different values. */
+export const differingFields = (one: Fields, other: Fields, isSame = isSameJson): string[] =>
+  [...new Set([...Object.keys(one), ...Object.keys(other)])].filter(
+    (name) => !isSame(fieldOf(one, name), fieldOf(other, name)),
+  );
+
+/** The fields that an edit has changed. A new order of a nested object's members is a change ([COLL-32]). */
+export const changedFields = (one: Fields, other: Fields): string[] => differingFields(one, other, isIdenticalJson);
 
 export const checksumText = (value: unknown): string => checksumOf(canonicalOf(value)).toString(36);
 

@@ -4,6 +4,8 @@ export const collectionLimits = {
   items: 50_000,
   /** [COLL-13] An item as JSON. The rest of a value's 1 MiB is for its metadata. */
   itemBytes: 1_000_000,
+  /** [COLL-13] The part of a value that an item with a set may not grow into, so that its other edits have room for their metadata. */
+  setReserveBytes: 8192,
   /** [COLL-13] All items as JSON. Above it, no item may grow. The rest of a prefix watch's 128 MiB is for metadata and siblings. */
   bytes: 100_000_000,
   /** [COLL-13] Fields at the top level of an item. */

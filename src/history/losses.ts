@@ -2,7 +2,7 @@
  * Decides which data a merge has lost. A merging write also makes an edit of its own, so not all that it drops is a loss.
  * Invariant: a sum that was added up, a set's removal and a part that all siblings have are no loss.
  */
-import { type Item, isSet, mergeItems, valuesOf } from '../collection/item/item.ts';
+import { type Item, mergeItems, mergesElements, valuesOf } from '../collection/item/item.ts';
 import { compareStamps, isWeak } from '../collection/item/stamp.ts';
 import { isSameJson } from '../collection/json.ts';
 import { hasEditsOf, inAll, inAny, itemOf, lacking, type Part } from './contents.ts';
@@ -83,6 +83,6 @@ export function conflictsAmong(story: Story, siblings: readonly VersionNode[]): 
 function hasLost(item: Item, name: string, merged: Item): boolean {
   const [own] = item.fields.get(name) ?? [];
   const writes = merged.fields.get(name) ?? [];
-  if (!own || isWeak(own.stamp) || isSet(writes)) return false;
+  if (!own || isWeak(own.stamp) || mergesElements(writes)) return false;
   return writes.slice(1).some(({ stamp }) => compareStamps(stamp, own.stamp) === 0);
 }

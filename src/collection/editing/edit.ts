@@ -3,8 +3,18 @@
  * The invariant: both ways give the same fields, unless the item has a write that the edit's author could not see.
  */
 import { MissingItemError } from '../errors.ts';
+import { keptOf, withElement } from '../item/arrays.ts';
 import { forgetCreation, writeInitial } from '../item/initial-values.ts';
-import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, type Write } from '../item/item.ts';
+import {
+  hasSeen,
+  type Item,
+  incrementField,
+  isSet,
+  noteSeen,
+  seenStampsOf,
+  valuesOf,
+  type Write,
+} from '../item/item.ts';
 import { readItem } from '../item/item-format.ts';
 import {
   confirmedStamp,
@@ -16,8 +26,9 @@ import {
   stampText,
   undoStamp,
 } from '../item/stamp.ts';
-import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, patched } from '../json.ts';
-import { type Author, addElement, removeElement, writeElements, writeField } from './field-writes.ts';
+import { canonicalOf, changedFields, type Fields, fieldOf, isSameJson, patched } from '../json.ts';
+import { changeByHandOf, changedArray, type ElementChange, elementChangeOf } from './element-change.ts';
+import { type Author, addElement, removeElement, valueFor, writeElements, writeField } from './field-writes.ts';
 
 type FieldsEdit =
   | {
@@ -28,8 +39,8 @@ type FieldsEdit =
       /** Fields that `before` has from an edit which has failed since. The set writes them in any case. */
       readonly takenBack?: readonly string[];
     }
-  /** An undefined value removes the field. */
-  | { readonly kind: 'patch'; readonly fields: Fields }
+  /** An undefined value removes the field. `before`: the fields that the tab showed, from which an array's change is told. */
+  | { readonly kind: 'patch'; readonly fields: Fields; readonly before?: Fields | undefined }
   | { readonly kind: 'unset'; readonly field: string };
 
 /** `at`: the index for a new element; default: the end. */
@@ -54,8 +65,8 @@ export type Edit = (
   readonly saw?: readonly string[];
   /** Whether the application could not see the item. The values that a set or a patch replaces then stay as conflicts. */
   readonly isBlind?: boolean;
-  /** Arrays as they were before a patch. Of these fields, it writes only the added and removed elements. */
-  readonly arraysBefore?: Fields;
+  /** Whether a person has edited the item's JSON, so that more changes of an array count as changes of its elements. */
+  readonly isByHand?: boolean;
   /** Whether the edit is an undo or a redo, whose writes are weak. */
   readonly isUndo?: boolean;
 };
@@ -66,7 +77,7 @@ export const needsItem = ({ kind, initial }: Edit): boolean =>
 
 /** The names of the fields that the edit writes. */
 export function writtenBy(edit: Edit): string[] {
-  if (edit.kind === 'set') return differingFields(edit.fields, edit.before ?? {});
+  if (edit.kind === 'set') return changedFields(edit.fields, edit.before ?? {});
   if ('fields' in edit) return Object.keys(edit.fields);
   return 'field' in edit ? [edit.field] : [];
 }
@@ -80,8 +91,24 @@ function changesOf(edit: FieldsEdit, names: string[] | undefined) {
   if (edit.kind === 'patch') return Object.entries(edit.fields);
   if (edit.kind === 'unset') return [[edit.field, undefined] as const];
   const { fields, before, takenBack = [] } = edit;
-  const written = before && names ? differingFields(fields, before) : [...Object.keys(fields), ...(names ?? [])];
+  const written = before && names ? changedFields(fields, before) : [...Object.keys(fields), ...(names ?? [])];
   return [...new Set([...written, ...takenBack])].map((name) => [name, fieldOf(fields, name)] as const);
+}
+
+/** Undefined if the edit writes this value as a whole ([COLL-35]). `isOfSet`: whether the field is known to be a set. */
+export function elementChangeIn(edit: Edit, name: string, isOfSet = false): ElementChange | undefined {
+  if ((edit.kind !== 'set' && edit.kind !== 'patch') || !edit.before || edit.isBlind) return undefined;
+  if (edit.kind === 'set' && edit.takenBack?.includes(name)) return undefined;
+  const [before, after] = [fieldOf(edit.implied ?? {}, name) ?? fieldOf(edit.before, name), fieldOf(edit.fields, name)];
+  return elementChangeOf(before, after) ?? (edit.isByHand ? changeByHandOf(before, after, isOfSet) : undefined);
+}
+
+/** The value that an edit gives a field. It keeps the elements that other tabs have changed since the edit was made. */
+function editedValue(edit: Edit & FieldsEdit, name: string, value: unknown, present: unknown): unknown {
+  const isOvertaken =
+    'before' in edit && Array.isArray(present) && !isSameJson(present, fieldOf(edit.before ?? {}, name));
+  const change = isOvertaken ? elementChangeIn(edit, name) : undefined;
+  return isOvertaken && change ? changedArray(present, change) : value;
 }
 
 const describeField = (id: string, field: string): string =>
@@ -99,11 +126,10 @@ function arrayIn(id: string, field: string, value: unknown = []): unknown[] {
   throw new TypeError(`${describeField(id, field)} is no array, so it has no elements: patch it with an array first`);
 }
 
-function editedArray(array: readonly unknown[], edit: ElementEdit): unknown[] {
-  const distinct = [...new Map(array.map((element) => [canonicalOf(element), element])).values()];
-  const others = distinct.filter((element) => !isSameJson(element, edit.value));
-  if (edit.kind === 'remove') return others;
-  return others.length < distinct.length ? distinct : distinct.toSpliced(edit.at ?? distinct.length, 0, edit.value);
+function editedArray(array: unknown[], edit: ElementEdit): unknown[] {
+  if (edit.kind === 'add') return withElement(array, edit.value, edit.at);
+  const text = canonicalOf(edit.value);
+  return keptOf(array, (other) => other !== text);
 }
 
 /** Undefined stands for no item. Throws a MissingItemError, or a TypeError if the field's type does not fit the edit. */
@@ -121,8 +147,11 @@ export function editedFields(id: string, stored: Fields | undefined, edit: Edit)
     case 'remove':
       if (edit.kind === 'remove' && !Object.hasOwn(fields, edit.field)) return fields;
       return { ...fields, [edit.field]: editedArray(arrayIn(id, edit.field, fieldOf(fields, edit.field)), edit) };
-    default:
-      return patched(fields, Object.fromEntries(changesOf(edit, stored && Object.keys(fields))));
+    default: {
+      const changes = changesOf(edit, stored && Object.keys(fields));
+      const values = changes.map(([name, value]) => [name, editedValue(edit, name, value, fieldOf(fields, name))]);
+      return patched(fields, Object.fromEntries(values));
+    }
   }
 }
 
@@ -158,12 +187,13 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
     case 'increment':
       if (!item.fields.has(edit.field)) writeField(item, edit.field, 0, author);
       numberIn(id, edit.field, valuesOf(item, edit.field)[0]);
+      confirmSeeds(item, { [edit.field]: item.fields.get(edit.field)?.[0]?.value }, 2);
       incrementField(item, edit.field, edit.by, draft.lastStamp);
       break;
     case 'add':
     case 'remove': {
-      const array = arrayIn(id, edit.field, valuesOf(item, edit.field)[0]);
-      if (edit.kind === 'add') addElement(item, edit.field, editedArray(array, edit), edit.value, author);
+      const array = arrayIn(id, edit.field, valueFor(item, edit.field, author));
+      if (edit.kind === 'add') addElement(item, edit.field, array, edit, author);
       else if (item.fields.has(edit.field)) removeElement(item, edit.field, array, edit.value, author);
       break;
     }
@@ -196,8 +226,8 @@ function writeChanges(draft: Draft, edit: Edit & FieldsEdit, editor: Author): vo
   for (const [name, value] of changes) {
     if (deleted) restoreWrites(draft, deleted, name);
     const isRestored = deleted && isSameJson(valuesOf(item, name)[0], value);
-    const before = exists ? fieldOf(edit.arraysBefore ?? {}, name) : undefined;
-    if (Array.isArray(before) && Array.isArray(value)) writeElements(item, name, before, value, editor);
+    const change = exists || edit.initial ? elementChangeIn(edit, name, isSet(item.fields.get(name) ?? [])) : undefined;
+    if (change) writeElements(item, name, change, author, editor.stamp);
     else if (!isRestored) writeField(item, name, value, value === undefined ? author : ofValues);
   }
   if ('fields' in edit && !edit.isUndo)

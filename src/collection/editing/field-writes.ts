@@ -1,9 +1,29 @@
 /** Writes one field of an item. The invariant: a write replaces only the values and tags that its author could see ([COLL-6]). */
+import { keptOf, withElement } from '../item/arrays.ts';
 import { totalOf } from '../item/counter.ts';
-import { type Item, isSet, latestFirst, noteSeen, tagsOf, valuesOf } from '../item/item.ts';
-import { compareStamps, type Stamp, setStamp } from '../item/stamp.ts';
-import { elementsOf, type Tags, tagOf, unionOfTags, wildcardsOf, withoutTags } from '../item/tagged-set.ts';
-import { canonicalOf, isSameJson } from '../json.ts';
+import {
+  baseOfValue,
+  type Item,
+  isSet,
+  latestFirst,
+  noteSeen,
+  sharedBaseOf,
+  tagsOf,
+  valuesOf,
+  withoutBase,
+} from '../item/item.ts';
+import { compareStamps, isSeedEditor, type Stamp, seedOriginStamp, setStamp } from '../item/stamp.ts';
+import {
+  addTag,
+  removeTags,
+  type Tags,
+  unionOfTags,
+  wildcardStampsIn,
+  wildcardsOf,
+  withoutTags,
+} from '../item/tagged-set.ts';
+import { canonicalOf, isIdenticalJson, isSameJson } from '../json.ts';
+import { changedArray, type ElementChange } from './element-change.ts';
 
 export interface Author {
   readonly stamp: Stamp;
@@ -11,13 +31,18 @@ export interface Author {
   saw(stamp: Stamp): boolean;
 }
 
+/** The writes of a field that a write of this author does not replace. */
+const unseenWrites = ({ fields }: Item, name: string, { stamp, saw }: Author) =>
+  (fields.get(name) ?? []).filter((write) => !saw(write.stamp) && compareStamps(write.stamp, stamp) !== 0);
+
 /** Undefined removes the field. If the field has this value and no other, nothing changes, so a concurrent change of it stays. */
-export function writeField(item: Item, name: string, value: unknown, { stamp, saw }: Author): void {
+export function writeField(item: Item, name: string, value: unknown, author: Author): void {
+  const { stamp, saw } = author;
   const values = valuesOf(item, name);
-  if (values.length > 0 && values.every((known) => isSameJson(known, value))) return;
+  if (values.length > 0 && values.every((known) => isIdenticalJson(known, value))) return;
   const isReplaced = (other: Stamp): boolean => saw(other) || compareStamps(other, stamp) === 0;
   const own = value === undefined ? [] : [{ stamp, value, counted: totalOf(item.counters.get(name)) }];
-  const unseen = (item.fields.get(name) ?? []).filter((write) => !isReplaced(write.stamp));
+  const unseen = unseenWrites(item, name, author).map(withoutBase);
   if (isSet(unseen)) item.tags.set(name, unionOfTags([withoutTags(tagsOf(item, name), isReplaced), wildcardsOf(own)]));
   else item.tags.delete(name);
   if (own.length + unseen.length > 0) item.fields.set(name, latestFirst([...own, ...unseen]));
@@ -25,24 +50,63 @@ export function writeField(item: Item, name: string, value: unknown, { stamp, sa
   noteSeen(item, stamp);
 }
 
-/** `array`: the field with the element. The element gets a new tag in any case, so the addition wins against a concurrent removal. */
-export function addElement(item: Item, name: string, array: unknown[], element: unknown, author: Author): void {
-  const tags = unionOfTags([untagged(item, name, element, author), tagOf(element, setStamp(author.stamp))]);
-  writeSet(item, name, array, tags, author.stamp);
+/** The field's value. After an edit of a set in the same put, that is the array which it has written. */
+export function valueFor(item: Item, name: string, { stamp }: Author): unknown {
+  const [write, other] = item.fields.get(name) ?? [];
+  return write && !other && compareStamps(write.stamp, setStamp(stamp)) === 0 ? write.value : valuesOf(item, name)[0];
+}
+
+/** `array`: the field as it is. The element gets a new tag in any case, so the addition wins against a concurrent removal. */
+export function addElement(
+  item: Item,
+  name: string,
+  array: unknown[],
+  { value, at }: { readonly value: unknown; readonly at?: number },
+  author: Author,
+): void {
+  const tags = tagsOf(item, name);
+  addTag(tags, canonicalOf(value), setStamp(author.stamp), author.saw);
+  writeSet(item, name, withElement(array, value, at), tags, author.stamp);
 }
 
 /** `array`: the field as it is. */
 export function removeElement(item: Item, name: string, array: unknown[], element: unknown, author: Author): void {
-  writeSet(item, name, array, untagged(item, name, element, author), author.stamp);
+  const [tags, text] = [tagsOf(item, name), canonicalOf(element)];
+  removeTags(tags, text, author.saw);
+  writeSet(item, name, tags.has(text) ? array : keptOf(array, (other) => other !== text), tags, author.stamp);
 }
 
-/** Adds and removes elements in one write. The others keep their tags, so a concurrent removal of one stays. */
-export function writeElements(item: Item, name: string, before: unknown[], after: unknown[], author: Author): void {
-  const [had, has] = [new Set(before.map(canonicalOf)), new Set(after.map(canonicalOf))];
-  const kept = withoutTags(tagsOf(item, name), (stamp, element) => !has.has(element) && author.saw(stamp));
-  const added = after.filter((element) => !had.has(canonicalOf(element)));
-  const tags = unionOfTags([kept, ...added.map((element) => tagOf(element, setStamp(author.stamp)))]);
-  writeSet(item, name, [...after, ...valuesOf(item, name).flat()], tags, author.stamp);
+/**
+ * Adds and removes elements in one write. The others keep their tags, so a concurrent removal of one stays. If the field has got a whole
+ * value that the author has not seen, the array is written beside it as a whole. `tagStamp` is never weak, so that horizons cover it.
+ */
+export function writeElements(item: Item, name: string, change: ElementChange, author: Author, tagStamp: Stamp): void {
+  const writes = item.fields.get(name) ?? [];
+  const unseen = unseenWrites(item, name, author);
+  const array = valueFor(item, name, author) ?? (change.before.length === 0 ? [] : undefined);
+  const base = sharedBaseOf(writes);
+  const hasTags = isSet(writes) || base !== undefined;
+  const tags = hasTags ? tagsOf(item, name) : wildcardsOf(writes.slice(0, 1));
+  const knowsBase = () => base !== undefined && wildcardStampsIn(tags).every(author.saw);
+  const merges = isSet(writes) || unseen.length === 0 || knowsBase();
+  // Like each write of the same value, it only ends a conflict.
+  const isSame = isIdenticalJson(change.before, change.after);
+  if (!Array.isArray(array) || !merges || (isSame && unseen.length === 0)) {
+    writeField(item, name, change.after, author);
+    return;
+  }
+  if (isSame) return;
+  for (const text of change.removed) removeTags(tags, text, author.saw);
+  for (const text of change.added) addTag(tags, text, isSet(writes) ? setStamp(tagStamp) : tagStamp, author.saw);
+  const value = changedArray(array, change, (text) => tags.has(text));
+  if (isSet(writes)) {
+    writeSet(item, name, value, tags, tagStamp);
+    return;
+  }
+  const merged = { value, counted: 0, base: base ?? baseOfValue(array) };
+  item.fields.set(name, latestFirst([author, ...unseen].map(({ stamp }) => ({ stamp, ...merged }))));
+  item.tags.set(name, tags);
+  noteSeen(item, author.stamp);
 }
 
 /** Makes one write of the concurrent writes of each set, so that the stored field is the array that tabs show. */
@@ -54,14 +118,12 @@ export function joinSets(item: Item, stamp: Stamp): void {
   }
 }
 
-function untagged(item: Item, name: string, element: unknown, { saw }: Author): Tags {
-  const text = canonicalOf(element);
-  return withoutTags(tagsOf(item, name), (stamp, other) => other === text && saw(stamp));
-}
-
-function writeSet(item: Item, name: string, array: unknown, tags: Tags, editStamp: Stamp): void {
+/** Each element of `value` has a tag. */
+function writeSet(item: Item, name: string, value: unknown, tags: Tags, editStamp: Stamp): void {
   const stamp = setStamp(editStamp);
-  item.fields.set(name, [{ stamp, value: elementsOf([{ stamp, value: array }], tags), counted: 0 }]);
+  const seed = item.fields.get(name)?.find((write) => isSeedEditor(write.stamp.editor));
+  if (seed) noteSeen(item, seedOriginStamp(name, seed.value));
+  item.fields.set(name, [{ stamp, value, counted: 0 }]);
   item.tags.set(name, tags);
   noteSeen(item, stamp);
 }

@@ -1,9 +1,10 @@
 /** Checks the arguments of a collection's edits, and copies them: the caller may go on changing its objects. */
 import { checkedCopyOf } from '../../api/codec.ts';
 import { describeValue } from '../../store/validation.ts';
-import { type Fields, isRecord, patched } from '../json.ts';
+import { type Fields, isDeeperThan, isRecord, patched } from '../json.ts';
+import { collectionLimits as limits } from '../limits.ts';
 import type { Edit } from './edit.ts';
-import { checkDepth } from './model.ts';
+import { tooDeep } from './item-limits.ts';
 
 function givenFields(method: string, given: unknown): Fields {
   if (!isRecord(given))
@@ -16,7 +17,7 @@ function givenFields(method: string, given: unknown): Fields {
       `${method}: JSON cannot represent undefined (at ${JSON.stringify(missing)}): leave the field out, or remove it with unset()`,
     );
   const fields = checkedCopyOf(given);
-  checkDepth(fields);
+  if (isDeeperThan(fields, limits.depth)) throw tooDeep();
   return fields;
 }
 
@@ -46,10 +47,10 @@ export function elementEditOf(kind: 'add' | 'remove', field: unknown, value: unk
 export const patchOf = (fields: unknown): Edit => ({ kind: 'patch', fields: givenFields('patch', fields) });
 
 /** Unlike an application's patch, it removes the fields that are undefined. */
-export const inspectorPatchOf = (changes: Fields, arraysBefore: Fields): Edit => ({
+export const inspectorPatchOf = (changes: Fields): Edit => ({
   kind: 'patch',
   fields: { ...changes, ...givenFields('patch', patched({}, changes)) },
-  arraysBefore,
+  isByHand: true,
 });
 
 export const unsetOf = (field: unknown): Edit => ({ kind: 'unset', field: givenName('unset', field) });

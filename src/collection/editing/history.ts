@@ -1,5 +1,5 @@
 /** The steps that undo and redo can take back ([COLL-16]). The invariant: a stack has no empty step, and no edit that has failed. */
-import { isSameJson } from '../json.ts';
+import { changedFields } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import type { Change } from './model.ts';
 
@@ -31,7 +31,8 @@ export class History {
 
   /** Records an edit of the application. */
   edited(step: Step, change: Change): void {
-    if (isSameJson(change.before, change.after)) return;
+    const { before, after } = change;
+    if (before && after ? changedFields(before, after).length === 0 : before === after) return;
     this.#stacks.redo = [];
     this.add('undo', step, change);
   }

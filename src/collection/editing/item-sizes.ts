@@ -1,13 +1,10 @@
 /** The bytes of a collection's items as JSON ([COLL-13]). Items are measured only once the limit may be near, so most lists never are. */
-import { borrowedUtf8Of } from '../../core/basics/utf8.ts';
 import type { Fields } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
+import { bytesOf } from './item-limits.ts';
 
 /** The most bytes of JSON for a character of a stored value: `1e20` has 21 digits. */
 const bytesOfCharacter = 6;
-
-export const bytesOf = (fields: Fields | undefined): number =>
-  fields ? borrowedUtf8Of(JSON.stringify(fields)).length : 0;
 
 export class ItemSizes {
   readonly #items: ReadonlyMap<string, Fields>;

@@ -3,8 +3,7 @@
  * writes of that editor, or has replaced them. `seen` relies on that.
  */
 
-import { utf8Of } from '../../core/basics/utf8.ts';
-import { limits } from '../../core/limits.ts';
+import { ValueTooLargeError } from '../../api/errors.ts';
 import { hasRemoval, horizonOf } from '../item/forgotten-editors.ts';
 import {
   emptyItem,
@@ -15,15 +14,16 @@ import {
   noteSeen,
   seenStampsOf,
   timeAfter,
-  trim,
 } from '../item/item.ts';
 import { readItem, textOf } from '../item/item-format.ts';
 import { tombstone } from '../item/markers.ts';
-import { deviceOf, isAutomatic, isConfirmation, plainEditorOf, type Stamp, seededStamp } from '../item/stamp.ts';
+import { deviceOf, isAutomatic, plainEditorOf, type Stamp, seededStamp } from '../item/stamp.ts';
 import type { Fields } from '../json.ts';
 import { collectionLimits } from '../limits.ts';
+import { boundedTextOf } from './bounded-text.ts';
 import { applyEdit, type Edit, writeSeed } from './edit.ts';
 import { joinSets } from './field-writes.ts';
+import { growingEditsOf } from './item-limits.ts';
 
 export interface Written {
   /** Undefined if the item is deleted after the edits, and needs no tombstone. */
@@ -102,7 +102,8 @@ export class ItemWriter {
     return { text, errors };
   }
 
-  #write(siblings: readonly string[], edits: readonly Edit[], now: number): Written {
+  /** `tooLarge`: the indexes of the edits for which the item has no room. */
+  #write(siblings: readonly string[], edits: readonly Edit[], now: number, tooLarge?: ReadonlySet<number>): Written {
     const [first] = edits;
     if (first?.kind === 'seed' && areSeeds(edits)) return { text: seedTextOf(first.fields), errors: new Map() };
     const found = readItem(siblings);
@@ -122,6 +123,7 @@ export class ItemWriter {
     const errors = new Map<number, unknown>();
     for (const [at, edit] of edits.entries()) {
       try {
+        if (tooLarge?.has(at)) throw setIsFull(this.#id);
         applyEdit(this.#id, draft, edit, { stamp, saw: isCurrent(edit) ? () => true : this.sightOf(edit.saw ?? []) });
       } catch (error) {
         errors.set(at, error);
@@ -129,12 +131,16 @@ export class ItemWriter {
     }
     if (errors.size === edits.length) return { text: undefined, errors };
 
-    this.#last = stamp;
     joinSets(item, stamp);
     // The writes of an undo, and those beside a wrong clock, are earlier than the ones that they replace.
     const mayBeEarlier = edits.some(({ isUndo }) => isUndo) || stamp.time < lastStamp.time;
     if (mayBeEarlier || hasRemoval(before, fieldsOf(item))) item.removedAt = Math.max(item.removedAt, lastStamp.time);
-    const text = boundedTextOf(item, draft.exists ? edits.findLast(({ checked }) => checked)?.checked : undefined);
+    const checked = draft.exists
+      ? edits.findLast((edit, at) => edit.checked && !tooLarge?.has(at))?.checked
+      : undefined;
+    const { text, isFull } = boundedTextOf(item, checked);
+    if (isFull && !tooLarge) return this.#write(siblings, edits, now, growingEditsOf(this.#id, found && before, edits));
+    this.#last = stamp;
     this.#deleted = draft.exists ? undefined : text;
     this.#deletedWrites = draft.deletedWrites;
     if (draft.exists) return { text, errors };
@@ -173,19 +179,7 @@ function seedTextOf(fields: Fields): string {
   return textOf(item);
 }
 
-/** A code unit takes at most three bytes, so most texts need not be encoded to be measured. */
-const fits = (text: string): boolean =>
-  3 * text.length <= limits.valueBytes || utf8Of(text).length <= limits.valueBytes;
-
-/** If the item does not fit into a value, it drops the checked fields and the confirmations of its seeds, and then its conflicts and tags. */
-function boundedTextOf(item: Item, checked: Fields | undefined): string {
-  trim(item, collectionLimits.valuesOfField);
-  const text = textOf(item, checked);
-  if (fits(text)) return text;
-  for (const editor of item.seen.keys()) if (isConfirmation(editor)) item.seen.delete(editor);
-  const shorter = textOf(item);
-  if (fits(shorter)) return shorter;
-  trim(item, 1);
-  item.tags.clear();
-  return textOf(item);
-}
+const setIsFull = (id: string): ValueTooLargeError =>
+  new ValueTooLargeError(
+    `the item ${JSON.stringify(id)} is full: with the metadata that its sets need to merge, it has at most 1 MiB; remove elements, or make items of them`,
+  );

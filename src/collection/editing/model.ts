@@ -8,7 +8,7 @@
  *
  * The invariants: an edit is shown exactly once from `edit` on, unless it fails ([COLL-3]). Only an edit causes a put ([COLL-2]).
  */
-import { OverloadedError, UnknownOutcomeError, ValueTooLargeError } from '../../api/errors.ts';
+import { OverloadedError, UnknownOutcomeError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
 import { Pause } from '../../async/pacing.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
@@ -16,12 +16,13 @@ import { conflictsOf, emptyItem, seenStampsOf } from '../item/item.ts';
 import { isSeedText, readFields, readItem } from '../item/item-format.ts';
 import { isMarker } from '../item/markers.ts';
 import type { Stamp } from '../item/stamp.ts';
-import { differingFields, type Fields, frozen, isDeeperThan, isSameJson, patched } from '../json.ts';
+import { differingFields, type Fields, frozen, isIdenticalJson, isSameJson, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { Backlog } from './backlog.ts';
 import { changesNothing, type Edit, editedFields } from './edit.ts';
 import type { Turn } from './edit-order.ts';
-import { bytesOf, ItemSizes } from './item-sizes.ts';
+import { checkedSizeOf } from './item-limits.ts';
+import { ItemSizes } from './item-sizes.ts';
 import { areSeeds, ItemWriter } from './item-writer.ts';
 import {
   emptyContext,
@@ -195,7 +196,7 @@ export class CollectionModel<Ticket> {
     if (fields === undefined) return undefined;
     if (before === undefined && this.#items.size >= limits.items)
       throw new OverloadedError(`a collection has at most ${limits.items} items: delete some, or use several prefixes`);
-    if (!this.#sizes.admit(id, checkedSizeOf(fields)))
+    if (!this.#sizes.admit(id, checkedSizeOf(before, edit, fields)))
       throw new OverloadedError(
         `a collection has at most ${limits.bytes} bytes of JSON: delete items, or keep large values in plain keys`,
       );
@@ -210,7 +211,7 @@ export class CollectionModel<Ticket> {
   edit(id: string, given: Edit, ticket: Ticket, isPaced = true, turn?: Turn): Change {
     const before = this.#items.get(id);
     const saw = given.saw ?? this.siblingsOf(id);
-    const edit = given.kind === 'set' ? { before: before ?? {}, ...given, saw } : { ...given, saw };
+    const edit = 'fields' in given ? { before: before ?? given.initial ?? {}, ...given, saw } : { ...given, saw };
     const after = frozen(this.preview(id, edit));
     this.#setShown(id, after, false);
     const editing = this.#editingOf(id);
@@ -388,6 +389,7 @@ export class CollectionModel<Ticket> {
       else tickets.push(ticket);
     }
     this.#pending -= errors.size;
+    if (tickets.length === 0) this.#show(id);
     if (tickets.length === 0) return [];
 
     const key = this.#prefix + id;
@@ -422,6 +424,7 @@ export class CollectionModel<Ticket> {
     if (isBlindDelete(put)) flight.stage = 'saved';
     editing.flights.push(flight);
     editing.pause.begin(now);
+    if (errors.size > 0) this.#show(id);
     return [put];
   }
 
@@ -503,7 +506,7 @@ export class CollectionModel<Ticket> {
     else this.#unreadable.delete(id);
     const before = this.#items.get(id);
     if (fields === undefined) this.#items.delete(id);
-    else if (before === undefined || JSON.stringify(before) !== JSON.stringify(fields)) this.#items.set(id, fields);
+    else if (before === undefined || !isIdenticalJson(before, fields)) this.#items.set(id, fields);
   }
 
   #editingOf(id: string): Editing<Ticket> {
@@ -550,21 +553,4 @@ function canOvertake(editing: Editing<unknown>, unsavedMax: number): boolean {
 export function checkPending(pending: number): void {
   if (pending >= limits.pendingEdits)
     throw new OverloadedError(`${limits.pendingEdits} edits of this collection have no receipt yet: await some`);
-}
-
-export function checkDepth(fields: Fields): void {
-  if (isDeeperThan(fields, limits.depth))
-    throw new ValueTooLargeError(`an item has at most ${limits.depth} levels of objects and arrays: flatten it`);
-}
-
-/** Returns the bytes of the item. Throws a ValueTooLargeError above a limit. */
-function checkedSizeOf(fields: Fields): number {
-  const count = Object.keys(fields).length;
-  if (count > limits.fields)
-    throw new ValueTooLargeError(`an item has at most ${limits.fields} fields, not ${count}: make items of them`);
-  checkDepth(fields);
-  const bytes = bytesOf(fields);
-  if (bytes > limits.itemBytes)
-    throw new ValueTooLargeError(`an item has at most ${limits.itemBytes} bytes of JSON, not ${bytes}: split it`);
-  return bytes;
 }

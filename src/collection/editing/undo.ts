@@ -4,12 +4,13 @@
  */
 
 import { totalOf } from '../item/counter.ts';
-import { emptyItem, type Item, seenStampsOf, tagsOf, valuesOf } from '../item/item.ts';
+import { emptyItem, type Item, isSet, mergesElements, seenStampsOf, tagsOf, valuesOf } from '../item/item.ts';
 import { readItem } from '../item/item-format.ts';
 import { isOfSet, isSeedEditor, type Stamp } from '../item/stamp.ts';
-import { stampsIn } from '../item/tagged-set.ts';
-import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, picked } from '../json.ts';
-import type { Edit, ElementEdit } from './edit.ts';
+import { stampsIn, wildcardStampsIn } from '../item/tagged-set.ts';
+import { canonicalOf, changedFields, type Fields, fieldOf, isIdenticalJson, isSameJson } from '../json.ts';
+import { type Edit, type ElementEdit, elementChangeIn } from './edit.ts';
+import { changedArray } from './element-change.ts';
 import type { Change, CollectionModel } from './model.ts';
 
 /** The item at the time of the undo. */
@@ -39,8 +40,12 @@ function inverseIn(present: Present, change: Change): Edit | undefined {
   const { edit, before, saw } = change;
   if (before === undefined && edit.initial) return inverseOfCreation(present, change, edit.initial);
   if (before === undefined && !seenStampsOf(item).some(isNews)) return { kind: 'delete' };
-  if (edit.kind === 'add' || edit.kind === 'remove')
-    return inverseOfElement(present, edit, fieldOf(before ?? {}, edit.field));
+  if (edit.kind === 'add' || edit.kind === 'remove') {
+    const array = fieldOf(before ?? {}, edit.field);
+    // An `add` would bring back only one copy of a repeated element.
+    const isRepeated = Array.isArray(array) && array.filter((each) => isSameJson(each, edit.value)).length > 1;
+    return isRepeated ? inverseOfFields(present, change) : inverseOfElement(present, edit, array);
+  }
   if (edit.kind !== 'increment') return inverseOfFields(present, change);
   const { field, by } = edit;
   const totalBefore = totalOf(readItem(saw)?.counters.get(field));
@@ -63,16 +68,49 @@ function inverseOfCreation(present: Present, change: Change, initial: Fields): E
   return inverseIn({ ...present, isNews: isLater }, { ...change, before: initial, saw: [] });
 }
 
-function inverseOfFields({ fields, item, isNews }: Present, { edit, before, after = {} }: Change): Edit | undefined {
-  const restored = differingFields(before ?? {}, after).flatMap((name) => {
-    const shown = fieldOf(fields, name);
-    // A concurrent value that has lost against the change takes its place. A new item that another tab has edited keeps its fields.
-    const other = (item.fields.get(name) ?? []).findIndex(({ stamp }) => isNews(stamp));
-    const value = other >= 0 ? valuesOf(item, name)[other] : fieldOf(before ?? after, name);
-    return isSameJson(shown, fieldOf(after, name)) && !isSameJson(shown, value) ? [[name, value] as const] : [];
+function inverseOfFields(present: Present, change: Change): Edit | undefined {
+  const { edit, before = {}, after = {} } = change;
+  const inverses = changedFields(before, after).flatMap((name) => {
+    const inverse = inverseOfArray(present, change, name) ?? inverseOfValue(present, change, name);
+    return inverse && !isIdenticalJson(inverse.from, inverse.to) ? [{ name, ...inverse }] : [];
   });
-  const arrays = edit.arraysBefore && { arraysBefore: picked(after, Object.keys(edit.arraysBefore)) };
-  return restored.length > 0 ? { kind: 'patch', fields: Object.fromEntries(restored), ...arrays } : undefined;
+  if (inverses.length === 0) return undefined;
+  const side = (end: 'from' | 'to') => Object.fromEntries(inverses.map((each) => [each.name, each[end]]));
+  return { kind: 'patch', before: side('from'), fields: side('to'), ...(edit.isByHand && { isByHand: true }) };
+}
+
+interface Inverse {
+  readonly from: unknown;
+  readonly to: unknown;
+}
+
+/** Takes back a change of elements, also in an array whose other elements have changed since. */
+function inverseOfArray(
+  { fields, item, isNews }: Present,
+  { edit, before }: Change,
+  name: string,
+): Inverse | undefined {
+  const [from, writes = []] = [fieldOf(fields, name), item.fields.get(name)];
+  const change = before && elementChangeIn(edit, name, isSet(writes));
+  if (!change || !Array.isArray(from) || !mergesElements(writes)) return undefined;
+  const tags = tagsOf(item, name);
+  if (wildcardStampsIn(tags).some(isNews)) return undefined;
+  const inverse = { before: change.after, after: change.before, added: change.removed, removed: change.added };
+  const isKept = (text: string) => !change.added.has(text) || stampsIn([tags.get(text) ?? []]).some(isNews);
+  const to = changedArray(from, inverse, isKept);
+  return { from, to: to.length === 0 && fieldOf(before, name) === undefined ? undefined : to };
+}
+
+function inverseOfValue(
+  { fields, item, isNews }: Present,
+  { before, after = {} }: Change,
+  name: string,
+): Inverse | undefined {
+  const from = fieldOf(fields, name);
+  // A concurrent value that has lost against the change takes its place. A new item that another tab has edited keeps its fields.
+  const other = (item.fields.get(name) ?? []).findIndex(({ stamp }) => isNews(stamp));
+  const to = other >= 0 ? valuesOf(item, name)[other] : fieldOf(before ?? after, name);
+  return isIdenticalJson(from, fieldOf(after, name)) ? { from, to } : undefined;
 }
 
 function inverseOfElement(

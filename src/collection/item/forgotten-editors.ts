@@ -4,8 +4,9 @@
  * A device holds its own writes, so an item that has seen one of them has seen the earlier ones. That is false for two copies of a
  * disk. So a horizon alone drops no write: the item must also have a later write of the field, or a later removal.
  */
-import { canonicalOf, type Fields, fieldOf } from '../json.ts';
+import { type Fields, fieldOf, isSameJson } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
+import { textsOf } from './arrays.ts';
 import { deviceOf } from './stamp.ts';
 
 /** By device, the time of its last forgotten write. */
@@ -28,6 +29,8 @@ export const hasRemoval = (before: Fields, after: Fields): boolean =>
   Object.entries(before).some(([name, value]) => {
     const left = fieldOf(after, name);
     if (left === value || !Array.isArray(value)) return left === undefined;
-    const elements = new Set(Array.isArray(left) ? left.map((element) => canonicalOf(element)) : []);
-    return value.some((element) => !elements.has(canonicalOf(element)));
+    if (!Array.isArray(left)) return left === undefined || value.length > 0;
+    if (value.every((element, at) => isSameJson(element, left[at]))) return false;
+    const elements = new Set(textsOf(left));
+    return textsOf(value).some((text) => !elements.has(text));
   });

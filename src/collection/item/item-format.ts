@@ -6,6 +6,8 @@
  *       "seen": [stamp, …],
  *       "fields": [[name, checksum of the value above, stamp]  or  [name, checksum, [[stamp, counted, value], …]], …],
  *       "sets": [[name, [the tags of each element above, …]], …],
+ *       "longSets": [[name, packed tags: see tag-format.ts], …],
+ *       "arrays": [[name, base, [the stamps of further writes, …], packed tags], …],
  *       "horizons": [stamp with a device as its editor, …], "removedAt": time,
  *       "checked": [[name, value]  or  [name], …]: the fields that differ in what the author's schema has accepted,
  *       "counters", "steps" and "gaps": see counter-format.ts } }
@@ -15,7 +17,6 @@
  */
 import * as v from '../../wire/validation/valibot.ts';
 import {
-  canonicalOf,
   checksumText,
   differingFields,
   type Fields,
@@ -26,6 +27,7 @@ import {
   patched,
 } from '../json.ts';
 import { collectionLimits } from '../limits.ts';
+import { textsOf } from './arrays.ts';
 import { totalOf } from './counter.ts';
 import { countersIn, countersSchema, stampSchema, storedCounters, sumSchema, timeSchema } from './counter-format.ts';
 import { createdAt, keepFirstCreation } from './initial-values.ts';
@@ -37,12 +39,14 @@ import {
   mergeItems,
   noteSeen,
   noteShown,
+  sharedBaseOf,
   timeAfter,
   type Write,
 } from './item.ts';
 import { tombstone } from './markers.ts';
-import { isSeedEditor, type Stamp, seededStamp, stampIn, stampPattern, stampText } from './stamp.ts';
-import { stampsIn, stampTextOf } from './tagged-set.ts';
+import { isSeedEditor, type Stamp, seededStamp, stampIn, stampText } from './stamp.ts';
+import { type PackedTags, packed, packedTagsSchema, unpacked } from './tag-format.ts';
+import { stampsIn } from './tagged-set.ts';
 import { keepIncrementsApart } from './unrelated-items.ts';
 
 const metadataName = '$tabring';
@@ -51,22 +55,23 @@ const formatVersion = 1;
 const metadataDepth = 5;
 /** A text of up to this length cannot be deep enough to overflow a stack, so a tab that loads a collection does not measure it. */
 const shortTextLength = 1000;
+/** A set of up to so many elements has plain tags. */
+const shortSetLength = 32;
 
 /** A field with the name of the metadata is stored with one more `$`, and so is each name that it could then be taken for. */
 const escaped = (name: string): string => (/^\$+tabring$/.test(name) ? `$${name}` : name);
 const unescaped = (name: string): string => (/^\$\$+tabring$/.test(name) ? name.slice(1) : name);
 
-const tagSchema = v.pipe(
-  v.string(),
-  v.check((tag) => stampPattern.test(stampTextOf(tag))),
-);
+const setsSchema = v.optional(v.array(v.strictTuple([v.string(), packedTagsSchema])));
 const writeSchema = v.strictTuple([stampSchema, sumSchema, v.unknown()]);
 const checkedSchema = v.array(v.union([v.strictTuple([v.string()]), v.strictTuple([v.string(), v.unknown()])]));
 const metadataSchema = v.object({
   v: v.literal(formatVersion),
   seen: v.array(stampSchema),
   fields: v.array(v.strictTuple([v.string(), v.string(), v.union([stampSchema, v.array(writeSchema)])])),
-  sets: v.optional(v.array(v.strictTuple([v.string(), v.array(v.array(tagSchema))]))),
+  sets: setsSchema,
+  longSets: setsSchema,
+  arrays: v.optional(v.array(v.strictTuple([v.string(), v.string(), v.array(stampSchema), packedTagsSchema]))),
   horizons: v.optional(v.array(stampSchema)),
   removedAt: v.optional(timeSchema),
   checked: v.optional(checkedSchema),
@@ -84,7 +89,7 @@ export function textOf(item: Item, checked?: Fields): string {
     fields: fields.map(([name, value]) => [name, checksumText(value), storedWrites(item, name, value)]),
     ...storedCounters(item.counters),
   };
-  if (item.tags.size > 0) metadata.sets = fields.flatMap(([name, value]) => storedTags(item, name, value));
+  for (const [name, value] of fields) storeTags(metadata, item, name, value);
   if (item.horizons.size > 0)
     metadata.horizons = Array.from(item.horizons, ([editor, time]) => stampText({ editor, time }));
   if (item.removedAt > 0) metadata.removedAt = item.removedAt;
@@ -100,15 +105,21 @@ export function textOf(item: Item, checked?: Fields): string {
 function storedWrites({ fields, counters }: Item, name: string, topValue: unknown): Metadata['fields'][number][2] {
   const writes = fields.get(name) ?? [];
   const [only] = writes;
+  if (only?.base !== undefined) return stampText(only.stamp);
   if (only && writes.length === 1 && !counters.has(name) && isSameJson(only.value, topValue))
     return stampText(only.stamp);
   return writes.map(({ stamp, counted, value }) => [stampText(stamp), counted, value]);
 }
 
-function storedTags(item: Item, name: string, value: unknown): NonNullable<Metadata['sets']> {
-  const tags = item.tags.get(name);
-  if (tags === undefined || !Array.isArray(value)) return [];
-  return [[name, value.map((element) => [...(tags.get(canonicalOf(element)) ?? [])])]];
+function storeTags(metadata: Metadata, item: Item, name: string, value: unknown): void {
+  const [tags, writes = []] = [item.tags.get(name), item.fields.get(name)];
+  if (tags === undefined || !Array.isArray(value)) return;
+  const lists = textsOf(value).map((text) => tags.get(text) ?? []);
+  const base = sharedBaseOf(writes);
+  const further = writes.slice(1).map(({ stamp }) => stampText(stamp));
+  if (base !== undefined) metadata.arrays = [...(metadata.arrays ?? []), [name, base, further, packed(lists)]];
+  else if (lists.length > shortSetLength) metadata.longSets = [...(metadata.longSets ?? []), [name, packed(lists)]];
+  else metadata.sets = [...(metadata.sets ?? []), [name, lists]];
 }
 
 interface Sibling {
@@ -227,6 +238,8 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
     seen = [],
     fields: stored = [],
     sets = [],
+    longSets = [],
+    arrays = [],
     horizons = [],
     removedAt = 0,
     ...counters
@@ -246,15 +259,27 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
     for (const { stamp } of writes) noteSeen(item, stamp);
     if (writes.length === 0) foreign.push([name, value]);
   }
-  for (const [name, tags] of sets) readTags(item, name, fieldOf(fields, name), tags);
+  for (const [name, tags] of [...sets, ...longSets]) readTags(item, name, fieldOf(fields, name), tags);
+  for (const [name, base, further, tags] of arrays) {
+    const [write] = item.fields.get(name) ?? [];
+    if (!write || !readTags(item, name, write.value, tags)) continue;
+    const stamps = [write.stamp, ...further.map(stampIn)];
+    item.fields.set(
+      name,
+      stamps.map((stamp) => ({ stamp, value: write.value, counted: 0, base })),
+    );
+  }
   return { item, foreign };
 }
 
-/** Tags that do not fit the array are ignored. */
-function readTags(item: Item, name: string, array: unknown, tags: readonly string[][]): void {
-  if (!item.fields.get(name)?.length || !Array.isArray(array) || !array.every((_, at) => tags[at]?.length)) return;
-  item.tags.set(name, new Map(array.map((element, at) => [canonicalOf(element), tags[at] ?? []])));
-  for (const stamp of stampsIn(tags)) noteSeen(item, stamp);
+/** Returns whether the tags fit the array. Others are ignored. */
+function readTags(item: Item, name: string, array: unknown, stored: unknown): boolean {
+  if (!item.fields.get(name)?.length || !Array.isArray(array)) return false;
+  const lists = unpacked(stored as PackedTags, array.length);
+  if (lists === undefined) return false;
+  item.tags.set(name, new Map(textsOf(array).map((text, at) => [text, lists[at] ?? []])));
+  for (const stamp of stampsIn(lists)) noteSeen(item, stamp);
+  return true;
 }
 
 function writesIn(stored: Metadata['fields'][number][2], topValue: unknown): Write[] {

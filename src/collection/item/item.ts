@@ -6,7 +6,7 @@
  * forgotten-editors.ts.
  */
 
-import { canonicalOf, compareTexts, type Fields, isSameJson } from '../json.ts';
+import { canonicalOf, checksumText, compareTexts, type Fields, isSameJson } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { type Counter, incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
 import { advanceHorizon, forgetOldDevices, type Horizons, horizonOf } from './forgotten-editors.ts';
@@ -16,6 +16,7 @@ import {
   deviceOf,
   isOfSet,
   isSeedEditor,
+  isSeedOrigin,
   isWeak,
   type Stamp,
   stampText,
@@ -32,6 +33,11 @@ export interface Write {
    * so its own sum of fractions may round differently, and cross a bound of the schema ([COLL-19]).
    */
   readonly shown?: { readonly number: number; readonly total: number };
+  /**
+   * Set if a set or a patch has only added or removed elements ([COLL-35]): it names the whole array that these changes began with.
+   * All writes of a field have the same base and the same merged value, or none has a base.
+   */
+  readonly base?: string;
 }
 
 export interface Item {
@@ -40,7 +46,7 @@ export interface Item {
   /** The concurrent writes of each field, at least one. The first is the latest, which all tabs choose. */
   readonly fields: Map<string, readonly Write[]>;
   readonly counters: Map<string, Counter>;
-  /** Only of sets, and not of each: see `tagsOf`. */
+  /** Only of sets and of arrays with a base, and not of each: see `tagsOf`. */
   readonly tags: Map<string, Tags>;
   readonly horizons: Horizons;
   /** The time of the last put that has removed a value and left no later write in its place; 0 if there was none. */
@@ -75,6 +81,17 @@ export const latestFirst = (writes: readonly Write[]): Write[] =>
 /** Whether the arrays among these writes of a field merge. */
 export const isSet = (writes: readonly Write[]): boolean => writes.some(({ stamp }) => isOfSet(stamp));
 
+/** By content, so that two tabs which have each created an empty array have the same base. */
+export const baseOfValue = checksumText;
+
+export const sharedBaseOf = ([write]: readonly Write[]): string | undefined => write?.base;
+
+export const withoutBase = ({ base: _, ...write }: Write): Write => write;
+
+/** Whether concurrent changes of the elements all apply. */
+export const mergesElements = (writes: readonly Write[]): boolean =>
+  isSet(writes) || sharedBaseOf(writes) !== undefined;
+
 export const tagsOf = ({ tags, fields }: Item, name: string): Tags =>
   tags.get(name) ?? wildcardsOf(fields.get(name) ?? []);
 
@@ -99,15 +116,53 @@ export function mergeItems(items: readonly Item[]): Item {
     merged.counters.set(name, mergeCounters(items.flatMap(({ counters }) => counters.get(name) ?? [])));
   for (const name of new Set(items.flatMap(({ fields }) => [...fields.keys()]))) {
     const writes = mergeWrites(items, name, merged);
-    if (writes.length > 0) merged.fields.set(name, writes);
-    if (!isSet(writes)) continue;
-    const sides = items.map((item) => ({
-      tags: tagsOf(item, name),
-      hasSeen: (stamp: Stamp) => hasReplaced(item, stamp),
-    }));
-    merged.tags.set(name, mergeTags(sides));
+    if (writes.length === 0) continue;
+    merged.fields.set(name, writes.map(withoutBase));
+    if (isSet(writes)) merged.tags.set(name, mergedTagsOf(withoutReplacedSeeds(items, name, writes), name));
+    else mergeChangesOfElements(items, name, writes, merged);
   }
   return merged;
+}
+
+function mergedTagsOf(items: readonly Item[], name: string): Tags {
+  const originsOf = ({ seen }: Item) => [...seen.keys()].filter((editor) => isSeedOrigin(editor, name));
+  const origins = new Set(items.length > 1 ? items.flatMap(originsOf) : []);
+  const sides = items.map((item) => {
+    const { length } = origins.size > 1 ? originsOf(item) : [];
+    const lacksSeed = length > 0 && length < origins.size;
+    const hasSeen = (stamp: Stamp) => !(lacksSeed && isSeedEditor(stamp.editor)) && hasReplaced(item, stamp);
+    return { tags: tagsOf(item, name), hasSeen };
+  });
+  return mergeTags(sides);
+}
+
+/** All seeds of a field have one stamp, so a seed with other elements would seem to have removed those of the set ([COLL-14]). */
+function withoutReplacedSeeds(items: readonly Item[], name: string, merged: readonly Write[]): readonly Item[] {
+  const isSeed = ({ stamp }: Write): boolean => isSeedEditor(stamp.editor);
+  return merged.some(isSeed) ? items : items.filter(({ fields }) => !fields.get(name)?.every(isSeed));
+}
+
+/** Arrays merge only if they began with the same value. Else they stay whole values, so that parts of two values never mix ([COLL-35]). */
+function mergeChangesOfElements(items: readonly Item[], name: string, writes: readonly Write[], merged: Item): void {
+  if (!items.some(({ fields }) => sharedBaseOf(fields.get(name) ?? []) !== undefined)) return;
+  const stamps = new Set(writes.map(({ stamp }) => stampText(stamp)));
+  const writesOf = ({ fields }: Item) => (fields.get(name) ?? []).filter(({ stamp }) => stamps.has(stampText(stamp)));
+  const sides = items.filter((item) => writesOf(item).length > 0);
+  const arrays = sides.flatMap(writesOf);
+  const base = arrays.find((write) => write.base !== undefined)?.base;
+  if (base === undefined || arrays.some((write) => (write.base ?? baseOfValue(write.value)) !== base)) return;
+  const tags = mergedTagsOf(sides, name);
+  // A merge keeps the stamps of its writes, so two siblings may have different values under one stamp.
+  const latest = arrays.sort(
+    (one, other) =>
+      compareStamps(other.stamp, one.stamp) || compareTexts(canonicalOf(one.value), canonicalOf(other.value)),
+  );
+  const value = elementsOf(latest, tags);
+  merged.fields.set(
+    name,
+    writes.map(({ stamp }) => ({ stamp, value, counted: 0, base })),
+  );
+  merged.tags.set(name, tags);
 }
 
 function mergeWrites(items: readonly Item[], name: string, { counters, seen }: Item): Write[] {

@@ -51,6 +51,13 @@ export const confirmedStamp = (field: string, value: unknown, time: 1 | 2 = 1): 
   time,
   editor: `!!${checksumText([field, value])}`,
 });
+/** An item has seen this stamp if a set has begun as this seeded array. Sets that began differently remove none of each other's seeded elements. */
+export const seedOriginStamp = (field: string, array: unknown): Stamp => ({
+  time: 1,
+  editor: `${seedStamp(field).editor}:${checksumText(array)}`,
+});
+export const isSeedOrigin = (editor: string, field: string): boolean =>
+  isSeedEditor(editor) && editor.startsWith(`${seedStamp(field).editor}:`);
 export const isConfirmation = (editor: string): boolean => editor.startsWith('!!');
 export const isSeedEditor = (editor: string): boolean => editor.startsWith('!');
 

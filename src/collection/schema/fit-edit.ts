@@ -1,11 +1,23 @@
 /** Fits an edit to the schema. The invariant: the edited item is valid, and each tab with this schema reads it alike ([COLL-19]). */
 
 import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
+import { elementChangeOf } from '../editing/element-change.ts';
 import { InvalidItemError } from '../errors.ts';
-import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from '../json.ts';
+import {
+  changedFields,
+  differingFields,
+  type Fields,
+  fieldOf,
+  isIdenticalJson,
+  isRecord,
+  isSameJson,
+  omitted,
+  patched,
+  picked,
+} from '../json.ts';
 import { withDefaults } from './defaults.ts';
 import { withHidden, withUnseen } from './hidden-fields.ts';
-import { isSameOutput } from './same-output.ts';
+import { isIdenticalOutput, isSameOutput } from './same-output.ts';
 import { type Checking, readsAs } from './schema.ts';
 
 export interface Fitted {
@@ -27,7 +39,39 @@ export function* fitEdit(id: string, given: Edit, current: Fields | undefined, o
     if ('fields' in edit) fields = yield* withHidden(fields, item, current, shown);
     if (edit.kind !== 'set' && isSameOutput(item, shown)) yield* checkEffect(id, edit, fields, current, shown);
   }
-  return { edit: giving(edit, edited, fields, current ?? {}), fields, item };
+  const fitted = { edit: giving(edit, edited, fields, current ?? {}), fields, item };
+  return current && isRecord(output) ? withImpliedDefaults(fitted, edited, current, shown) : fitted;
+}
+
+/**
+ * Tells what the user has changed by a set or a patch from what the schema has filled in. A default is stored as a weak write, and
+ * alone it makes no put ([COLL-32]). `given`: the edited fields without defaults.
+ */
+function withImpliedDefaults(fitted: Fitted, given: Fields, current: Fields, shown: Fields): Fitted {
+  const { edit, fields, item } = fitted;
+  if (edit.kind !== 'set' && edit.kind !== 'patch') return fitted;
+  const isDefault = (name: string): boolean =>
+    isIdenticalJson(fieldOf(given, name), fieldOf(current, name)) ||
+    [given, Object(item)].every((each) => isIdenticalOutput(fieldOf(each, name), fieldOf(shown, name)));
+  const changed = changedFields(fields, current);
+  const defaults =
+    edit.kind === 'set'
+      ? picked(
+          fields,
+          changed.filter((name) => Object.hasOwn(shown, name) && isDefault(name)),
+        )
+      : {};
+  if (edit.kind === 'set' && changed.every((name) => Object.hasOwn(defaults, name)))
+    return { edit: { ...edit, fields: current }, fields: current, item: shown };
+  // The elements of an array that only a default gives are changed from that default.
+  const arrays = changed.filter((name) => !Object.hasOwn(current, name) && Array.isArray(fieldOf(shown, name)));
+  const starts = picked(
+    shown,
+    arrays.filter((name) => elementChangeOf(fieldOf(shown, name), fieldOf(fields, name))),
+  );
+  const filled: Fields = { ...JSON.parse(JSON.stringify(starts)), ...defaults };
+  if (Object.keys(filled).length === 0) return fitted;
+  return { ...fitted, edit: { ...edit, before: { ...current, ...filled }, implied: { ...filled, ...edit.implied } } };
 }
 
 /** The application has made the edit for the schema's output. Returns the edit for its input. */
@@ -44,6 +88,7 @@ function* aimed(edit: Edit, current: Fields | undefined, output: unknown): Check
     edit.kind === 'increment' ||
     !Array.isArray(stored) ||
     !Array.isArray(shown) ||
+    stored === shown ||
     (isSameOutput(stored, shown) && !isRecord(edit.value))
   )
     return edit;
@@ -79,21 +124,19 @@ function* checkEffect(id: string, edit: Edit, fields: Fields, current: Fields, s
     throw refusal(changed, 'the schema ignores this value, so the edit would have no effect');
 }
 
+const writing = (edit: Edit, fields: Fields): Fields =>
+  Object.fromEntries(writtenBy(edit).map((name) => [name, fieldOf(fields, name)]));
+
 /** The edit, changed so that it gives `fields` in place of `edited`. */
 function giving(edit: Edit, edited: Fields, fields: Fields, current: Fields): Edit {
   if (edit.kind === 'set') return { ...edit, fields, before: current };
   if (edit.kind === 'seed') return { ...edit, fields };
   const changed = differingFields(edited, fields);
-  if (changed.length === 0) return edit;
-  const written = writtenBy(edit);
-  const implied = { ...edit.implied, ...omitted(picked(fields, changed), written) };
+  if (changed.length === 0)
+    return edit.kind === 'patch' ? { ...edit, fields: writing(edit, fields), before: current } : edit;
+  const implied = { ...edit.implied, ...omitted(picked(fields, changed), writtenBy(edit)) };
   if (edit.kind === 'patch' || edit.kind === 'unset')
-    return {
-      ...edit,
-      kind: 'patch',
-      fields: Object.fromEntries(written.map((name) => [name, fieldOf(fields, name)])),
-      implied,
-    };
+    return { ...edit, kind: 'patch', fields: writing(edit, fields), before: current, implied };
   if (edit.kind !== 'add') return { ...edit, implied };
   const [plain, filled] = [fieldOf(edited, edit.field), fieldOf(fields, edit.field)];
   if (!Array.isArray(plain) || !Array.isArray(filled)) return { ...edit, implied };

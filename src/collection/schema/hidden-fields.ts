@@ -1,15 +1,15 @@
 /** Keeps the stored values that a page's schema hides, so that an older page does not erase the fields of a newer one ([COLL-20]). */
-import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched } from '../json.ts';
-import { isSameOutput } from './same-output.ts';
+import { changedFields, type Fields, fieldOf, isIdenticalJson, isRecord, omitted, patched } from '../json.ts';
+import { isIdenticalOutput, isSameOutput } from './same-output.ts';
 import { type Checking, readsAs } from './schema.ts';
 
 /** The edited fields, with all of `stored` that changes nothing in their output `item`. `shown`: the output for `stored`. */
 export function* withHidden(edited: Fields, item: unknown, stored: Fields, shown: Fields): Checking<Fields> {
   let fields = edited;
-  for (const name of differingFields(edited, stored)) {
+  for (const name of changedFields(edited, stored)) {
     const [given, old, seen] = [edited, stored, shown].map((each) => fieldOf(each, name));
     const kept = patched(fields, { [name]: restored(given, old, seen) });
-    if (!isSameJson(fieldOf(kept, name), given) && (yield* readsAs(kept, item))) fields = kept;
+    if (!isIdenticalJson(fieldOf(kept, name), given) && (yield* readsAs(kept, item))) fields = kept;
   }
   return fields;
 }
@@ -25,8 +25,8 @@ export function* withUnseen(given: Fields, stored: Fields): Checking<Fields> {
 }
 
 function restored(given: unknown, stored: unknown, shown: unknown): unknown {
-  if (isSameOutput(stored, shown)) return given;
-  if (isSameOutput(given, shown)) return stored;
+  if (isIdenticalOutput(stored, shown)) return given;
+  if (isIdenticalOutput(given, shown)) return stored;
   if (isRecord(given) && isRecord(stored) && isRecord(shown)) {
     const members = Object.entries(stored).map(([name, old]) => [
       name,
@@ -46,6 +46,8 @@ function restored(given: unknown, stored: unknown, shown: unknown): unknown {
 function originOf(given: readonly unknown[], at: number, shown: readonly unknown[]): number {
   const element = given[at];
   if (isSameOutput(element, shown[at])) return at;
+  const fromEnd = at + shown.length - given.length;
+  if (isSameOutput(element, shown[fromEnd])) return fromEnd;
   const id = isRecord(element) ? element.id : undefined;
   if (id !== undefined) return shown.findIndex((other) => isRecord(other) && other.id === id);
   const equal = shown.findIndex((other) => isSameOutput(element, other));

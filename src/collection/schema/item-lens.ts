@@ -6,6 +6,7 @@
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
+import { isWithinLimits } from '../editing/item-limits.ts';
 import type { CollectionModel } from '../editing/model.ts';
 import { InvalidItemError, MissingItemError } from '../errors.ts';
 import { type Item, isSet } from '../item/item.ts';
@@ -158,6 +159,9 @@ export class ItemLens<T> {
     let edit: Edit = { ...fitted.edit, saw };
     if (stored && read?.upgrade && this.#needsUpgrade(id, stored, edit, read.fields, fitted.fields))
       edit = { ...edit, implied: { ...read.upgrade.implied(shown), ...edit.implied } };
+    // The fields that only older pages use must not take the room of the item itself ([COLL-13]).
+    if (read?.upgrade && writtenBy(edit).length > 0 && !isWithinLimits(editedFields(id, stored, edit) ?? {}))
+      edit = { ...edit, implied: { ...read.upgrade.impliedAlone(), ...fitted.edit.implied } };
     if (this.#migrate && 'fields' in edit) {
       const edited = editedFields(id, stored, edit) ?? {};
       checkKept(id, picked(fitted.fields, writtenBy(edit)), this.#inputOf(id, edited, edit));

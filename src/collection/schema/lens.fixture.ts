@@ -36,8 +36,9 @@ export class Page extends Tab {
     return this.#lens.conflicts(id);
   }
 
-  plan(edit: Edit) {
-    return atOnce(this.#lens.plan(id, edit, this.listed));
+  /** `shown`: the item that the application has. It differs from each reading if a default is random. */
+  plan(edit: Edit, shown = this.listed) {
+    return atOnce(this.#lens.plan(id, edit, shown));
   }
 
   /** Makes the edits as the application does, each in a put of its own. */

@@ -10,9 +10,10 @@
  * the record, so an older page has changed it. The reader upgrades both old states, and applies their difference, `title` from 'tea' to
  * 'gin': a three-way merge. A counter or a set keeps both changes: if it was 10, a new page adds 1 and an old page adds 5, a new page reads 16.
  *
- * The invariant: reading depends only on the stored item, and old fields are never removed.
+ * The invariant: reading depends only on the stored item, and old fields are removed only if the item has no room for them.
  */
 import * as v from '../../wire/validation/valibot.ts';
+import { elementChangeOf } from '../editing/element-change.ts';
 import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from '../json.ts';
 
 /** The field that has the records, oldest first. */
@@ -75,7 +76,8 @@ export class Upgrade {
       const own = fieldOf(this.fields, name);
       const isEdited = !isSameJson(own, from);
       this.isEditedByBoth ||= isEdited;
-      const merged = isEdited && merges(name) ? withChange(own, from, to) : undefined;
+      const areOfElements = () => [own, to].every((value) => from !== undefined && elementChangeOf(from, value));
+      const merged = isEdited && (areOfElements() || merges(name)) ? withChange(own, from, to) : undefined;
       if (isEdited && merged === undefined) this.#overruled.set(name, own);
       this.fields = patched(this.fields, { [name]: merged ?? to });
     }
@@ -116,6 +118,15 @@ export class Upgrade {
       ...this.fields,
       ...(records.length > 0 && { [recordsName]: records }),
     };
+    return this.#changesTo(wanted);
+  }
+
+  /** The changes that store the item as if this version had created it, without old fields and records. */
+  impliedAlone(): Fields {
+    return this.#changesTo(this.fields);
+  }
+
+  #changesTo(wanted: Fields): Fields {
     return Object.fromEntries(differingFields(wanted, this.#stored).map((name) => [name, fieldOf(wanted, name)]));
   }
 

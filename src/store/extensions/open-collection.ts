@@ -22,8 +22,8 @@ export interface OpenCollection {
   /** The stored value of each version, with its metadata. */
   siblings(id: string): readonly string[];
   set(id: string, item: Fields): Promise<unknown>;
-  /** An undefined value removes its field. Of the fields in `arraysBefore`, it writes only the added and removed elements. */
-  patch(id: string, fields: Fields, arraysBefore: Fields): Promise<unknown>;
+  /** Writes what a person has changed in the item's JSON. An undefined value removes its field. */
+  patch(id: string, fields: Fields): Promise<unknown>;
   delete(id: string): Promise<unknown>;
   /** The store is about to read keys with this prefix, and must not overtake the backlog ([COLL-3]). */
   beforeRead(prefix: string): void;

@@ -1,6 +1,6 @@
 /** Says who has written a field, and why its value has won. Invariant: only the clocks of stored versions make writes concurrent. */
 
-import { hasSeen, type Item, isSet, valuesOf } from '../../../src/collection/item/item.ts';
+import { hasSeen, type Item, mergesElements, valuesOf } from '../../../src/collection/item/item.ts';
 import { readItem } from '../../../src/collection/item/item-format.ts';
 import {
   deviceOf,
@@ -118,7 +118,8 @@ export function historyOf(item: MergedItem, name: string, authors: Authors): Fie
     return { writes, rule: sentenceOf(`${named([winner])} won over ${named(losers)}: ${relation}, and ${reason}`) };
   }
   const isShared = writes.length > 1;
-  if (isSet(stored)) return { writes: [], rule: isShared ? `${setRule} It merges ${named(writes)}.` : setRule };
+  if (mergesElements(stored))
+    return { writes: [], rule: isShared ? `${setRule} It merges ${named(writes)}.` : setRule };
   const isNumber = typeof values[0] === 'number';
   const isCounter = isNumber && item.counters.has(name);
   if (!isShared) return isCounter ? { writes: [], rule: counterRule } : { writes, rule: '' };

@@ -1,0 +1,68 @@
+/** The limits of one item ([COLL-13]). The invariant: an edit that makes an item no larger is taken, however large the item is. */
+import { ValueTooLargeError } from '../../api/errors.ts';
+import { borrowedUtf8Of } from '../../core/basics/utf8.ts';
+import { type Fields, fieldOf, isDeeperThan, patched } from '../json.ts';
+import { collectionLimits as limits } from '../limits.ts';
+import { type Edit, editedFields } from './edit.ts';
+
+const measured = new WeakMap<Fields, number>();
+
+const bytesOfJson = (value: unknown): number => borrowedUtf8Of(JSON.stringify(value)).length;
+
+export const bytesOf = (fields: Fields | undefined): number =>
+  fields ? (measured.get(fields) ?? bytesOfJson(fields)) : 0;
+
+const countOf = (fields: Fields | undefined): number => Object.keys(fields ?? {}).length;
+
+export const tooDeep = (): ValueTooLargeError =>
+  new ValueTooLargeError(`an item has at most ${limits.depth} levels of objects and arrays: flatten it`);
+
+export const tooLarge = (bytes: number | string): ValueTooLargeError =>
+  new ValueTooLargeError(`an item has at most ${limits.itemBytes} bytes of JSON, not ${bytes}: split it`);
+
+export const isWithinLimits = (fields: Fields): boolean =>
+  countOf(fields) <= limits.fields && !isDeeperThan(fields, limits.depth) && bytesOf(fields) <= limits.itemBytes;
+
+/** Returns the bytes of the item after the edit. Throws a ValueTooLargeError if the edit makes it grow above a limit. */
+export function checkedSizeOf(before: Fields | undefined, edit: Edit, after: Fields): number {
+  // Values that the item showed already are no growth.
+  const grows = (sizeOf: (fields: Fields | undefined) => number): boolean =>
+    sizeOf(after) > Math.max(sizeOf(before), sizeOf(before && patched(before, edit.implied ?? {})));
+  const count = countOf(after);
+  if (count > limits.fields && grows(countOf))
+    throw new ValueTooLargeError(`an item has at most ${limits.fields} fields, not ${count}: make items of them`);
+  if (isDeeperThan(writtenValuesOf(edit), limits.depth) && grows((fields) => +isDeeperThan(fields, limits.depth)))
+    throw tooDeep();
+  const bytes = bytesAfterElement(before, edit, after) ?? bytesOfJson(after);
+  measured.set(after, bytes);
+  if (bytes > limits.itemBytes && grows(bytesOf)) throw tooLarge(bytes);
+  return bytes;
+}
+
+/** The indexes of the edits that make the item larger, if only the others apply. An `add` does so by its tag in any case. */
+export function growingEditsOf(id: string, before: Fields | undefined, edits: readonly Edit[]): Set<number> {
+  const growing = new Set<number>();
+  let fields = before;
+  for (const [at, edit] of edits.entries()) {
+    try {
+      const after = edit.kind === 'add' ? undefined : editedFields(id, fields, edit);
+      if (edit.kind === 'add' || bytesOf(after) > bytesOf(fields)) growing.add(at);
+      else fields = after;
+    } catch {
+      // The edit is refused by its own error.
+    }
+  }
+  return growing;
+}
+
+/** At the depth that they have in the item. */
+const writtenValuesOf = (edit: Edit): unknown =>
+  edit.kind === 'add' ? [[edit.value]] : 'fields' in edit && edit.fields;
+
+/** Spares a loop of `add` or `remove` the measuring of all other elements. Undefined for other edits. */
+function bytesAfterElement(before: Fields | undefined, edit: Edit, after: Fields): number | undefined {
+  if ((edit.kind !== 'add' && edit.kind !== 'remove') || edit.implied || before === undefined) return undefined;
+  const [had, has] = [fieldOf(before, edit.field), fieldOf(after, edit.field)];
+  if (!Array.isArray(had) || !Array.isArray(has) || had.length === 0 || has.length === 0) return undefined;
+  return bytesOf(before) + (has.length - had.length) * (bytesOfJson(edit.value) + ','.length);
+}

@@ -1,0 +1,106 @@
+/** A write changes only what its user has changed, and an item stays editable. */
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import type { Fields } from '../json.ts';
+import { Page } from '../schema/lens.fixture.ts';
+import { changesNothing } from './edit.ts';
+import { add, id, increment, meet, patch, remove, seed, set, Tab, tabsWith, unset } from './model.fixture.ts';
+
+test.each([
+  [500, 100],
+  [100, 500],
+])('[COLL-14] a set of another field leaves a counter and a set of the seed %i, not %i', (own, other) => {
+  const a = new Tab(1).edit(seed({ points: own, tags: ['home', 'work'] })).edit(increment('points', 20), add('tea'));
+  const b = new Tab(2).edit(seed({ points: other, tags: ['home', 'school'] }));
+  meet(a, b.edit(set({ ...b.item, theme: 'dark' })));
+  expect(a.item).toEqual({ points: own + 20, tags: ['home', 'work', 'tea'], theme: 'dark' });
+});
+
+test('[COLL-14] [COLL-15] sets that began as different seeds lose no element, and equal ones keep their removals', () => {
+  const seeded = (number: number, ...tags: string[]) => new Tab(number).edit(seed({ tags }));
+  const [a, b] = [seeded(1, 'home', 'work').edit(add('tea')), seeded(2, 'home', 'school').edit(add('rum'))];
+  meet(a, b);
+  expect(new Set(Object(a.item?.tags))).toEqual(new Set(['home', 'work', 'school', 'tea', 'rum']));
+  const [c, d] = [seeded(3, 'home', 'work').edit(remove('work')), seeded(4, 'home', 'work').edit(add('rum'))];
+  meet(c, d);
+  expect(c.item).toEqual({ tags: ['home', 'rum'] });
+});
+
+const random = z.number().default(Math.random);
+const withDefaults = z.object({
+  title: z.string(),
+  color: z.string().default('red'),
+  rank: random,
+  look: z.object({ angle: random }),
+});
+
+test('[COLL-32] a set that differs only by defaults changes nothing', () => {
+  const page = new Page(4, withDefaults).hear(tabsWith({ title: 'tea', look: {} })[0]);
+  const { shown = {}, item = {} } = page;
+  for (const fields of [shown, item]) {
+    const { edit } = page.plan(set(fields), shown);
+    expect(edit.kind === 'set' && changesNothing(edit, item)).toBe(true);
+  }
+});
+
+test('[COLL-19] the defaults that a set stores lose against a concurrent edit', () => {
+  const [other] = tabsWith({ title: 'tea', look: {} });
+  const page = new Page(4, withDefaults).hear(other);
+  const { shown } = page;
+  page.now += 1000;
+  page.edit(page.plan(set({ ...shown, title: 'rum' }), shown).edit);
+  expect(page.shown).toEqual({ ...shown, title: 'rum' });
+  meet(page, other.edit(patch({ rank: 7, color: 'blue' })));
+  expect([page.shown, page.conflicts]).toEqual([{ ...shown, title: 'rum', rank: 7, color: 'blue' }, {}]);
+});
+
+test.each([undefined, z.object({ columns: z.record(z.string(), z.number()) })])(
+  '[COLL-32] a new order of the members of a nested object is a change, which undo takes back (%#)',
+  (schema) => {
+    for (const write of [set, patch]) {
+      const [other] = tabsWith({ columns: { a: 1, b: 2 } });
+      const page = new Page(4, schema).hear(other).call(write({ columns: { b: 2, a: 1 } }));
+      expect(JSON.stringify(other.hear(page).item)).toBe('{"columns":{"b":2,"a":1}}');
+      page.undo();
+      expect(JSON.stringify(page.item)).toBe('{"columns":{"a":1,"b":2}}');
+    }
+  },
+);
+
+test('[COLL-32] the order that a schema gives, and that of the fields, are no change', () => {
+  const schema = z.object({ title: z.string(), at: z.object({ x: z.number(), y: z.number() }) });
+  const page = new Page(4, schema).hear(tabsWith({ at: { y: 1, x: 2 }, title: 'tea' })[0]);
+  const { edit } = page.plan(set(page.shown ?? {}));
+  expect(edit.kind === 'set' && changesNothing(edit, page.item ?? {})).toBe(true);
+});
+
+test.each([
+  ['bytes', { text: 'x'.repeat(1_010_000) }],
+  ['fields', Object.fromEntries(Array.from({ length: 1100 }, (_, at) => [`f${at}`, 0]))],
+  ['levels', { deep: JSON.parse('['.repeat(102) + ']'.repeat(102)) }],
+])('[COLL-13] an item above the limit of %s takes edits that make it no larger', (limit, large) => {
+  const tab = new Tab(1).putText(JSON.stringify({ ...large, done: false, likes: 1, tags: ['a', 'b'], note: 'hot' }));
+  tab.edit(patch({ done: true }), increment('likes'), remove('a'), unset('note'));
+  expect(tab.item).toEqual({ ...large, done: true, likes: 2, tags: ['b'] });
+  if (limit !== 'levels') expect(() => tab.model.preview(id, patch({ more: 1 }))).toThrow('at most');
+});
+
+test('[COLL-13] a loop of `add` and `remove` stops exactly at the limit of bytes', () => {
+  const [tab] = tabsWith({ tags: ['é', 'é', 'b'], text: '' });
+  const room = 1_000_000 - JSON.stringify({ tags: ['b', 'ü'], text: '' }).length - 1;
+  tab.edit(remove('é'), patch({ text: 'x'.repeat(room - 5) }), add('ü'), add('ü'));
+  expect(() => tab.model.preview(id, add('abc'))).toThrow('not 1000001');
+  expect(tab.model.preview(id, add('ab'))?.tags).toEqual(['b', 'ü', 'ab']);
+});
+
+test.each([300, 350, 990])('[COLL-13] [COLL-17] an item stays editable after `migrate` renames %i kB', (kB) => {
+  const migrate = ({ body, ...rest }: Fields) => ({ text: body, ...rest });
+  const [old] = tabsWith({ body: 'x'.repeat(kB * 1000), done: false });
+  const page = new Page(4, undefined, migrate).hear(old);
+  page.call(patch({ text: `${page.shown?.text}!` }), patch({ done: true }));
+  expect(Object.hasOwn(page.item ?? {}, 'body')).toBe(kB === 300);
+  const text = 'y'.repeat(995_000);
+  expect(page.call(patch({ text })).shown).toEqual({ text, done: true });
+  meet(page, old.edit(patch({ body: 'old' })));
+  expect([page.shown?.text, page.conflicts.text].flat().toSorted()).toEqual(['old', text]);
+});
