@@ -7,7 +7,7 @@ import { serveFolder } from './serve.ts';
 
 declare global {
   /** Of app/inspector-of-tasks.js. */
-  var inspectedTasks: Collection<{ title: string; tags: string[] }>;
+  var inspectedTasks: Collection<{ title: string; tags: string[]; stock?: number }>;
 }
 
 test('an edit in the inspector keeps the changes of an offline device, and both are named', async ({ ring }) => {
@@ -70,4 +70,32 @@ test('an edit in the inspector keeps the changes of an offline device, and both 
     await expect(page.getByTestId('clock')).toContainText(/Ann.*Ben|Ben.*Ann/);
     await expect(revival).toBeVisible();
   });
+});
+
+test('[COLL-42] after a reload, a counter shows its written number and each device’s increments', async ({ ring }) => {
+  await using served = await serveFolder(await bundled('inspector-of-tasks.js'));
+  const [ann, ben] = await ring.open(2, { url: `${served.url}/#${createSealedSecret()}` });
+  await ring.agreed();
+  const { page } = ann;
+  const count = (tab: typeof ann, by: number) =>
+    tab.page.evaluate((by) => inspectedTasks.increment('1', 'stock', by, { initial: { title: 'tea', tags: [] } }), by);
+  const stockOf = (tab: typeof ann) => tab.page.evaluate(() => inspectedTasks.get('1')?.stock);
+  await page.evaluate(`user.set('Ann')`);
+  await ben.page.evaluate(`user.set('Ben')`);
+  await Promise.all([count(ann, 5), count(ben, 4)]);
+  for (const tab of [ann, ben]) await expect.poll(() => stockOf(tab)).toBe(9);
+  await ring.cut([ann], [ben]);
+  await count(ben, -2);
+  await page.evaluate(() => inspectedTasks.patch('1', { stock: 20 }));
+  await count(ann, -1);
+  await ring.heal();
+  await expect.poll(() => stockOf(ann)).toBe(17);
+
+  await page.reload();
+  await page.getByRole('button', { name: 'Tabring inspector', exact: true }).click();
+  await page.getByRole('row').getByText('tea').click();
+  const lines = page.getByTestId('counter-line');
+  for (const text of [/written\s+20\s+Ann/, /counted since\s+−1\s+Ann/, /counted since\s+−2\s+Ben/])
+    await expect(lines.filter({ hasText: text })).toHaveCount(1);
+  await expect(lines).toHaveCount(3);
 });

@@ -1,6 +1,7 @@
 /** Fits an item with its metadata into a value ([COLL-13]). */
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { limits } from '../../core/limits.ts';
+import { forgetCounted } from '../item/count-since.ts';
 import { type Item, isSet, trim } from '../item/item.ts';
 import { textOf } from '../item/item-format.ts';
 import { isConfirmation } from '../item/stamp.ts';
@@ -19,6 +20,7 @@ const fits = (text: string, bytes: number): boolean => 3 * text.length <= bytes 
 /** What an item drops if it does not fit, in this order, after its checked fields. Without its tags, an array that is no set is one value again. */
 const cuts: readonly ((item: Item) => void)[] = [
   (item) => trim(item, collectionLimits.valuesOfField),
+  forgetCounted,
   ({ seen }) => {
     for (const editor of seen.keys()) if (isConfirmation(editor)) seen.delete(editor);
   },

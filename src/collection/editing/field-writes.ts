@@ -1,6 +1,6 @@
 /** Writes one field of an item. The invariant: a write replaces only the values and tags that its author could see ([COLL-6]). */
 import { keptOf, withElement } from '../item/arrays.ts';
-import { totalOf } from '../item/counter.ts';
+import { countedIn } from '../item/count-since.ts';
 import {
   baseOfValue,
   type Item,
@@ -41,7 +41,7 @@ export function writeField(item: Item, name: string, value: unknown, author: Aut
   const values = valuesOf(item, name);
   if (values.length > 0 && values.every((known) => isIdenticalJson(known, value))) return;
   const isReplaced = (other: Stamp): boolean => saw(other) || compareStamps(other, stamp) === 0;
-  const own = value === undefined ? [] : [{ stamp, value, counted: totalOf(item.counters.get(name)) }];
+  const own = value === undefined ? [] : [{ stamp, value, ...countedIn(item.counters.get(name), value) }];
   const unseen = unseenWrites(item, name, author).map(withoutBase);
   if (isSet(unseen)) item.tags.set(name, unionOfTags([withoutTags(tagsOf(item, name), isReplaced), wildcardsOf(own)]));
   else item.tags.delete(name);

@@ -10,7 +10,7 @@
  *       "arrays": [[name, base, [the stamps of further writes, …], packed tags], …],
  *       "horizons": [stamp with a device as its editor, …], "removedAt": time,
  *       "checked": [[name, value]  or  [name], …]: the fields that differ in what the author's schema has accepted,
- *       "counters", "steps" and "gaps": see counter-format.ts } }
+ *       "counters", "steps" and "gaps": see counter-format.ts; "counted": see count-since.ts } }
  *
  * The invariant: the fields at the top level are the truth. A program that knows nothing of collections may change them, and keep or drop
  * the metadata. The checksums show which fields it has changed, and each such change counts as a *foreign* write.
@@ -28,7 +28,7 @@ import {
 } from '../json.ts';
 import { collectionLimits } from '../limits.ts';
 import { textsOf } from './arrays.ts';
-import { totalOf } from './counter.ts';
+import { countedIn, countedSchema, readCounted, storedCounted } from './count-since.ts';
 import { countersIn, countersSchema, stampSchema, storedCounters, sumSchema, timeSchema } from './counter-format.ts';
 import { createdAt, keepFirstCreation } from './initial-values.ts';
 import {
@@ -75,6 +75,7 @@ const metadataSchema = v.object({
   horizons: v.optional(v.array(stampSchema)),
   removedAt: v.optional(timeSchema),
   checked: v.optional(checkedSchema),
+  counted: v.optional(countedSchema),
   ...countersSchema.entries,
 });
 type Metadata = v.InferOutput<typeof metadataSchema>;
@@ -93,6 +94,8 @@ export function textOf(item: Item, checked?: Fields): string {
   if (item.horizons.size > 0)
     metadata.horizons = Array.from(item.horizons, ([editor, time]) => stampText({ editor, time }));
   if (item.removedAt > 0) metadata.removedAt = item.removedAt;
+  const counted = storedCounted(item);
+  if (counted.length > 0) metadata.counted = counted;
   if (checked && !isSameJson(checked, shown))
     metadata.checked = differingFields(checked, shown).map((name) =>
       Object.hasOwn(checked, name) ? [name, checked[name]] : [name],
@@ -209,7 +212,7 @@ function mergeSiblings(siblings: readonly Sibling[]): Item {
     return foreign.map(([name, value]) => ({ item, name, value, ...foreignStamp(items, name, value, time) }));
   });
   for (const { item, name, value, stamp, replaces } of foreignWrites) {
-    item.fields.set(name, [{ stamp, value, counted: totalOf(item.counters.get(name)) }]);
+    item.fields.set(name, [{ stamp, value, ...countedIn(item.counters.get(name), value) }]);
     for (const each of [stamp, ...replaces]) noteSeen(item, each);
   }
   return mergeItems(items);
@@ -242,6 +245,7 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
     arrays = [],
     horizons = [],
     removedAt = 0,
+    counted = [],
     ...counters
   }: Partial<Metadata> = parsed.success ? parsed.output : {};
   const item = emptyItem();
@@ -269,6 +273,7 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
       stamps.map((stamp) => ({ stamp, value: write.value, counted: 0, base })),
     );
   }
+  readCounted(item, counted);
   return { item, foreign };
 }
 

@@ -28,6 +28,8 @@ export interface Write {
   readonly value: unknown;
   /** The total of the field's counter that the editor had seen. The value replaces these increments, and others add to it. */
   readonly counted: number;
+  /** That total by device, if it is known (count-since.ts). */
+  readonly countedBy?: [device: string, sum: number][];
   /**
    * The number that the tab of the last increment has shown, and the counter's total then. A counter adds in another order than that tab,
    * so its own sum of fractions may round differently, and cross a bound of the schema ([COLL-19]).

@@ -1,10 +1,12 @@
 /** Says who has written a field, and why its value has won. Invariant: only the clocks of stored versions make writes concurrent. */
 
+import { msg } from '@lit/localize';
 import { hasSeen, type Item, mergesElements, valuesOf } from '../../../src/collection/item/item.ts';
 import { readItem } from '../../../src/collection/item/item-format.ts';
 import {
   deviceOf,
   isAutomatic,
+  isInitial,
   isSeedEditor,
   isWeak,
   plainEditorOf,
@@ -62,14 +64,14 @@ function authorOf(stamp: Stamp, authors: Authors): NodeName | undefined {
 
 /** "the edit by Ann" */
 function describe(stamp: Stamp, authors: Authors): string {
-  if (isAutomatic(stamp)) return isSeedEditor(stamp.editor) ? 'initial data' : 'a default or a migration';
+  if (isAutomatic(stamp)) return isSeedEditor(stamp.editor) || isInitial(stamp) ? msg('initial data') : msg('a default or a migration');
   if (isPlainPut(stamp)) return `a plain put by ${unknownDevice}`;
   const author = authorOf(stamp, authors)?.name;
   if (isRestore(stamp)) return author === undefined ? 'a restore' : `the restore by ${author}`;
   return `the ${isWeak(stamp) ? 'undo or default' : 'edit'} by ${author ?? unknownDevice}`;
 }
 
-function originOf(stamp: Stamp, authors: Authors): Pick<FieldWrite, 'author' | 'origin'> {
+export function originOf(stamp: Stamp, authors: Authors): Pick<FieldWrite, 'author' | 'origin'> {
   if (isWeak(stamp) || isPlainPut(stamp)) return { origin: describe(stamp, authors) };
   const [author, time] = [authorOf(stamp, authors), clock.format(stamp.time)];
   if (isRestore(stamp)) return { author, origin: `restored from a backup, ${time}` };
@@ -94,7 +96,6 @@ function areConcurrent(stamps: readonly Stamp[], versions: readonly Item[]): boo
 
 const setRule =
   'A set: it has the additions and removals of all tabs. A write of the whole array can bring a removed element back.';
-const counterRule = 'A counter: the increments of all tabs add up.';
 const lostUpdate = 'If each meant to change the number by some amount, only one change counts: use increment.';
 
 export function historyOf(item: MergedItem, name: string, authors: Authors): FieldHistory {
@@ -122,7 +123,7 @@ export function historyOf(item: MergedItem, name: string, authors: Authors): Fie
     return { writes: [], rule: isShared ? `${setRule} It merges ${named(writes)}.` : setRule };
   const isNumber = typeof values[0] === 'number';
   const isCounter = isNumber && item.counters.has(name);
-  if (!isShared) return isCounter ? { writes: [], rule: counterRule } : { writes, rule: '' };
+  if (!isShared) return isCounter ? { writes: [], rule: msg('A counter: the increments of all tabs add up.') } : { writes, rule: '' };
   const agreement = sentenceOf(`${named(writes)} wrote the same value: ${relation}`);
   // An increment is no write of the field, so these have set it, even if it is a counter.
   return { writes, rule: isNumber ? `${agreement} ${lostUpdate}` : agreement };

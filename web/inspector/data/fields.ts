@@ -10,6 +10,7 @@ import { clipped } from '../../words/graphemes.ts';
 import { valueText } from '../../words/value-text.ts';
 import { bytes } from '../../words/words.ts';
 import { isFile } from './arrange.ts';
+import { type CounterLine, counterLinesOf } from './counter-history.ts';
 import { dataStyles } from './data-styles.ts';
 import { type FieldHistory, type FieldWrite, historyOf, type MergedItem } from './field-history.ts';
 import './holders.ts';
@@ -70,7 +71,7 @@ class FieldList extends LitElement {
       row.fields,
     ).map(
       ([name, value]) =>
-        html`<dt><bdi>${name}</bdi>${invalid?.includes(name) ? html` <span class="tag bad">invalid</span>` : nothing}</dt><dd>${this.#field(value, this.#history(item, name, conflicts.get(name) ?? []))}</dd>`,
+        html`<dt><bdi>${name}</bdi>${invalid?.includes(name) ? html` <span class="tag bad">invalid</span>` : nothing}</dt><dd>${this.#field(value, this.#history(item, name, conflicts.get(name) ?? []))}${this.#counter(item ? counterLinesOf(item, name, this.#authors) : [])}</dd>`,
     )}</dl>`;
   }
 
@@ -79,7 +80,7 @@ class FieldList extends LitElement {
     return node === undefined ? undefined : this.session.names(node);
   };
 
-  #origin({ author, origin }: FieldWrite) {
+  #origin({ author, origin }: Pick<FieldWrite, 'author' | 'origin'>) {
     const note = author?.id === this.session.model.you.id ? '(you)' : '';
     return html`<small class="nodes">${author ? nodeLabel(author, note) : nothing} <span>${origin}</span></small>`;
   }
@@ -100,6 +101,13 @@ class FieldList extends LitElement {
     return html`<div class="write">${hasWon ? html`<span class="tag">won</span>` : nothing} ${this.#value(value)} ${this.#origin(winner ?? { value, origin: rule })}</div>
       ${others.map((other) => html`<div class="write"><span class="tag lost">${other.hasLost ? 'lost' : 'same'}</span> ${this.#value(other.value)} ${this.#origin(other)}</div>`)}
       ${others.length > 0 ? html`<small>${rule}</small>` : nothing}`;
+  }
+
+  #counter(lines: readonly CounterLine[]) {
+    return lines.map(
+      (line) =>
+        html`<div class="write" data-testid="counter-line"><span class="tag lost">${line.label}</span> <bdi class="mono">${line.amount}</bdi> ${this.#origin(line)}</div>`,
+    );
   }
 
   #value(value: unknown) {

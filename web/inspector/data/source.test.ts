@@ -17,8 +17,9 @@ import {
 import { nameMembers } from '../../words/animals.ts';
 import { Catalog } from './catalog.ts';
 import { copiesOf } from './copies.ts';
+import { counterLinesOf } from './counter-history.ts';
 import { Draft } from './draft.ts';
-import { historyOf } from './field-history.ts';
+import { historyOf, mergedItemOf } from './field-history.ts';
 import { CollectionSource } from './source.ts';
 
 const schema = v.object({
@@ -105,6 +106,44 @@ test('a field names both writers of the same value, and a set stays a set', asyn
     rule: expect.stringMatching(/^A set.*edit by.* and the edit by/),
   });
   expect(historyIn(source, 'title')).toMatchObject({ writes: [{ value: 'tea' }], rule: '' });
+});
+
+test('[COLL-42] a counter has its written number and each device’s increments since, also after a reload', async () => {
+  const { opened, store, cards, there } = await twoDevices();
+  const nameOf = nameMembers([]);
+  const authors = (storage: string) =>
+    opened.filter((each) => deviceNameOf(each) === storage).map((each) => nameOf(idOf(each)))[0];
+  const [ann, ben] = opened.map((each) => nameOf(idOf(each)).name);
+  await within(Promise.all([cards.increment('1', 'price', 7), there.increment('1', 'price', 0.1)]));
+  await until(() => cards.get('1')?.price === 2.571);
+  isolate(opened, store);
+  await within(there.increment('1', 'price', 0.2));
+  await within(Promise.all([cards.patch('1', { price: 100 }), cards.increment('1', 'price', -3)]));
+  heal(opened);
+  await until(() => Number(cards.get('1')?.price) > 0.971);
+  await within(cards.close());
+  const { source } = await cardsOf(store);
+  const siblings = source.collection.siblings('1');
+  const linesIn = (texts: readonly string[], field = 'price') =>
+    counterLinesOf(mergedItemOf(texts) ?? nobody(), field, authors)
+      .map(({ label, amount, author, origin }) => `${label} ${amount} ${author?.name ?? origin}`)
+      .sort();
+  expect(linesIn(siblings)).toEqual([`counted since +0.2 ${ben}`, `counted since −3 ${ann}`, `written 100 ${ann}`]);
+  expect(linesIn(siblings, 'title')).toEqual([]);
+  const withoutDevices = siblings.map((text) => text.replace('"counted"', '"unknown"'));
+  expect(linesIn(withoutDevices)).toEqual(['counted since −2.8 devices that the item does not name', `written 100 ${ann}`]);
+});
+
+test('[COLL-41] an invalid merge is one row, with the merged fields', async () => {
+  const { opened, a, b } = await ring(2);
+  const options = { schema: v.object({ stock: v.pipe(v.number(), v.minValue(0)) }), onError: () => undefined };
+  const lists = await within(Promise.all([a, b].map((store) => openCollection(store, 'product/', options))));
+  const source = new CollectionSource([...attachmentsOf(a).collections()][0] ?? nobody());
+  isolate(opened, a);
+  await within(Promise.all(lists.map((list) => list.increment('cola', 'stock', -1, { initial: { stock: 1 } }))));
+  heal(opened);
+  await until(() => source.collection.invalid().size > 0);
+  expect(source.rows()).toMatchObject([{ fields: { stock: -1 }, problem: expect.stringContaining('latest valid') }]);
 });
 
 test('a plain put is not called concurrent with the value that it has read', async () => {
