@@ -39,7 +39,9 @@ export function countsSince({ counted, countedBy = [] }: Write, counter: Counter
   const sumOf = (sums: Map<string, number>): number => [...sums.values()].reduce((total, sum) => total + sum, 0);
   const total = totalOf(counter);
   const isKnown = difference(counted, sumOf(before)) === 0;
-  const named = isKnown ? Array.from(now, ([device, sum]) => ({ device, sum: difference(sum, before.get(device) ?? 0) })) : [];
+  const named = isKnown
+    ? Array.from(now, ([device, sum]) => ({ device, sum: difference(sum, before.get(device) ?? 0) }))
+    : [];
   const unnamed = { device: undefined, sum: difference(total, isKnown ? sumOf(now) : counted) };
   return [...named, unnamed].filter(({ sum }) => sum !== 0);
 }
@@ -58,17 +60,25 @@ type StoredCounted = v.InferOutput<typeof countedSchema>;
 
 export const storedCounted = ({ fields, counters }: Item): StoredCounted =>
   [...counters.keys()].flatMap((name) =>
-    (fields.get(name) ?? []).flatMap(({ stamp, countedBy }): StoredCounted => (countedBy ? [[name, stampText(stamp), countedBy]] : [])),
+    (fields.get(name) ?? []).flatMap(
+      ({ stamp, countedBy }): StoredCounted => (countedBy ? [[name, stampText(stamp), countedBy]] : []),
+    ),
   );
 
 export function readCounted({ fields }: Item, stored: StoredCounted): void {
   for (const [name, stamp, countedBy] of stored) {
-    const writes = fields.get(name)?.map((write) => (stampText(write.stamp) === stamp ? { ...write, countedBy } : write));
+    const writes = fields
+      .get(name)
+      ?.map((write) => (stampText(write.stamp) === stamp ? { ...write, countedBy } : write));
     if (writes) fields.set(name, writes);
   }
 }
 
 /** Makes room in an item that does not fit into a value. */
 export function forgetCounted({ fields }: Item): void {
-  for (const [name, writes] of fields) fields.set(name, writes.map(({ countedBy: _, ...write }) => write));
+  for (const [name, writes] of fields)
+    fields.set(
+      name,
+      writes.map(({ countedBy: _, ...write }) => write),
+    );
 }

@@ -91,6 +91,16 @@ test('[COLL-40] an increment counts beside a later set, and beside an item that 
   });
 });
 
+test('[COLL-40] a patch that appends to the initial array appends to the array of the item elsewhere', () => {
+  const appending = (number: number, tag: string) => {
+    const page = new Page(number);
+    page.now += 1000 * number;
+    return page.call(creating(patch({ tags: ['cold', tag] })));
+  };
+  const item = merged(new Tab(1).edit(set(existing)), appending(2, 'a'), appending(3, 'b'));
+  expect(new Set(Object(item?.tags))).toEqual(new Set(['old', 'a', 'b']));
+});
+
 test('[COLL-40] a patch writes its field also if the initial item has that value', () => {
   const late = tabAt(2, 1000).edit(creating(patch({ name: 'cola' })));
   expect(merged(tabAt(1, 0).edit(set(existing)), late)).toEqual({ ...existing, name: 'cola' });

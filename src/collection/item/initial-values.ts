@@ -4,7 +4,7 @@
  * The invariant: beside an item that existed earlier, initial values count for nothing, and the edits on top of them all count.
  */
 import type { Fields } from '../json.ts';
-import { hasSeen, type Item, noteSeen, seenStampsOf } from './item.ts';
+import { baseOfValue, hasSeen, type Item, latestFirst, noteSeen, seenStampsOf, sharedBaseOf } from './item.ts';
 import { creationStamp, creationTimeOf, initialStamp, isInitial, type Stamp } from './stamp.ts';
 import { withoutTags } from './tagged-set.ts';
 
@@ -24,7 +24,7 @@ export function forgetCreation(item: Item): void {
 export function writeInitial(item: Item, fields: Fields, time: number): void {
   noteSeen(item, creationStamp(time));
   for (const [name, value] of Object.entries(fields)) {
-    const stamp = initialStamp(name, value);
+    const stamp = initialStamp(name, baseOfValue(value));
     item.fields.set(name, [{ stamp, value, counted: 0 }]);
     noteSeen(item, stamp);
   }
@@ -33,7 +33,7 @@ export function writeInitial(item: Item, fields: Fields, time: number): void {
 /** Prepares a merge: takes from each item the initial values that an earlier one has not begun with. Changes the items. */
 export function keepFirstCreation(items: readonly Item[]): void {
   if (items.length < 2) return;
-  const dated = items.map((item) => ({ item, time: createdAt(item) }));
+  const dated = items.map((item) => ({ item, time: createdAt(item) })).sort((one, other) => one.time - other.time);
   const lateItems = dated.map(({ item, time }) => {
     const earlier = dated.filter((other) => other.time < time).map((other) => other.item);
     return { item, earlier, late: lateEditorsOf(item, earlier) };
@@ -41,6 +41,7 @@ export function keepFirstCreation(items: readonly Item[]): void {
   for (const { item, earlier, late } of lateItems) {
     if (earlier.length === 0) continue;
     forgetCreation(item);
+    rebaseArrays(item, late, earlier);
     dropWrites(item, late);
   }
 }
@@ -54,6 +55,21 @@ function lateEditorsOf(item: Item, earlier: readonly Item[]): Set<string> {
   const isLate = (stamp: Stamp): boolean =>
     isInitial(stamp) && earlier.some((other) => !hasSeen(other, stamp) && !isNeededBeside(other, stamp));
   return new Set(seenStampsOf(item).flatMap((stamp) => (isLate(stamp) ? stamp.editor : [])));
+}
+
+/** The elements that a patch has added to a late initial array are meant for the array of the earlier item ([COLL-35]). */
+function rebaseArrays({ fields }: Item, late: ReadonlySet<string>, earlier: readonly Item[]): void {
+  for (const [name, writes] of fields) {
+    const own = sharedBaseOf(writes);
+    if (own === undefined || !late.has(initialStamp(name, own).editor)) continue;
+    const [first] = latestFirst(earlier.flatMap((other) => other.fields.get(name) ?? []));
+    if (!Array.isArray(first?.value)) continue;
+    const base = first.base ?? baseOfValue(first.value);
+    fields.set(
+      name,
+      writes.map((write) => ({ ...write, base })),
+    );
+  }
 }
 
 function dropWrites({ seen, fields, tags }: Item, editors: ReadonlySet<string>): void {

@@ -17,8 +17,8 @@
  */
 import * as v from '../../wire/validation/valibot.ts';
 import {
+  changedFields,
   checksumText,
-  differingFields,
   type Fields,
   fieldOf,
   isDeeperThan,
@@ -96,10 +96,9 @@ export function textOf(item: Item, checked?: Fields): string {
   if (item.removedAt > 0) metadata.removedAt = item.removedAt;
   const counted = storedCounted(item);
   if (counted.length > 0) metadata.counted = counted;
-  if (checked && !isSameJson(checked, shown))
-    metadata.checked = differingFields(checked, shown).map((name) =>
-      Object.hasOwn(checked, name) ? [name, checked[name]] : [name],
-    );
+  const unchecked = checked ? changedFields(checked, shown) : [];
+  if (checked && unchecked.length > 0)
+    metadata.checked = unchecked.map((name) => (Object.hasOwn(checked, name) ? [name, checked[name]] : [name]));
   const members = fields.map(([name, value]) => [escaped(name), value]);
   return JSON.stringify(Object.fromEntries([...members, [metadataName, metadata]]));
 }

@@ -63,10 +63,10 @@ export const isSeedEditor = (editor: string): boolean => editor.startsWith('!');
 
 /** A write of values that the item showed already, by a default or by `migrate`. All tabs give the same values the same stamp. */
 export const impliedStamp = (fields: Fields): Stamp => ({ time: 2, editor: `==${checksumText(fields)}` });
-/** A value with which an edit has created its item. Equal values are the same write, so an edit that has replaced one has replaced all. */
-export const initialStamp = (field: string, value: unknown): Stamp => ({
+/** A value with which an edit has created its item, by its checksum. Equal values are one write, so an edit that has replaced one has replaced all. */
+export const initialStamp = (field: string, checksum: string): Stamp => ({
   time: 2,
-  editor: `==#${checksumText([field, value])}`,
+  editor: `==#${checksumText(field)}-${checksum}`,
 });
 export const isInitial = ({ editor }: Stamp): boolean => editor.startsWith('==#');
 /** An item has seen this stamp if an edit of fields has created it at this time. No write has it. */
