@@ -50,7 +50,8 @@ interface Version {
 
 function itemOf(all: ReadonlySet<Call>): Line {
   const calls = [...all].sort((one, other) => one.number - other.number);
-  const effects = <Name extends keyof Effect>(name: Name) => calls.flatMap(({ effect }) => effect[name] ?? []);
+  const effects = <Name extends keyof Effect>(name: Name) =>
+    calls.map(({ effect }) => effect[name]).filter((value): value is NonNullable<Effect[Name]> => value !== undefined);
   const sumOf = (amounts: number[]): number => amounts.reduce((sum, amount) => sum + amount, 0);
   const recount = calls.findLast(({ effect }) => effect.recount !== undefined);
   const since = calls.filter((call) => !recount?.saw.has(call)).map(({ effect }) => effect.quantity ?? 0);

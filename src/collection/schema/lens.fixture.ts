@@ -15,8 +15,8 @@ function atOnce<T>(value: Eventually<T>): T {
 export class Page extends Tab {
   readonly #lens: ItemLens<Fields>;
 
-  constructor(number: number, schema?: StandardSchemaV1<unknown, Fields>, migrate?: Migrate) {
-    super(number);
+  constructor(number: number, schema?: StandardSchemaV1<unknown, Fields>, migrate?: Migrate, device?: string) {
+    super(number, device);
     this.#lens = new ItemLens(this.model, schema, migrate);
   }
 

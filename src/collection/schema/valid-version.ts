@@ -7,7 +7,7 @@ import type { InvalidItemError } from '../errors.ts';
 import { createdAt } from '../item/initial-values.ts';
 import { emptyItem, timeAfter } from '../item/item.ts';
 import { checkedFieldsIn, isSeedText, readFields, readItem } from '../item/item-format.ts';
-import { compareTexts, differingFields, type Fields, fieldOf, patched } from '../json.ts';
+import { changedFields, compareTexts, type Fields, fieldOf, patched } from '../json.ts';
 import type { Checking } from './schema.ts';
 
 /** The stored fields that the authors of these siblings have seen, latest first. All tabs find the same order. */
@@ -36,7 +36,7 @@ export function* setOnMerge(
   merged: Fields,
   { issues }: InvalidItemError,
 ): Checking<Edit> {
-  const changed = differingFields(edit.fields, version);
+  const changed = changedFields(edit.fields, version);
   const refused = issues.flatMap(({ path }) => path.slice(0, 1).map(String));
   for (const names of [changed, [...changed, ...refused]]) {
     const fields = patched(merged, Object.fromEntries(names.map((name) => [name, fieldOf(edit.fields, name)])));

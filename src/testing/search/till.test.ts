@@ -30,7 +30,9 @@ async function openTill(store: Store<unknown>) {
 
 /** The calls of an action that must have happened, and all that may have. */
 function callsOf({ acknowledged, uncertain }: Calls, name: string) {
-  const [sure = [], unsure = []] = [acknowledged, uncertain].map((calls) => calls.filter(({ action }) => action === name));
+  const [sure = [], unsure = []] = [acknowledged, uncertain].map((calls) =>
+    calls.filter(({ action }) => action === name),
+  );
   return { sure, unsure, all: [...sure, ...unsure] };
 }
 
@@ -39,54 +41,58 @@ function expectBetween(value: number, least: number, most: number): void {
   expect(value).toBeLessThanOrEqual(most);
 }
 
-test('[COLL-40] [COLL-41] under any faults, a till keeps each unit, note and sale, and hides no product', { timeout: 0 }, () =>
-  search({
-    seed: Number(process.env.SEEDS_FROM ?? 1),
-    runs: Number(process.env.SEEDS ?? 12),
-    steps: 20,
-    open: openTill,
-    actions: {
-      order: ({ lines }) => lines.increment('cola', 'quantity', 1, newLine),
-      orderRum: ({ lines }) => lines.increment('rum', 'quantity', 1, newLine),
-      cancelRum: ({ lines }, { pick }) => lines.delete(pick(lines.get('rum') ? ['rum'] : [])),
-      note: ({ lines, colas }, { id, pick }) => lines.patch('cola', { notes: [...pick(colas()).notes, `note ${id}`] }),
-      async dropNote({ lines, colas }, { pick }) {
-        const line = pick(colas());
-        const dropped = pick(line.notes);
-        await lines.set('cola', { ...line, notes: line.notes.filter((note) => note !== dropped) });
+test(
+  '[COLL-40] [COLL-41] under any faults, a till keeps each unit, note and sale, and hides no product',
+  { timeout: 0 },
+  () =>
+    search({
+      seed: Number(process.env.SEEDS_FROM ?? 1),
+      runs: Number(process.env.SEEDS ?? 12),
+      steps: 20,
+      open: openTill,
+      actions: {
+        order: ({ lines }) => lines.increment('cola', 'quantity', 1, newLine),
+        orderRum: ({ lines }) => lines.increment('rum', 'quantity', 1, newLine),
+        cancelRum: ({ lines }, { pick }) => lines.delete(pick(lines.get('rum') ? ['rum'] : [])),
+        note: ({ lines, colas }, { id, pick }) =>
+          lines.patch('cola', { notes: [...pick(colas()).notes, `note ${id}`] }),
+        async dropNote({ lines, colas }, { pick }) {
+          const line = pick(colas());
+          const dropped = pick(line.notes);
+          await lines.set('cola', { ...line, notes: line.notes.filter((note) => note !== dropped) });
+        },
+        seat: ({ lines, colas }, { id, pick }) => pick(colas()) && lines.add('cola', 'seats', 100 + id),
+        serve: ({ lines, colas }, { id, pick }) => lines.set('cola', { ...pick(colas()), waiter: `waiter ${id}` }),
+        sell: ({ changeStock }) => changeStock(-1),
+        deliver: ({ changeStock }) => changeStock(1),
       },
-      seat: ({ lines, colas }, { id, pick }) => pick(colas()) && lines.add('cola', 'seats', 100 + id),
-      serve: ({ lines, colas }, { id, pick }) => lines.set('cola', { ...pick(colas()), waiter: `waiter ${id}` }),
-      sell: ({ changeStock }) => changeStock(-1),
-      deliver: ({ changeStock }) => changeStock(1),
-    },
-    read: ({ lines, products }) => ({
-      cola: lines.get('cola'),
-      rum: lines.get('rum'),
-      shownStock: products.get('cola')?.stock,
-      stock: products.invalid().get('cola')?.fields?.stock ?? products.get('cola')?.stock,
-      leftOut: lines.snapshot().leftOut + products.snapshot().leftOut,
+      read: ({ lines, products }) => ({
+        cola: lines.get('cola'),
+        rum: lines.get('rum'),
+        shownStock: products.get('cola')?.stock,
+        stock: products.invalid().get('cola')?.fields?.stock ?? products.get('cola')?.stock,
+        leftOut: lines.snapshot().leftOut + products.snapshot().leftOut,
+      }),
+      check({ cola, rum, shownStock, stock = 1, leftOut }, calls) {
+        const of = (action: string) => callsOf(calls, action);
+        expect(leftOut).toBe(0);
+        expectBetween(cola?.quantity ?? 0, of('order').sure.length, of('order').all.length);
+        const leastRum = of('cancelRum').all.length > 0 ? 0 : of('orderRum').sure.length;
+        expectBetween(rum?.quantity ?? 0, leastRum, of('orderRum').all.length);
+
+        const known = [...of('sell').sure, ...of('deliver').sure].reduce((sum, { result }) => sum + result, 1);
+        expectBetween(Number(stock), known - of('sell').unsure.length, known + of('deliver').unsure.length);
+        expect(shownStock ?? 0).toBeGreaterThanOrEqual(0);
+
+        const isDropped = (note: string, { picks }: { picks: readonly unknown[] }) => picks[1] === note;
+        for (const note of of('note').sure.map(({ id }) => `note ${id}`)) {
+          const { sure, all } = of('dropNote');
+          if (sure.some((call) => isDropped(note, call))) expect(cola?.notes).not.toContain(note);
+          else if (!all.some((call) => isDropped(note, call))) expect(cola?.notes).toContain(note);
+        }
+        for (const { id } of of('seat').sure) expect(cola?.seats).toContain(100 + id);
+        if (cola) expect(cola.seats.filter((seat) => seat < 100)).toEqual(newLine.initial.seats);
+        if (of('serve').sure.length > 0) expect(cola?.waiter).toMatch(/^waiter/);
+      },
     }),
-    check({ cola, rum, shownStock, stock = 1, leftOut }, calls) {
-      const of = (action: string) => callsOf(calls, action);
-      expect(leftOut).toBe(0);
-      expectBetween(cola?.quantity ?? 0, of('order').sure.length, of('order').all.length);
-      const leastRum = of('cancelRum').all.length > 0 ? 0 : of('orderRum').sure.length;
-      expectBetween(rum?.quantity ?? 0, leastRum, of('orderRum').all.length);
-
-      const known = [...of('sell').sure, ...of('deliver').sure].reduce((sum, { result }) => sum + result, 1);
-      expectBetween(Number(stock), known - of('sell').unsure.length, known + of('deliver').unsure.length);
-      expect(shownStock ?? 0).toBeGreaterThanOrEqual(0);
-
-      const isDropped = (note: string, { picks }: { picks: readonly unknown[] }) => picks[1] === note;
-      for (const note of of('note').sure.map(({ id }) => `note ${id}`)) {
-        const { sure, all } = of('dropNote');
-        if (sure.some((call) => isDropped(note, call))) expect(cola?.notes).not.toContain(note);
-        else if (!all.some((call) => isDropped(note, call))) expect(cola?.notes).toContain(note);
-      }
-      for (const { id } of of('seat').sure) expect(cola?.seats).toContain(100 + id);
-      if (cola) expect(cola.seats.filter((seat) => seat < 100)).toEqual(newLine.initial.seats);
-      if (of('serve').sure.length > 0) expect(cola?.waiter).toMatch(/^waiter/);
-    },
-  }),
 );

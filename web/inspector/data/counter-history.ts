@@ -18,7 +18,15 @@ export function counterLinesOf(item: Item, name: string, authors: Authors): Coun
   const increments = countsSince(write, counter).map(({ device, sum }) => {
     const author = device === undefined ? undefined : authors(device);
     const unnamed = device === undefined ? msg('devices that the item does not name') : msg('an unknown device');
-    return { label: msg('counted since'), amount: sum > 0 ? `+${sum}` : `−${-sum}`, author, origin: author ? '' : unnamed };
+    return {
+      label: msg('counted since'),
+      amount: sum > 0 ? `+${sum}` : `−${-sum}`,
+      author,
+      origin: author ? '' : unnamed,
+    };
   });
-  return [{ label: msg('written'), amount: `${write.value}`.replace(/^-/, '−'), ...originOf(write.stamp, authors) }, ...increments];
+  return [
+    { label: msg('written'), amount: `${write.value}`.replace(/^-/, '−'), ...originOf(write.stamp, authors) },
+    ...increments,
+  ];
 }

@@ -64,7 +64,8 @@ function authorOf(stamp: Stamp, authors: Authors): NodeName | undefined {
 
 /** "the edit by Ann" */
 function describe(stamp: Stamp, authors: Authors): string {
-  if (isAutomatic(stamp)) return isSeedEditor(stamp.editor) || isInitial(stamp) ? msg('initial data') : msg('a default or a migration');
+  if (isAutomatic(stamp))
+    return isSeedEditor(stamp.editor) || isInitial(stamp) ? msg('initial data') : msg('a default or a migration');
   if (isPlainPut(stamp)) return `a plain put by ${unknownDevice}`;
   const author = authorOf(stamp, authors)?.name;
   if (isRestore(stamp)) return author === undefined ? 'a restore' : `the restore by ${author}`;
@@ -123,7 +124,10 @@ export function historyOf(item: MergedItem, name: string, authors: Authors): Fie
     return { writes: [], rule: isShared ? `${setRule} It merges ${named(writes)}.` : setRule };
   const isNumber = typeof values[0] === 'number';
   const isCounter = isNumber && item.counters.has(name);
-  if (!isShared) return isCounter ? { writes: [], rule: msg('A counter: the increments of all tabs add up.') } : { writes, rule: '' };
+  if (!isShared)
+    return isCounter
+      ? { writes: [], rule: msg('A counter: the increments of all tabs add up.') }
+      : { writes, rule: '' };
   const agreement = sentenceOf(`${named(writes)} wrote the same value: ${relation}`);
   // An increment is no write of the field, so these have set it, even if it is a counter.
   return { writes, rule: isNumber ? `${agreement} ${lostUpdate}` : agreement };

@@ -131,7 +131,10 @@ test('[COLL-42] a counter has its written number and each device’s increments 
   expect(linesIn(siblings)).toEqual([`counted since +0.2 ${ben}`, `counted since −3 ${ann}`, `written 100 ${ann}`]);
   expect(linesIn(siblings, 'title')).toEqual([]);
   const withoutDevices = siblings.map((text) => text.replace('"counted"', '"unknown"'));
-  expect(linesIn(withoutDevices)).toEqual(['counted since −2.8 devices that the item does not name', `written 100 ${ann}`]);
+  expect(linesIn(withoutDevices)).toEqual([
+    'counted since −2.8 devices that the item does not name',
+    `written 100 ${ann}`,
+  ]);
 });
 
 test('[COLL-41] an invalid merge is one row, with the merged fields', async () => {
