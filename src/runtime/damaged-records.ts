@@ -20,15 +20,16 @@ export interface FoundDamage {
 /** Entries that are checked in one task. */
 const atOnce = 500;
 
-/** `unsound`: events of the history that were left out. */
+/** `unsound`: events of the history that were left out. `isKnown`: the keys to leave out of `rest`, since the caller has got them otherwise. */
 export async function soundStored(
   { storeId, epoch, history, alive, reaped, entries, rest }: Stored,
   lost: Lost,
+  isKnown = (_key: string): boolean => false,
 ): Promise<{ readonly stored: Stored; readonly unsound: number }> {
   const { events, unsound } = soundHistory(history);
   const soundlyAlive = soundAlive(alive);
   const known = { storeId, epoch, history: events, ...(soundlyAlive && { alive: soundlyAlive }) };
-  const more = rest && { rest: soundParts(rest, lost) };
+  const more = rest && { rest: soundParts(rest, lost, isKnown) };
   const shards = Array.isArray(reaped) ? { reaped: await soundShards(reaped) } : undefined;
   const stored = { ...known, ...shards, entries: await soundEntries(entries, lost), ...more };
   return { stored, unsound };
@@ -46,8 +47,16 @@ async function soundShards(shards: readonly unknown[]): Promise<ReapedShard[]> {
   return sound;
 }
 
-async function* soundParts(parts: AsyncIterable<StoredEntries>, lost: Lost): AsyncGenerator<StoredEntries, void> {
-  for await (const entries of parts) yield await soundEntries(entries, lost);
+async function* soundParts(
+  parts: AsyncIterable<StoredEntries>,
+  lost: Lost,
+  isKnown: (key: string) => boolean,
+): AsyncGenerator<StoredEntries, void> {
+  for await (const entries of parts)
+    yield await soundEntries(
+      entries.filter(([key]) => !isKnown(key)),
+      lost,
+    );
 }
 
 /** Checks so few in a task that a page with 100,000 keys does not stand still ([OVR-5]). */

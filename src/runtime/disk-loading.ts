@@ -29,6 +29,8 @@ const firstListMs = 200;
 export class DiskLoading {
   readonly #database: Database;
   readonly #prefixes: string[] = [];
+  /** The keys that the node has got in step 2. Step 3 leaves them out. */
+  readonly #delivered = new Set<string>();
   /** The lists in step 1, and those in step 1 or 2. */
   readonly #showing = new WorkUnderWay();
   readonly #loading = new WorkUnderWay();
@@ -63,6 +65,11 @@ export class DiskLoading {
       await this.#loading.ended();
     }
     this.#isOver = true;
+    this.#delivered.clear();
+  }
+
+  hasDelivered(key: string): boolean {
+    return this.#delivered.has(key);
   }
 
   /** Returns step 1, unless only the node can show the list. If the prefix cannot be read, its entries come with the rest. */
@@ -90,6 +97,7 @@ export class DiskLoading {
       await this.#showing.ended();
       const entries = await sound(page);
       if (this.#isOver || !deliver(entries)) return;
+      for (const [key] of entries) this.#delivered.add(key);
     }
     if (!this.#isOver) deliver([], prefix);
   }

@@ -49,3 +49,27 @@ test('[STO-7] an unreadable page does not open the database again and again', as
   }
   expect(opens).toBeLessThan(20);
 });
+
+test('[STO-7] the node gets the entries of a list once, and then all others', async () => {
+  const storage = new MemoryStorage();
+  async function* pageOf(...keys: string[]): AsyncGenerator<StoredEntries> {
+    yield keys.map((key) => [key, { seen: [['aaaaaaaaaa', 0, [1, 1]]], live: [], hintFor: [] }]);
+  }
+  const open = storage.open.bind(storage);
+  storage.open = async (onLost) => ({ ...(await open(onLost)), rest: pageOf('other', 'todo/a', 'todo/late') });
+  Object.assign(storage, { readPrefix: () => pageOf('todo/a') });
+  const delivered: string[] = [];
+  const deadlines = new Deadlines(timerClock());
+  const disk = new DriverDisk(storage, deadlines, new DriverAlarms(deadlines, () => undefined), {
+    opened: () => undefined,
+    entries: (entries) => void delivered.push(...entries.map(([key]) => key)),
+    ended: () => undefined,
+    read: () => undefined,
+    cleared: () => undefined,
+  });
+  const { rest } = await disk.open();
+  const reading = rest && disk.readRest(rest, true);
+  disk.readFirst('todo/', { found: () => undefined, complete: () => undefined });
+  await reading;
+  expect(delivered).toEqual(['todo/a', 'other', 'todo/late']);
+});

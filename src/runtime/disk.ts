@@ -206,7 +206,11 @@ export class DriverDisk {
     this.#damaged = 0;
     this.#loading = undefined;
     this.#deferred = undefined;
-    const { stored, unsound } = await soundStored(found, this.#leftOut);
+    const { stored, unsound } = await soundStored(
+      found,
+      this.#leftOut,
+      (key) => this.#loading?.hasDelivered(key) === true,
+    );
     this.#leftOut(0);
     if (unsound > 0) {
       this.#alarms.raise(

@@ -30,16 +30,16 @@ interface Listing {
   /** The digests of this node's own keys, which the peers got with the question (see listed-runs.ts). Undefined until the peers are asked. */
   runs: OwnRuns | undefined;
   readonly listed: Map<NodeId, MessageOf<'listed'>>;
-  /** How many entries this node had read from its disk when the deadline was set. */
-  loaded: number;
+  /** How far this node had read its disk when the deadline was set. */
+  progress: number;
 }
 
 export class Listings implements CallOwner {
   readonly #env: Env;
-  readonly #loader: Pick<EntryLoader, 'loaded'>;
+  readonly #loader: Pick<EntryLoader, 'progress'>;
   readonly #listings = new Map<number, Listing>();
 
-  constructor(env: Env, loader: Pick<EntryLoader, 'loaded'>) {
+  constructor(env: Env, loader: Pick<EntryLoader, 'progress'>) {
     this.#env = env;
     this.#loader = loader;
   }
@@ -50,7 +50,7 @@ export class Listings implements CallOwner {
     const id = env.calls.begin('list', ...waiting);
     const question = { type: 'list', id, partition: 0, leaves: [], after, strict: false, prefix } as const;
     const known = this.#knownNodes();
-    const listing: Listing = { id, client, known, waiting, question, runs: undefined, listed: new Map(), loaded: 0 };
+    const listing: Listing = { id, client, known, waiting, question, runs: undefined, listed: new Map(), progress: 0 };
     this.#listings.set(id, listing);
     // This node answers within the step, unless it is still reading its disk.
     env.out.send(env.self, question);
@@ -74,7 +74,7 @@ export class Listings implements CallOwner {
 
   #setDeadline(listing: Listing): void {
     const { timers, now, times } = this.#env;
-    listing.loaded = this.#loader.loaded;
+    listing.progress = this.#loader.progress;
     timers.at(now + times.requestTimeout, { kind: 'end', of: 'list', id: listing.id });
   }
 
@@ -104,7 +104,7 @@ export class Listings implements CallOwner {
   end(id: number): void {
     const listing = this.#listings.get(id);
     if (listing === undefined) return;
-    const isLoading = listing.waiting.has(this.#env.self) && this.#loader.loaded > listing.loaded;
+    const isLoading = listing.waiting.has(this.#env.self) && this.#loader.progress > listing.progress;
     if (isLoading) this.#setDeadline(listing);
     else this.#reply(listing);
   }

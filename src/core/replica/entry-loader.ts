@@ -29,8 +29,8 @@ export class EntryLoader {
   readonly #waitingForPrefix = new Map<string, (() => void)[]>();
   readonly #askFor: (prefix: string) => void;
   #isDeferred = false;
-  /** Counts the entries that have come from storage. */
-  loaded = 0;
+  /** Grows with each part and each entry that has come from storage. */
+  progress = 0;
 
   constructor(
     disk: Pick<Disk, 'read'>,
@@ -86,9 +86,10 @@ export class EntryLoader {
   /** Loads the next part, and passes its entries to `show`. After the last part, the replica is open. */
   *take(show: (entries: StoredEntries) => void): SlicedWork {
     const { entries = [], completes } = this.#parts.shift() ?? {};
+    this.progress += 1;
     for (const [key, entry] of entries) {
       if (!this.isKnown(key)) this.#load(key, entry);
-      this.loaded += 1;
+      this.progress += 1;
       yield;
     }
     this.#isReady = true;
