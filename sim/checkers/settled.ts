@@ -108,7 +108,7 @@ function placement(world: World): Unsettled[] {
   const holders = new Map<string, Set<Host>>();
   for (const host of world.live()) {
     for (const { key, role, heldOnly } of host.core?.held() ?? []) {
-      if (heldOnly && role === 'extra' && host.core?.env.holds.covers(key)) continue;
+      if (heldOnly && role === 'extra' && host.core?.env.holds.keeps(key)) continue;
       const hosts = holders.get(key) ?? new Set<Host>();
       holders.set(key, hosts.add(host));
       if (role !== 'primary')

@@ -110,7 +110,7 @@ const ofHolds: readonly Change[] = [
   {
     name: 'hold: a delivered hint leaves its holder',
     file: 'repair/hints.ts',
-    find: 'drop(key, this.#env.holds.covers(key))',
+    find: 'drop(key, this.#env.holds.keeps(key))',
     replace: 'drop(key)',
   },
   {

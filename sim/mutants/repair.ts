@@ -20,7 +20,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a hint for two is deleted after the first',
     file: 'repair/hints.ts',
-    find: 'if (rest.length > 0 || this.#env.unsynced.needsEntry(key)) this.#replica.setHintFor(key, rest);\n    else this.#replica.drop(key, this.#env.holds.covers(key));',
+    find: 'if (rest.length > 0 || this.#env.unsynced.needsEntry(key)) this.#replica.setHintFor(key, rest);\n    else this.#replica.drop(key, this.#env.holds.keeps(key));',
     replace: 'if (rest.length >= 0) this.#replica.drop(key);',
     seed: 6,
   },

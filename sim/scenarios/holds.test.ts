@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { hasCopyIn } from '../../src/core/hold/lasting-prefixes.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
@@ -12,6 +13,9 @@ const key = 'todo/a';
 const prefix = 'todo/';
 
 const storedBy = (host: Host): number => [...host.disk.keys()].filter((each) => host.disk.entry(each)?.live[0]).length;
+
+/** By the note on the disk. */
+const hasCopy = (host: Host, of: string): boolean => hasCopyIn(host.disk.note, of);
 
 /** Closes all tabs, and opens these. */
 function meet(cluster: Cluster, ...hosts: Host[]): void {
@@ -306,7 +310,7 @@ describe('a node that holds a prefix', () => {
     expect(cluster.put(outsider, key, 'jam').quorum).toBe('met');
   });
 
-  test('[HOLD-7] releases the watched prefix that was not used for longest, and none that it was asked to hold', () => {
+  test('[HOLD-7] parks the watched prefix that was not used for longest, and none that it was asked to hold', () => {
     const cluster = new Cluster(1, { limits: { heldPrefixes: 2, askedPrefixes: 1 } });
     const host = cluster.host(0);
     const watch = (each: string) => cluster.answer(host, { kind: 'hold', prefix: each, was: 'watched' });
@@ -317,6 +321,65 @@ describe('a node that holds a prefix', () => {
     expect(cluster.answer(host, { kind: 'hold', prefix: 'd/' })).toEqual({ kind: 'failed', error: 'holds' });
     const held = ['asked/', 'a/', 'b/', 'c/', 'd/'].filter((each) => host.core?.env.holds.covers(each));
     expect(held).toEqual(['asked/', 'a/', 'c/']);
+  });
+
+  test('[HOLD-7] keeps a parked prefix without messages, shows it alone, and catches up when it is watched again', () => {
+    const { cluster, first, outsider } = heldByOutsiders({ limits: { heldPrefixes: 1 } });
+    new PrefixWatcher(cluster, outsider, 'other/', [], true).until('live').close();
+    const since = cluster.world.now;
+    replace(cluster, first, key, 'jam');
+    cluster.wait(90_000);
+    const watches = cluster.sends('prefix-watch', since).filter(({ from }) => from === outsider.id);
+    expect(new Set(watches.map(({ message }) => message.prefix))).toEqual(new Set(['other/']));
+    meet(cluster, outsider);
+    const watcher = holder(cluster, outsider).shows(['todo/a=tea'], 500);
+    expect(hasCopy(outsider, prefix)).toBe(true);
+    for (const host of cluster.except(outsider)) cluster.world.start(host);
+    watcher.shows(['todo/a=jam']);
+  });
+
+  test('[HOLD-7] keeps its own put of a parked key', () => {
+    const { cluster, outsider } = heldByOutsiders({ limits: { heldPrefixes: 1 } });
+    new PrefixWatcher(cluster, outsider, 'other/', [], true).until('live').close();
+    replace(cluster, outsider, key, 'jam');
+    cluster.wait(30_000);
+    expect(outsider.disk.entry(key)?.heldOnly).toBe(true);
+    meet(cluster, outsider);
+    holder(cluster, outsider).shows(['todo/a=jam'], 500);
+  });
+
+  test('[HOLD-7] [HOLD-21] releases the parked prefixes that do not fit, and keeps the small ones', () => {
+    const cluster = new Cluster(5, { limits: { heldPrefixes: 1, parkedBytes: 20_000 } });
+    const { outsider: host, first } = cluster.roles(key);
+    cluster.put(first, key, 'x'.repeat(30_000), { w: 3 });
+    const prefixes = ['a/', 'b/', prefix, 'c/', 'd/'];
+    for (const each of prefixes) new PrefixWatcher(cluster, host, each, [], true).until('live').close();
+    cluster.wait(90_000);
+    expect(host.disk.entry(key)).toBeUndefined();
+    meet(cluster, host);
+    expect(prefixes.filter((each) => hasCopy(host, each))).toEqual(['a/', 'b/', 'c/', 'd/']);
+  });
+
+  test('[HOLD-21] has no copy of a prefix that it has only watched alone, until another holder has sent it', () => {
+    const { cluster, spare, outsider } = heldByOutsiders();
+    cluster.answer(outsider, { kind: 'release', prefix });
+    cluster.wait(30_000);
+    meet(cluster, outsider);
+    holder(cluster, outsider).until('offline').close();
+    meet(cluster, outsider);
+    const watcher = holder(cluster, outsider).until('offline');
+    expect(hasCopy(outsider, prefix)).toBe(false);
+    cluster.world.start(spare);
+    cluster.until(() => hasCopy(outsider, prefix), 'the copy');
+    watcher.shows(['todo/a=tea'], 500);
+  });
+
+  test('[HOLD-21] gets a copy of a prefix that it holds without a watcher', () => {
+    const cluster = new Cluster(5);
+    const host = cluster.host(0);
+    cluster.answer(host, { kind: 'hold', prefix });
+    cluster.until(() => hasCopy(host, 'todo/inner/'), 'the copy');
+    expect(hasCopy(host, 'other/')).toBe(false);
   });
 
   test('[HOLD-8] hears of a write from its owners, and not from the other holders', () => {

@@ -329,6 +329,10 @@ export class Disk {
     return this.#completed.alive?.uptime ?? 0;
   }
 
+  get note(): Alive | undefined {
+    return this.#completed.alive;
+  }
+
   get syncNote(): Alive['synced'] {
     return this.#completed.alive?.synced;
   }

@@ -233,6 +233,11 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
     return this.#now.status;
   }
 
+  /** False until this device has loaded the list once. */
+  get hasCopy(): boolean {
+    return this.#now.hasCopy;
+  }
+
   /** The number of this tab's edits that have no receipt yet. */
   get pending(): number {
     return this.#now.pending;

@@ -30,6 +30,7 @@ export interface CollectionValues<T> extends CollectionSnapshot<T> {
 export const notOpen: CollectionValues<never> = {
   items: new Map<string, never>(),
   status: 'loading',
+  hasCopy: false,
   pending: 0,
   unsynced: new Set<string>(),
   leftOut: 0,

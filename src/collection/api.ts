@@ -50,6 +50,8 @@ export interface CollectionSnapshot<T> {
    * owners are out of reach, or the collection is closed.
    */
   readonly status: 'loading' | 'live' | 'offline';
+  /** False until this device has loaded the list once. `items` may then lack any item, so an empty list need not be empty elsewhere ([HOLD-21]). */
+  readonly hasCopy: boolean;
   /** The number of this tab's edits that have no receipt yet. */
   readonly pending: number;
   /** The ids with a write or delete of this device that no other device has, or not the keeper if the room asks for one ([SYNC-10]). */

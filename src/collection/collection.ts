@@ -91,6 +91,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   /** The conflicts that the application has asked for. Only these are followed, since they cost a look at the metadata. */
   readonly #conflicts = new Map<string, Conflicts>();
   #status: CollectionSnapshot<T>['status'] = 'loading';
+  readonly #nodeHasCopy: () => boolean;
+  #hasCopy: boolean;
   /** The last of the ids that `newId` has made, in any tab. */
   #latestId = '';
   #snapshot: CollectionSnapshot<T> | undefined;
@@ -127,6 +129,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     this.#onError = options.onError;
     const attachments = attachmentsOf(store);
     this.#deleteListeners = attachments.deleteListeners();
+    this.#nodeHasCopy = () => attachments.hasCopyOf(prefix);
+    this.#hasCopy = this.#nodeHasCopy();
     this.#log = consoleReport(prefix);
     const bytes = attachments.borrowing(store.bytes);
     this.#order = editOrderOf(store);
@@ -194,6 +198,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const unsynced = this.#unsynced.version();
     const counts = {
       status: this.#status,
+      hasCopy: this.#hasCopy,
       pending: this.#pending.size,
       leftOut: this.#list.leftOut,
       outdated: this.#markers.outdated !== undefined,
@@ -494,6 +499,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     if (!this.#ender.signal.aborted) this.#markers.setStatus(status);
     // The list is complete only when the schema has checked all of it.
     if (status !== 'live' || this.#list.checks.size === 0) this.#status = status;
+    this.#hasCopy ||= this.#status === 'live' || (this.#status === 'offline' && this.#nodeHasCopy());
     this.#subscribers.announceSoon();
   }
 

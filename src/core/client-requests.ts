@@ -82,6 +82,8 @@ export type ClientRequest =
       readonly kind: 'hold';
       readonly prefix: string;
       readonly was?: 'asked' | 'watched';
+      /** Whether that storage had loaded all keys of the prefix ([HOLD-21]). */
+      readonly hasCopy?: boolean;
       readonly states?: readonly PagedState[];
     }
   | { readonly kind: 'release'; readonly prefix: string }

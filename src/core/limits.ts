@@ -41,8 +41,10 @@ export const limits = {
   servedPrefixes: 1024,
   /** [HOLD-11] Watches of one store within a shorter held prefix, such as open documents. They do not count in `prefixWatches`. */
   innerWatches: 500,
-  /** [HOLD-7] Prefixes that a node holds because they were watched. Above it, the node releases the one that was not used for longest. */
+  /** [HOLD-7] Prefixes that a node follows because they were watched. Above it, the node parks the one that was not used for longest. */
   heldPrefixes: 256,
+  /** [HOLD-7] The size of all parked prefixes, which a node keeps without following them. Above it, the node releases old ones. */
+  parkedBytes: 67_108_864,
   /** [HOLD-7] Prefixes that a client asks its node to hold. Above it, the node refuses. */
   askedPrefixes: 512,
   /** [PREFIX-9] Keys and bytes of values in all prefix watches of a store. A gateway has as much again for its visitors. */

@@ -494,9 +494,19 @@ export class RingNode {
     return this.#parts.holds.isAsked(prefix);
   }
 
+  /** Whether this node has once loaded all keys of the prefix, and has kept them since ([HOLD-21]). */
+  hasCopyOf(prefix: string): boolean {
+    return this.#parts.holds.hasCopyOf(prefix);
+  }
+
+  /** Whether this node has the bytes of this chunk. */
+  hasChunk(key: string): boolean {
+    return this.state(key).live.length > 0;
+  }
+
   /** The chunks whose bytes this node has. */
   chunks(): string[] {
-    return [...this.#parts.replica.index.chunks].filter((key) => this.state(key).live.length > 0);
+    return [...this.#parts.replica.index.chunks].filter((key) => this.hasChunk(key));
   }
 
   /** The unsynced keys of a file that the witness with most of it still lacks. */

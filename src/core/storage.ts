@@ -95,6 +95,8 @@ export interface Alive {
   readonly holds?: readonly string[];
   /** Those of `holds` that only a watch has begun ([HOLD-7]). */
   readonly watched?: readonly string[];
+  /** Those of `holds` whose keys the node has yet to load for the first time ([HOLD-21]). */
+  readonly unloaded?: readonly string[];
   /** The last roll call, with its wall time in ms ([MEM-34]). */
   readonly roll?: { readonly at: number; readonly nodes: readonly Absence[] };
   /** Which entries are synced ([SYNC-2]). */

@@ -2,7 +2,7 @@
 import { type AlarmCode, holdPrefix, type Store } from '../index.ts';
 import type { FileReference } from './api.ts';
 import { isError, problemOf } from './errors.ts';
-import { bytesOfChunks, chunksOf } from './keys.ts';
+import { bytesHere, chunksOf } from './keys.ts';
 import type { Transfer } from './transfer.ts';
 
 const holdAttempts = 15;
@@ -33,5 +33,5 @@ export async function hold(
   let size = 0;
   for await (const { length } of chunks) size += length;
   await holdOnDisk(store, chunksOf(file.id));
-  if (bytesOfChunks(port.chunks(), { ...file, size }) < size) throw problemOf(file, 'disk-full');
+  if (bytesHere(port, { ...file, size }) < size) throw problemOf(file, 'disk-full');
 }

@@ -7,6 +7,7 @@
 
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import { allChunks, allRecords, chunkKey } from '../core/ring/file-keys.ts';
+import type { FilePort } from '../store/extensions/file-port.ts';
 import type { FileReference } from './api.ts';
 import { chunkBytes } from './limits.ts';
 
@@ -29,14 +30,20 @@ export const awaitedKeys = (id: string, loaded: number): string[] => [
   chunkKey(id, Math.floor(loaded / chunkBytes)),
 ];
 
+type SizedFile = Pick<FileReference, 'id' | 'size'>;
+
 /** The bytes of these chunks of a file. Other keys count for nothing. */
-export function bytesOfChunks(
-  keys: readonly string[] | Set<string>,
-  { id, size }: { id: string; size: number },
-): number {
+export function bytesOfChunks(keys: readonly string[] | Set<string>, file: SizedFile): number {
   const given = keys instanceof Set ? keys : new Set(keys);
+  return bytesWhere((key) => given.has(key), file);
+}
+
+/** The bytes of a file that this node has. */
+export const bytesHere = (port: Pick<FilePort, 'hasChunk'>, file: SizedFile): number => bytesWhere(port.hasChunk, file);
+
+function bytesWhere(has: (chunk: string) => boolean, { id, size }: SizedFile): number {
   const lengths = chunkKeys(id, Math.ceil(size / chunkBytes)).map((key, index) =>
-    given.has(key) ? Math.min(chunkBytes, size - index * chunkBytes) : 0,
+    has(key) ? Math.min(chunkBytes, size - index * chunkBytes) : 0,
   );
   return lengths.reduce((sum, length) => sum + length, 0);
 }

@@ -8,7 +8,7 @@ import { catalogOf, type Entry, listFiles } from './catalog.ts';
 import { deleteFile } from './delete.ts';
 import { FileError, isError, problemOf } from './errors.ts';
 import { hold, holdOnDisk, isDiskFull } from './hold.ts';
-import { awaitedKeys, bytesOfChunks, checked, chunksBy, chunksOf, newId, recordKey } from './keys.ts';
+import { awaitedKeys, bytesHere, checked, chunksBy, chunksOf, newId, recordKey } from './keys.ts';
 import { safeTypeOf, urlOf } from './safe-types.ts';
 import { describe, handOver, saveFile } from './save-file.ts';
 import { freeSurplusChunks } from './surplus-chunks.ts';
@@ -37,16 +37,19 @@ function open(store: Store<unknown>): { files: Files; transfers: Transfers } {
   attached(store);
   const known = opened.get(store.closed);
   if (known) return known;
-  const [sweeper, list] = [new Sweeper(store), new TransferList(store)];
+  const list = new TransferList(store);
+  // A sweep may have made room on the disk.
+  const sweeper = new Sweeper(store, (entries) => resumeHolds(store, both, entries));
   const both = { files: filesOf(store, sweeper, list), transfers: list.api };
   opened.set(store.closed, both);
   const follow = async (): Promise<void> => {
-    for await (const { entries, restoredTwice, mayFree, isLoading } of catalogOf(store, store.closed)) {
+    for await (const catalog of catalogOf(store, store.closed)) {
+      const { entries, restoredTwice, hasNewStatus, mayFree, isLoading } = catalog;
       list.take(entries);
       if (isLoading) continue;
-      sweeper.take(entries, mayFree);
+      sweeper.take(catalog);
+      if (hasNewStatus) resumeHolds(store, both, entries.values());
       if (!mayFree) continue;
-      resumeHolds(store, both, entries.values());
       // After a failure, the next connection or visit tries again.
       for (const id of restoredTwice)
         withTransfer(store, {}, (transfer) => freeSurplusChunks(transfer, id)).catch(() => undefined);
@@ -65,11 +68,10 @@ function resumeHolds(
   entries: Iterable<Entry>,
 ): void {
   const port = attached(store).files();
-  const chunks = new Set(port.chunks());
   const underWay = new Set(transfers.snapshot().map(({ file }) => file.id));
   for (const file of entries) {
     if (file.state !== 'whole' || !port.isAskedToHold(chunksOf(file.id)) || underWay.has(file.id)) continue;
-    if (bytesOfChunks(chunks, file) < file.size) files.hold(file).catch(() => undefined);
+    if (bytesHere(port, file) < file.size) files.hold(file).catch(() => undefined);
   }
 }
 

@@ -10,7 +10,7 @@ import { type Chunk, encodeRecord, maxFileBytes } from '../store/extensions/file
 import type { FileReference } from './api.ts';
 import { FileError, isError, problemOf } from './errors.ts';
 import { isDiskFull } from './hold.ts';
-import { bytesOfChunks, recordKey } from './keys.ts';
+import { bytesHere, recordKey } from './keys.ts';
 import { chunkBytes, maxTextLength } from './limits.ts';
 import { sha256Of } from './sha256.ts';
 import { inOrder, pause, type Transfer, until } from './transfer.ts';
@@ -51,7 +51,7 @@ export async function saveFile(transfer: Transfer, file: FileReference, blob: Bl
   for await (const chunk of inOrder(starts, putChunk))
     transfer.progress(Math.min(size, chunks.push(chunk) * chunkBytes), size);
   // A database that was opened again may have lost the first chunks.
-  const isWhole = (): boolean => bytesOfChunks(transfer.port.chunks(), file) === size;
+  const isWhole = (): boolean => bytesHere(transfer.port, file) === size;
   if (!(await until(isWhole, retry.attempts * retry.ms, transfer.signal))) throw problemOf(file, 'damaged');
   await put(transfer, recordKey(id), encodeRecord({ state: 'whole', ...about, chunks }), announced);
   if ((await handOver(transfer, id)) === 'full') throw problemOf(file, 'keeper-full');

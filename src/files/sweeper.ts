@@ -9,7 +9,7 @@ import { wakingRetryDelay } from '../core/basics/retry-policy.ts';
 import { fileOf, isChunk } from '../core/ring/file-keys.ts';
 import { releasePrefix, type Store } from '../index.ts';
 import { recordIn } from '../store/extensions/file-record.ts';
-import type { Entry } from './catalog.ts';
+import type { Catalog, Entry } from './catalog.ts';
 import { deleteFile, freeChunks } from './delete.ts';
 import { chunksOf, recordKey, uploaderOf } from './keys.ts';
 import { attached, read, type Transfer, withTransfer } from './transfer.ts';
@@ -26,13 +26,16 @@ export class Sweeper {
   /** The uploads of this store that are under way or have succeeded. The catalog may show their manifests later. */
   readonly uploads = new Set<string>();
   readonly #store: Store<unknown>;
+  readonly #afterSweep: (entries: Iterable<Entry>) => void;
+  #uploading: ReadonlySet<string> = new Set();
   #entries: ReadonlyMap<string, Entry> = new Map();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #retries = 0;
   #lastSweep = Promise.resolve();
 
-  constructor(store: Store<unknown>) {
+  constructor(store: Store<unknown>, afterSweep: (entries: Iterable<Entry>) => void) {
+    this.#afterSweep = afterSweep;
     this.#store = store;
     store.closed.addEventListener('abort', () => {
       clearTimeout(this.#timer);
@@ -45,7 +48,8 @@ export class Sweeper {
   }
 
   /** Takes a result of `catalogOf`. */
-  take(entries: ReadonlyMap<string, Entry>, mayFree: boolean): void {
+  take({ entries, uploading, mayFree }: Catalog): void {
+    this.#uploading = uploading;
     this.#entries = entries;
     this.#sweepInherited();
     if (mayFree) this.#sweepIn(sweepAfterMs);
@@ -58,9 +62,8 @@ export class Sweeper {
   }
 
   #sweepInherited(): void {
-    for (const [id, { state }] of this.#entries)
-      if (state === 'uploading' && attached(this.#store).files().hasInherited(uploaderOf(id)))
-        this.#sweepIn(sweepAfterMs);
+    for (const id of this.#uploading)
+      if (attached(this.#store).files().hasInherited(uploaderOf(id))) this.#sweepIn(sweepAfterMs);
   }
 
   #sweepIn(ms: number): void {
@@ -97,11 +100,13 @@ export class Sweeper {
       if (entry.state === 'uploading' && (await this.#isAbandoned(transfer, id))) due.add(id);
     }
     for (const id of due) if (failed.includes(id) || !(await isRestored(transfer, id))) await deleteFile(transfer, id);
-    const left = transfer.port.chunks().filter((key) => this.#isDeleted(key));
-    for (const id of new Set(left.flatMap((key) => fileOf(key) ?? []))) {
-      const ofFile = left.filter((key) => fileOf(key) === id);
-      if (!(await isRestored(transfer, id))) await freeChunks(transfer, ofFile, 'here');
+    const left = new Map<string, string[]>();
+    for (const key of transfer.port.chunks()) {
+      const id = fileOf(key) ?? '';
+      if (this.#isDeleted(key)) left.set(id, [...(left.get(id) ?? []), key]);
     }
+    for (const [id, keys] of left) if (!(await isRestored(transfer, id))) await freeChunks(transfer, keys, 'here');
+    this.#afterSweep(this.#entries.values());
   }
 
   #isDeleted(chunkKey: string): boolean {

@@ -113,8 +113,9 @@ async function sound(data: NodeData): Promise<NodeData> {
 
 /** The held prefixes and the reaped set, which decide what becomes of the entries. */
 async function mergeNotes({ alive, reaped = [] }: Stored, ask: Ask): Promise<void> {
+  const [watched, unloaded] = [new Set(alive?.watched), new Set(alive?.unloaded)];
   for (const prefix of alive?.holds ?? [])
-    await ask({ kind: 'hold', prefix, was: alive?.watched?.includes(prefix) ? 'watched' : 'asked' });
+    await ask({ kind: 'hold', prefix, was: watched.has(prefix) ? 'watched' : 'asked', hasCopy: !unloaded.has(prefix) });
   for (const { records } of reaped) await ask({ kind: 'inherit', states: [], reaped: records });
 }
 

@@ -44,7 +44,7 @@ export async function enterRoom(
     storeId: stored.storeId,
     self: options.self,
     synced: stored.alive?.synced,
-    holds: stored.alive?.holds,
+    note: stored.alive,
   };
   parts.shutdown.leavesNothing = !hasHistory && stored.entries.length === 0 && stored.rest === undefined;
   driver.closed.throwIfAborted();

@@ -4,6 +4,7 @@ import type { NodeView, Receipt } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
 import { reachesRoom, type TransportPort } from '../api/ports.ts';
 import { isSlowDisk } from '../api/slow-disk.ts';
+import { type HoldsNote, hasCopyIn } from '../core/hold/lasting-prefixes.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { RingNode } from '../core/node.ts';
 import { isUnsynced, type SyncNote } from '../core/notes/sync-note.ts';
@@ -65,7 +66,7 @@ export class StoreParts {
     readonly storeId: string;
     readonly self: NodeId;
     readonly synced?: SyncNote | undefined;
-    readonly holds?: readonly string[] | undefined;
+    readonly note?: HoldsNote | undefined;
   } = {
     storeId: '',
     self: '',
@@ -124,7 +125,7 @@ export class StoreParts {
         stay: () => this.shutdown.stay(),
       },
       {
-        hasCopyOf: (prefix) => this.opened.holds?.some((held) => prefix.startsWith(held)) ?? false,
+        hasCopyOf: (prefix) => this.#hasCopyOf(prefix),
         awaitPeers: (isDone, ms) => this.driver.until(() => isDone() || !this.#expectsPeers(), ms),
       },
     );
@@ -212,6 +213,12 @@ export class StoreParts {
     if (editing.length === 0) return start();
     const deleting = start();
     return deleting.finally(this.attachments.beforeClose(() => deleting.catch(() => undefined)));
+  }
+
+  /** A postponed node is not started for this: its note has the answer ([STO-40]). */
+  #hasCopyOf(prefix: string): boolean {
+    const node = this.driver.starting ? undefined : this.startedNode;
+    return node ? node.hasCopyOf(prefix) : hasCopyIn(this.opened.note, prefix);
   }
 
   #expectsKeeper(): boolean {

@@ -44,6 +44,7 @@ export const storedSchemas = {
       ring: v.exactOptional(v.string()),
       holds: v.exactOptional(v.array(keyOrNone)),
       watched: v.exactOptional(v.array(keyOrNone)),
+      unloaded: v.exactOptional(v.array(keyOrNone)),
       roll: v.exactOptional(
         v.object({
           at: wallTime,

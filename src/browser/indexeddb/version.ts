@@ -10,5 +10,5 @@ export const databaseVersion = 4;
 export const databaseHashes: Readonly<Record<number, string>> = {
   2: 'f80082e618280f22',
   3: '83bcdc27e08167fd',
-  4: '65823c01c535238b',
+  4: '57ba4d03ab2fa334',
 };

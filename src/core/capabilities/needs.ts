@@ -91,6 +91,7 @@ export interface SharedParts {
   readonly holds: {
     readonly count: number;
     covers(key: string): boolean;
+    keeps(key: string): boolean;
     prefixOf(key: string): string | undefined;
     readonly isCatchingUp: boolean;
     readonly isHandedOver: boolean;

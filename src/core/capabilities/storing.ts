@@ -17,7 +17,7 @@ import type { Placement } from './placement.ts';
 
 export interface StoringSources {
   readonly replica: { readonly heldOnly: ReadonlySet<string>; readonly index: { readonly hasFiles: boolean } };
-  readonly holds: { covers(key: string): boolean };
+  readonly holds: { covers(key: string): boolean; keeps(key: string): boolean };
   readonly subscriptions: { isWatched(prefix: string): boolean };
   readonly devices: { readonly by: string };
   readonly unsynced: { readonly isOn: boolean; readonly keys: { has(key: string): boolean } };
@@ -117,11 +117,11 @@ export class Storing {
   }
 
   /**
-   * Whether a key that this node stores only for itself keeps that role. False if the node has come to own the key, or no longer holds its prefix and
+   * Whether a key that this node stores only for itself keeps that role. False if the node has come to own the key, or has released its prefix and
    * must hand it over. A chunk keeps the role even without a hold, until its file is released.
    */
   staysHeldOnly(key: string): boolean {
-    return isChunk(key) || (!this.#placement.ownsKey(key) && this.#sources.holds.covers(key));
+    return isChunk(key) || (!this.#placement.ownsKey(key) && this.#sources.holds.keeps(key));
   }
 
   /**

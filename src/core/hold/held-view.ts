@@ -21,6 +21,7 @@ export interface ViewedHold {
   keys(): readonly string[];
   isLoaded(): boolean;
   status(): PrefixStatus;
+  lacksCopy(): boolean;
   later(work: () => void): void;
   began(): void;
   /** Makes the hold subscribe again at its sources (the nodes that send it the prefix), and compare its keys with theirs. */
@@ -60,6 +61,10 @@ export class HeldView implements PrefixView {
 
   status(): ViewStatus {
     return this.#status;
+  }
+
+  lacksCopy(): boolean {
+    return this.#hold.lacksCopy();
   }
 
   begin(): void {

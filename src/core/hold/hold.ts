@@ -50,6 +50,12 @@ export interface HoldParts {
   readonly importing: { readonly isUnderWay: boolean };
 }
 
+/** The record of whether the node has a *copy* of the prefix: whether it has once loaded all its keys ([HOLD-21]). */
+interface Copy {
+  isMissing(): boolean;
+  completed(): void;
+}
+
 /**
  * If an outer watch is still loading after `afterMs`, up to `holds` of its inner holds *overtake* it: they fetch their keys by watches of their
  * own. One open document then does not wait for all other documents under the outer prefix.
@@ -62,6 +68,7 @@ const LINKING_MS = 10_000;
 export class Hold implements ReplicaSink {
   readonly kind = 'replica';
   readonly #parts: HoldParts;
+  readonly #copy: Copy;
   readonly #feed: Feed;
   readonly #watch: PrefixWatch;
   readonly #views = new Set<HeldView>();
@@ -73,8 +80,9 @@ export class Hold implements ReplicaSink {
   /** By disk write under way, the states that it stores. Views normally read them from disk, but get them from here if the write is refused. */
   readonly #unsaved = new Map<number, (readonly [key: string, state: KeyState<Told>])[]>();
 
-  constructor(parts: HoldParts, prefix: string) {
+  constructor(parts: HoldParts, prefix: string, copy: Copy) {
     this.#parts = parts;
+    this.#copy = copy;
     this.#beganAt = parts.env.now;
     this.#watch = parts.watches.add(
       { prefix, sink: this, isShared: false, isWanted: () => this.#isWanted, rests: () => this.#server !== this },
@@ -137,6 +145,7 @@ export class Hold implements ReplicaSink {
       isLoaded: () => loader.hasAllOf(this.#watch.prefix),
       status: () =>
         ['reading', 'loading'].includes(view.status()) && this.#expectsKeys ? 'loading' : this.#server.#watch.status,
+      lacksCopy: () => this.#copy.isMissing(),
       later: (work) => watches.later(work),
       began: () => {
         // A new view may be `live` only when it has all that was written before it began. So the first view ends the watch's subscriptions, and
@@ -185,6 +194,7 @@ export class Hold implements ReplicaSink {
   }
 
   #worked(): void {
+    if (this.#copy.isMissing() && this.#watch.hasAllKeys && !this.#parts.replica.isRefusing) this.#copy.completed();
     this.#letOvertake();
     this.#show([]);
     for (const inner of this.#inner) inner.#show([]);

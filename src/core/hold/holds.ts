@@ -1,13 +1,15 @@
 /**
  * Manages the prefixes that this node *holds*: it stores all their keys, whichever nodes own them, because a key's N owners are tabs that may all
  * be closed ([HOLD-1]). This file begins and ends the holds (hold.ts), commits the client's own writes of held keys, and stores again whatever
- * the disk has refused. A hold lasts through restarts, until the client releases it.
+ * the disk has refused. A hold lasts through restarts, until the client releases it. A prefix that was not watched for long is
+ * *parked*: its keys stay on the disk, and the node otherwise treats them as keys that it does not hold ([HOLD-7]).
  *
  * The invariant: a released key leaves the disk only as any other key does, when its owners have committed it ([HOLD-5]). An entry is
  * `heldOnly` while the node has no other reason to keep it. Such an entry is in no Merkle tree, and counts for no quorum ([HOLD-4]).
  * Scenarios: sim/scenarios/holds.test.ts. docs/design/prefixes.md has the reasons.
  */
 
+import { PrefixSet } from '../basics/prefix-set.ts';
 import { retryDelay, wakingRetryDelay } from '../basics/retry-policy.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { HoldRequest } from '../client-requests.ts';
@@ -17,7 +19,8 @@ import type { SlicedWork } from '../step/slices.ts';
 import type { Alive, StoredEntries } from '../storage.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
 import { Hold, type HoldParts } from './hold.ts';
-import { type HoldReason, LastingPrefixes } from './lasting-prefixes.ts';
+import { type HoldReason, type HoldsNote, isPin, LastingPrefixes } from './lasting-prefixes.ts';
+import { surplusOf } from './parked-sizes.ts';
 
 interface Parts extends HoldParts {
   readonly env: HoldParts['env'] & Needs<'rest'>;
@@ -29,6 +32,9 @@ interface Parts extends HoldParts {
 
 /** In ms. The disk has recovered if it refuses nothing for this long after the holds have stored the refused keys again. */
 const RECOVERED_MS = 60_000;
+
+/** In ms, between two measurements of the parked prefixes. Each looks at all keys that the node only holds. */
+const MEASURE_MS = 60_000;
 
 /** A reply to a client that waits for a disk write. */
 interface Wait {
@@ -42,6 +48,8 @@ interface Wait {
 export class Holds {
   readonly #parts: Parts;
   readonly #holds = new Map<string, Hold>();
+  /** The keys of `#holds`. */
+  readonly #watched = new PrefixSet();
   /** The prefixes that stay held across restarts. One that was released from here stays in `#holds` while a client still watches it. */
   readonly #lasting: LastingPrefixes;
   /** The prefix of file chunks that this node holds without a client's request, if any: the last value of `Storing.collectedPrefix`. */
@@ -55,6 +63,9 @@ export class Holds {
   #restore: { readonly at: number; readonly retries: number } | undefined;
   /** Whether this node was in the ring when it began to leave. */
   #leavesRing: boolean | undefined;
+  /** When the parked prefixes were last measured, and whether a prefix has been used since, which may have parked another. */
+  #measuredAt = Number.NEGATIVE_INFINITY;
+  #isMeasured = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -68,14 +79,26 @@ export class Holds {
 
   /** Whether this node holds a prefix of the key, whoever owns the key ([HOLD-1]). */
   covers(key: string): boolean {
+    return !this.#releasesAll && this.#heldPrefixOf(key) !== undefined;
+  }
+
+  /** Whether the key stays on the disk after its owners have it: a prefix of it is held or parked. */
+  keeps(key: string): boolean {
     return this.prefixOf(key) !== undefined;
   }
 
-  /** A held prefix of the key, if there is one. */
+  /** A held or parked prefix of the key, if there is one. */
   prefixOf(key: string): string | undefined {
-    if (this.#releasesAll) return undefined;
-    for (const prefix of this.#holds.keys()) if (key.startsWith(prefix)) return prefix;
-    return this.#lasting.pinOf(key);
+    return this.#releasesAll ? undefined : (this.#heldPrefixOf(key) ?? this.#lasting.parked.prefixOf(key));
+  }
+
+  #heldPrefixOf(key: string): string | undefined {
+    return this.#watched.prefixOf(key) ?? this.#lasting.pinOf(key);
+  }
+
+  /** Whether this node has once loaded all keys of the prefix, and has kept them since ([HOLD-21]). */
+  hasCopyOf(prefix: string): boolean {
+    return this.#lasting.hasCopyOf(prefix);
   }
 
   /** The held prefixes that outlast a restart and need a watch of their own. */
@@ -122,7 +145,7 @@ export class Holds {
     return this.#parts.refills.isBusy || [...this.#holds.values()].some(({ isCatchingUp }) => isCatchingUp);
   }
 
-  toStore(): Pick<Alive, 'holds' | 'watched'> {
+  toStore(): HoldsNote {
     return this.#lasting.toStore();
   }
 
@@ -132,8 +155,9 @@ export class Holds {
     this.#arrange();
   }
 
-  /** Storage was opened again, and may lack anything. */
-  reopened(): void {
+  /** Storage was opened again, and may lack anything. Without a note, it is a new one. */
+  reopened(note: Alive | undefined): void {
+    if (note === undefined) this.#lasting.loseCopies();
     for (const hold of this.#holds.values()) hold.reopened();
     for (const wait of this.#waits) this.#endWait(wait, false);
     this.#isDiskBehind = true;
@@ -153,16 +177,19 @@ export class Holds {
     if (within !== prefix) hold.nestIn(this.#holdOf(within));
     return hold.view(listener, (isTooLarge) => {
       if (isTooLarge && !this.isAsked(prefix)) this.#lasting.release(prefix);
+      // A list that was open all the while is among the latest.
+      if (this.#lasting.parked.has(within)) this.#use(within, 'watched');
       this.#arrange();
     });
   }
 
   /** Replies when the hold and the states are on disk. */
-  hold(request: number, { prefix, states = [], was }: HoldRequest): void {
+  hold(request: number, { prefix, states = [], was, hasCopy }: HoldRequest): void {
     const { env, entrance } = this.#parts;
     if (env.leaves) return env.out.reply(request, { kind: 'failed', error: 'closed' });
     if (!was && !this.#lasting.hasRoomFor(prefix)) return env.out.reply(request, { kind: 'failed', error: 'holds' });
     this.#use(prefix, was ?? 'asked');
+    if (hasCopy) this.#lasting.loaded(prefix);
     this.#holds.get(prefix)?.begin();
     this.#commit(request, () => {
       for (const { key, seen, live } of states) entrance.enter(key, { seen, live }, { way: 'client' });
@@ -170,8 +197,10 @@ export class Holds {
   }
 
   release(request: number, prefix: string): void {
+    const wasParked = this.#lasting.parked.has(prefix);
     this.#lasting.release(prefix);
     this.#arrange();
+    if (wasParked) this.reassign();
     this.#commit(request, () => this.#parts.released(prefix));
   }
 
@@ -186,12 +215,12 @@ export class Holds {
   }
 
   /**
-   * A put has its acks. If the key is held and the local disk lacks the write, as after a refusal, this stores it. The client's receipt (`reply`)
+   * A put has its acks. If the key is held or parked, and the local disk lacks the write, as after a refusal, this stores it. The client's receipt (`reply`)
    * waits for that disk write, but at most for `suspectAfter`.
    */
   wrote(key: string, write: KeyState<Version>, reply: () => void): void {
     const { env, loader, replica, entrance } = this.#parts;
-    if (!env.holds.covers(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
+    if (!this.keeps(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
     const wait: Wait = { write: undefined, until: env.now + env.times.suspectAfter, reply };
     this.#waits.add(wait);
     loader.whenKnown(key, () => {
@@ -218,15 +247,31 @@ export class Holds {
     const { loader, note } = this.#parts;
     const isNew = this.#lasting.reasonOf(prefix) === undefined;
     this.#lasting.use(prefix, reason);
-    if (isNew) loader.whenAllKnown(note);
-    this.#arrange();
+    // The request for a pin writes the note itself, and begins no watch.
+    if (reason === 'watched' || !isPin(prefix)) {
+      if (isNew) loader.whenAllKnown(note);
+      this.#isMeasured = false;
+      this.#arrange();
+    }
     this.#parts.firstKeys.store();
   }
 
   #holdOf(prefix: string): Hold {
-    const hold = this.#holds.get(prefix) ?? new Hold(this.#parts, prefix);
+    const known = this.#holds.get(prefix);
+    if (known) return known;
+    const hold = new Hold(this.#parts, prefix, {
+      isMissing: () => this.#lasting.isUnloaded(prefix),
+      completed: () => this.#loaded(prefix),
+    });
     this.#holds.set(prefix, hold);
+    this.#watched.add(prefix);
     return hold;
+  }
+
+  #loaded(prefix: string): void {
+    const { loader, note } = this.#parts;
+    this.#lasting.loaded(prefix);
+    loader.whenAllKnown(note);
   }
 
   /** Begins and ends watches, so that each held key has one. */
@@ -236,9 +281,29 @@ export class Holds {
     for (const [prefix, hold] of this.#holds) {
       if (hold.isViewed || followed.has(prefix)) continue;
       this.#holds.delete(prefix);
+      this.#watched.delete(prefix);
       hold.end();
-      if (this.prefixOf(prefix) === undefined) this.reassign();
+      if (!this.keeps(prefix)) this.reassign();
     }
+  }
+
+  #measureIfDue(): void {
+    const { env, replica } = this.#parts;
+    if (this.#isMeasured || this.#lasting.parked.size === 0) return;
+    if (!replica.isOpen || env.now < this.#measuredAt + MEASURE_MS) return;
+    this.#isMeasured = true;
+    this.#measuredAt = env.now;
+    env.slices.begin('parked', this.#releaseSurplus());
+  }
+
+  *#releaseSurplus(): SlicedWork {
+    const { env, replica, note } = this.#parts;
+    const surplus = yield* surplusOf(this.#lasting.parked, replica, env.limits.parkedBytes);
+    const unused = surplus.filter((prefix) => !this.#holds.has(prefix));
+    if (unused.length === 0) return;
+    for (const prefix of unused) this.#lasting.release(prefix);
+    note();
+    this.reassign();
   }
 
   #collectIfDue(): void {
@@ -261,6 +326,7 @@ export class Holds {
   tick(): void {
     const { env, replica, note } = this.#parts;
     this.#collectIfDue();
+    this.#measureIfDue();
     this.#parts.firstKeys.tick();
     for (const wait of this.#waits) if (wait.until !== undefined && env.now >= wait.until) this.#endWait(wait, false);
     const isBehind = this.#isDiskBehind || this.#losses !== replica.losses.count;

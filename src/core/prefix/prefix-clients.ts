@@ -23,6 +23,8 @@ export type ViewStatus = PrefixStatus | 'reading';
 export interface PrefixView {
   readonly shown: ShownKeys;
   status(): ViewStatus;
+  /** Whether the node holds the prefix, and has yet to load it for the first time ([HOLD-21]). */
+  lacksCopy?(): boolean;
   begin(): void;
   takeChanged(): readonly string[];
   wrote(key: string, write: KeyState<Version>): void;
@@ -42,6 +44,8 @@ interface Client {
   readonly isInner: boolean;
   /** The status of the last reply. */
   told: ViewStatus;
+  /** Whether the node lacked a copy at the last reply. */
+  lackedCopy?: boolean | undefined;
 }
 
 export class PrefixClients {
@@ -117,8 +121,11 @@ export class PrefixClients {
     const changes = view.takeChanged().map((key) => [key, view.shown.state(key)] as const);
     if (changes.length > 0 && this.#isOverLimits) return this.#refuse(id, 'size');
     const status = view.status();
-    if (changes.length === 0 && status === client.told) return;
+    // A list that another holder has brought may stay `offline`, and its client must still learn that it has come.
+    const hasGotCopy = status === 'offline' && client.lackedCopy && !view.lacksCopy?.();
+    if (changes.length === 0 && status === client.told && !hasGotCopy) return;
     client.told = status;
+    client.lackedCopy = view.lacksCopy?.();
     if (status === 'reading') this.#env.out.reply(id, { kind: 'prefix', changes, status: 'loading', isReading: true });
     else this.#env.out.reply(id, { kind: 'prefix', changes, status });
   }

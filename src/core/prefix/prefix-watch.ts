@@ -411,6 +411,19 @@ export class PrefixWatch {
     return this.#isIdle && this.hasSyncedSources;
   }
 
+  /**
+   * Whether the sink has all keys, as far as the nodes within reach can tell: a read quorum has sent them, or another holder has. A holder
+   * without any key does not count, since it may never have loaded the prefix either.
+   */
+  get hasAllKeys(): boolean {
+    const [env, sources] = [this.#env, this.#sources];
+    if (!this.hasCompared) return false;
+    const isCopy = ({ node, isSynced, summary }: Source) => node !== env.self && isSynced && (summary?.held ?? 0) !== 0;
+    if (this.status === 'live' || [...sources.values()].some(isCopy)) return true;
+    // The status of a watch without a client is not worked out.
+    return !this.#options.isWanted() && !mayBeApart(env) && !lacksOwners(env, sources) && isComplete(env, sources);
+  }
+
   get hasOwnKeys(): boolean {
     return this.#sources.get(this.#env.self)?.isSynced === true;
   }

@@ -193,13 +193,13 @@ export class ReplicaFeeds implements Feeds {
     const { buckets } = index;
     let cost = 0;
     for (const key of this.#replica.names()) {
-      if (index !== this.#indexes.get(index.prefix)) return;
       const isOfPrefix = key.startsWith(index.prefix);
       if (isOfPrefix) index.buckets.set(key, this.#replica.storedEntry(key), this.#replica.place(key).bucket);
       cost += isOfPrefix ? INDEXED_COST : SKIPPED_COST;
       if (cost < 1) continue;
       cost = 0;
       yield;
+      if (index !== this.#indexes.get(index.prefix)) return;
     }
     // Wait until this node has dropped its expired deletions. Otherwise a watcher would fetch them, and keep them as if they were new ([DEL-11]).
     while (this.#env.slices.isUnderWay('forget')) yield;

@@ -179,7 +179,10 @@ export class AntiEntropyAnswers {
     const planted = leaves.flatMap((leaf) => this.#replica.forest.keys(partition, leaf));
     const isDurable = this.#replica.isDurable(partition);
     const all: string[] = [];
-    for (const key of prefix === undefined ? new Set([...fresh, ...planted]) : this.#replica.names())
+    const { index } = this.#replica;
+    for (const key of prefix === undefined
+      ? new Set([...fresh, ...planted])
+      : (index.chunksAt(prefix) ?? index.names()))
       if (key > after && key.startsWith(prefix ?? '')) all.push(key);
     const entries: Listed[] = [];
     let bytes = 0;

@@ -32,7 +32,8 @@ export class ChunkHandOff {
 
   /** The application no longer *holds* (keeps a local copy of) this prefix: marks its chunks as owed, unless another held prefix covers them. */
   release(prefix: string): void {
-    this.#owe((key) => key.startsWith(prefix) && !this.#parts.env.holds.covers(key));
+    const { env, replica } = this.#parts;
+    this.#owe((key) => key.startsWith(prefix) && !env.holds.covers(key), replica.index.chunksAt(prefix));
   }
 
   /**
@@ -43,9 +44,9 @@ export class ChunkHandOff {
     this.#owe(this.#parts.isUnsynced);
   }
 
-  #owe(isDue: (key: string) => boolean): void {
+  #owe(isDue: (key: string) => boolean, chunks: Iterable<string> = this.#parts.replica.index.chunks): void {
     const { replica } = this.#parts;
-    for (const key of replica.index.chunks) if (replica.heldOnly.has(key) && isDue(key)) replica.setHintFor(key, []);
+    for (const key of chunks) if (replica.heldOnly.has(key) && isDue(key)) replica.setHintFor(key, []);
   }
 
   tick(): void {

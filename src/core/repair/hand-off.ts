@@ -422,7 +422,7 @@ export class HandOff {
       for (const [key, entry] of entries) {
         // This loop spans several steps. If the ring or a peer has changed meanwhile, it stops, and the remaining keys are compared again.
         if (this.#dropping !== partition) break;
-        const isHeld = this.#env.holds.covers(key);
+        const isHeld = this.#env.holds.keeps(key);
         if (this.#replica.indexed(key)?.entry === entry && (isHandedOver || isHeld)) this.#replica.drop(key, isHeld);
         yield;
       }

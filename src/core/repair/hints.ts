@@ -106,7 +106,7 @@ export class Hints {
     this.#since.delete(owner);
     const rest = hintFor.filter((other) => other !== owner);
     if (rest.length > 0 || this.#env.unsynced.needsEntry(key)) this.#replica.setHintFor(key, rest);
-    else this.#replica.drop(key, this.#env.holds.covers(key));
+    else this.#replica.drop(key, this.#env.holds.keeps(key));
   }
 
   /**

@@ -7,7 +7,7 @@
 
 import type { Partition } from '../ids.ts';
 import type { Limits } from '../limits.ts';
-import { allFiles, isChunk } from '../ring/file-keys.ts';
+import { allFiles, chunksPrefixOf, isChunk } from '../ring/file-keys.ts';
 import { bucketAt, leafOf, partitionOf, positionOf } from '../ring/position.ts';
 import type { Entry } from '../storage.ts';
 import { HintIndex } from './hint-index.ts';
@@ -38,6 +38,8 @@ export class KeyIndex {
   readonly #limits: Limits;
   /** Computing a key's place costs a hash, so that is done only when the place is first needed. */
   readonly #slots = new Map<string, { entry: Entry; place: Place | undefined }>();
+  /** The keys of `chunks`, by the prefix of their file. */
+  readonly #chunksByFile = new Map<string, Set<string>>();
   /** How many keys `size` leaves out. */
   #uncounted = 0;
   partitions = 1;
@@ -50,6 +52,7 @@ export class KeyIndex {
     const { siblings, writers } = this.oversized;
     for (const all of [this.#slots, this.hints, this.heldOnly, this.chunks, this.owedChunks, siblings, writers])
       all.clear();
+    this.#chunksByFile.clear();
     this.#uncounted = 0;
     this.partitions = partitions;
   }
@@ -79,6 +82,12 @@ export class KeyIndex {
     return this.#slots.keys();
   }
 
+  /** The chunks of the file within which the prefix lies, which spares a look at all keys. Undefined for any other prefix. */
+  chunksAt(prefix: string): Iterable<string> | undefined {
+    const file = chunksPrefixOf(prefix);
+    return file === undefined ? undefined : (this.#chunksByFile.get(file) ?? []);
+  }
+
   *keys(): IterableIterator<[string, IndexedKey]> {
     for (const [key, { entry }] of this.#slots) yield [key, { entry, ...this.place(key) }];
   }
@@ -104,14 +113,22 @@ export class KeyIndex {
     else this.#slots.delete(key);
     include(this.heldOnly, key, entry?.heldOnly === true);
     this.hasFiles ||= key.startsWith(allFiles);
-    if (this.hasFiles && isChunk(key)) {
-      include(this.chunks, key, entry !== undefined);
-      include(this.owedChunks, key, entry !== undefined && !entry.heldOnly);
-    }
+    if (this.hasFiles && isChunk(key)) this.#setChunk(key, entry);
     if (before?.hintFor.length || entry?.hintFor.length)
       this.hints.change(key, this.place(key).partition, before, entry);
     count(this.oversized.siblings, key, entry?.live.length ?? 0, this.#limits.siblingsAlarm);
     count(this.oversized.writers, key, entry?.seen.length ?? 0, this.#limits.writersAlarm);
+  }
+
+  #setChunk(key: string, entry: Entry | undefined): void {
+    include(this.chunks, key, entry !== undefined);
+    include(this.owedChunks, key, entry !== undefined && !entry.heldOnly);
+    const file = chunksPrefixOf(key);
+    if (file === undefined) return;
+    const ofFile = this.#chunksByFile.get(file) ?? new Set<string>();
+    include(ofFile, key, entry !== undefined);
+    if (ofFile.size > 0) this.#chunksByFile.set(file, ofFile);
+    else this.#chunksByFile.delete(file);
   }
 }
 

@@ -15,6 +15,12 @@ export const chunkKey = (id: string, index: number): string => `${allChunks}${id
 
 export const isChunk = (key: string): boolean => key.startsWith(allChunks);
 
+/** The prefix of the chunks of one file, if the key or prefix lies within one. */
+export function chunksPrefixOf(key: string): string | undefined {
+  const end = isChunk(key) ? key.indexOf('/', allChunks.length) : -1;
+  return end < 0 ? undefined : key.slice(0, end + 1);
+}
+
 /** Whether a chunk is worth announcing. Sending a shorter one costs no more than the messages by which a node would fetch it ([BLOB-17]). */
 export const isLongChunk = (key: string, bytes: number): boolean => isChunk(key) && bytes > 2048;
 

@@ -141,7 +141,8 @@ export class SecondHand implements CallOwner {
 
   /** Whether a hold compares the prefix with the keeper, which costs less than a question for each key. */
   #isCompared(prefix: string): boolean {
-    return !isChunk(prefix) && !this.#parts.env.crowd.isVisitor;
+    const { crowd, holds } = this.#parts.env;
+    return !isChunk(prefix) && !crowd.isVisitor && holds.covers(prefix);
   }
 
   /** Whether the holds have compared their prefixes with the keeper, and have sent it the keys that it lacked. */

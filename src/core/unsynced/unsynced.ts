@@ -17,7 +17,7 @@ import type { SeenKey } from '../message.ts';
 import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../notes/sync-note.ts';
 import type { Serials } from '../replica/entrance.ts';
 import type { Replica } from '../replica/replica.ts';
-import { allRecords, fileOf } from '../ring/file-keys.ts';
+import { allRecords, chunkKey, fileOf } from '../ring/file-keys.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Alive, Entry } from '../storage.ts';
 import type { Origin } from '../version/origin.ts';
@@ -208,7 +208,7 @@ export class Unsynced implements Serials {
   #doubtChunksOf(record: string): void {
     const { devices, replica, note } = this.#parts;
     if (devices.by !== 'devices') return;
-    for (const key of replica.index.chunks) {
+    for (const key of replica.index.chunksAt(chunkKey(fileOf(record) ?? '', 0)) ?? []) {
       const entry = fileOf(key) === fileOf(record) ? replica.entryOf(key) : undefined;
       if (entry?.serial) this.#addEntry(key, entry, true);
     }

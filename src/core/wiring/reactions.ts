@@ -100,7 +100,7 @@ export class Reactions {
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     this.#parts.feeds.reopened();
     if (isFirst) this.#parts.holds.opened(opened.alive);
-    else this.#parts.holds.reopened();
+    else this.#parts.holds.reopened(opened.alive);
     const summary = more ? validSummary(opened) : undefined;
     if (summary) this.#parts.waking.opened(summary, isFirst, opened.alive?.missed);
     env.slices.begin('load', this.#load());

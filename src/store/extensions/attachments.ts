@@ -28,7 +28,7 @@ export interface Leaving {
 
 /** For a list that this device opens for the first time ([COLL-36]). */
 interface FirstLoad {
-  /** Whether this device has a copy of the prefix's keys. Ask before the watch begins, which holds the prefix. */
+  /** Whether this device has once loaded the prefix's keys ([HOLD-21]). It may become true a moment before a watch yields them. */
   hasCopyOf(prefix: string): boolean;
   /** Resolves when `isDone` holds, when no other node can send keys, or after `ms` of the store's clock. Rejects with a ClosedError. */
   awaitPeers(isDone: () => boolean, ms: number): Promise<void>;

@@ -13,7 +13,7 @@ import { expectReply } from '../requests/answers.ts';
 import type { KeyRequests } from '../requests/key-requests.ts';
 
 /** Its members are closures, so that it also works behind a Proxy such as Vue's. */
-export interface FilePort extends Pick<RingNode, 'chunks' | 'unsentOf' | 'isAskedToHold'> {
+export interface FilePort extends Pick<RingNode, 'chunks' | 'hasChunk' | 'unsentOf' | 'isAskedToHold'> {
   /** Resolves when this node's disk has the write ([PUT-17]). Without a value, it deletes. The store keeps the bytes. */
   putLocally(
     key: string,
@@ -87,6 +87,7 @@ export const createFilePort = (
     });
   },
   chunks: () => node().chunks(),
+  hasChunk: (key) => node().hasChunk(key),
   unsentOf: (file) => node().unsentOf(file),
   isAskedToHold: (prefix) => node().isAskedToHold(prefix),
 });

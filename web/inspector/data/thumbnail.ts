@@ -5,7 +5,7 @@
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import type { FileReference } from '../../../src/files/api.ts';
 import { download } from '../../../src/files/download.ts';
-import { bytesOfChunks } from '../../../src/files/keys.ts';
+import { bytesHere } from '../../../src/files/keys.ts';
 import { safeTypeOf, urlOf } from '../../../src/files/safe-types.ts';
 import { attached, withTransfer } from '../../../src/files/transfer.ts';
 import type { Inspected } from '../../ring/inspected.ts';
@@ -52,7 +52,7 @@ class Thumbnail extends LitElement {
     const { file, session } = this;
     if (changed.has('file') && changed.get('file')?.id !== file.id) this.#forget();
     if (!this.isConnected || this.#reading || !this.#isImage || !(file.size > 0 && file.size <= unaskedBytes)) return;
-    if (bytesOfChunks(attached(session.store).files().chunks(), file) === file.size) void this.#read();
+    if (bytesHere(attached(session.store).files(), file) === file.size) void this.#read();
   }
 
   #forget(): void {
