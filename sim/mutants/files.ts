@@ -77,8 +77,8 @@ export const files: readonly Mutant[] = [
   {
     name: 'second hand: a visitor in a crowd relies on its resting holds',
     file: 'unsynced/second-hand.ts',
-    find: '!isChunk(prefix) && !this.#parts.env.crowd.isVisitor',
-    replace: '!isChunk(prefix)',
+    find: '!isChunk(prefix) && !crowd.isVisitor &&',
+    replace: '!isChunk(prefix) &&',
     test: 'sim/scenarios/unsynced.test.ts',
   },
 ];
