@@ -2,6 +2,7 @@
 import { bytesOf } from '../core/basics/bytes.ts';
 import { utf8Of } from '../core/basics/utf8.ts';
 import type { Codec } from './api.ts';
+import { ValueTooLargeError } from './errors.ts';
 
 /** Bytes in, bytes out. The store copies both: the caller may go on changing its own. */
 export const raw: Codec<Uint8Array> = {
@@ -25,24 +26,59 @@ export function json<T>(): Codec<T> {
   return { encode: encodeJson, decode: decodeJson };
 }
 
-const encodeJson = (value: unknown): Uint8Array => utf8Of(jsonOf(value, 'use other values, or another codec'));
+/** Where the work on a value ends, however large the rest of it is ([API-40]). */
+export interface JsonBounds {
+  /** A value that is surely longer as JSON is refused with `tooLarge`. The caller checks the exact size of others. */
+  readonly bytes: number;
+  readonly tooLarge: () => Error;
+  readonly depth?: { readonly levels: number; readonly tooDeep: () => Error };
+}
+
+const codecAdvice = 'use other values, or another codec';
+const encodeJson = (value: unknown): Uint8Array => utf8Of(jsonOf(value, codecAdvice));
 const decodeJson = <T>(bytes: Uint8Array): T => JSON.parse(decoder.decode(bytes));
 
+/** What the codec makes of the value. Only `json` stops at the bounds: another codec may compress. */
+export const encodedWithin = <T>(codec: Codec<T>, value: T, bounds: JsonBounds): Uint8Array =>
+  codec.encode === encodeJson ? utf8Of(jsonOf(value, codecAdvice, bounds)) : codec.encode(value);
+
 /** A copy that shares nothing with the value, for items and presence, which have no codec. Throws a TypeError like `json`. */
-export const checkedCopyOf = <T>(value: T): T =>
-  JSON.parse(jsonOf(value, 'use text, finite numbers, booleans, null, arrays and plain objects'));
+export const checkedCopyOf = <T>(value: T, bounds?: JsonBounds): T =>
+  JSON.parse(jsonOf(value, 'use text, finite numbers, booleans, null, arrays and plain objects', bounds));
+
+/** An error below so many levels is no overflow of the stack. */
+const levelsOfOverflow = 500;
 
 /** Throws a TypeError with this advice if JSON cannot represent the value. */
-function jsonOf(value: unknown, advice: string): string {
-  return JSON.stringify(value, function (this: Record<string, unknown>, name) {
+function jsonOf(value: unknown, advice: string, bounds?: JsonBounds): string {
+  /** The arrays and objects around the member that is being written. */
+  const holders: unknown[] = [];
+  let bytes = 0;
+  function checked(this: Record<string, unknown>, name: string): unknown {
     // The member itself, not the result of its `toJSON`.
     const member = this[name];
+    while (holders.length > 0 && holders.at(-1) !== this) holders.pop();
+    if (typeof member === 'object' && member !== null) holders.push(member);
+    bytes += leastBytesOf(member) + (Array.isArray(this) || name === '' ? 0 : name.length + '"":0'.length);
+    if (bounds && bytes > bounds.bytes) throw bounds.tooLarge();
+    if (bounds?.depth && holders.length > bounds.depth.levels) throw bounds.depth.tooDeep();
     const what = unsayable(member);
     if (what === undefined) return member;
     const where = name === '' ? '' : ` (at ${JSON.stringify(name)})`;
     throw new TypeError(`JSON cannot represent ${what}${where}: ${advice}`);
-  });
+  }
+  try {
+    return JSON.stringify(value, checked);
+  } catch (error) {
+    // Firefox reports a full stack by an InternalError.
+    if (holders.length < levelsOfOverflow || !/^(Range|Internal)Error$/.test(Object(error).name)) throw error;
+    throw new ValueTooLargeError(`a value with over ${holders.length} levels of objects and arrays is too deep: flatten it`);
+  }
 }
+
+/** Without the members of an array or an object. An array counts its commas and one byte for each element. */
+const leastBytesOf = (value: unknown): number =>
+  typeof value === 'string' ? value.length : Array.isArray(value) ? 2 * value.length : typeof value === 'object' ? 1 : 0;
 
 /** An array or object of no class, of whatever window. */
 function isPlain(value: object): boolean {

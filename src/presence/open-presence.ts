@@ -6,7 +6,7 @@ import { ClosedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { internalsOf } from '../store/internals.ts';
-import { encodeStates, isState } from './states.ts';
+import { encodeStates, isState, stateBounds } from './states.ts';
 import { type Participant, TabPresence } from './tab-presence.ts';
 
 /** The options of `openPresence`. */
@@ -91,7 +91,7 @@ class OpenPresence<T extends object> implements Presence<T> {
     if (this.#isClosed) throw new ClosedError('this presence or its store was closed: open another one');
     if (state !== undefined && !isState(state))
       throw new TypeError("a presence state is an object, such as { name: 'Ada' }; undefined takes it back");
-    this.#tab.set(this.#participant, state && checkedCopyOf(state));
+    this.#tab.set(this.#participant, state && checkedCopyOf(state, stateBounds));
   };
 
   readonly snapshot = (): ReadonlyMap<NodeId, T> => this.#snapshot;

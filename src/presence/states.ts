@@ -2,7 +2,7 @@
  * The states of one tab as bytes: a JSON list of `[name, state]`, with one pair for each name under which the tab has a
  * presence. The invariant: reading never throws, whatever a peer has sent ([PRES-7]).
  */
-import { json } from '../api/codec.ts';
+import { encodedWithin, type JsonBounds, json } from '../api/codec.ts';
 import { ValueTooLargeError } from '../api/errors.ts';
 import { limits } from '../core/limits.ts';
 
@@ -14,17 +14,24 @@ export const inspectorPresence = 'tabring/inspector';
 
 const codec = json<unknown>();
 
+const tooLarge = (bytes: number | string): ValueTooLargeError =>
+  new ValueTooLargeError(
+    `the presence of this tab would have ${bytes} bytes as JSON, and the limit is ${limits.presenceBytes}: ` +
+      'keep large values in the store, and put their keys into the state',
+  );
+
+/** Only a state far above the limit is refused unmeasured, so that the error for others has their size. */
+const unmeasuredBytes = 16 * limits.presenceBytes;
+export const stateBounds: JsonBounds = { bytes: unmeasuredBytes, tooLarge: () => tooLarge(`over ${unmeasuredBytes}`) };
+
 /** Undefined if there is no state. Throws a ValueTooLargeError above the limit ([PRES-6]). */
 export function encodeStates(states: States): Uint8Array | undefined {
   if (states.size === 0) return undefined;
-  const bytes = codec.encode([...states]);
+  const bytes = encodedWithin(codec, [...states], stateBounds);
   if (bytes.length <= limits.presenceBytes) return bytes;
   if (states.has(inspectorPresence))
     return encodeStates(new Map([...states].filter(([name]) => name !== inspectorPresence)));
-  throw new ValueTooLargeError(
-    `the presence of this tab would have ${bytes.length} bytes as JSON, and the limit is ${limits.presenceBytes}: ` +
-      'keep large values in the store, and put their keys into the state',
-  );
+  throw tooLarge(bytes.length);
 }
 
 export function decodeStates(bytes: Uint8Array): States {

@@ -1,6 +1,7 @@
 /** Checks the arguments of a store's methods. Input that no peer would accept is refused before anything is sent or stored ([KEY-1], [API-1]). */
 
 import type { Codec } from '../api/api.ts';
+import { encodedWithin } from '../api/codec.ts';
 import { KeyError, ValueTooLargeError } from '../api/errors.ts';
 import type { WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { Context, KeysOptions } from '../api/request-options.ts';
@@ -106,7 +107,8 @@ export function checkSignal(signal: unknown): void {
 export function checkKey(key: unknown): asserts key is string {
   if (typeof key !== 'string') throw new KeyError(`a key is a string, not ${typeof key}`);
   if (key === '') throw new KeyError('a key has at least one character');
-  if (!isWellFormed(key)) throw new KeyError('a key is well-formed text: this one has a lone surrogate');
+  if (key.length <= limits.keyBytes && !isWellFormed(key))
+    throw new KeyError('a key is well-formed text: this one has a lone surrogate');
   // A character has at most three bytes.
   if (3 * key.length <= limits.keyBytes) return;
   // A character has at least one byte: a key with too many of them is refused without being encoded.
@@ -124,11 +126,14 @@ export function checkSettled(value: unknown): void {
   );
 }
 
+const valueTooLarge = (bytes: number | string): ValueTooLargeError =>
+  new ValueTooLargeError(`a value has at most ${limits.valueBytes} bytes, not ${bytes}: split it`);
+
 export function checkValue(bytes: Uint8Array): void {
-  if (bytes.length > limits.valueBytes) {
-    throw new ValueTooLargeError(`a value has at most ${limits.valueBytes} bytes, not ${bytes.length}: split it`);
-  }
+  if (bytes.length > limits.valueBytes) throw valueTooLarge(bytes.length);
 }
+
+export const valueBounds = { bytes: limits.valueBytes, tooLarge: () => valueTooLarge('more') };
 
 /** A codec may reuse its buffer, and a caller its bytes: so the copy is checked, and stored. */
 export function copyOf(encoded: Uint8Array): Uint8Array {
@@ -145,7 +150,7 @@ export function copyOf(encoded: Uint8Array): Uint8Array {
 export function encodedBy<T>(codec: Codec<T>, key: string, value: T): Uint8Array {
   checkKey(key);
   checkSettled(value);
-  return copyOf(codec.encode(value));
+  return copyOf(encodedWithin(codec, value, valueBounds));
 }
 
 /** Checks N, and R and W against it. */

@@ -6,6 +6,7 @@ import {
   encodeAwarenessUpdate,
   removeAwarenessStates,
 } from 'y-protocols/awareness';
+import { limits as storeLimits } from '../core/limits.ts';
 import { openPresence, type Presence, ValueTooLargeError } from '../index.ts';
 import { fromBase64, toBase64 } from '../wire/base64.ts';
 import { limits } from './limits.ts';
@@ -21,6 +22,8 @@ const published = new WeakMap<AbortSignal, Map<Presence<State>, number>>();
 
 /** About what a state takes in a presence beside its name and its JSON in base64. */
 const overheadBytes = 48;
+
+const namesInError = 10;
 
 export class SharedAwareness {
   readonly #awareness: Awareness;
@@ -73,7 +76,7 @@ export class SharedAwareness {
 
   /** An awareness repeats its state every 15 s. Presence needs no such renewals, and each would wake the keeper ([SLEEP-6]). */
   get #isNeedlessRenewal(): boolean {
-    return this.#published.has(this.#presence) && JSON.stringify(this.#awareness.getLocalState()) === this.#lastText;
+    return this.#published.has(this.#presence) && textOf(this.#awareness.getLocalState()) === this.#lastText;
   }
 
   /** If the state is too large, its longest fields stay behind. So a picture of the user does not stop the cursor. */
@@ -81,18 +84,25 @@ export class SharedAwareness {
     const state = this.#awareness.getLocalState();
     try {
       if (!this.#makeRoom(state)) return;
-      if (this.#fits(state)) {
+      if (lengthOf(state) <= storeLimits.presenceBytes && this.#fits(state)) {
         this.#isCutShort = false;
         return;
       }
-      const fields = Object.entries(state ?? {}).sort(([, a], [, b]) => lengthOf(b) - lengthOf(a));
+      const fields = Object.entries(state ?? {})
+        .map((field) => ({ field, length: field[0].length + lengthOf(field[1]) }))
+        .sort((one, other) => other.length - one.length);
+      let rest = fields.reduce((sum, { length }) => sum + length, 0);
       const left: string[] = [];
-      for (const [name] of fields)
-        if (this.#fits(Object.fromEntries(fields.slice(left.push(JSON.stringify(name)))))) break;
+      for (const { field, length } of fields) {
+        rest -= length;
+        left.push(JSON.stringify(field[0]));
+        if (rest > storeLimits.presenceBytes) continue;
+        if (this.#fits(Object.fromEntries(fields.slice(left.length).map((each) => each.field)))) break;
+      }
       if (this.#isCutShort) return;
       this.#isCutShort = true;
       throw new ValueTooLargeError(
-        `the awareness state is too large for this tab's presence, so other tabs get it without ${left.join(', ')}: ` +
+        `the awareness state is too large for this tab's presence, so other tabs get it without ${left.slice(0, namesInError).join(', ')}${left.length > namesInError ? ' and more' : ''}: ` +
           'keep it below 3,000 bytes of JSON, and put large values into the document',
       );
     } catch (error) {
@@ -102,7 +112,7 @@ export class SharedAwareness {
 
   /** A state that has changed displaces those of the documents that have rested for longest. Returns whether it has a place. */
   #makeRoom(state: object | null): boolean {
-    const text = JSON.stringify(state);
+    const text = textOf(state);
     const hasChanged = text !== this.#lastText;
     this.#lastText = text;
     if (!hasChanged && this.#published.has(this.#presence)) return true;
@@ -158,4 +168,14 @@ export class SharedAwareness {
   }
 }
 
-const lengthOf = (value: unknown): number => JSON.stringify(value)?.length ?? 0;
+/** A value that overflows the stack counts as one that is too long for a presence. */
+function textOf(value: unknown): string {
+  try {
+    return JSON.stringify(value) ?? '';
+  } catch (error) {
+    if (error instanceof TypeError) throw error;
+    return ' '.repeat(storeLimits.presenceBytes + 1);
+  }
+}
+
+const lengthOf = (value: unknown): number => textOf(value).length;

@@ -5,16 +5,15 @@ export const jsonString = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
 const spareComma = new RegExp(String.raw`(${jsonString})|,(?=\s*(?:[}\]]|$))`, 'g');
 const textOrNumber = new RegExp(String.raw`${jsonString}|(-?\d[\d.eE+-]*)`, 'g');
 
-/** Allows commas with nothing behind them. Throws a SyntaxError or a RangeError that says what is wrong. */
-export function parseJson(json: string): unknown {
-  const data = parseLeniently(json);
+/** Throws a RangeError that names a number which JavaScript would change. */
+export function checkNumbers(json: string): void {
   for (const [, number] of json.matchAll(textOrNumber)) {
     if (number !== undefined) checkNumber(number);
   }
-  return data;
 }
 
-function parseLeniently(json: string): unknown {
+/** Allows commas with nothing behind them. Throws a SyntaxError that says what is wrong. */
+export function parseJson(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch {

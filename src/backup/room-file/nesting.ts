@@ -1,8 +1,15 @@
 /** Finds the end of a JSON object, line by line. It follows only brackets and strings: `JSON.parse` judges the rest. */
-import { jsonString } from './json.ts';
 
-/** A string, or any other character. A quotation mark alone begins a string that its line does not end. */
-const token = new RegExp(String.raw`${jsonString}|\S`, 'g');
+/** The index of the quotation mark that ends a string, or -1. A pattern would overflow the stack at millions of escapes. */
+function endOfString(text: string, start: number): number {
+  for (let at = start + 1; at < text.length; at++) {
+    if (text[at] === '"') return at;
+    if (text[at] === '\\') at += 1;
+  }
+  return -1;
+}
+
+const isSpace = (character: string): boolean => (character <= ' ' || character > '~') && /\s/.test(character);
 
 /** Of the brackets that are open at the end of a line. It bounds the search through a file whose lines are all cut short. */
 const depthMax = 500;
@@ -14,9 +21,12 @@ export class Nesting {
 
   /** Returns the index behind the object, if it ends in this text. */
   read(text: string): number | 'open' | 'damaged' {
-    for (const { 0: found, index } of text.matchAll(token)) {
-      if (!this.#accept(found)) return 'damaged';
-      if (this.#closers.length === 0) return index + 1;
+    for (let at = 0; at < text.length; at++) {
+      const found = text.charAt(at);
+      if (isSpace(found)) continue;
+      if (found === '"') at = endOfString(text, at);
+      if (at < 0 || !this.#accept(found)) return 'damaged';
+      if (this.#closers.length === 0) return at + 1;
       this.#previous = found;
     }
     return this.#closers.length > depthMax ? 'damaged' : 'open';
@@ -24,9 +34,9 @@ export class Nesting {
 
   #accept(found: string): boolean {
     if (found === '}' || found === ']') return this.#closers.pop() === found;
-    if (found !== '{' && found !== '[') return found !== '"';
-    const beforeValue = this.#closers.at(-1) === ']' ? ['[', ','] : ['', ':'];
+    if (found !== '{' && found !== '[') return true;
+    const isInArray = this.#closers.at(-1) === ']';
     this.#closers.push(found === '{' ? '}' : ']');
-    return beforeValue.includes(this.#previous);
+    return isInArray ? this.#previous === '[' || this.#previous === ',' : this.#previous === '' || this.#previous === ':';
   }
 }

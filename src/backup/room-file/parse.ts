@@ -5,8 +5,9 @@
 import { checkCharacters } from './garbled.ts';
 import { ignoredFieldsOf } from './ignored-fields.ts';
 import { checkFileRecord } from './imported-files.ts';
-import { parseJson } from './json.ts';
+import { checkNumbers, parseJson } from './json.ts';
 import type { FileSource } from './lines.ts';
+import { excessOf } from './oversized.ts';
 import { archiveProblem, otherFileError } from './other-file.ts';
 import { isRecord, type KeyLine, keyLineOf } from './record.ts';
 import { type RecordText, recordTextsOf } from './record-texts.ts';
@@ -91,8 +92,11 @@ function parseRecords({ line, text }: RecordText): ParsedLine[] {
   if (text === undefined)
     return [{ line, key: undefined, problem: new SyntaxError('it is longer than any key can be') }];
   let data: unknown;
+  let excess: unknown;
   try {
     data = parseJson(text);
+    excess = excessOf(data, text.length);
+    if (excess === undefined) checkNumbers(text);
   } catch (problem) {
     const likelyKey = /^\{\s*"key":\s*"([^"\\]*)"/.exec(text)?.[1];
     return [{ line, key: undefined, likelyKey, problem: archiveProblem(text) ?? problem }];
@@ -111,6 +115,7 @@ function parseRecords({ line, text }: RecordText): ParsedLine[] {
       ...(incomplete === true && { isIncomplete: incomplete }),
       ...(parts > 0 && { parts: Number(parts) }),
     };
+    if (excess !== undefined) return { ...place, problem: excess };
     try {
       const content = keyLineOf(record);
       const ignored = ignoredFieldsOf(Object(record));

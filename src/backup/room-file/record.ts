@@ -13,6 +13,7 @@
  * characters beyond ASCII, a check mark that shows whether they have survived (garbled.ts).
  */
 
+import { json } from '../../api/codec.ts';
 import type { KeyCopy } from '../../api/request-options.ts';
 import { md5Of, utf8Of } from '../../core/basics/utf8.ts';
 import { isChunk } from '../../core/ring/file-keys.ts';
@@ -50,9 +51,18 @@ function valueIn(text: string): unknown {
   }
 }
 
+function bytesOfValue(value: unknown): Uint8Array {
+  try {
+    return utf8Of(JSON.stringify(value));
+  } catch {
+    // The codec is slower, and says that the value is too deep.
+    return json().encode(value);
+  }
+}
+
 function bytesIn(entry: Readonly<Record<string, unknown>>): Uint8Array {
   const { value, text, base64 } = entry;
-  if (value !== undefined) return utf8Of(JSON.stringify(value));
+  if (value !== undefined) return bytesOfValue(value);
   if (typeof text === 'string') return utf8Of(text);
   if (typeof base64 !== 'string') throw new TypeError('it has no "value", and is not "deleted" either');
   try {

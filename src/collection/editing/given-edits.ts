@@ -1,29 +1,30 @@
 /** Checks the arguments of a collection's edits, and copies them: the caller may go on changing its objects. */
 import { checkedCopyOf } from '../../api/codec.ts';
 import { describeValue } from '../../store/validation.ts';
-import { type Fields, isDeeperThan, isRecord, patched } from '../json.ts';
-import { collectionLimits as limits } from '../limits.ts';
+import { type Fields, isRecord, patched } from '../json.ts';
 import type { Edit } from './edit.ts';
-import { tooDeep } from './item-limits.ts';
+import { checkGivenNames, givenBounds } from './item-limits.ts';
 
 function givenFields(method: string, given: unknown): Fields {
   if (!isRecord(given))
     throw new TypeError(
       `${method}: the fields must be a plain object, not ${Array.isArray(given) ? 'an array' : describeValue(given)}`,
     );
-  const [missing] = Object.entries(given).find(([, value]) => value === undefined) ?? [];
+  const names = Object.keys(given);
+  checkGivenNames(names);
+  const missing = names.find((name) => given[name] === undefined);
   if (missing !== undefined)
     throw new TypeError(
       `${method}: JSON cannot represent undefined (at ${JSON.stringify(missing)}): leave the field out, or remove it with unset()`,
     );
-  const fields = checkedCopyOf(given);
-  if (isDeeperThan(fields, limits.depth)) throw tooDeep();
-  return fields;
+  return checkedCopyOf(given, givenBounds);
 }
 
 function givenName(method: string, field: unknown): string {
-  if (typeof field === 'string') return field;
-  throw new TypeError(`${method}: the name of a field must be a string, not ${describeValue(field)}`);
+  if (typeof field !== 'string')
+    throw new TypeError(`${method}: the name of a field must be a string, not ${describeValue(field)}`);
+  checkGivenNames([field]);
+  return field;
 }
 
 /** Adds the options of an edit of fields. */

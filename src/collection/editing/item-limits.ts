@@ -1,6 +1,8 @@
 /** The limits of one item ([COLL-13]). The invariant: an edit that makes an item no larger is taken, however large the item is. */
+import type { JsonBounds } from '../../api/codec.ts';
 import { ValueTooLargeError } from '../../api/errors.ts';
 import { borrowedUtf8Of } from '../../core/basics/utf8.ts';
+import { limits as storeLimits } from '../../core/limits.ts';
 import { type Fields, fieldOf, isDeeperThan, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { type Edit, editedFields } from './edit.ts';
@@ -14,11 +16,30 @@ export const bytesOf = (fields: Fields | undefined): number =>
 
 const countOf = (fields: Fields | undefined): number => Object.keys(fields ?? {}).length;
 
-export const tooDeep = (): ValueTooLargeError =>
+const tooDeep = (): ValueTooLargeError =>
   new ValueTooLargeError(`an item has at most ${limits.depth} levels of objects and arrays: flatten it`);
 
-export const tooLarge = (bytes: number | string): ValueTooLargeError =>
+const tooLarge = (bytes: number | string): ValueTooLargeError =>
   new ValueTooLargeError(`an item has at most ${limits.itemBytes} bytes of JSON, not ${bytes}: split it`);
+
+const tooManyFields = (count: number): ValueTooLargeError =>
+  new ValueTooLargeError(`an item has at most ${limits.fields} fields, not ${count}: make items of them`);
+
+/** For the arguments of an edit. Up to the size of a value, they may be those of an item that is above the limits already. */
+export const givenBounds: JsonBounds = {
+  bytes: storeLimits.valueBytes,
+  tooLarge: () => tooLarge(`over ${storeLimits.valueBytes}`),
+  depth: { levels: limits.depth, tooDeep },
+};
+
+/** The least metadata of a field. */
+const bytesOfField = 20;
+
+/** Throws if no value has room for these fields, before anything reads their values. */
+export function checkGivenNames(names: readonly string[]): void {
+  if (names.length * bytesOfField > givenBounds.bytes) throw tooManyFields(names.length);
+  if (names.some(({ length }) => length > givenBounds.bytes)) throw givenBounds.tooLarge();
+}
 
 export const isWithinLimits = (fields: Fields): boolean =>
   countOf(fields) <= limits.fields && !isDeeperThan(fields, limits.depth) && bytesOf(fields) <= limits.itemBytes;
@@ -29,8 +50,7 @@ export function checkedSizeOf(before: Fields | undefined, edit: Edit, after: Fie
   const grows = (sizeOf: (fields: Fields | undefined) => number): boolean =>
     sizeOf(after) > Math.max(sizeOf(before), sizeOf(before && patched(before, edit.implied ?? {})));
   const count = countOf(after);
-  if (count > limits.fields && grows(countOf))
-    throw new ValueTooLargeError(`an item has at most ${limits.fields} fields, not ${count}: make items of them`);
+  if (count > limits.fields && grows(countOf)) throw tooManyFields(count);
   if (isDeeperThan(writtenValuesOf(edit), limits.depth) && grows((fields) => +isDeeperThan(fields, limits.depth)))
     throw tooDeep();
   const bytes = bytesAfterElement(before, edit, after) ?? bytesOfJson(after);

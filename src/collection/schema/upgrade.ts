@@ -14,6 +14,7 @@
  */
 import * as v from '../../wire/validation/valibot.ts';
 import { elementChangeOf } from '../editing/element-change.ts';
+import { keptOf, textsOf } from '../item/arrays.ts';
 import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from '../json.ts';
 
 /** The field that has the records, oldest first. */
@@ -216,7 +217,9 @@ export class Upgrade {
 function withChange(own: unknown, from: unknown, to: unknown): unknown {
   if (typeof own === 'number' && typeof from === 'number' && typeof to === 'number') return own + (to - from);
   if (!Array.isArray(own) || !Array.isArray(from) || !Array.isArray(to)) return undefined;
-  const without = (all: unknown[], some: unknown[]) =>
-    all.filter((one) => !some.some((other) => isSameJson(one, other)));
+  const without = (all: unknown[], some: unknown[]) => {
+    const texts = new Set(textsOf(some));
+    return keptOf(all, (text) => !texts.has(text));
+  };
   return [...without(own, without(from, to)), ...without(to, [...from, ...own])];
 }

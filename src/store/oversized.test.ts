@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { openCollection } from '../collection/open-collection.ts';
+import { importRoom } from '../index.ts';
+import { openPresence } from '../presence/open-presence.ts';
+import { ring, within } from './store.fixture.ts';
+
+const nested = (levels: number, around: (inner: unknown) => unknown): unknown =>
+  Array.from({ length: levels }).reduce(around, 0);
+
+/** A value that fails the test if anything reads on behind its first member. */
+const before = (first: unknown) => ({
+  first,
+  get rest(): never {
+    throw new Error('the value was read to its end');
+  },
+});
+
+test.each([
+  ['20,000 levels', () => nested(20_000, (inner) => ({ inner })), /levels/],
+  ['2^40 shared arrays', () => nested(40, (inner) => [inner, inner]), /bytes/],
+  ['a long text', () => before('x'.repeat(2e6)), /bytes/],
+  ['a long array', () => before(Array(2e6).fill(0)), /bytes/],
+])('[API-40] %s are refused by the error of a limit', async (_, make, message) => {
+  const { a } = await ring(1);
+  const [list, presence, value] = [await within(openCollection(a, 'todo/')), openPresence(a), make()];
+  const calls = [
+    () => list.set('1', { value }),
+    () => list.patch('1', { value }),
+    () => list.add('1', 'tags' as never, value as never),
+    () => a.put('key', value as never),
+    async () => presence.set({ value }),
+  ];
+  for (const call of calls)
+    await expect(call(), `${call}`).rejects.toMatchObject({ name: 'ValueTooLargeError', message: expect.stringMatching(message) });
+});
+
+test('[API-40] an import refuses each oversized line by the error of its limit, and takes the others', async () => {
+  const { a } = await ring(1);
+  const values = ['['.repeat(20_000) + ']'.repeat(20_000), `"${'\\n'.repeat(1e7)}"`, `[${'1,'.repeat(2e6)}1]`, '1'];
+  const file = values.map((value, at) => `{"key":"k${at}","value":${value}}\n`).join('');
+  const outcomes = await within(Array.fromAsync(importRoom(a, file)));
+  expect(outcomes).toMatchObject([
+    ...[0, 1, 2].map((at) => ({ key: `k${at}`, status: 'rejected', reason: { name: 'ValueTooLargeError' } })),
+    { key: 'k3', status: 'fulfilled' },
+  ]);
+});
