@@ -72,13 +72,21 @@ function jsonOf(value: unknown, advice: string, bounds?: JsonBounds): string {
   } catch (error) {
     // Firefox reports a full stack by an InternalError.
     if (holders.length < levelsOfOverflow || !/^(Range|Internal)Error$/.test(Object(error).name)) throw error;
-    throw new ValueTooLargeError(`a value with over ${holders.length} levels of objects and arrays is too deep: flatten it`);
+    throw new ValueTooLargeError(
+      `a value with over ${holders.length} levels of objects and arrays is too deep: flatten it`,
+    );
   }
 }
 
 /** Without the members of an array or an object. An array counts its commas and one byte for each element. */
 const leastBytesOf = (value: unknown): number =>
-  typeof value === 'string' ? value.length : Array.isArray(value) ? 2 * value.length : typeof value === 'object' ? 1 : 0;
+  typeof value === 'string'
+    ? value.length
+    : Array.isArray(value)
+      ? 2 * value.length
+      : typeof value === 'object'
+        ? 1
+        : 0;
 
 /** An array or object of no class, of whatever window. */
 function isPlain(value: object): boolean {

@@ -103,7 +103,8 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
    */
   set(id: string, item: Input): Promise<Receipt>;
   /**
-   * Writes these fields, and keeps the others. An object or array in a field is replaced as a whole.
+   * Writes these fields, and keeps the others. An object in a field is replaced as a whole. So is an array, unless the edit only adds
+   * or only removes distinct strings, objects or arrays: that merges like `add` and `remove` ([COLL-35]).
    *
    * If the tab does not have the item, the edit creates it from `initial`. Without that option, the collection reads the item first, and
    * rejects with a MissingItemError if there is none ([COLL-8]).
@@ -128,7 +129,7 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
    */
   seed(id: string, item: Input): Promise<Receipt | undefined>;
   /**
-   * Adds an element to an array, which then is a set: it has equal elements once, and keeps the additions of all tabs ([COLL-15]).
+   * Adds an element to an array, unless it has an equal one. The array then is a set, which keeps the additions of all tabs ([COLL-15]).
    * A missing field counts as empty, or as the schema's default. Needs an item, like `patch`.
    */
   add<Field extends ArrayField<Input>>(

@@ -31,14 +31,21 @@ test.each([
     async () => presence.set({ value }),
   ];
   for (const call of calls)
-    await expect(call(), `${call}`).rejects.toMatchObject({ name: 'ValueTooLargeError', message: expect.stringMatching(message) });
+    await expect(call(), `${call}`).rejects.toMatchObject({
+      name: 'ValueTooLargeError',
+      message: expect.stringMatching(message),
+    });
 });
 
 test('[API-40] an import refuses each oversized line by the error of its limit, and takes the others', async () => {
   const { a } = await ring(1);
   const values = ['['.repeat(20_000) + ']'.repeat(20_000), `"${'\\n'.repeat(1e7)}"`, `[${'1,'.repeat(2e6)}1]`, '1'];
   const file = values.map((value, at) => `{"key":"k${at}","value":${value}}\n`).join('');
-  const outcomes = await within(Array.fromAsync(importRoom(a, file)));
+  const outcomes: { line: number }[] = [];
+  const read = async () => {
+    for await (const outcome of importRoom(a, file)) outcomes[outcome.line - 1] = outcome;
+  };
+  await within(read());
   expect(outcomes).toMatchObject([
     ...[0, 1, 2].map((at) => ({ key: `k${at}`, status: 'rejected', reason: { name: 'ValueTooLargeError' } })),
     { key: 'k3', status: 'fulfilled' },

@@ -37,6 +37,8 @@ export class Nesting {
     if (found !== '{' && found !== '[') return true;
     const isInArray = this.#closers.at(-1) === ']';
     this.#closers.push(found === '{' ? '}' : ']');
-    return isInArray ? this.#previous === '[' || this.#previous === ',' : this.#previous === '' || this.#previous === ':';
+    return isInArray
+      ? this.#previous === '[' || this.#previous === ','
+      : this.#previous === '' || this.#previous === ':';
   }
 }

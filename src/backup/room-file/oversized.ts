@@ -14,7 +14,8 @@ export function excessOf(record: unknown, length: number): unknown {
     checkKey(record.key);
     for (const entry of Array.isArray(record.siblings) ? record.siblings : [record]) {
       const { value, text, base64 } = Object(entry);
-      if ([text, base64].some((each) => typeof each === 'string' && each.length > textMax)) return valueBounds.tooLarge();
+      if ([text, base64].some((each) => typeof each === 'string' && each.length > textMax))
+        return valueBounds.tooLarge();
       if (value !== undefined) encodedWithin(json(), value, valueBounds);
     }
     return undefined;

@@ -7,8 +7,8 @@ import { ignoredFieldsOf } from './ignored-fields.ts';
 import { checkFileRecord } from './imported-files.ts';
 import { checkNumbers, parseJson } from './json.ts';
 import type { FileSource } from './lines.ts';
-import { excessOf } from './oversized.ts';
 import { archiveProblem, otherFileError } from './other-file.ts';
+import { excessOf } from './oversized.ts';
 import { isRecord, type KeyLine, keyLineOf } from './record.ts';
 import { type RecordText, recordTextsOf } from './record-texts.ts';
 
@@ -45,7 +45,11 @@ export async function* parseFile(source: FileSource): AsyncGenerator<ParsedLine>
     const parsed = parseRecords(record);
     if (heldBack === undefined) {
       yield* parsed;
-    } else if (parsed.some(({ key }) => key !== undefined) || beginsWithKey.test(record.text ?? '')) {
+    } else if (
+      parsed.some(({ key }) => key !== undefined) ||
+      record.text === undefined ||
+      beginsWithKey.test(record.text)
+    ) {
       yield* heldBack;
       yield* parsed;
       heldBack = undefined;

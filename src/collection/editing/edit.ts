@@ -3,7 +3,7 @@
  * The invariant: both ways give the same fields, unless the item has a write that the edit's author could not see.
  */
 import { MissingItemError } from '../errors.ts';
-import { keptOf, withElement } from '../item/arrays.ts';
+import { withElement, withoutElement } from '../item/arrays.ts';
 import { forgetCreation, writeInitial } from '../item/initial-values.ts';
 import {
   hasSeen,
@@ -26,7 +26,7 @@ import {
   stampText,
   undoStamp,
 } from '../item/stamp.ts';
-import { canonicalOf, changedFields, type Fields, fieldOf, isSameJson, patched } from '../json.ts';
+import { changedFields, type Fields, fieldOf, isSameJson, patched } from '../json.ts';
 import { changeByHandOf, changedArray, type ElementChange, elementChangeOf } from './element-change.ts';
 import { type Author, addElement, removeElement, valueFor, writeElements, writeField } from './field-writes.ts';
 
@@ -126,10 +126,18 @@ function arrayIn(id: string, field: string, value: unknown = []): unknown[] {
   throw new TypeError(`${describeField(id, field)} is no array, so it has no elements: patch it with an array first`);
 }
 
+/** An edit is applied several times on its way. Equal results would then be compared element by element, and identical ones are not. */
+let lastEdited: { readonly array: unknown[]; readonly edit: ElementEdit; readonly result: unknown[] } | undefined;
+
+const isSameEdit = (one: ElementEdit, other: ElementEdit): boolean =>
+  one.value === other.value &&
+  (one.kind === 'add' ? other.kind === 'add' && one.at === other.at : other.kind === 'remove');
+
 function editedArray(array: unknown[], edit: ElementEdit): unknown[] {
-  if (edit.kind === 'add') return withElement(array, edit.value, edit.at);
-  const text = canonicalOf(edit.value);
-  return keptOf(array, (other) => other !== text);
+  if (lastEdited?.array === array && isSameEdit(lastEdited.edit, edit)) return lastEdited.result;
+  const result = edit.kind === 'add' ? withElement(array, edit.value, edit.at) : withoutElement(array, edit.value);
+  lastEdited = { array, edit, result };
+  return result;
 }
 
 /** Undefined stands for no item. Throws a MissingItemError, or a TypeError if the field's type does not fit the edit. */

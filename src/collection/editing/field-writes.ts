@@ -1,5 +1,5 @@
 /** Writes one field of an item. The invariant: a write replaces only the values and tags that its author could see ([COLL-6]). */
-import { keptOf, withElement } from '../item/arrays.ts';
+import { withElement, withoutElement } from '../item/arrays.ts';
 import { countedIn } from '../item/count-since.ts';
 import {
   baseOfValue,
@@ -73,7 +73,7 @@ export function addElement(
 export function removeElement(item: Item, name: string, array: unknown[], element: unknown, author: Author): void {
   const [tags, text] = [tagsOf(item, name), canonicalOf(element)];
   removeTags(tags, text, author.saw);
-  writeSet(item, name, tags.has(text) ? array : keptOf(array, (other) => other !== text), tags, author.stamp);
+  writeSet(item, name, tags.has(text) ? array : withoutElement(array, element), tags, author.stamp);
 }
 
 /**

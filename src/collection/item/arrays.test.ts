@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import type { Edit } from '../editing/edit.ts';
 import { add, id, meet, patch, remove, set, Tab, tabsWith } from '../editing/model.fixture.ts';
@@ -149,6 +149,21 @@ test('[COLL-35] [COLL-9] an array that one tab extends has a few bytes of metada
   }
   expect(first).toBeLessThan(250);
   expect(overhead() - first).toBeLessThanOrEqual(4 * 50);
+});
+
+test('[COLL-15] a loop of `add` encodes each element a constant number of times', () => {
+  const encodedFor = (count: number): number => {
+    const page = new Page(1).call(set({ tags: [] }));
+    const stringify = vi.spyOn(JSON, 'stringify');
+    for (const at of range(count))
+      page.model.edit(id, page.plan(add({ name: `IMG_${1000 + at}.jpg` })).edit, '', false);
+    page.edit();
+    const characters = stringify.mock.results.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
+    stringify.mockRestore();
+    expect(tagsOf(page)).toHaveLength(count);
+    return characters;
+  };
+  expect(encodedFor(300)).toBeLessThan(11 * encodedFor(30));
 });
 
 test('[COLL-15] an edit of one element leaves the repeats of others', () => {

@@ -35,6 +35,12 @@ export function keptOf(array: unknown[], isKept: (text: string) => boolean): unk
   return withTexts(kept, texts.filter(isKept));
 }
 
+/** Removes each copy of the element. */
+export function withoutElement(array: unknown[], element: unknown): unknown[] {
+  const text = canonicalOf(element);
+  return keptOf(array, (other) => other !== text);
+}
+
 /** The first array, with the elements that it lacks of the others. A repeated element is there as often as in any one of them. */
 export const unionOf = ([first = [], ...others]: readonly unknown[][]): unknown[] => others.reduce(joined, first);
 

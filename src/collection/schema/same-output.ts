@@ -12,6 +12,8 @@ function isEqual(one: unknown, other: unknown, isOrdered: boolean, compared: Map
   if (Array.isArray(one) && Array.isArray(other) && one.length !== other.length) return false;
   if (compared.get(one) === other) return true;
   compared.set(one, other);
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.every((element, at) => isEqual(element, other[at], isOrdered, compared));
   const [members, others] = [membersOf(one), membersOf(other)];
   if (members.size !== others.size) return false;
   const names = [...others.keys()];
