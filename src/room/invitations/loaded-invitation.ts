@@ -29,7 +29,7 @@ const key = Symbol.for('tabring.loaded-address');
 const page: typeof globalThis & { [key]?: { loaded?: LoadedAddress | undefined } } = globalThis;
 
 /** The DOM of a test has none, and may lack the method. */
-export const navigationEntry = (): (PerformanceEntry & { readonly type?: string }) | undefined =>
+export const navigationEntry = (): { readonly name: string; readonly type?: string } | undefined =>
   globalThis.performance?.getEntriesByType?.('navigation')?.[0];
 
 function loadedNow(): LoadedAddress {
