@@ -45,7 +45,9 @@ test('Playwright: the example of tabring/testing/playwright', { tag: '@ci' }, as
   await using served = await serveByVite(project(), join(project(), 'vite-of-the-example'));
   const runner = join(root, 'node_modules/@playwright/test/cli.js');
   const env = { PAGE: served.url, LAUNCH_OPTIONS: JSON.stringify(lightLaunchOptions) };
-  expect(await node([runner, 'test', '--reporter=line'], env)).toContain('1 passed');
+  // Other tests unpack the last release's examples into the project.
+  const example = join(project(), 'cut.spec.ts');
+  expect(await node([runner, 'test', example, '--reporter=line'], env)).toContain('1 passed');
 });
 
 /** All types are checked except the compiler's own, with the strictest settings that a project may have. */
