@@ -6,7 +6,7 @@ import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 
 /** Options for a store whose messages take `delay()` ms, and keep their order. */
-function delayed(hub: MemoryHub, disk: MemoryDisk, delay: () => number) {
+export function delayed(hub: MemoryHub, disk: MemoryDisk, delay: () => number) {
   const { ports } = optionsOn(hub, disk);
   const transport = ports?.transport ?? hub.transport();
   const send = transport.send.bind(transport);
