@@ -1,12 +1,12 @@
 /** One click edits many items, and the page ends before all are on its disk. */
 import assert from 'node:assert/strict';
-import { collectionLimits } from '../../src/collection/limits.ts';
 import { openCollection } from '../../src/index.ts';
+import { orderLimits } from '../../src/store/requests/write-order.ts';
 import type { Page } from './page.ts';
 import { sleep } from './platform/clock.ts';
 import { kept, type Story } from './story.ts';
 
-const ids = Array.from({ length: 2 * collectionLimits.putsAtOnce + 50 }, (_, at) => `${at}`);
+const ids = Array.from({ length: 2 * orderLimits.putsAtOnce + 50 }, (_, at) => `${at}`);
 
 async function listsOf({ tab, store }: Page) {
   const lists = await tab.do(() => Promise.all([openCollection(store, 'left/'), openCollection(store, 'right/')]));

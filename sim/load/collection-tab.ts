@@ -1,9 +1,9 @@
 /**
- * One opening of a collection in a tab: the product's model, driven as src/collection/requests/driver.ts drives it. Invariant: it tells its
+ * One opening of a collection in a tab: the product's model and order of writes, driven as a store drives them. Invariant: it tells its
  * listener what it was shown and what it has put, and judges nothing.
  */
 import { UnknownOutcomeError } from '../../src/api/errors.ts';
-import type { Edit } from '../../src/collection/editing/edit.ts';
+import { type Edit, kindOf } from '../../src/collection/editing/edit.ts';
 import { type Change, CollectionModel, type ItemPut } from '../../src/collection/editing/model.ts';
 import type { KeyVersions } from '../../src/collection/editing/stored-item.ts';
 import { inverseOf } from '../../src/collection/editing/undo.ts';
@@ -12,6 +12,7 @@ import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { PrefixStatus } from '../../src/core/messages/prefix-messages.ts';
 import { contextOf, type KeyContext, type KeyState, nothing, type Version } from '../../src/core/version/state.ts';
+import { type Call, type DuePut, WriteOrder, type Writer } from '../../src/store/requests/write-order.ts';
 import { decodeToken, encodeToken } from '../../src/wire/token.ts';
 import type { Host } from '../world/host.ts';
 import type { WriteOperation } from '../world/operation-log.ts';
@@ -57,12 +58,12 @@ export class CollectionTab {
   readonly #world: World;
   readonly #session: ClientSession;
   readonly #listener: TabListener;
-  readonly #model: CollectionModel<ItemEdit>;
+  readonly #model: CollectionModel<Call>;
+  readonly #order = new WriteOrder<Writer>();
+  readonly #writer: Writer = { isBusy: (key, unsavedMax) => this.#model.isBusy(key.slice(prefix.length), unsavedMax) };
   readonly #watch: number;
-  /** The edits that have not ended, and those of them that have no put yet. */
-  readonly #pending = new Set<ItemEdit>();
-  readonly #queued = new Set<ItemEdit>();
-  readonly #editsOf = new Map<ItemPut, readonly ItemEdit[]>();
+  /** The edits that have not ended. */
+  readonly #pending = new Map<Call, ItemEdit>();
   /** The last edit of each item. */
   readonly #last = new Map<string, { readonly call: ItemEdit; readonly change: Change }>();
   #isOpen = true;
@@ -103,7 +104,7 @@ export class CollectionTab {
   }
 
   isEditing(id: string): boolean {
-    return [...this.#pending].some((edit) => edit.id === id);
+    return [...this.#pending.values()].some((edit) => edit.id === id);
   }
 
   /** The undo of the item's last edit, which is a redo if that was an undo. */
@@ -115,9 +116,10 @@ export class CollectionTab {
   }
 
   edit(edit: ItemEdit, isPaced: boolean): void {
-    this.#last.set(edit.id, { call: edit, change: this.#model.edit(edit.id, edit.edit, edit, isPaced) });
-    this.#pending.add(edit);
-    this.#queued.add(edit);
+    const call = this.#order.begin(prefix + edit.id, kindOf(edit.edit), this.#writer);
+    this.#last.set(edit.id, { call: edit, change: this.#model.edit(edit.id, edit.edit, call) });
+    this.#pending.set(call, edit);
+    this.#order.show(call, isPaced);
     this.#send();
   }
 
@@ -135,17 +137,13 @@ export class CollectionTab {
     this.status = reply.status;
     this.hasOpened ||= !reply.isReading;
     this.#listener.watched?.(this, reply.changes, was);
-    if (this.#queued.size > 0) this.#world.after(0, () => this.#isOpen && this.#send());
+    if (this.#order.isWaiting) this.#world.after(0, () => this.#isOpen && this.#send());
   }
 
   #send(): void {
     const { wall } = this.host.clock;
-    const { puts, refused, wakeAt } = this.#model.ready(wall);
-    for (const { ticket } of refused) {
-      this.#queued.delete(ticket);
-      this.#pending.delete(ticket);
-    }
-    for (const put of puts) this.#put(put);
+    const { requests, wakeAt } = this.#order.take(wall);
+    for (const due of requests.flatMap(({ puts }) => puts)) this.#leave(due);
     if (this.#hasTimer || !Number.isFinite(wakeAt)) return;
     this.#hasTimer = true;
     this.#world.after(Math.max(1, Math.ceil(wakeAt - wall)), () => {
@@ -154,11 +152,22 @@ export class CollectionTab {
     });
   }
 
+  #leave({ key, calls, time }: DuePut<Writer>): void {
+    const { puts, refused } = this.#model.putsOf(key.slice(prefix.length), calls, time);
+    for (const { ticket } of refused) this.#end(ticket, false);
+    for (const put of puts) this.#put(put);
+  }
+
+  #end(call: Call, isAcknowledged: boolean): void {
+    const edit = this.#pending.get(call);
+    if (edit) edit.isAcknowledged = isAcknowledged;
+    this.#pending.delete(call);
+    this.#order.end(call);
+  }
+
   #put(put: ItemPut): void {
     const { key, value } = put;
-    const edits = this.#editsOf.get(put) ?? this.#queuedFor(put);
-    this.#editsOf.set(put, edits);
-    for (const edit of edits) this.#queued.delete(edit);
+    const edits = this.#model.ticketsOf(put).flatMap((call) => this.#pending.get(call) ?? []);
     if (this.status === 'offline') this.#world.mark('item edited offline');
     // Without a context, the store would read the key first. The item's own put has failed, so there is nothing to delete.
     const context = (put.context === undefined ? undefined : decodeToken(put.context, key)) ?? nothing;
@@ -169,13 +178,6 @@ export class CollectionTab {
         ? this.#session.delete(key, options, then)
         : this.#session.put(key, () => textOf(value), options, then);
     this.#listener.put?.(this, write, edits);
-  }
-
-  /** A put has all queued edits of its item, unless it is the delete that precedes their first write ([COLL-34]). */
-  #queuedFor({ id, precedesWrite }: ItemPut): ItemEdit[] {
-    const queued = [...this.#queued].filter((edit) => edit.id === id);
-    const firstWrite = queued.findIndex(({ edit }) => edit.kind !== 'delete');
-    return precedesWrite ? queued.slice(0, firstWrite) : queued;
   }
 
   #pastOf(key: string, context: KeyContext) {
@@ -192,14 +194,12 @@ export class CollectionTab {
     if (!this.#isOpen) return;
     const outcome = reply.kind === 'put' ? reply.outcome : undefined;
     const error = outcome?.ok === false && outcome.error === 'unknown' ? new UnknownOutcomeError() : new Error();
-    const ended = outcome?.ok
-      ? this.#model.stored(put, encodeToken(put.key, outcome.context))
-      : this.#model.failed(put, error);
-    if (ended.length === 0) this.#world.mark('item put again');
-    for (const edit of ended) {
-      edit.isAcknowledged = outcome?.ok === true;
-      this.#pending.delete(edit);
-    }
+    if (outcome?.ok) {
+      for (const call of this.#model.stored(put, encodeToken(put.key, outcome.context))) this.#end(call, true);
+    } else if (this.#model.repeats(put, error)) {
+      this.#world.mark('item put again');
+      this.#put(put);
+    } else for (const call of this.#model.failed(put).failed) this.#end(call, false);
     this.#send();
   }
 }

@@ -56,8 +56,8 @@ export const files: readonly Mutant[] = [
   {
     name: 'own disk: an edit waits for the last receipt',
     file: '../collection/editing/model.ts',
-    find: 'unsavedOf(editing).length > 0',
-    replace: 'editing.flights.length > 0',
+    find: 'const flights = unsavedOf(editing);',
+    replace: 'const { flights } = editing;',
     test: 'src/files/own-disk.test.ts',
   },
   {

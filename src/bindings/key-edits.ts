@@ -13,8 +13,6 @@ import { ValueTooLargeError } from '../api/errors.ts';
 import { Pacer, Pause } from '../async/pacing.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { hasSeen } from '../store/requests/answers.ts';
-import { callNumber } from '../store/requests/pending-deletes.ts';
-import { isObject } from '../store/validation.ts';
 import { copyOf, isSame } from './same.ts';
 
 /** After a write has ended, further edits wait this long, so that they share a put. */
@@ -77,13 +75,13 @@ export class KeyEdits {
     return this.#waiting.length + this.#writing.length === 0;
   }
 
-  /** A delete may wait here, and must still leave the store's later writes alone ([DEL-13]). */
+  /** An edit may wait here. It has its place among the store's writes, and counts as unsaved, from its call on ([DEL-13]). */
   add(edit: Edit): Promise<Receipt> {
-    const deletes = attachmentsOf(this.#store).pendingDeletes();
-    const number = deletes.nextCall();
-    const end = edit.change === undefined ? deletes.begin(this.#key, number) : undefined;
-    const receipt = this.#add(edit, number);
-    if (end) receipt.then(end, end);
+    const writes = attachmentsOf(this.#store).writes();
+    const call = writes.begin(this.#key, edit.change === undefined ? 'delete' : 'change');
+    const receipt = this.#add(edit, call.number);
+    const end = (): void => writes.end(call);
+    receipt.then(end, end);
     return receipt;
   }
 
@@ -147,8 +145,7 @@ export class KeyEdits {
     this.#writeNext();
   };
 
-  async #write({ change, options: given }: Edit): Promise<void> {
-    const options = numbered(given, this.#writing.at(-1)?.number);
+  async #write({ change, options }: Edit): Promise<void> {
     let values: unknown[] = [];
     const changeAll = (siblings: unknown[]): unknown => {
       values = this.#applyWriting(siblings);
@@ -157,8 +154,9 @@ export class KeyEdits {
       return values[0];
     };
     try {
-      const key = this.#key;
-      const receipt = await (change ? this.#store.update(key, changeAll, options) : this.#store.delete(key, options));
+      const [store, key] = [this.#store, this.#key];
+      const write = () => (change ? store.update(key, changeAll, options) : store.delete(key, options));
+      const receipt = await attachmentsOf(store).writes().onBehalfOf(this.#writing.at(-1)?.number, write);
       const { context } = this.#read ?? {};
       const isRead = context !== undefined && hasSeen(key, context, receipt.context);
       this.#written = isRead ? undefined : { values, context: receipt.context };
@@ -221,10 +219,4 @@ function preview(edits: readonly PendingEdit[], siblings: unknown[]): unknown[] 
     }
   }
   return values;
-}
-
-/** Adds the number of the call. Options that are no object stay as they are, so that the store refuses them. */
-function numbered(options: WriteOptions | undefined, number: number | undefined): WriteOptions | undefined {
-  if (number === undefined || (options !== undefined && !isObject(options))) return options;
-  return Object.assign(Object.create(options ?? null), { [callNumber]: number });
 }

@@ -5,15 +5,15 @@
 import type { Release } from './registry.ts';
 
 export class PendingCalls {
-  readonly #hold: () => Release;
+  readonly hold: () => Release;
 
   constructor(hold: () => Release) {
-    this.#hold = hold;
+    this.hold = hold;
   }
 
   /** Returns a derived promise, so a rejection that the caller does not handle is still reported as unhandled. */
   promise<R>(call: Promise<R>): Promise<R> {
-    return call.finally(this.#hold());
+    return call.finally(this.hold());
   }
 
   /** A loop is pending from its first step to its end, also while its body runs. */
@@ -22,7 +22,7 @@ export class PendingCalls {
     let end: Release | undefined;
     const loop = {
       next: async (): Promise<IteratorResult<R>> => {
-        end ??= this.#hold();
+        end ??= this.hold();
         try {
           const step = await steps.next();
           if (step.done) end();

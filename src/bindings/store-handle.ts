@@ -4,6 +4,7 @@
  * call has ended ([BIND-1]).
  */
 import type { Store } from '../api/api.ts';
+import { internalsOf, type WithInternals } from '../store/internals.ts';
 import type { NodeStore } from '../store/store.ts';
 import type { CodecSlot } from './codec-slot.ts';
 import type { PendingCalls } from './pending-calls.ts';
@@ -23,8 +24,11 @@ export const partsOf = (store: object): HandleParts | undefined => parts.get(sto
 /** `shared` is a result of `openStore`. */
 export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: PendingCalls): Store<unknown> {
   const store = shared as NodeStore<unknown>;
+  const internals = internalsOf(store);
+  const attachments = { ...internals.attachments(), keepOpen: calls.hold };
   // Reads keep the store open too: the application may read a key in order to write it.
-  const methods: Partial<Store<unknown>> = {
+  const methods: Partial<Store<unknown> & WithInternals> = {
+    '~internals': { ...internals, attachments: () => attachments },
     get: (key, options) => calls.promise(store.get(key, options, slot.codec)),
     put: (key, value, options) => calls.promise(store.put(key, value, options, slot.codec)),
     update: (key, change, options) => calls.promise(store.update(key, change, options, slot.codec)),

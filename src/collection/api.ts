@@ -124,8 +124,8 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
    */
   delete(id: string): Promise<Receipt>;
   /**
-   * Writes initial data, which loses against every edit and delete of the item ([COLL-14]). Call it at each start, also offline. It looks
-   * for the item first, and resolves with undefined if there is nothing to write.
+   * Writes initial data, which loses against every edit and delete of the item ([COLL-14]). Call it at each start, also offline. It shows
+   * at once. Resolves with undefined if the item was written or deleted before, and the list then shows that.
    */
   seed(id: string, item: Input): Promise<Receipt | undefined>;
   /**

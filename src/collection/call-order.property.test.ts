@@ -40,6 +40,7 @@ async function setUp(hasSchema: boolean, ms = 40, backMs = 0) {
   const map = new Map<string, Item>();
   /** The ids that were ever written or deleted. A seed of one does nothing. */
   const used = new Set<string>();
+  const asking: Promise<unknown>[] = [];
   let ids = 0;
 
   async function newId(exists: boolean): Promise<string> {
@@ -67,13 +68,21 @@ async function setUp(hasSchema: boolean, ms = 40, backMs = 0) {
 
   /** Makes the call, and says how it must end. */
   function edit(kind: Kind | 'seed', id: string, n: number) {
+    const mayAsk = kind === 'seed' || (list.get(id) === undefined && (kind === 'patch' || kind === 'increment'));
     const expected = !map.has(id) && (kind === 'patch' || kind === 'increment') ? 'missing' : 'done';
     const outcome = (kind === 'seed' ? seed(id, n) : call(kind, id, n)).then(
       () => 'done',
       (error) => (error instanceof MissingItemError ? 'missing' : `${error}`),
     );
     if (expected === 'done') used.add(id);
+    if (mayAsk) asking.push(outcome);
     return { outcome, expected };
+  }
+
+  /** A set or a seed does not wait for the edits that ask other nodes, and no edit waits for a seed. So they would not see their answers. */
+  async function awaitAnswers(kind: Kind | 'seed', first?: Kind | 'seed'): Promise<void> {
+    if (asking.length > 0 && (kind === 'set' || kind === 'seed' || first === 'seed'))
+      await within(Promise.all(asking.splice(0)));
   }
 
   /** Makes the call on the Map and on the store. A put has no context, so it only creates a key. */
@@ -109,7 +118,7 @@ async function setUp(hasSchema: boolean, ms = 40, backMs = 0) {
     await vi.advanceTimersByTimeAsync(ms + backMs);
     return [list.get(id), theirs.get(id)];
   }
-  return { map, newId, arrivingId, call, edit, outcomeOf, shownOn };
+  return { map, newId, arrivingId, call, edit, awaitAnswers, outcomeOf, shownOn };
 }
 
 async function pause(length: string | number): Promise<void> {
@@ -121,7 +130,7 @@ test.each([
   ['without a schema', false],
   ['with an asynchronous schema', true],
 ])('[API-31] calls that follow the rule of the guide have the effect of their order, %s', async (_, hasSchema) => {
-  const { map, newId, edit, outcomeOf } = await setUp(hasSchema);
+  const { map, newId, edit, awaitAnswers, outcomeOf } = await setUp(hasSchema);
   const programs = fc.oneof(anyCalls, callsOf('update', 'drop'), callsOf('set', 'patch', 'increment', 'delete'));
   const property = fc.asyncProperty(programs, fc.boolean(), async (program, exists) => {
     const id = await newId(exists);
@@ -129,6 +138,7 @@ test.each([
     for (const [at, { kind, gap }] of program.entries()) {
       const others = made.filter((each) => groups[kind] === undefined || groups[each.kind] !== groups[kind]);
       if (others.length > 0) await within(Promise.all(others.map(({ outcome }) => outcome)));
+      await awaitAnswers(kind);
       made.push({ kind, ...edit(kind, id, at + 1) });
       await pause(gap);
     }
@@ -173,7 +183,7 @@ test.each([
 ])(
   '[API-31] [COLL-34] edits of an item that has not loaded have the effect of their order on %s',
   async (_, ms, hasSchema) => {
-    const { map, newId, arrivingId, edit, shownOn } = await setUp(hasSchema, ms, ms);
+    const { map, newId, arrivingId, edit, awaitAnswers, shownOn } = await setUp(hasSchema, ms, ms);
     // A set that comes first reads nothing, so it is concurrent with the item that is on its way.
     const first = editOf('delete', 'delete', 'patch', 'increment', 'seed');
     const rest = fc.array(editOf('set', 'set', 'patch', 'increment', 'delete', 'seed'), { minLength: 1, maxLength: 4 });
@@ -181,6 +191,7 @@ test.each([
       const id = await (luck > 0 ? arrivingId() : newId(false));
       const made: { outcome: Promise<string>; expected: string }[] = [];
       for (const { kind, gap } of [head, ...tail]) {
+        if (made.length > 0) await awaitAnswers(kind, head.kind);
         made.push(edit(kind, id, made.length + 1));
         await pause(gap);
       }

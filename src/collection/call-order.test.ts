@@ -1,10 +1,12 @@
 /** Calls that overlap a read of their key. */
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { UnreachableError } from '../api/errors.ts';
+import { orderLimits } from '../store/requests/write-order.ts';
 import { isolate, ring, stranger, until, within } from '../store/store.fixture.ts';
 import { slowPair } from './call-order.fixture.ts';
 import { tea, todosOf } from './collection.fixture.ts';
 import { collectionLimits } from './limits.ts';
+import { spyOnPuts } from './puts.fixture.ts';
 
 test('[API-31] a delete that is aborted while it waits for an update deletes nothing', async () => {
   const { store } = await slowPair(100);
@@ -72,7 +74,7 @@ test("[COLL-34] a delete's read holds up neither a set of its item nor the delet
   const edits: Promise<unknown>[] = [drafts.delete('draft')];
   await vi.advanceTimersByTimeAsync(10);
   edits.push(drafts.set('draft', tea), list.delete('1'));
-  await vi.advanceTimersByTimeAsync(collectionLimits.paceMs + 20);
+  await vi.advanceTimersByTimeAsync(orderLimits.paceMs + 20);
   expect([...written]).toEqual(['drafts/draft', 'todo/1']);
   await within(Promise.allSettled(edits));
   expect(drafts.get('draft')).toEqual(tea);
@@ -87,54 +89,55 @@ test('[COLL-34] edits after a delete and a set show at once, and do not wait for
   await within(Promise.allSettled(edits));
 });
 
-test('[COLL-34] [COLL-33] a set that waits for a read holds up the deletes of other items only for a moment', async () => {
+test('[COLL-33] an edit that waits for a read holds up the deletes of other items only for a moment', async () => {
   const { drafts, list, written } = await inTunnel();
-  const edits = [drafts.patch('missing', { done: true }), drafts.set('missing', tea), list.delete('1')];
-  const outcomes = Promise.allSettled(edits);
-  await vi.advanceTimersByTimeAsync(collectionLimits.checkMs + 20);
-  expect(written).toContain('todo/1');
+  const outcomes = Promise.allSettled([drafts.patch('missing', { done: true }), list.delete('1')]);
+  await vi.advanceTimersByTimeAsync(orderLimits.checkMs - 20);
+  expect([...written]).toEqual([]);
+  await vi.advanceTimersByTimeAsync(40);
+  expect([...written]).toEqual(['todo/1']);
   await within(outcomes);
-  expect(drafts.get('missing')).toEqual(tea);
 });
 
-test('[COLL-34] [COLL-12] a store that closes sends the sets that wait for a read, and says why a patch fails', async () => {
-  const { store, drafts, written } = await inTunnel();
-  const outcomes = Promise.allSettled([
-    drafts.seed('seeded', tea),
-    drafts.set('seeded', { ...tea, likes: 1 }),
-    drafts.patch('missing', { done: true }),
-    drafts.increment('missing', 'likes'),
-    drafts.set('missing', tea),
-    store.close(),
-  ]);
-  await vi.advanceTimersByTimeAsync(20);
-  expect([...written].sort()).toEqual(['drafts/missing', 'drafts/seeded']);
-  const unreachable = { reason: expect.any(UnreachableError) };
-  expect((await within(outcomes)).slice(2, 4)).toMatchObject([unreachable, unreachable]);
-});
-
-test('[COLL-34] in a page that is hidden already, a set waits only for a moment', async () => {
+test('[COLL-34] a set shows and is stored at once, and the edits of fields that have waited share its receipt', async () => {
   const { drafts, written } = await inTunnel();
-  vi.stubGlobal('document', { hidden: true });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  const edits = [drafts.seed('1', tea), drafts.set('1', { ...tea, likes: 1 })];
-  await vi.advanceTimersByTimeAsync(collectionLimits.checkMs + 20);
-  expect([...written]).toEqual(['drafts/1']);
+  const edits = [drafts.patch('missing', { done: true }), drafts.increment('missing', 'likes')];
+  await vi.advanceTimersByTimeAsync(100);
+  edits.push(drafts.set('missing', tea));
+  expect(drafts.get('missing')).toEqual(tea);
+  await vi.advanceTimersByTimeAsync(20);
+  expect([...written]).toEqual(['drafts/missing']);
+  expect(new Set(await within(Promise.all(edits))).size).toBe(1);
+  expect([drafts.get('missing'), drafts.snapshot().pending]).toEqual([tea, 0]);
+});
+
+test('[COLL-34] edits of fields go on waiting for their item if the set behind them is refused', async () => {
+  const { store, other, line } = await slowPair(0, 3000);
+  const [mine, theirs] = [await todosOf(store), await todosOf(other)];
+  line.ms = 3000;
+  const tooLong = { ...tea, title: 'x'.repeat(collectionLimits.itemBytes) };
+  const edits = [
+    theirs.set('1', tea),
+    mine.patch('1', { likes: 1 }),
+    mine.patch('1', { likes: 2 }),
+    mine.set('1', tooLong),
+  ];
+  const outcomes = await within(Promise.allSettled(edits));
+  expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'fulfilled', 'rejected']);
+  expect(mine.get('1')).toEqual({ ...tea, likes: 2 });
+});
+
+test('[COLL-34] [COLL-12] a seed and the edits around it show at once, and share one put', async () => {
+  const { store, drafts, written } = await inTunnel();
+  const put = spyOnPuts(store);
+  const edits = [drafts.increment('1', 'likes'), drafts.seed('1', tea), drafts.patch('1', { done: true })];
+  expect(drafts.get('1')).toEqual({ ...tea, likes: 1, done: true });
+  await vi.advanceTimersByTimeAsync(20);
+  expect([[...written], put.mock.calls.length]).toEqual([['drafts/1'], 1]);
   await within(Promise.all(edits));
-  expect(drafts.get('1')?.likes).toBe(1);
 });
 
-test('[COLL-34] [COLL-12] a seed whose read is cut short shares the put of the set, since a page may end after one commit', async () => {
-  const { store, drafts } = await inTunnel();
-  const edits = [drafts.seed('1', tea), drafts.increment('1', 'likes'), drafts.set('1', { ...tea, likes: 5 })];
-  const closing = store.close();
-  const receipts = await within(Promise.all(edits));
-  expect(new Set(receipts.map((receipt) => receipt?.context)).size).toBe(1);
-  expect(drafts.get('1')).toEqual({ ...tea, likes: 5 });
-  await within(closing);
-});
-
-test('[COLL-34] a seed whose read is cut short is written even if the set is refused', async () => {
+test('[COLL-34] a seed is written even if the set after it is refused', async () => {
   const { store, drafts, written } = await inTunnel();
   const tooLong = { ...tea, title: 'x'.repeat(collectionLimits.itemBytes) };
   const outcomes = await within(Promise.allSettled([drafts.seed('1', tea), drafts.set('1', tooLong), store.close()]));
@@ -142,16 +145,23 @@ test('[COLL-34] a seed whose read is cut short is written even if the set is ref
   expect([...written]).toEqual(['drafts/1']);
 });
 
-test('[COLL-34] an edit whose read is cut short is made if its item has come meanwhile', async () => {
+test('[COLL-14] a seed of an item that is on its way resolves with undefined, when the list shows that item', async () => {
+  const { store, other } = await slowPair(300, 300);
+  const [mine, theirs] = [await todosOf(store), await todosOf(other)];
+  const setting = theirs.set('1', { ...tea, title: 'rum' });
+  const seeding = mine.seed('1', tea).then((receipt) => [receipt, mine.get('1')?.title]);
+  expect(mine.get('1')).toEqual(tea);
+  expect(await within(seeding)).toEqual([undefined, 'rum']);
+  await within(setting);
+});
+
+test('[COLL-34] an edit of fields is made when its item comes, though its read has no answer yet', async () => {
   const { store, other, line } = await slowPair(0);
   const [mine, theirs] = [await todosOf(store), await todosOf(other)];
   line.ms = 3000;
-  const edits = [mine.patch('1', { done: true }), mine.set('1', { ...tea, likes: 1 }), theirs.set('1', tea)];
-  const outcomes = Promise.allSettled(edits);
-  await until(() => mine.get('1') !== undefined);
-  expect(mine.get('1')).toEqual(tea);
-  await within(store.close());
-  expect((await within(outcomes)).map(({ status }) => status)).toEqual(Array(3).fill('fulfilled'));
+  const edits = [mine.patch('1', { done: true }), theirs.set('1', tea)];
+  await until(() => mine.get('1')?.done === true, 500);
+  await within(Promise.all(edits));
 });
 
 test('[COLL-8] a delete that waits for an earlier edit leaves what another device writes meanwhile', async () => {

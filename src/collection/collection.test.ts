@@ -3,12 +3,13 @@ import { expect, test, vi } from 'vitest';
 import { ClosedError, KeyError, StorageError, UnknownOutcomeError, UnreachableError } from '../api/errors.ts';
 import { nextTask } from '../async/next-task.ts';
 import { limits } from '../core/limits.ts';
+import { WriteOrder } from '../store/requests/write-order.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
-import { CollectionModel } from './editing/model.ts';
 import { MissingItemError } from './errors.ts';
 import { readItem } from './item/item-format.ts';
 import { openCollection } from './open-collection.ts';
+import { failWith, spyOnPuts } from './puts.fixture.ts';
 
 /** A watch that finds the disk empty, and never hears from other nodes. */
 async function* silent() {
@@ -131,7 +132,7 @@ test('[COLL-3] typing keeps every letter, and makes far fewer puts than letters'
   const { a, b } = await ring(3);
   const [todos, other] = [await todosOf(a), await todosOf(b)];
   await within(todos.set('1', { ...tea, title: '' }));
-  const put = vi.spyOn(a.bytes, 'put');
+  const put = spyOnPuts(a);
   const titles: (string | undefined)[] = [];
   todos.subscribe(({ items }) => titles.push(items.get('1')?.title));
   const text = 'the quick brown fox jumps over the lazy dog';
@@ -150,7 +151,7 @@ test('[COLL-3] typing keeps every letter, and makes far fewer puts than letters'
 
 test('[COLL-3] an edit that has awaited a receipt is put without a pause', async () => {
   const todos = await todosOf((await ring(1)).a);
-  const ready = vi.spyOn(CollectionModel.prototype, 'ready');
+  const ready = vi.spyOn(WriteOrder.prototype, 'take');
   const edits = async (): Promise<void> => {
     await todos.set('1', tea);
     for (let count = 0; count < 20; count++) await todos.increment('1', 'likes');
@@ -178,7 +179,7 @@ test('[COLL-4] a failed edit is taken back, rejects, and is reported although it
   const todos = await todosOf(a, { onError });
   await within(todos.set('1', tea));
   const error = new StorageError('full');
-  vi.spyOn(a.bytes, 'put').mockRejectedValueOnce(error).mockRejectedValueOnce(error);
+  spyOnPuts(a).mockImplementationOnce(failWith(error)).mockImplementationOnce(failWith(error));
   void todos.patch('1', { done: true });
   await until(() => onError.mock.calls.length > 0);
   await expect(within(todos.set('2', tea))).rejects.toBe(error);
@@ -193,11 +194,7 @@ test('[COLL-7] an increment whose receipt is lost counts once', async () => {
   const { a } = await ring(1);
   const todos = await todosOf(a);
   await within(todos.set('1', tea));
-  const { put } = a.bytes;
-  vi.spyOn(a.bytes, 'put').mockImplementationOnce(async (...request) => {
-    await put(...request);
-    throw new UnknownOutcomeError('lost');
-  });
+  spyOnPuts(a).mockImplementationOnce((put) => [{ ...put, stored: () => put.failed(new UnknownOutcomeError('lost')) }]);
   const likes = new Set<number | undefined>();
   todos.subscribe(({ items }) => likes.add(items.get('1')?.likes));
   await within(todos.increment('1', 'likes'));

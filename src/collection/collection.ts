@@ -1,9 +1,9 @@
 /**
  * The public face of a collection: promises, snapshots and the schema around a driver.
  *
- *   edit ─► arguments ─► (read of a missing item) ─► lens ─► driver ─► receipt
+ *   edit ─► arguments ─► its turn ─► (read of a missing item) ─► lens ─► driver ─► receipt
  *
- * The invariant: the edits of one item reach the driver in the order of their calls, and in the same task if nothing must be awaited.
+ * The invariant: an edit shows in the task of its call, unless it must wait for an asynchronous schema or for its item ([COLL-3]).
  */
 import type { Receipt } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
@@ -13,11 +13,12 @@ import { onAbort } from '../async/on-abort.ts';
 import { Subscribers } from '../async/subscribers.ts';
 import type { DeleteListener, OpenCollection } from '../store/extensions/open-collection.ts';
 import { attachmentsOf } from '../store/internals.ts';
-import type { PendingDeletes } from '../store/requests/pending-deletes.ts';
+import { hasSeen } from '../store/requests/answers.ts';
+import type { Call, CallKind } from '../store/requests/write-order.ts';
+import type { Writes } from '../store/requests/writes.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
 import type { Collection, CollectionOptions, CollectionSnapshot, EditOptions } from './api.ts';
-import { type Edit, needsItem } from './editing/edit.ts';
-import type { EditOrder, Turn } from './editing/edit-order.ts';
+import { type Edit, kindOf, needsItem } from './editing/edit.ts';
 import {
   elementEditOf,
   incrementOf,
@@ -31,49 +32,35 @@ import {
 import { type Direction, History, type Step } from './editing/history.ts';
 import { type Change, CollectionModel, checkPending } from './editing/model.ts';
 import { laterId, newIdAfter } from './editing/new-id.ts';
-import type { KeyVersions } from './editing/stored-item.ts';
 import { inverseOf } from './editing/undo.ts';
 import type { InvalidItemError } from './errors.ts';
 import { minVersionId } from './item/markers.ts';
 import { type Fields, frozen, isSameJson } from './json.ts';
-import { collectionLimits as limits } from './limits.ts';
 import { consoleReport } from './list/console-report.ts';
 import { ItemList } from './list/item-list.ts';
 import type { LazyMap } from './list/sorted-items.ts';
 import { TypedField } from './list/typed-field.ts';
 import { UnsyncedIds } from './list/unsynced-ids.ts';
-import { CollectionDriver, type Ticket } from './requests/driver.ts';
+import { CollectionDriver } from './requests/driver.ts';
 import { MarkerWriter } from './requests/marker-writer.ts';
+import { type Outcome, type PendingEdit, PendingEdits } from './requests/pending-edits.ts';
 import { ItemLens } from './schema/item-lens.ts';
 import { andThen, type Eventually } from './schema/schema.ts';
-import {
-  beforeUnload,
-  type CollectionStore,
-  editOrderOf,
-  followSurroundings,
-  maySkip,
-  newEditorOf,
-} from './surroundings.ts';
+import { beforeUnload, type CollectionStore, followSurroundings, newEditorOf } from './surroundings.ts';
 
 type Conflicts = Readonly<Record<string, readonly unknown[]>>;
 
 /** Notes an edit that the model has taken. Returns what to do if its put fails. */
 type Recorder = (change: Change) => () => void;
 
-/** A call of the application that has not ended. */
-interface Call<Result> extends Pick<Ticket, 'turn' | 'number'> {
-  /** Tells the store that the call is a delete, which must leave later writes alone ([DEL-13]). */
-  readonly deletes: () => void;
-  readonly succeed: (result: Result) => void;
-  readonly fail: (error: unknown) => void;
-}
+/** What an edit does in its turn. It may run again, if a later value has passed it. */
+type Turn = (pending: PendingEdit) => Eventually<void>;
 
 export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #prefix: string;
   readonly #lens: ItemLens<T>;
   readonly #onError: CollectionOptions<T>['onError'];
-  readonly #order: EditOrder;
-  readonly #deletes: PendingDeletes;
+  readonly #writes: Writes;
   readonly #driver: CollectionDriver;
   readonly #list: ItemList<T>;
   readonly #markers: MarkerWriter;
@@ -84,10 +71,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #log: (error: unknown) => void;
   readonly #subscribers = new Subscribers(() => this.snapshot());
   readonly #ender = new AbortController();
-  /** For each edit that has not ended, a promise that resolves when it has. */
-  readonly #pending = new Set<Promise<void>>();
-  /** By id, the last edit that waits for a read or for the schema. */
-  readonly #waiting = new Map<string, Promise<void>>();
+  readonly #pending: PendingEdits;
   /** The conflicts that the application has asked for. Only these are followed, since they cost a look at the metadata. */
   readonly #conflicts = new Map<string, Conflicts>();
   #status: CollectionSnapshot<T>['status'] = 'loading';
@@ -100,7 +84,6 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   #items: LazyMap<T> | undefined;
   #invalid: ReadonlyMap<string, InvalidItemError> | undefined;
   #unsyncedIds: (() => ReadonlySet<string>) | undefined;
-  #stopUnloadListener: (() => void) | undefined;
   /** Why edits are refused. */
   #closedBy: unknown;
   #closing: Promise<void> | undefined;
@@ -133,15 +116,25 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     this.#hasCopy = this.#nodeHasCopy();
     this.#log = consoleReport(prefix);
     const bytes = attachments.borrowing(store.bytes);
-    this.#order = editOrderOf(store);
-    this.#deletes = attachments.pendingDeletes();
-    const model = new CollectionModel<Ticket>(prefix, newEditorOf(store));
-    this.#driver = new CollectionDriver(bytes, prefix, model, this.#order, {
+    this.#writes = attachments.writes();
+    this.#pending = new PendingEdits(this.#writes, {
+      busy: () => {
+        const stops = [attachments.keepOpen(), beforeUnload(() => this.#writes.sendAll())];
+        return () => {
+          for (const stop of stops) stop?.();
+        };
+      },
+      ended: () => this.#subscribers.announceSoon(),
+      failed: ({ id, promise }, error) => this.#reportFailure(promise, error, id),
+    });
+    const model = new CollectionModel<Call>(prefix, newEditorOf(store));
+    this.#driver = new CollectionDriver(bytes, prefix, model, this.#writes, {
+      succeeded: (call, receipt) => this.#pending.succeed(call, receipt),
+      failed: (call, error) => this.#pending.fail(call, error),
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
       isInvalid: (id) => this.#lens.isInvalid(id),
       siblingLeftOut: (error, id) => this.#report(error, id),
-      maySkip: (key) => maySkip(store, key),
       unchanged: (key, context) => ({ ...attachments.receiptOfStored(key), context }),
     });
     this.#lens = new ItemLens(model, options.schema, options.migrate);
@@ -160,10 +153,10 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     );
     this.#unsynced = new UnsyncedIds(attachments.unsynced(), prefix, () => this.#subscribers.announceSoon());
     followSurroundings(store, this.#ender.signal, {
-      storeClosing: () => this.#flushBeforeEnd(),
-      pageMayEnd: () => void this.#flushBeforeEnd(),
+      storeClosing: () => this.#flush(),
+      pageMayEnd: () => this.#writes.sendAll(),
       pageLeft: (isLeft) => {
-        this.#driver.isUrgent = isLeft || this.#closing !== undefined;
+        this.#writes.isPageLeft = isLeft;
       },
       storeClosed: (reason) => this.#stop(reason),
     });
@@ -178,15 +171,10 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       invalid: this.invalid,
       conflicts: (id) => this.#lens.conflicts(id),
       input: (id) => this.#lens.input(id),
-      siblings: (id) => this.#driver.model.siblingsOf(id),
+      siblings: (id) => this.#driver.model.rehearse(id),
       set: (id, item) => this.#edit(id, () => setOf(item)),
       patch: (id, fields) => this.#edit(id, () => inspectorPatchOf(fields)),
       delete: this.delete,
-      beforeRead: (prefix) => this.#driver.beforeRead(prefix),
-      beforeDelete: () => {
-        this.#order.sendReady();
-        return this.#pending.size > 0;
-      },
     };
     all.add(open);
     onAbort([this.#ender.signal], () => all.delete(open));
@@ -248,19 +236,37 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   }
 
   seed(id: string, item: Fields): Promise<Receipt | undefined> {
-    const { items, storedItems } = this.#driver.model;
-    const isNeeded = (): boolean => !items.has(id) && !storedItems.has(id) && !this.#markers.outdated;
-    return this.#call(id, (call) => {
-      // A seed may wait for the network, and no delete depends on initial data.
-      call.turn.end();
+    const { model } = this.#driver;
+    return this.#call(id, () => {
       const edit = seedOf(item);
       this.#markers.seeded(id);
-      const write = () => (isNeeded() ? this.#write(id, edit, call) : call.succeed(undefined));
-      const writeIfNew = (versions: KeyVersions | undefined) =>
-        versions && this.#markers.read(id, versions) ? call.succeed(undefined) : write();
-      // The read only saves a needless put, so it may fail.
-      return () => (isNeeded() ? this.#driver.find(id).then(writeIfNew, write) : write());
+      const turn: Turn = (pending) => {
+        const isKnown = model.items.has(id) || model.storedItems.has(id) || model.hasEdits(id);
+        if (isKnown || this.#markers.outdated) return this.#pending.succeed(pending.call, undefined);
+        pending.finish = this.#seedCheck(id);
+        return this.#write(pending, edit);
+      };
+      // After a delete, a seed writes nothing, so it has no reason to pass other edits.
+      return { kind: this.#writes.hasDelete(this.#prefix + id) ? 'change' : 'value', turn };
     });
+  }
+
+  /**
+   * A seed is written at once, and a read finds out meanwhile whether the key was ever written. If so, the seed resolves with undefined, when
+   * the list shows what has won against it. The read may fail, since the watch brings the same news later.
+   */
+  #seedCheck(id: string): (receipt: Receipt) => Promise<Outcome> {
+    const key = this.#prefix + id;
+    const reading = this.#driver.read(id).catch(() => undefined);
+    this.#markers.wroteSeed(id);
+    return async (receipt) => {
+      const versions = await reading;
+      const isNew = !versions || hasSeen(key, receipt.context, versions.context);
+      if (isNew) return receipt;
+      await this.#markers.read(id, versions);
+      if (versions.values.length > 0) await this.#driver.catchUp(id, versions);
+      return undefined;
+    };
   }
 
   patch(id: string, fields: Partial<Fields>, options?: EditOptions<Fields>): Promise<Receipt> {
@@ -316,7 +322,6 @@ export class LiveCollection<T> implements Collection<T, Fields> {
 
   async #close(): Promise<void> {
     this.#closedBy ??= new ClosedError('the collection was closed: open it again');
-    this.#driver.isUrgent = true;
     await this.#flush();
     this.#stop(this.#closedBy);
   }
@@ -328,43 +333,51 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     this.#unsynced.stop();
   }
 
-  /** Sends what waits. Resolves when the edits made so far have ended; undefined if there are none. */
+  /** Sends the edits made so far without pauses. Resolves when they have ended; undefined if there are none. */
   #flush(): Promise<unknown> | undefined {
-    this.#driver.flush();
-    return this.#pending.size > 0 ? Promise.all(this.#pending) : undefined;
-  }
-
-  /** The page or the store may not outlast a read. */
-  #flushBeforeEnd(): Promise<unknown> | undefined {
-    this.#driver.reads.endBeforeSets();
-    return this.#flush();
+    const ended = this.#pending.whenEnded();
+    if (ended) this.#writes.hurryUntil(ended);
+    return ended;
   }
 
   #edit(id: string, given: () => Edit): Promise<Receipt> {
-    return this.#call(id, (call) => {
+    const { model } = this.#driver;
+    const edited = this.#call(id, () => {
       if (this.#markers.outdated) throw this.#markers.outdated;
-      const edit = given();
-      if (edit.kind === 'delete') call.deletes();
-      const earlier = this.#waiting.get(id);
-      if (edit.kind === 'set' && earlier) this.#driver.reads.noteSet(id, earlier);
+      let edit = given();
       const typing = this.#typed.note(id, edit);
       const step = this.#history.stepFor(typing);
-      const write = (isBlind = edit.isBlind ?? false) =>
-        this.#write(id, { ...edit, isBlind }, call, (change) => {
-          this.#typed.applied(typing);
-          this.#history.edited(step, change);
-          return () => this.#history.drop(step, change);
-        });
-      return () =>
-        needsItem(edit) && !this.#driver.model.items.has(id) ? this.#driver.find(id).then(() => write(true)) : write();
+      const record: Recorder = (change) => {
+        this.#typed.applied(typing);
+        this.#history.edited(step, change);
+        return () => this.#history.drop(step, change);
+      };
+      const turn: Turn = (pending) => {
+        // If this tab's own edits have removed the item, other nodes cannot know better.
+        if (!needsItem(edit) || model.items.has(id) || model.hasEdits(id)) return this.#write(pending, edit, record);
+        edit = { ...edit, isBlind: true };
+        this.#afterFinding(pending, () => this.#write(pending, edit, record));
+      };
+      return { kind: kindOf(edit), turn };
     });
+    return edited as Promise<Receipt>;
+  }
+
+  /** Asks the other nodes for an item that the tab lacks. If a later value passes the edit meanwhile, their answer no longer counts ([COLL-34]). */
+  #afterFinding(pending: PendingEdit, write: Turn): void {
+    const { id, call } = pending;
+    if (!this.#writes.ask(call)) return;
+    this.#driver.find(id).then(
+      () => this.#writes.answered(call) && this.#run(pending, write),
+      (error: unknown) => this.#writes.answered(call) && this.#pending.fail(call, error),
+    );
   }
 
   /** Takes a step from one stack of the history, and puts its inverse on the other. */
   #travel(from: Direction, to: Direction): Promise<boolean> {
     const travel = async (): Promise<boolean> => {
       // Edits that wait for a read or for the schema are not in the history yet.
-      while (this.#waiting.size > 0) await Promise.all(this.#waiting.values());
+      for (let shown = this.#pending.whenShown(); shown; shown = this.#pending.whenShown()) await shown;
       const refusal = this.#closedBy ?? this.#markers.outdated;
       if (refusal !== undefined) throw refusal;
       this.#typed.end();
@@ -386,103 +399,71 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     return result;
   }
 
-  #revert(change: Change, record: Recorder): Promise<Receipt | undefined> {
-    return this.#call(change.id, (call) => () => {
+  #revert(change: Change, record: Recorder): Promise<Outcome> {
+    const turn: Turn = (pending) => {
       const edit = inverseOf(change, this.#driver.model);
-      if (edit?.kind === 'delete') call.deletes();
-      return edit ? this.#write(change.id, edit, call, record) : call.succeed(undefined);
-    });
+      if (edit?.kind === 'delete') this.#writes.makeDelete(pending.call);
+      return edit ? this.#write(pending, edit, record) : this.#pending.succeed(pending.call, undefined);
+    };
+    return this.#call(change.id, () => ({ kind: 'change', turn }));
   }
 
-  /** `prepare` runs at once. The function that it returns runs when the earlier edits of the item have reached the driver. */
-  #call<Result>(id: string, prepare: (call: Call<Result>) => () => Eventually<void>): Promise<Result> {
-    const { call, result } = this.#begin<Result>(id);
+  /** `prepare` runs at once. The `turn` that it returns runs when the earlier edits of the item show. */
+  #call(id: string, prepare: () => { kind: CallKind; turn: Turn }): Promise<Outcome> {
+    let prepared: ReturnType<typeof prepare>;
     try {
       if (this.#closedBy !== undefined) throw this.#closedBy;
       if (typeof id !== 'string') throw new KeyError(`an id is a string, not ${describeValue(id)}`);
       if (id === minVersionId) throw new KeyError(`the id ${minVersionId} is reserved: choose another`);
       checkKey(this.#prefix + id);
-      checkPending(this.#pending.size - 1);
-      const admitting = andThen(this.#waiting.get(id), prepare(call));
-      if (admitting instanceof Promise) this.#wait(id, call.turn, admitting.catch(call.fail));
+      checkPending(this.#pending.size);
+      prepared = prepare();
     } catch (error) {
-      call.fail(error);
+      const refused = Promise.reject(error);
+      this.#reportFailure(refused, error, id);
+      return refused;
     }
+    const pending = this.#pending.add(id, this.#writes.begin(this.#prefix + id, prepared.kind, this.#driver));
+    this.#writes.inTurn(pending.call, () => this.#run(pending, prepared.turn));
     this.#subscribers.announceNow();
-    return result;
+    return pending.promise;
   }
 
-  #begin<Result>(id: string): { call: Call<Result>; result: Promise<Result> } {
-    const outcome = withResolvers<Result>();
-    const ended = withResolvers<void>();
-    if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => void this.#flushBeforeEnd());
-    this.#pending.add(ended.promise);
-    this.#unsynced.count(id, 1);
-    const turn = this.#order.begin();
-    const number = this.#deletes.nextCall();
-    let endDelete: (() => void) | undefined;
-    const end = (): void => {
-      turn.end();
-      endDelete?.();
-      if (this.#pending.delete(ended.promise)) this.#unsynced.count(id, -1);
-      if (this.#pending.size === 0) this.#stopUnloadListener?.();
-      this.#subscribers.announceSoon();
-      ended.resolve();
-    };
-    const call: Call<Result> = {
-      turn,
-      number,
-      deletes: () => {
-        endDelete = this.#deletes.begin(this.#prefix + id, number);
-      },
-      succeed: (result) => {
-        end();
-        outcome.resolve(result);
-      },
-      fail: (error) => {
-        end();
-        outcome.reject(error);
-        if (this.#onError === undefined) return;
-        outcome.promise.catch(() => this.#report(error, id));
-      },
-    };
-    return { call, result: outcome.promise };
+  #run(pending: PendingEdit, turn: Turn): void {
+    try {
+      const showing = turn(pending);
+      if (showing instanceof Promise) showing.catch((error: unknown) => this.#pending.fail(pending.call, error));
+    } catch (error) {
+      this.#pending.fail(pending.call, error);
+    }
   }
 
-  /** Makes later edits of the item wait for this one. Deletes of other items wait only for `checkMs` ([COLL-33]). */
-  #wait(id: string, turn: Turn, admitting: Promise<void>): void {
-    const timer = setTimeout(() => turn.giveWay(), limits.checkMs);
-    const waiting = admitting.then(() => {
-      clearTimeout(timer);
-      if (this.#waiting.get(id) === waiting) this.#waiting.delete(id);
-    });
-    this.#waiting.set(id, waiting);
-  }
-
-  #write(id: string, given: Edit, ticket: Ticket, record?: Recorder): Eventually<void> {
+  #write(pending: PendingEdit, given: Edit, record?: Recorder): Eventually<void> {
+    const { id, call } = pending;
     const item = given.kind === 'set' && given.isBlind ? undefined : this.#list.get(id);
     return andThen(this.#lens.plan(id, given, item), ({ edit, valid }) => {
-      let endDelete: ((hasSucceeded: boolean) => void) | undefined;
-      const fail = (error: unknown): void => {
-        forget?.();
-        endDelete?.(false);
-        ticket.fail(error);
-      };
-      const succeed = (receipt: Receipt): void => {
-        ticket.succeed(receipt);
-        if (endDelete === undefined) return;
-        endDelete(true);
-        for (const listener of this.#deleteListeners)
-          callListener(listener, { key: this.#prefix + id, siblings: change.saw });
-      };
-      const change = this.#driver.edit(id, edit, { turn: ticket.turn, number: ticket.number, succeed, fail });
-      if (edit.kind === 'delete') endDelete = this.#driver.reads.noteDelete(id);
+      const { change, release } = this.#driver.edit(id, edit, call);
+      if (given.kind === 'set') pending.replaced = this.#writes.replace(call);
+      if (edit.kind === 'delete') pending.finish = (receipt) => this.#deleted(call.key, change, receipt);
       // While an asynchronous schema was at work, another tab may have changed the item.
       const shown = this.#driver.model.items.get(id);
       if (valid && isSameJson(shown, valid.fields)) this.#list.update(id, shown, { item: valid.item });
       this.#driver.publish();
-      const forget = record?.(change);
+      pending.forget = record?.(change);
+      for (const each of [call, ...(pending.replaced ?? [])]) this.#pending.shown(each);
+      // The next edit of the item has its turn within this call.
+      release();
     });
+  }
+
+  #deleted(key: string, { saw }: Change, receipt: Receipt): Receipt {
+    for (const listener of this.#deleteListeners) callListener(listener, { key, siblings: saw });
+    return receipt;
+  }
+
+  /** With `onError`, the application need not handle the promise. */
+  #reportFailure(promise: Promise<unknown>, error: unknown, id: string): void {
+    if (this.#onError !== undefined) promise.catch(() => this.#report(error, id));
   }
 
   #changed(ids: Iterable<string>): void {
@@ -516,14 +497,4 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     if (onError === undefined) this.#log(error);
     else callListener(() => onError(error, id), undefined);
   }
-}
-
-/** `Promise.withResolvers` is missing in Node 20. */
-function withResolvers<T>() {
-  let resolve: (value: T) => void = () => undefined;
-  let reject: (error: unknown) => void = () => undefined;
-  const promise = new Promise<T>((...settlers) => {
-    [resolve, reject] = settlers;
-  });
-  return { promise, resolve, reject };
 }

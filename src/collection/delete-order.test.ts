@@ -3,12 +3,13 @@ import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { StorageError } from '../api/errors.ts';
 import { utf8Of } from '../core/basics/utf8.ts';
+import { orderLimits } from '../store/requests/write-order.ts';
 import { ring, within } from '../store/store.fixture.ts';
 import type { CollectionOptions } from './api.ts';
 import { type Todo, tea, todosOf } from './collection.fixture.ts';
-import { collectionLimits } from './limits.ts';
+import { failWith, spyOnPuts } from './puts.fixture.ts';
 
-const { putsAtOnce } = collectionLimits;
+const { putsAtOnce } = orderLimits;
 const ids = Array.from({ length: putsAtOnce + 20 }, (_, at) => `${at}`);
 
 /** A list with these items, an empty archive, and the keys that reach the node from then on. */
@@ -26,20 +27,20 @@ async function listAndArchive(items: readonly string[], options?: CollectionOpti
 
 test('[COLL-33] many deletes follow the many sets before them, and leave a few at a time', async () => {
   const { store, list, archive, overtaken } = await listAndArchive(ids);
-  const requests = [vi.spyOn(store.bytes, 'put'), vi.spyOn(store.bytes, 'delete')];
+  const put = spyOnPuts(store);
   const edits = [...ids.map((id) => archive.set(id, tea)), ...ids.map((id) => list.delete(id))];
   await Promise.resolve();
-  expect(requests.map(({ mock }) => mock.calls.length)).toEqual([putsAtOnce, 0]);
+  expect(put.mock.calls.map(([{ key }]) => key)).toEqual(ids.slice(0, putsAtOnce).map((id) => `archive/${id}`));
   await within(Promise.all(edits));
   expect(overtaken()).toEqual([]);
 });
 
 test('[COLL-33] [COLL-12] a collection that closes sends the writes before its deletes too', async () => {
   const { store, list, archive, overtaken } = await listAndArchive(ids);
-  const deletes = vi.spyOn(store.bytes, 'delete');
+  const put = spyOnPuts(store);
   const edits = ids.toReversed().flatMap((id) => [archive.set(id, tea), list.delete(id)]);
   const closing = list.close();
-  expect(deletes).toHaveBeenCalledTimes(ids.length);
+  expect(put).toHaveBeenCalledTimes(2 * ids.length);
   await within(Promise.all([closing, ...edits]));
   expect(overtaken()).toEqual([]);
 });
@@ -78,7 +79,7 @@ test('[COLL-33] an item that moves twice is in its last place before it leaves t
 
 test('[COLL-33] a delete waits neither for later edits, nor for earlier ones that have failed', async () => {
   const { store, list, archive, written } = await listAndArchive(['1']);
-  vi.spyOn(store.bytes, 'put').mockRejectedValueOnce(new StorageError('full'));
+  spyOnPuts(store).mockImplementationOnce(failWith(new StorageError('full')));
   const failing = [archive.set('full', tea), archive.patch('missing', {}), archive.set('no item', [] as never)];
   await within(Promise.allSettled(failing));
   await within(Promise.all([list.delete('1'), ...ids.map((id) => archive.set(id, tea))]));
@@ -139,7 +140,7 @@ test('[COLL-33] a schema may await the delete of a plain key', async () => {
     [],
     checkedBy((): Promise<unknown> => store.delete('plain')),
   );
-  await within(archive.set('1', tea), 400);
+  await within(archive.set('1', tea), orderLimits.checkMs + 100);
 });
 
 test('[COLL-33] a plain delete keeps its place before a get and a close', async () => {
@@ -160,13 +161,14 @@ test('[COLL-33] a close that waits for edits also waits for the plain deletes be
 test('[COLL-33] [COLL-3] deletes in a loop make no put for each edit, and those of Yjs leave the backlog alone', async () => {
   const { store, list, archive } = await listAndArchive(['1']);
   const { context } = await within(store.get('yjs/note/1'));
-  const put = vi.spyOn(store.bytes, 'put');
+  const put = spyOnPuts(store);
   await within(Promise.all(ids.flatMap((id) => [list.increment('1', 'likes'), store.delete(`plain/${id}`)])));
-  expect([put.mock.calls.length, list.get('1')?.likes]).toEqual([3, ids.length]);
+  expect([put.mock.calls.length, list.get('1')?.likes]).toEqual([1, ids.length]);
 
   put.mockClear();
   const edits = [...ids.map((id) => archive.set(id, tea)), store.bytes.delete('yjs/note/1', { context })];
-  expect(put).not.toHaveBeenCalled();
+  await Promise.resolve();
+  expect(put).toHaveBeenCalledTimes(putsAtOnce);
   await within(Promise.all(edits));
 });
 

@@ -14,16 +14,6 @@ export const collectionLimits = {
   depth: 100,
   /** [COLL-13] Edits without a receipt. */
   pendingEdits: 50_000,
-  /** [COLL-3] The time between two puts of one item. Edits that are made meanwhile share the next put. */
-  paceMs: 150,
-  /** [COLL-3] If more items are edited at once, their puts leave as earlier ones are saved. */
-  putsAtOnce: 256,
-  /** [PAGE-1] If so many puts leave together, they share pages. */
-  putsInBulk: 32,
-  /** [COLL-33] [COLL-34] How long deletes wait for an edit of another item that awaits a schema or a read, and a hidden page's sets for a read. */
-  checkMs: 500,
-  /** [COLL-33] The unsaved puts of one item that plain deletes may cause. Each becomes a sibling. */
-  unsavedPuts: 2,
   /** [COLL-2] How long an opening waits for a failing disk, and an edit for an item that is on its way. */
   diskMs: 5000,
   /** [COLL-36] How long an opening waits for the other nodes, if the device has no copy of the list. */

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import type { Edit } from './editing/edit.ts';
-import { deletion, id, increment, patch, seed, set } from './editing/model.fixture.ts';
+import { deletion, increment, patch, seed, set } from './editing/model.fixture.ts';
 import { Page } from './schema/lens.fixture.ts';
 
 const schema = z.object({
@@ -95,7 +95,7 @@ class Device {
   /** `meanwhile`: a device whose versions come between the edit and its put. */
   call(number: number, edit: Edit, effect: Effect, meanwhile?: Device): void {
     const call = { number, effect, saw: this.calls };
-    this.page.model.edit(id, this.page.plan(edit).edit, '', false);
+    this.page.queue(this.page.plan(edit).edit);
     if (meanwhile) this.hear(meanwhile);
     this.page.edit();
     const version = { calls: this.calls.add(call), checked: new Set(call.saw).add(call) };

@@ -3,7 +3,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { Store, StoreOptions } from '../api/api.ts';
 import { signaling } from '../browser/page.fixture.ts';
 import { createSecret, openCollection, openStore } from '../index.ts';
-import { collectionLimits } from './limits.ts';
+import { attachmentsOf } from '../store/internals.ts';
+import { orderLimits } from '../store/requests/write-order.ts';
+import { spyOnPuts } from './puts.fixture.ts';
 
 const stores: Store<Uint8Array>[] = [];
 afterEach(async () => {
@@ -51,7 +53,7 @@ test('[COLL-2] a collection opens with what has changed while it was closed, and
   const store = await open({ room: 'corrected' });
   await fill(store, 3);
   await store.delete('todo/1');
-  const put = vi.spyOn(store.bytes, 'put');
+  const put = vi.spyOn(attachmentsOf(store).writes(), 'begin');
   expect([await idsAtOpening(store), put.mock.calls]).toEqual([['0', '2'], []]);
 });
 
@@ -80,10 +82,10 @@ test('[STO-7] a collection opens without a read for each small item', async () =
 test('[COLL-3] [COLL-12] a long import begins with few puts, and closing the store saves all of it', async () => {
   const store = await open({ room: 'import' });
   const todos = await openCollection(store, 'todo/');
-  const put = vi.spyOn(store.bytes, 'put');
+  const put = spyOnPuts(store);
   const edits = Array.from({ length: 600 }, (_, at) => todos.set(`${at}`, { at }));
   await Promise.resolve();
-  expect(put).toHaveBeenCalledTimes(collectionLimits.putsAtOnce);
+  expect(put).toHaveBeenCalledTimes(orderLimits.putsAtOnce);
   await Promise.all([store.close(), ...edits]);
   expect(await idsAtOpening(await open({ room: 'import' }))).toHaveLength(600);
 });
@@ -111,7 +113,7 @@ test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (t
   const store = await open({ room: type });
   const todos = await openCollection(store, 'todo/');
   await todos.set('1', { title: '' });
-  const put = vi.spyOn(store.bytes, 'put');
+  const put = spyOnPuts(store);
   const edits = [];
   for (const title of ['t', 'te']) {
     edits.push(todos.patch('1', { title }));

@@ -3,7 +3,6 @@ import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { attachmentsOf } from '../store/internals.ts';
-import { EditOrder } from './editing/edit-order.ts';
 import { editorName } from './item/stamp.ts';
 
 /** The codec of the store does not matter. */
@@ -24,25 +23,7 @@ export const deviceNameOf = (store: object): string => nodeIdOf(attachmentsOf(st
 
 export const newEditorOf = (store: CollectionStore): string => editorName(deviceNameOf(store), randomId().slice(0, 8));
 
-const editOrders = new WeakMap<object, EditOrder>();
-
-/** The same for all collections of a store, also behind a Proxy. */
-export function editOrderOf(store: CollectionStore): EditOrder {
-  const owner = attachmentsOf(store).collections();
-  const order = editOrders.get(owner) ?? new EditOrder();
-  editOrders.set(owner, order);
-  return order;
-}
-
-/** Whether a set that changes nothing needs no put: neither a delete nor a plain put of its key is pending ([COLL-32]). */
-export function maySkip(store: CollectionStore, key: string): boolean {
-  const { pendingDeletes, unsynced } = attachmentsOf(store);
-  return !pendingDeletes().has(key) && unsynced().writesOf(key) <= editOrderOf(store).putsOf(key);
-}
-
 const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';
-
-export const isPageHidden = (): boolean => typeof document !== 'undefined' && document.hidden;
 
 /** Calls the events until `signal` aborts. */
 export function followSurroundings(store: CollectionStore, signal: AbortSignal, events: SurroundingEvents): void {

@@ -9,6 +9,7 @@ import { MemoryHub } from '../testing/memory-transport.ts';
 import type { Collection } from './api.ts';
 import { jsonBytes, type Todo, tea, todosOf } from './collection.fixture.ts';
 import type { LiveCollection } from './collection.ts';
+import { failWith, spyOnPuts } from './puts.fixture.ts';
 
 const saveAll = (todos: Collection<Todo>) =>
   Promise.all([...todos.snapshot().items].map(([id, item]) => todos.set(id, structuredClone(item))));
@@ -39,7 +40,7 @@ test('[COLL-32] [COLL-14] a set that confirms a seed wins against other seeds, a
   for (const [id, [own, other]] of Object.entries(seeds))
     await within(Promise.all([laptop.seed(id, own), phone.seed(id, other)]));
   await within(saveAll(laptop));
-  const put = vi.spyOn(a.bytes, 'put');
+  const put = spyOnPuts(a);
   await within(saveAll(laptop));
   expect(put).not.toHaveBeenCalled();
   heal(opened);
@@ -75,7 +76,7 @@ test('[COLL-32] [COLL-6] an unchanged set keeps a conflict, and a patch of the s
 test('[COLL-32] an unchanged set shares the receipt of the put under way, and writes if that put fails', async () => {
   const { a } = await ring(1);
   const todos = await todosOf(a);
-  const put = vi.spyOn(a.bytes, 'put');
+  const put = spyOnPuts(a);
   const setTwice = async (id: string) => {
     const first = todos.set(id, tea);
     await Promise.resolve();
@@ -84,7 +85,7 @@ test('[COLL-32] an unchanged set shares the receipt of the put under way, and wr
   const [first, second] = await setTwice('1');
   expect([second, put.mock.calls.length]).toEqual([first, 1]);
 
-  put.mockImplementationOnce(() => new Promise((_, reject) => setTimeout(reject, 10, new StorageError('full'))));
+  put.mockImplementationOnce(failWith(new StorageError('full'), 10));
   expect(await setTwice('2')).toMatchObject([{ status: 'rejected' }, { status: 'fulfilled' }]);
   expect((await within(a.get('todo/2'))).values).toMatchObject([tea]);
   expect(todos.snapshot().pending).toBe(0);

@@ -23,6 +23,11 @@ class SlowStorage extends MemoryStorage {
   committed = (): void => undefined;
   #last: Promise<unknown> = Promise.resolve();
 
+  /** Resolves when the batches given so far are committed. */
+  drained(): Promise<unknown> {
+    return this.#last;
+  }
+
   override write(batch: WriteBatch): Promise<void> {
     const { commitMs } = this;
     const written = this.#last.then(async () => {

@@ -175,7 +175,7 @@ function allowedStates(program: readonly Burst[], { changes }: Model, of: readon
   });
 }
 
-test('[COLL-33] [COLL-35] each commit has whole bursts, and no delete without the writes before it', async () => {
+test('[COLL-33] [COLL-45] each commit has whole bursts, and no delete without the writes before it', async () => {
   const commitMs = fc.constantFrom(0, 30, 400, 5000);
   const property = fc.asyncProperty(programsOf(keys), anyConnection, commitMs, async (program, connection, ms) => {
     const device = await troubledDevice(connection, loaded);
@@ -187,6 +187,8 @@ test('[COLL-33] [COLL-35] each commit has whole bursts, and no delete without th
       if (model.certain([key]).length === 0) alwaysCertain.delete(key);
     });
     await within(Promise.all([...model.changes.keys()].map((edit) => outcomes.get(edit))), 300_000);
+    // If another node has stored an edit, its receipt does not wait for a stalled disk.
+    await within(device.app.storage.drained(), 3_000_000);
     const certain = [...alwaysCertain];
     const allowed = allowedStates(program, model, certain);
     for (const state of states)

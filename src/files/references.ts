@@ -49,7 +49,6 @@ export class ReferenceSearch {
   /** A watch shows only what is saved, and the puts of a bulk edit may still be on their way to the disk ([COLL-3]). */
   #readOpenCollections(): void {
     for (const collection of attachmentsOf(this.#transfer.store).collections() ?? []) {
-      collection.beforeRead(collection.prefix);
       for (const id of collection.snapshot().items.keys()) this.#search([id, ...collection.siblings(id)].join(' '));
     }
   }

@@ -1,7 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
+import { spyOnPuts } from '../collection/puts.fixture.ts';
 import { Uptime } from '../core/version/uptime.ts';
 import { openCollection } from '../index.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { within } from '../store/store.fixture.ts';
 import { TabringProvider } from '../yjs/index.ts';
 import { close, pass, photo, room } from './files.fixture.ts';
@@ -75,10 +77,9 @@ test('[BLOB-13] a file stays if an item names it whose put is not saved yet', as
   const { a, file, free, find } = await household();
   const cards = await within(openCollection(a.store, 'card/'));
   expect(await find()).toEqual([file]);
-  const { put } = a.store.bytes;
-  const slowPut = vi.spyOn(a.store.bytes, 'put').mockImplementation(async (...given) => {
-    await new Promise((resolve) => setTimeout(resolve, 5000));
-    return put(...given);
+  const slowPut = spyOnPuts(a.store).mockImplementation((put) => {
+    setTimeout(() => attachmentsOf(a.store).writes().repeat([put]), 5000);
+    return [];
   });
   for (let at = 0; at < 300; at++) void cards.set(`${at}`, at === 299 ? { file } : {});
   const freed = await free({ now: [file] });

@@ -34,7 +34,7 @@ import type { LateStart } from './late-start.ts';
 import { LatencyHistogram } from './latency.ts';
 import { MessageFaults } from './message-faults.ts';
 import { OverloadDetector } from './overload-detector.ts';
-import { PendingRequests } from './pending-requests.ts';
+import { type Handed, type JoinedPut, PendingRequests } from './pending-requests.ts';
 import type { PrefixReader } from './prefix-reading.ts';
 import { Quota } from './quota.ts';
 import { Traces } from './traces.ts';
@@ -306,6 +306,30 @@ export class Driver {
       ? (client: number) => this.request({ kind: 'save', client, put: request }, undefined, undefined, isBulk)
       : undefined;
     return this.requests.ask(request, send, signal, { mayWait, isBulk, named }, save);
+  }
+
+  /** As `request`, for puts of held keys that this node commits in one write ([COLL-45]). Throws if they are refused. */
+  requestTogether(puts: readonly JoinedPut[], isBulk: boolean): void {
+    this.startNow();
+    if (!this.#isIntroduced) this.#reportUnlinked();
+    const isShort = !isBulk && !puts.some(({ request }) => isLongPut(request));
+    const mayWait = isShort && this.#load.asked(this.deadlines.now(), this.requests.load.underWay);
+    const inputOf = ({ id, request }: Handed) =>
+      ({
+        type: 'request',
+        id,
+        request,
+        ...(mayWait && request.kind === 'put' && { mayWait }),
+        ...(isBulk && { isBulk }),
+      }) as const;
+    const commit = (requests: readonly Handed[]): void => {
+      this.#inputs.feedTogether(requests.map(inputOf));
+      if (isBulk) this.#inputs.feed({ type: 'wake' });
+    };
+    this.requests.askTogether(puts, { mayWait, isBulk }, commit, (put) => {
+      this.#inputs.feed(inputOf(put));
+      if (isBulk) this.#endBulkSoon();
+    });
   }
 
   /**

@@ -54,6 +54,11 @@ export class InputQueue {
     this.#schedule();
   }
 
+  /** The effects of these requests come with the Ready of the last, so that they share a write ([COLL-45]). */
+  feedTogether(requests: readonly (Input & { type: 'request' })[]): void {
+    for (const input of requests) this.feed(input === requests.at(-1) ? input : { ...input, isFollowed: true });
+  }
+
   /** A write has ended. `isClosed`: it failed because the database is closed. */
   completed(id: number, isComplete: boolean, isClosed = false): void {
     this.#completions.push(isComplete ? { type: 'written', id } : { type: 'write-failed', id, isClosed });
@@ -119,9 +124,10 @@ export class InputQueue {
     this.#checkWallClock();
     let wakeAt: number | undefined;
     try {
-      for (let steps = 0; steps < turnSteps && this.#isBusy; steps++) {
+      for (let steps = 0, isJoined = false; (steps < turnSteps || isJoined) && this.#isBusy; steps++) {
         const input = this.#completions.shift() ?? this.#inputs.shift();
-        const isFollowed = input && isBulk(input) && isBulk(this.#inputs[0]) && steps + 1 < turnSteps;
+        isJoined = input?.type === 'request' && input.isFollowed === true;
+        const isFollowed = !isJoined && isBulk(input) && isBulk(this.#inputs[0]) && steps + 1 < turnSteps;
         if (input !== undefined) wakeAt = this.#handlers.step(isFollowed ? { ...input, isFollowed } : input);
         if (this.isClosed) return;
       }

@@ -6,7 +6,7 @@
 import { ClosedError, OverloadedError, StorageError } from '../api/errors.ts';
 import { abortable } from '../async/abortable.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
-import type { ClientReply, ClientRequest } from '../core/client-requests.ts';
+import type { ClientReply, ClientRequest, PutRequest } from '../core/client-requests.ts';
 import type { Dot } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { KeyContext } from '../core/version/state.ts';
@@ -35,6 +35,12 @@ export const sizeOfRequest = (key: string, value?: Uint8Array): number =>
 /** Each put has a copy of its own, which may be longer than its value. */
 const sizeOfContext = ({ seen, live }: KeyContext): number => entryBytes * (seen.length + live.length);
 
+export const sizeOfPut = ({ key, value, context }: PutRequest): number =>
+  sizeOfRequest(key, value) + sizeOfContext(context);
+
+/** The id of a request whose reply nobody waits for. */
+const unanswered = 0;
+
 interface Manner {
   /** Whether nodes may batch the request ([BATCH-1]). */
   readonly mayWait: boolean;
@@ -55,6 +61,17 @@ interface Pending extends Omit<Manner, 'isBulk'> {
   begunAt: number | undefined;
   readonly resolve: (reply: ClientReply) => void;
   readonly reject: (error: unknown) => void;
+}
+
+/** One of several puts of held keys that share a commit. */
+export interface JoinedPut extends Pick<Pending, 'named' | 'resolve' | 'reject'> {
+  readonly request: PutRequest;
+}
+
+/** A request for the node, under the id of its reply. */
+export interface Handed {
+  readonly id: number;
+  readonly request: ClientRequest;
 }
 
 export class PendingRequests {
@@ -135,10 +152,9 @@ export class PendingRequests {
     if (bytes === undefined) begin();
     else giveUp = admission.enter(bytes, begin);
     if (isBulk && kind === 'put') this.#lastBulk = id;
-    // A user's edit must not wait minutes behind an import. Single edits keep their order, so a delete follows the copy of a move.
     const saveAndPass = (commit: NonNullable<typeof save>): Promise<unknown> => {
       const saved = commit(id);
-      if (!isBulk && this.#isWaiting(this.#lastBulk) && giveUp()) giveUp = admission.enter(bytes ?? 0, begin, true);
+      giveUp = this.#passBulk(isBulk, giveUp, bytes ?? 0, begin);
       return saved;
     };
     if (save) dropSave = this.#saveIfWaiting(id, () => saveAndPass(save));
@@ -147,6 +163,83 @@ export class PendingRequests {
     } finally {
       stop();
     }
+  }
+
+  /**
+   * Puts of held keys, which this node commits in one write ([COLL-45]). `commit` gets them all: as puts if their turn has come, and
+   * otherwise to be saved meanwhile. `send` gets each of the latter in its turn. Throws if the puts are refused, which they are as a whole.
+   */
+  askTogether(
+    puts: readonly JoinedPut[],
+    { mayWait, isBulk }: Manner,
+    commit: (requests: readonly Handed[]) => void,
+    send: (put: Handed) => void,
+  ): void {
+    this.#closed.throwIfAborted();
+    const admission = this.#admission;
+    const total = puts.reduce((sum, { request }) => sum + sizeOfPut(request), 0);
+    admission.check(total);
+    const since = this.#now();
+    let stage: 'entering' | 'waiting' | 'committed' = 'entering';
+    let leaveQueue = (): boolean => false;
+    const entries = puts.map(({ request, named, resolve, reject }) => {
+      const [id, bytes] = [this.#next++, sizeOfPut(request)];
+      const pending: Pending = {
+        kind: 'put',
+        mayWait,
+        named,
+        bytes,
+        admission,
+        since,
+        isSaved: false,
+        begunAt: undefined,
+        resolve,
+        reject,
+      };
+      this.#pending.set(id, pending);
+      const begin = (): void => {
+        pending.begunAt = stage === 'entering' ? since : this.#now();
+        if (stage === 'committed') send({ id, request });
+        else if (stage === 'waiting') commitAll();
+      };
+      return { id, request, pending, bytes, begin, giveUp: admission.enter(bytes, begin) };
+    });
+    const commitAll = (lastSave = unanswered): void => {
+      stage = 'committed';
+      leaveQueue();
+      for (const { pending } of entries) pending.isSaved = true;
+      commit(
+        entries.map(({ id, request, pending }, at) =>
+          pending.begunAt === undefined
+            ? {
+                id: at === entries.length - 1 ? lastSave : unanswered,
+                request: { kind: 'save', client: id, put: request },
+              }
+            : { id, request },
+        ),
+      );
+      for (const { giveUp, bytes, begin } of entries) this.#passBulk(isBulk, giveUp, bytes, begin);
+    };
+    if (isBulk) this.#lastBulk = this.#next - 1;
+    stage = 'waiting';
+    if (entries[0]?.pending.begunAt !== undefined) commitAll();
+    else leaveQueue = this.#ownDisk.enter(total, () => commitAll(this.#saveUnderWay(total)));
+  }
+
+  /** Returns the id of a save whose reply makes room on the disk. */
+  #saveUnderWay(bytes: number): number {
+    const ignore = (): void => undefined;
+    const begun = { since: this.#now(), begunAt: this.#now(), isSaved: true, resolve: ignore, reject: ignore };
+    this.#pending.set(this.#next, { kind: 'save', mayWait: false, bytes, admission: this.#ownDisk, ...begun });
+    return this.#next++;
+  }
+
+  /**
+   * A user's edit must not wait minutes behind an import. Single edits keep their order, so a delete follows the copy of a move.
+   * Returns the function that now drops the put.
+   */
+  #passBulk(isBulk: boolean, giveUp: () => boolean, bytes: number, begin: () => void): () => boolean {
+    return !isBulk && this.#isWaiting(this.#lastBulk) && giveUp() ? this.#admission.enter(bytes, begin, true) : giveUp;
   }
 
   named(id: number, dot: Dot): void {
@@ -242,7 +335,7 @@ const needsNoPeer = (request: ClientRequest): boolean =>
 
 /** The size of a request; undefined for those that change the ring, which are few and never wait. */
 function bytesOf(request: ClientRequest): number | undefined {
-  if (request.kind === 'put') return sizeOfRequest(request.key, request.value) + sizeOfContext(request.context);
+  if (request.kind === 'put') return sizeOfPut(request);
   if (request.kind === 'keys') return sizeOfRequest(request.prefix);
   return request.kind === 'get' || request.kind === 'inspect' ? sizeOfRequest(request.key) : undefined;
 }

@@ -8,6 +8,7 @@ import { announceFailure, takeFailure } from '../api/failed-opening.ts';
 import type { Ports } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import { callListener } from '../async/call-listener.ts';
+import { KeyedQueue } from '../async/keyed-queue.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { type BrowserHost, browserHost } from '../browser/ports.ts';
@@ -15,7 +16,6 @@ import { sealingOf } from '../room/sealed/sealing.ts';
 import { givenHost } from '../runtime/host.ts';
 import { identityOf } from './extensions/room-identity.ts';
 import { checkHasSecret } from './missing-secret.ts';
-import { KeyedQueue } from './requests/keyed-queue.ts';
 import { checkBrowser } from './required-features.ts';
 import { asGiven, checkPorts, type StoreSettings, settingsOf } from './settings.ts';
 import { NodeStore } from './store.ts';
@@ -68,7 +68,7 @@ function openInTurn(given: StoreOptions<unknown>): Promise<Store<unknown>> {
  * A page opens its stores of a room one after the other. A component that is mounted twice, as by React's StrictMode, may close
  * its first store only once that is open. The next store then has its node, and the page stays one node of the ring ([ID-1]).
  */
-const openings = new KeyedQueue(Number.POSITIVE_INFINITY);
+const openings = new KeyedQueue();
 
 /** Undefined if another node has become free, which is to be opened instead. */
 async function open(options: StoreOptions<unknown>, settings: StoreSettings): Promise<Store<unknown> | undefined> {

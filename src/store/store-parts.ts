@@ -1,6 +1,6 @@
 /** The parts of one store, made and wired together. store.ts calls them for the application, and the driver for the node. */
 
-import type { NodeView, Receipt } from '../api/api.ts';
+import type { NodeView } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
 import { reachesRoom, type TransportPort } from '../api/ports.ts';
 import { isSlowDisk } from '../api/slow-disk.ts';
@@ -15,13 +15,11 @@ import { DigestExchange } from '../runtime/digest-exchange.ts';
 import { Driver } from '../runtime/driver.ts';
 import type { StoreHost } from '../runtime/host.ts';
 import type { OrphanHandoff } from '../runtime/orphan-handoff.ts';
-import { waitingBytesMax } from '../runtime/pending-requests.ts';
 import { PresencePort } from '../runtime/presence-port.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
 import type { OtherTabs } from './device/other-tabs.ts';
 import type { SetAside } from './device/set-aside.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
-import { allDocuments } from './extensions/document-tools.ts';
 import { createFilePort } from './extensions/file-port.ts';
 import { createSnapshotPort } from './extensions/snapshot-port.ts';
 import type { HoldPort } from './internals.ts';
@@ -32,7 +30,6 @@ import { nodeView } from './monitoring/node-view.ts';
 import { digestOf } from './monitoring/own-digest.ts';
 import { expectReply, receiptOf } from './requests/answers.ts';
 import { KeyRequests } from './requests/key-requests.ts';
-import { KeyedQueue } from './requests/keyed-queue.ts';
 import { Shutdown } from './shutdown.ts';
 import { StoreSync } from './sync/store-sync.ts';
 
@@ -54,8 +51,6 @@ export class StoreParts {
   readonly sync: StoreSync;
   readonly digests: DigestExchange;
   readonly changeEvents: ChangeEvents;
-  /** The updates of each key, and its deletes without a context ([API-31]). */
-  readonly updates = new KeyedQueue(waitingBytesMax);
   readonly hold: HoldPort = async (request) => void expectReply(await this.driver.request(request), 'done');
   readonly #alarmTimes: AlarmTimes;
   readonly #events: Events;
@@ -118,7 +113,7 @@ export class StoreParts {
         const isDiskRefusing = this.driver.alarms().some(({ code }) => diskRefusals.includes(code));
         return receiptOf(key, this.node.outcomeOfStored(key, isDiskRefusing));
       },
-      () => this.requests.deletes,
+      () => this.requests.writes,
       {
         entries: () => this.node.entries,
         isCopiedElsewhere: () => this.node.isCopiedElsewhere,
@@ -138,7 +133,6 @@ export class StoreParts {
       times: () => this.node.env.times,
       expectsKeeper: () => this.#expectsKeeper(),
       holds: (key) => this.node.env.holds.covers(key),
-      beforeRead: (key) => this.beforeRead(key),
       copying: (fetchesChunk) => {
         this.driver.startNow();
         return fetchesChunk ? this.otherTabs?.borrowing : this.otherTabs?.copying;
@@ -197,24 +191,6 @@ export class StoreParts {
     else emit();
   }
 
-  /** Lets collections send the edits that a read of this key or prefix must see ([COLL-3]). */
-  beforeRead(prefix: string): void {
-    for (const collection of this.attachments.collections()) collection.beforeRead(prefix);
-  }
-
-  /**
-   * Starts a delete behind the ready edits of collections ([COLL-33]). These order the deletes of their own keys, and the compaction
-   * of a text must not hurry a backlog. A `close` that waits for the edits also waits for the delete.
-   */
-  deleteAfterEdits(key: string, start: () => Promise<Receipt>): Promise<Receipt> {
-    const collections = [...this.attachments.collections()];
-    if (key.startsWith(allDocuments) || collections.some(({ prefix }) => key.startsWith(prefix))) return start();
-    const editing = collections.filter((collection) => collection.beforeDelete());
-    if (editing.length === 0) return start();
-    const deleting = start();
-    return deleting.finally(this.attachments.beforeClose(() => deleting.catch(() => undefined)));
-  }
-
   /** A postponed node is not started for this: its note has the answer ([STO-40]). */
   #hasCopyOf(prefix: string): boolean {
     const node = this.driver.starting ? undefined : this.startedNode;
@@ -248,7 +224,14 @@ export class StoreParts {
   view(): NodeView {
     const core = this.node.view();
     const heirOf = this.orphanHandoff?.list(core.ring.times.heirAfter) ?? [];
-    return nodeView(core, this.driver, this.host.ports.transport, this.#alarms(), this.updates.tasks, heirOf);
+    return nodeView(
+      core,
+      this.driver,
+      this.host.ports.transport,
+      this.#alarms(),
+      this.requests.readingFirst.calls,
+      heirOf,
+    );
   }
 
   /** Runs when links change, and once a second. */

@@ -31,13 +31,13 @@ import type {
 import { isHidden, withRoomKeys } from '../api/room-keys.ts';
 import type { TraceEvent } from '../api/trace.ts';
 import { abortable } from '../async/abortable.ts';
+import { KeyedQueue } from '../async/keyed-queue.ts';
 import type { GetOutcome } from '../core/client-requests.ts';
 import { limits } from '../core/limits.ts';
 import { keepersOf } from '../core/ring/kept.ts';
 import type { HeldRole } from '../core/view.ts';
 import type { Sealing } from '../room/sealed/sealing.ts';
 import type { StoreHost } from '../runtime/host.ts';
-import { sizeOfRequest } from '../runtime/pending-requests.ts';
 import { enterRoom } from './enter-room.ts';
 import type { RoomIdentity } from './extensions/room-identity.ts';
 import { type ForElements, internalsVersion, type RevokePort, type StoreInternals } from './internals.ts';
@@ -50,9 +50,7 @@ import { eventsOf } from './monitoring/trace-events.ts';
 import { expectReply, replicaStateOf, versionsOf } from './requests/answers.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './requests/bulk-requests.ts';
 import { asRestore, type CopyOptions, leastOf, ofWriters, writesOf } from './requests/copies.ts';
-import { inBulk } from './requests/in-bulk.ts';
 import { type KeysRequest, keysOf } from './requests/keys.ts';
-import { callNumber } from './requests/pending-deletes.ts';
 import { configureRing, removeMember, revokeSecret, rotateSecret } from './ring-changes.ts';
 import type { StoreSettings } from './settings.ts';
 import { StoreParts } from './store-parts.ts';
@@ -70,7 +68,7 @@ import { cipherOfWatch } from './watches/lent-values.ts';
 import { checkedWatch, type PrefixSource, watchPrefix } from './watches/watch-prefix.ts';
 import { watchValues } from './watches/watch-values.ts';
 
-type WriteOptions = RequestOptions & { context?: Context; w?: number; [callNumber]?: number };
+type WriteOptions = RequestOptions & { context?: Context; w?: number };
 
 /**
  * Methods that encode or decode take the codec as a last parameter, which is not public. Components that share a store
@@ -81,6 +79,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   /** Only for the calls that need no running node ([STO-40]). */
   readonly #partsAsTheyAre: StoreParts;
   readonly #isReadOnly: boolean;
+  readonly #configurations = new KeyedQueue();
   readonly faults: FaultInjection;
   readonly closed: AbortSignal;
   readonly bytes: ByteStore = bytesOf(this as NodeStore<unknown> as NodeStore<Uint8Array>);
@@ -135,31 +134,22 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   async put(key: string, value: T, options: WriteOptions = {}, codec = this.#codec): Promise<Receipt> {
-    const given = this.#checkWrite(options);
+    const given = this.#checkOptions(options);
     return this.#parts.requests.write(key, encodedBy(codec, key, value), false, given);
   }
 
   async delete(key: string, options: WriteOptions = {}): Promise<Receipt> {
-    const given = this.#checkWrite(options);
+    const given = this.#checkOptions(options);
     checkKey(key);
-    const parts = this.#parts;
-    const { requests } = parts;
+    const { requests, attachments } = this.#parts;
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
-    if (given.context !== undefined)
-      return parts.deleteAfterEdits(key, () => requests.write(key, new Uint8Array(), true, given));
-    const start = () => this.#inTurn(key, given.signal, () => requests.readAndDelete(key, given));
-    const end = requests.deletes.begin(key, given.call);
-    try {
-      return await parts.deleteAfterEdits(key, start);
-    } finally {
-      end();
-    }
-  }
-
-  /** The calls that read a key before they write it run one at a time ([API-31]). */
-  #inTurn(key: string, signal: AbortSignal | undefined, task: () => Promise<Receipt>): Promise<Receipt> {
-    const { attachments, updates } = this.#parts;
-    return attachments.unsynced().during(key, () => updates.run(key, task, { size: sizeOfRequest(key), signal }));
+    const deleting =
+      given.context === undefined
+        ? requests.readAndDelete(key, given)
+        : requests.write(key, new Uint8Array(), true, given);
+    if (!attachments.unsynced().saving.hasEdits) return deleting;
+    // A `close` that waits for edits also waits for the deletes behind them.
+    return deleting.finally(attachments.beforeClose(() => deleting.catch(() => undefined)));
   }
 
   putMany(
@@ -168,8 +158,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     codec = this.#codec,
   ): AsyncIterable<KeyOutcome<Receipt>> {
     const { signal, w } = this.#checkOptions(options);
+    const { requests } = this.#parts;
     // An asynchronous source may make an entry long after this call.
-    const call = Symbol.asyncIterator in Object(entries) ? undefined : this.#parts.requests.deletes.nextCall();
+    const number = Symbol.asyncIterator in Object(entries) ? undefined : requests.writes.nextNumber();
     return this.#bulk(entries, signal, 0, (entry: PutEntry<T>) => {
       const [key, value, context] = entryOf(entry);
       let bytes: Uint8Array | undefined;
@@ -178,7 +169,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       return {
         key,
         request: async (signal) =>
-          this.#parts.requests.write(key, encoded(), false, { context, signal, w, call, ...ofBatchJob }),
+          requests.writes.onBehalfOf(number, () =>
+            requests.write(key, encoded(), false, { context, signal, w, ...ofBatchJob }),
+          ),
       };
     });
   }
@@ -200,7 +193,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const given = this.#checkOptions(options);
     const ask = async (page: KeysRequest) => {
       await this.#parts.requests.waitForFirstLinks(given.signal);
-      this.#parts.beforeRead(page.prefix);
+      await this.#parts.requests.writes.beforeRead(page.prefix, true);
       return expectReply(await this.#parts.driver.request(page, given.signal), 'keys');
     };
     return keysOf(ask, given, options[withRoomKeys]);
@@ -227,10 +220,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     codec = this.#codec,
   ): Promise<Receipt> {
     checkKey(key);
-    const { signal, w, call } = this.#checkWrite(options);
+    const { signal, w } = this.#checkOptions(options);
     if (typeof change !== 'function')
       throw new TypeError(`update: change must be a function, not ${describeValue(change)}`);
-    return this.#inTurn(key, signal, () => this.#parts.requests.update(key, change, { signal, w, call }, codec));
+    return this.#parts.requests.update(key, change, { signal, w }, codec);
   }
 
   watch(key: string, options: RequestOptions = {}, codec = this.#codec): AsyncIterable<Versions<T>> {
@@ -315,10 +308,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   readonly persist: Store<T>['persist'] = () => this.#parts.driver.quota.persist();
 
-  /** Changes run one at a time, so that each builds on the one before. They queue under the name '', which is no key. */
+  /** Changes run one at a time, so that each builds on the one before. */
   readonly configure: Store<T>['configure'] = async (change) => {
     const given = isObject(change) ? { ...change } : change;
-    return this.#parts.updates.run('', async () => configureRing(this.#parts.driver, this.view(), given));
+    return this.#configurations.run('', async () => configureRing(this.#parts.driver, this.view(), given));
   };
 
   readonly remove: Store<T>['remove'] = async (node) => removeMember(this.#parts.driver, this.view(), node);
@@ -406,15 +399,6 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   ) {
     const { requests } = this.#parts.driver;
     return outcomesOf(source, { signals: [this.closed, given], requests, answerBytes, take });
-  }
-
-  #checkWrite(options: WriteOptions) {
-    const given = this.#checkOptions(options);
-    return {
-      ...given,
-      isBulk: inBulk in options,
-      call: options[callNumber] ?? this.#parts.requests.deletes.nextCall(),
-    };
   }
 
   #checkOptions(options: CallOptions): Given<CallOptions> {

@@ -7,12 +7,12 @@
 
 import type { Receipt, Store } from '../../api/api.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
+import { KeyedQueue } from '../../async/keyed-queue.ts';
 import { nothing } from '../../core/version/state.ts';
 import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { type BulkRequest, outcomesOf } from '../../store/requests/bulk-requests.ts';
 import { asRestore, type CopyOptions, ofWriters } from '../../store/requests/copies.ts';
-import { KeyedQueue } from '../../store/requests/keyed-queue.ts';
 import { checkFilter, checkValue } from '../../store/validation.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { type LineEffect, mergeLine, type Present, writersOf } from '../room-file/changes.ts';
@@ -93,7 +93,7 @@ async function* importLines<T>(
   const ofReads = options.signal ? { signal: options.signal } : {};
   const ofCopies: CopyOptions = { ...ofWrites, [asRestore]: restore };
   // If exports were concatenated, a key has several lines. Each is compared with the room only after the previous one is done.
-  const turns = new KeyedQueue(Number.POSITIVE_INFINITY);
+  const turns = new KeyedQueue();
   const files = new ImportedFiles(async (key) => (await read(store, key, ofReads)).values ?? []);
   const restored = new RestoredLines({
     store,

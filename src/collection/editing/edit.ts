@@ -2,6 +2,7 @@
  * The edits of an item. Each applies in two ways: to plain fields, for what the tab shows at once, and to the item, for the put.
  * The invariant: both ways give the same fields, unless the item has a write that the edit's author could not see.
  */
+import type { CallKind } from '../../store/requests/write-order.ts';
 import { MissingItemError } from '../errors.ts';
 import { withElement, withoutElement } from '../item/arrays.ts';
 import { forgetCreation, writeInitial } from '../item/initial-values.ts';
@@ -74,6 +75,10 @@ export type Edit = (
 /** Whether the edit fails if there is no item. */
 export const needsItem = ({ kind, initial }: Edit): boolean =>
   initial === undefined && kind !== 'set' && kind !== 'seed' && kind !== 'delete';
+
+/** The edit's kind among the write calls of a store. */
+export const kindOf = (edit: Edit): CallKind =>
+  edit.kind === 'delete' ? 'delete' : needsItem(edit) ? 'change' : 'value';
 
 /** The names of the fields that the edit writes. */
 export function writtenBy(edit: Edit): string[] {

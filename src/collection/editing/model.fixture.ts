@@ -7,7 +7,7 @@ import { decodeToken, encodeToken } from '../../wire/token.ts';
 import { editorName } from '../item/stamp.ts';
 import type { Fields } from '../json.ts';
 import type { Edit } from './edit.ts';
-import { type Change, CollectionModel, type ItemPut } from './model.ts';
+import { type Change, CollectionModel, type ItemPut, type MadePuts } from './model.ts';
 import { inverseOf } from './undo.ts';
 
 type State = KeyState<Dotted & { readonly value: Uint8Array }>;
@@ -32,6 +32,7 @@ export class Tab {
   readonly #writer: string;
   readonly #device: string;
   #writes = 0;
+  readonly #queued: string[] = [];
   /** The edits that this tab has made. */
   readonly changes: Change[] = [];
   state: State = nothing;
@@ -63,10 +64,21 @@ export class Tab {
     return this.state.live.map(({ value }) => new TextDecoder().decode(value));
   }
 
+  /** Makes an edit, which has no put yet. */
+  queue(edit: Edit, ticket: string = edit.kind): Change {
+    this.#queued.push(ticket);
+    return this.model.edit(id, edit, ticket);
+  }
+
+  /** Makes the puts of all queued edits. */
+  send(): MadePuts<string> {
+    return this.model.putsOf(id, this.#queued.splice(0), this.now);
+  }
+
   /** Makes the edits, and returns their put. */
   begin(...edits: Edit[]): ItemPut {
-    for (const edit of edits) this.changes.push(this.model.edit(id, edit, edit.kind, false));
-    const [put] = this.model.ready(this.now).puts;
+    for (const edit of edits) this.changes.push(this.queue(edit));
+    const [put] = this.send().puts;
     if (put === undefined) throw new Error('the edits have made no put');
     return put;
   }

@@ -38,10 +38,10 @@ test('[COLL-6] a write wins against those that it has seen, whatever the clocks'
 
 test('[COLL-6] an edit that waits for its put replaces no value that comes meanwhile', () => {
   const [a, b] = tabsWith(tea);
-  a.model.edit(id, patch({ title: 'rum' }), 'patch', false);
+  a.queue(patch({ title: 'rum' }));
   a.hear(b.edit(patch({ title: 'gin' }))).edit();
   expect([a.item?.title, a.conflicts]).toEqual(['rum', { title: ['gin'] }]);
-  a.model.edit(id, deletion, 'delete', false);
+  a.queue(deletion);
   expect(a.hear(b.edit(patch({ done: true }))).edit().item?.done).toBe(true);
 });
 
@@ -81,8 +81,10 @@ test('[COLL-7] a put with an unknown outcome is sent again, and its increment co
   const [a] = tabsWith(tea);
   const put = a.begin(increment('likes'));
   a.store(put);
-  expect(a.model.failed(put, new UnknownOutcomeError())).toEqual([]);
-  expect(a.model.ready(a.now).puts).toEqual([put]);
+  expect([new StorageError(), new UnknownOutcomeError()].map((error) => a.model.repeats(put, error))).toEqual([
+    false,
+    true,
+  ]);
   expect(a.model.stored(put, a.store(put))).toEqual(['increment']);
   a.watch();
   expect([a.texts.length, a.item?.likes]).toEqual([2, 1]);
@@ -91,8 +93,8 @@ test('[COLL-7] a put with an unknown outcome is sent again, and its increment co
 test('[COLL-4] a failed edit is taken back, later edits stay, and it merges if it was stored after all', () => {
   const [a] = tabsWith(tea);
   const failing = a.begin(patch({ title: 'rum' }), increment('likes'));
-  a.model.edit(id, increment('likes', 10), 'later');
-  expect(a.model.failed(failing, new StorageError())).toEqual(['patch', 'increment']);
+  a.queue(increment('likes', 10), 'later');
+  expect(a.model.failed(failing).failed).toEqual(['patch', 'increment']);
   expect(a.item).toEqual({ ...tea, likes: 10 });
   a.edit(patch({ done: true })).store(failing);
   a.watch();
@@ -103,8 +105,8 @@ test('[COLL-4] a set stores all its fields, also those that it has in common wit
   const [a] = tabsWith({ ...tea, note: 'hot' });
   const failing = a.begin(patch({ title: 'rum', tag: 'new' }), unset('note'));
   const item = { ...tea, title: 'rum', tag: 'new', done: true };
-  a.model.edit(id, set(item), 'set', false);
-  a.model.failed(failing, new Error('the disk is full'));
+  a.queue(set(item));
+  a.model.failed(failing);
   expect(a.item).toEqual(item);
   expect(a.edit().item).toEqual(item);
 });
@@ -125,22 +127,19 @@ test('[COLL-3] an edit shows once, in whatever order receipt and watch come', ()
   expect(a.item).toBeUndefined();
 });
 
-test('[COLL-3] the first edit goes at once, and the edits of the next 150 ms share one put', () => {
-  const a = new Tab(1);
-  const first = a.begin(set(tea));
-  a.model.stored(first, a.store(first));
-  for (const title of ['t', 'to', 'toa']) a.model.edit(id, patch({ title }), title);
-  expect(a.model.ready(a.now + 90)).toEqual({ puts: [], refused: [], wakeAt: a.now + limits.paceMs });
-  const tickets = a.model.ready(a.now + limits.paceMs).puts.map((put) => a.model.stored(put, a.store(put)));
-  expect(tickets).toEqual([['t', 'to', 'toa']]);
+test('[COLL-3] a put has the queued edits up to the last one that leaves, and the others still show', () => {
+  const [a] = tabsWith(tea);
+  for (const title of ['t', 'to', 'toa']) a.queue(patch({ title }), title);
+  const tickets = a.model.putsOf(id, ['t', 'to'], a.now).puts.map((put) => a.model.stored(put, a.store(put)));
+  expect([tickets, a.item?.title, JSON.parse(a.texts.join()).title]).toEqual([[['t', 'to']], 'toa', 'to']);
 });
 
-test('[COLL-12] a flush sends edits while a put of the item is under way', () => {
+test('[COLL-12] two puts of an item may be under way at once', () => {
   const [a] = tabsWith(tea);
   const first = a.begin(increment('likes'));
-  a.model.edit(id, increment('likes'), 'second');
-  expect(a.model.ready(a.now + 1000).puts).toEqual([]);
-  for (const put of [...a.model.ready(a.now, true).puts, first]) {
+  a.queue(increment('likes'), 'second');
+  expect([a.model.isBusy(id, 1), a.model.isBusy(id, 2)]).toEqual([true, false]);
+  for (const put of [...a.send().puts, first]) {
     a.model.stored(put, a.store(put));
     expect(a.item?.likes).toBe(2);
   }
@@ -161,9 +160,9 @@ test('[COLL-8] an item that is created again has none of the old fields and incr
 
 test('[COLL-8] a patch needs an item, also when its turn comes', () => {
   const [a, b] = tabsWith(tea);
-  a.model.edit(id, patch({ done: true }), 'late');
+  a.queue(patch({ done: true }), 'late');
   a.hear(b.edit(deletion));
-  expect(a.model.ready(a.now + 1000)).toMatchObject({
+  expect(a.send()).toMatchObject({
     puts: [],
     refused: [{ ticket: 'late', error: expect.any(MissingItemError) }],
   });
@@ -174,7 +173,7 @@ test('[COLL-8] a patch needs an item, also when its turn comes', () => {
 test('[COLL-2] the watch replaces an item of the copy, also by a state without writes', () => {
   const [a] = tabsWith(tea);
   a.watch(nothing);
-  expect([a.item, a.model.storedItems.size, a.model.ready(a.now).puts]).toEqual([undefined, 0, []]);
+  expect([a.item, a.model.storedItems.size, a.send().puts]).toEqual([undefined, 0, []]);
 });
 
 test('[COLL-9] metadata does not grow with edits', () => {

@@ -1,8 +1,8 @@
 /**
- * A collection as a state machine without promises, timers or a store. Edits, watched changes and the outcomes of puts go in;
- * `ready` gives the puts to send and the edits that have ended. `openCollection` and the simulator both drive it.
+ * The items of a collection as a state machine without promises, timers or a store. Edits, watched changes and the outcomes of puts go in.
+ * It merges them, and says what the user sees. When a put leaves is decided elsewhere (src/store/requests/write-order.ts).
  *
- *   edit ─► queue ─► ready(): one put for all queued edits of an item ─► stored() or failed() ─► outcomes
+ *   edit ─► queue ─► putsOf(): one put for the edits of an item that leave ─► stored() or failed()
  *
  *   shown fields = the stored siblings, merged with the puts under way, with the queued edits applied
  *
@@ -10,7 +10,6 @@
  */
 import { OverloadedError, UnknownOutcomeError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
-import { Pause } from '../../async/pacing.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { conflictsOf, emptyItem, seenStampsOf } from '../item/item.ts';
 import { isSeedText, readFields, readItem } from '../item/item-format.ts';
@@ -18,9 +17,7 @@ import { isMarker } from '../item/markers.ts';
 import type { Stamp } from '../item/stamp.ts';
 import { differingFields, type Fields, frozen, isIdenticalJson, isSameJson, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
-import { Backlog } from './backlog.ts';
 import { changesNothing, type Edit, editedFields } from './edit.ts';
-import type { Turn } from './edit-order.ts';
 import { checkedSizeOf } from './item-limits.ts';
 import { ItemSizes } from './item-sizes.ts';
 import { areSeeds, ItemWriter } from './item-writer.ts';
@@ -43,18 +40,14 @@ export interface ItemPut {
   readonly value: Uint8Array | undefined;
   /** Undefined if this tab does not know the item. A write then replaces nothing, and for a delete the store reads the key first ([DEL-4]). */
   readonly context: Context | undefined;
-  /** Whether many puts were due together with this one. They share pages, and single puts pass them ([PAGE-1], [OVR-1]). */
-  readonly isBulk: boolean;
   /** Set for a delete that leaves together with a later write of its item. Like that write, it succeeds without other nodes ([COLL-34]). */
   readonly precedesWrite?: true;
 }
 
-export interface CollectionReady<Ticket> {
+export interface MadePuts<Ticket> {
   readonly puts: readonly ItemPut[];
   /** Edits that could not be applied when their turn came, for example because the item was deleted meanwhile. */
   readonly refused: readonly { readonly ticket: Ticket; readonly error: unknown }[];
-  /** When to call `ready` again, or infinity. */
-  readonly wakeAt: number;
 }
 
 /** An edit that the model has taken, with what an undo needs. */
@@ -70,7 +63,6 @@ export interface Change {
 interface Queued<Ticket> {
   readonly edit: Edit;
   readonly ticket: Ticket;
-  readonly turn?: Turn | undefined;
   /** Of a delete: the siblings that the tab had then. Those in `edit.saw` are older if it is an undo. */
   readonly deletes?: readonly string[];
 }
@@ -83,7 +75,6 @@ interface Flight<Ticket> {
   /** Only of a delete without a context: whether it leaves this version. The others count as deleted while it reads the key. */
   readonly spares: ((text: string) => boolean) | undefined;
   readonly tickets: readonly Ticket[];
-  readonly turns: readonly Turn[];
   /** Later sets that change nothing. They share the put's receipt, and are queued if it fails. */
   readonly followers: Queued<Ticket>[];
   attempts: number;
@@ -95,12 +86,8 @@ interface Flight<Ticket> {
 interface Editing<Ticket> {
   readonly writer: ItemWriter;
   queue: Queued<Ticket>[];
-  /** Puts without a receipt. More than one of them is unsaved only after a flush. */
+  /** Puts without a receipt. More than one of them is unsaved only if the later one could not wait. */
   flights: Flight<Ticket>[];
-  /** Begins when a put is sent. */
-  readonly pause: Pause;
-  /** For the put that is due. */
-  isBulk: boolean;
 }
 
 /** `Ticket` is what the driver knows an edit by. */
@@ -109,19 +96,10 @@ export class CollectionModel<Ticket> {
   readonly #editor: string;
   readonly #stored = new Map<string, StoredItem>();
   readonly #editing = new Map<string, Editing<Ticket>>();
-  /** Items with queued edits, except those in the backlog. */
-  readonly #queued = new Set<string>();
-  readonly #backlog = new Backlog({
-    isUnsaved: (id) => unsavedOf(this.#editing.get(id)).length > 0,
-    isEarly: (id) => this.#isEarly(id),
-  });
   readonly #items = new Map<string, Fields>();
   readonly #sizes = new ItemSizes(this.#items);
   readonly #unreadable = new Set<string>();
   #changed = new Set<string>();
-  /** Puts for the next `ready`: repeats, and those that have left the backlog early. */
-  readonly #outbox: ItemPut[] = [];
-  readonly #refused: { ticket: Ticket; error: unknown }[] = [];
   #pending = 0;
 
   /** `editor`: a name that no other model has, ever. */
@@ -150,6 +128,10 @@ export class CollectionModel<Ticket> {
     return this.#pending;
   }
 
+  get hasChanged(): boolean {
+    return this.#changed.size > 0;
+  }
+
   /** The ids whose stored state, shown fields or conflicts may have changed since the last call. */
   takeChanged(): ReadonlySet<string> {
     const changed = this.#changed;
@@ -172,7 +154,6 @@ export class CollectionModel<Ticket> {
   watched(key: string, versions: KeyVersions): void {
     const id = key.slice(this.#prefix.length);
     const stored = storedItemOf(key, versions);
-    this.#leaveBacklogBefore(id, stored);
     this.#sizes.loaded(stored.texts);
     if (isForgotten(key, stored)) this.#stored.delete(id);
     else this.#stored.set(id, stored);
@@ -180,12 +161,17 @@ export class CollectionModel<Ticket> {
     this.#show(id);
   }
 
-  /** A put that was due before other versions arrived is concurrent with them, so it is made without them ([COLL-6], [COLL-8]). */
-  #leaveBacklogBefore(id: string, { dots }: StoredItem): void {
-    const dueAt = this.#backlog.dueAt(id);
-    if (dueAt === undefined || isSameJson(dots, this.#stored.get(id)?.dots ?? []) || this.#isEarly(id)) return;
-    this.#backlog.remove(id);
-    this.#outbox.push(...this.#send(id, dueAt));
+  /** Whether the key has queued edits, and these are other versions than the tab has. */
+  isNewsToQueue(key: string, { dots }: KeyVersions): boolean {
+    if (this.#pending === 0) return false;
+    const id = key.slice(this.#prefix.length);
+    return Boolean(this.#editing.get(id)?.queue.length) && !isSameJson(dots, this.#stored.get(id)?.dots ?? []);
+  }
+
+  /** Whether an edit of the item has not ended. */
+  hasEdits(id: string): boolean {
+    const editing = this.#editing.get(id);
+    return editing !== undefined && editing.queue.length + editing.flights.length > 0;
   }
 
   /** The fields that the item would have after the edit. Throws what `edit` would throw. */
@@ -204,22 +190,17 @@ export class CollectionModel<Ticket> {
   }
 
   /**
-   * Shows the edit, and queues it. The model keeps the edit's fields, and freezes them. With `isPaced` false, the put does not wait for
-   * `paceMs`. With a `turn`, a delete waits for the earlier writes of the store. Throws a MissingItemError, TypeError, ValueTooLargeError or
-   * OverloadedError, and then has changed nothing.
+   * Shows the edit, and queues it. The model keeps the edit's fields, and freezes them. Throws a MissingItemError, TypeError,
+   * ValueTooLargeError or OverloadedError, and then has changed nothing.
    */
-  edit(id: string, given: Edit, ticket: Ticket, isPaced = true, turn?: Turn): Change {
+  edit(id: string, given: Edit, ticket: Ticket): Change {
     const before = this.#items.get(id);
     const saw = given.saw ?? this.siblingsOf(id);
     const edit = 'fields' in given ? { before: before ?? given.initial ?? {}, ...given, saw } : { ...given, saw };
     const after = frozen(this.preview(id, edit));
     this.#setShown(id, after, false);
     const editing = this.#editingOf(id);
-    if (edit.kind === 'delete') turn?.replaces(editing.queue.map((earlier) => earlier.turn));
-    editing.queue.push({ edit, ticket, turn, ...(edit.kind === 'delete' && { deletes: this.siblingsOf(id) }) });
-    if (!isPaced) editing.pause.skip();
-    this.#backlog.remove(id);
-    this.#queued.add(id);
+    editing.queue.push(edit.kind === 'delete' ? { edit, ticket, deletes: this.siblingsOf(id) } : { edit, ticket });
     this.#pending += 1;
     if (before === undefined) return { id, edit, saw: [...saw, ...editing.writer.remains], before, after };
     return { id, edit, saw, before: edit.implied ? patched(before, edit.implied) : before, after };
@@ -267,63 +248,38 @@ export class CollectionModel<Ticket> {
     return this.#editingOf(id).writer.sightOf(siblings);
   }
 
-  /** Whether an item whose id begins like this waits in the backlog. */
-  hasBacklog(idPrefix: string): boolean {
-    for (const id of this.#backlog.ids()) if (id.startsWith(idPrefix)) return true;
-    return false;
-  }
-
-  /** The number of the item's puts under way, without deletes. */
-  putsOf(id: string): number {
-    return this.#editing.get(id)?.flights.filter(({ text }) => text !== undefined).length ?? 0;
-  }
-
   /** The edits that a put under way has. */
   ticketsOf(put: ItemPut): readonly Ticket[] {
     return this.#flightOf(put).tickets;
   }
 
-  /** Whether a delete may be waiting for the writes of other collections. */
-  get hasWaitingDeletes(): boolean {
-    return this.#backlog.hasDeletes;
+  /**
+   * Whether the item's next put must wait for earlier ones, of which `unsavedMax` may be unsaved with it. Puts merge, but a delete needs the
+   * context of the put before it, and the reverse.
+   */
+  isBusy(id: string, unsavedMax: number): boolean {
+    const editing = this.#editing.get(id);
+    if (!editing?.flights.length) return false;
+    const flights = unsavedOf(editing);
+    if (flights.length === 0) return false;
+    const hasDelete =
+      flights.some(({ text }) => text === undefined) || editing.queue.some(({ edit }) => edit.kind === 'delete');
+    return hasDelete || flights.length >= unsavedMax;
   }
 
-  /** Call it after each input. `now`: wall time in ms. A flush sends all that can be sent, because the tab is about to close. */
-  ready(now: number, isFlush = false, unsavedMax = Number.POSITIVE_INFINITY): CollectionReady<Ticket> {
-    const due: string[] = [];
-    let wakeAt = Number.POSITIVE_INFINITY;
-    for (const id of this.#queued) {
-      const editing = this.#editingOf(id);
-      if (isFlush ? !canOvertake(editing, unsavedMax) : unsavedOf(editing).length > 0) continue;
-      if (!isFlush && editing.pause.isOn(now)) wakeAt = Math.min(wakeAt, editing.pause.endsAt);
-      else due.push(id);
-    }
-    for (const id of due) this.#queued.delete(id);
-    const puts = this.#leave(this.#outbox.splice(0));
-    for (const id of due) {
-      this.#editingOf(id).isBulk = due.length >= limits.putsInBulk;
-      const mustWait = due.length > limits.putsAtOnce || this.#isEarly(id);
-      if (mustWait) this.#backlog.add(id, now, this.#queuedDelete(id) !== undefined);
-      else puts.push(...this.#leave(this.#send(id, now)));
-    }
-    const released = this.#backlog.release(isFlush, (id, dueAt) => this.#leave(this.#send(id, dueAt)));
-    return { puts: puts.concat(released), refused: this.#refused.splice(0), wakeAt };
-  }
-
-  /** `ready` returns these puts, so later deletes may follow them. */
-  #leave(puts: ItemPut[]): ItemPut[] {
-    for (const put of puts) for (const turn of this.#flightOf(put).turns) turn.end();
-    return puts;
-  }
-
-  /** Set if the item's next put is a delete. */
-  #queuedDelete(id: string): Queued<Ticket> | undefined {
-    const last = this.#editing.get(id)?.queue.at(-1);
-    return last?.edit.kind === 'delete' ? last : undefined;
-  }
-
-  #isEarly(id: string): boolean {
-    return this.#queuedDelete(id)?.turn?.isEarly ?? false;
+  /**
+   * The puts of the item's queued edits, up to the last of `leaving`. `now`: wall time in ms. A put replaces only versions that the tab has. So
+   * the delete of an item that has not loaded is a request of its own ([COLL-34]).
+   */
+  putsOf(id: string, leaving: readonly Ticket[], now: number): MadePuts<Ticket> {
+    const editing = this.#editingOf(id);
+    const leaves = new Set(leaving);
+    const queue = editing.queue.splice(0, editing.queue.findLastIndex(({ ticket }) => leaves.has(ticket)) + 1);
+    const firstWrite = queue.findIndex(({ edit }) => edit.kind !== 'delete');
+    if (firstWrite <= 0 || this.#stored.has(id)) return this.#putOf(id, queue, now);
+    const deletes = this.#putOf(id, queue.splice(0, firstWrite), now, true);
+    const { puts, refused } = this.#putOf(id, queue, now);
+    return { puts: [...deletes.puts, ...puts], refused };
   }
 
   /** The put has a receipt with this context. Returns the edits that have succeeded. */
@@ -340,57 +296,45 @@ export class CollectionModel<Ticket> {
     return tickets;
   }
 
-  /** Returns the edits that have failed, and takes them back. Returns none if `ready` will give the same put again ([COLL-7]). */
-  failed(put: ItemPut, error: unknown): readonly Ticket[] {
+  /** Whether the same put must be sent again after this error ([COLL-7]). Otherwise it has `failed`. */
+  repeats(put: ItemPut, error: unknown): boolean {
     const flight = this.#flightOf(put);
     // A repeat is a new write, which the later puts have not replaced.
     const mayRepeat = flight.attempts < limits.putAttempts && flight.stage !== 'overtaken';
-    if (!(error instanceof UnknownOutcomeError) || !mayRepeat) return this.#takeBack(flight);
+    if (!(error instanceof UnknownOutcomeError) || !mayRepeat) return false;
     flight.stage = 'sent';
     flight.attempts += 1;
-    this.#outbox.push(put);
-    // Later edits of the item wait for the repeat.
-    if (this.#backlog.remove(put.id)) this.#queued.add(put.id);
-    return [];
+    return true;
   }
 
   /** Takes back the edits of these items that have not been sent, and returns them. */
-  dropQueued(ids = [...this.#backlog.ids(), ...this.#queued]): Ticket[] {
-    const tickets = ids.flatMap((id) => {
-      this.#queued.delete(id);
-      this.#backlog.remove(id);
+  dropQueued(ids: Iterable<string> = this.#editing.keys()): Ticket[] {
+    const tickets = [...ids].flatMap((id) => {
       const queue = this.#editingOf(id).queue.splice(0);
-      this.#show(id);
+      if (queue.length > 0) this.#show(id);
       return queue.map(({ ticket }) => ticket);
     });
     this.#pending -= tickets.length;
     return tickets;
   }
 
-  /** A put replaces only versions that the tab has. So the delete of an item that has not loaded is a request of its own ([COLL-34]). */
-  #send(id: string, now: number): ItemPut[] {
-    const queue = this.#editingOf(id).queue.splice(0);
-    const firstWrite = queue.findIndex(({ edit }) => edit.kind !== 'delete');
-    if (firstWrite <= 0 || this.#stored.has(id)) return this.#putOf(id, queue, now);
-    const deletes = queue.splice(0, firstWrite);
-    return [...this.#putOf(id, deletes, now, true), ...this.#putOf(id, queue, now)];
-  }
-
-  /** None if all edits are refused. */
-  #putOf(id: string, queue: readonly Queued<Ticket>[], now: number, precedesWrite = false): ItemPut[] {
+  /** No put if all edits are refused. */
+  #putOf(id: string, queue: readonly Queued<Ticket>[], now: number, precedesWrite = false): MadePuts<Ticket> {
+    if (queue.length === 0) return { puts: [], refused: [] };
     const editing = this.#editingOf(id);
     const edits = queue.map(({ edit }) => edit);
     const deletes = queue.at(-1)?.deletes;
     const isReplaced = deletes?.length ? this.#seenWith(id, deletes) : () => true;
     const { text, errors } = editing.writer.write(this.siblingsOf(id).filter(isReplaced), edits, now);
     const tickets: Ticket[] = [];
+    const refused: { ticket: Ticket; error: unknown }[] = [];
     for (const [at, { ticket }] of queue.entries()) {
-      if (errors.has(at)) this.#refused.push({ ticket, error: errors.get(at) });
+      if (errors.has(at)) refused.push({ ticket, error: errors.get(at) });
       else tickets.push(ticket);
     }
     this.#pending -= errors.size;
     if (tickets.length === 0) this.#show(id);
-    if (tickets.length === 0) return [];
+    if (tickets.length === 0) return { puts: [], refused };
 
     const key = this.#prefix + id;
     const known = areSeeds(edits) ? undefined : this.#sparedPartOf(id);
@@ -403,7 +347,6 @@ export class CollectionModel<Ticket> {
       key,
       value: text === undefined ? undefined : utf8Of(text),
       context: needsRead ? undefined : (stored?.context ?? (undoesOwnSet ? emptyContext(key) : undefined)),
-      isBulk: editing.isBulk,
       ...(precedesWrite && { precedesWrite }),
     };
     for (const earlier of editing.flights) if (earlier.stage === 'saved') earlier.stage = 'overtaken';
@@ -413,7 +356,6 @@ export class CollectionModel<Ticket> {
       replaces: stored?.dots ?? [],
       spares: isBlindDelete(put) ? editing.writer.fromNowOn() : undefined,
       tickets,
-      turns: queue.flatMap(({ turn }) => turn ?? []),
       followers: [],
       attempts: 1,
       stage: 'sent',
@@ -423,9 +365,8 @@ export class CollectionModel<Ticket> {
     // The store reads the key before such a delete, which needs the network. Later puts do not wait for that, and the delete spares them ([DEL-13]).
     if (isBlindDelete(put)) flight.stage = 'saved';
     editing.flights.push(flight);
-    editing.pause.begin(now);
     if (errors.size > 0) this.#show(id);
-    return [put];
+    return { puts: [put], refused };
   }
 
   /** Says which versions a tab with these siblings had seen. A delete leaves the others, however long it has waited ([COLL-8]). */
@@ -434,7 +375,7 @@ export class CollectionModel<Ticket> {
     return (text) => siblings.includes(text) || seenStampsOf(readItem([text]) ?? emptyItem()).every(hasSeen);
   }
 
-  #end(flight: Flight<Ticket>): readonly Ticket[] {
+  #end(flight: Flight<Ticket>): Ticket[] {
     const { id } = flight.put;
     const editing = this.#editingOf(id);
     editing.flights = editing.flights.filter((other) => other !== flight);
@@ -443,25 +384,25 @@ export class CollectionModel<Ticket> {
     return tickets;
   }
 
-  /** A queued set has counted on the fields of the failed put, and would leave them out of its own. */
-  #takeBack(flight: Flight<Ticket>): readonly Ticket[] {
+  /** Takes back the edits of the put. `queued`: the sets that have counted on it, and now need a put of their own. */
+  failed(put: ItemPut): { failed: Ticket[]; queued: Ticket[] } {
+    const flight = this.#flightOf(put);
     const { id } = flight.put;
     const withPut = readFields(this.siblingsOf(id)) ?? {};
     const editing = this.#editingOf(id);
     // Behind a later put, the followers would take back its edits.
-    if (flight.followers.length > 0 && flight.stage !== 'overtaken' && flight === editing.flights.at(-1)) {
-      editing.queue.unshift(...flight.followers.splice(0));
-      this.#backlog.remove(id);
-      this.#queued.add(id);
-    }
-    const tickets = this.#end(flight);
+    const followers =
+      flight.stage !== 'overtaken' && flight === editing.flights.at(-1) ? flight.followers.splice(0) : [];
+    editing.queue.unshift(...followers);
+    const failed = this.#end(flight);
+    // A queued set has counted on the fields of the failed put, and would leave them out of its own.
     const names = differingFields(withPut, readFields(this.siblingsOf(id)) ?? {});
     editing.queue = editing.queue.map(({ edit, ...queued }) => ({
       ...queued,
       edit: edit.kind === 'set' ? { ...edit, takenBack: [...(edit.takenBack ?? []), ...names] } : edit,
     }));
     this.#show(id);
-    return tickets;
+    return { failed, queued: followers.map(({ ticket }) => ticket) };
   }
 
   /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
@@ -514,8 +455,6 @@ export class CollectionModel<Ticket> {
       writer: new ItemWriter(id, this.#editor),
       queue: [],
       flights: [],
-      pause: new Pause(limits.paceMs),
-      isBulk: false,
     };
     this.#editing.set(id, editing);
     return editing;
@@ -538,15 +477,6 @@ function isSavedIn({ texts, dots }: Omit<StoredItem, 'context'>, flight: Flight<
   const { put, text, replaces, attempts } = flight;
   if (attempts > 1 || isBlindDelete(put) || dots.some((dot) => replaces.includes(dot))) return false;
   return text === undefined || texts.includes(text);
-}
-
-/** Two puts of an item may be unsaved at once, since they merge. A delete needs the context of the put before it, and the reverse. */
-function canOvertake(editing: Editing<unknown>, unsavedMax: number): boolean {
-  const { queue } = editing;
-  const flights = unsavedOf(editing);
-  if (flights.length === 0) return true;
-  if (flights.length >= unsavedMax) return false;
-  return flights.every(({ text }) => text !== undefined) && queue.every(({ edit }) => edit.kind !== 'delete');
 }
 
 /** Throws an OverloadedError if no further edit may begin beside so many. */

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { StorageError } from '../../api/errors.ts';
 import { ring, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
+import { failWith, spyOnPuts } from '../puts.fixture.ts';
 import { needsItem } from './edit.ts';
 import { add, deletion, increment, meet, patch, remove, set, tabsWith, unset } from './model.fixture.ts';
 
@@ -104,7 +105,7 @@ test('[COLL-16] a failed edit is no step, and a failed undo can be tried again',
   await within(todos.seed('1', tea));
   await within(todos.increment('1', 'likes'));
   const error = new StorageError('full');
-  vi.spyOn(a.bytes, 'put').mockRejectedValueOnce(error).mockRejectedValueOnce(error);
+  spyOnPuts(a).mockImplementationOnce(failWith(error)).mockImplementationOnce(failWith(error));
   await expect(within(todos.increment('1', 'likes', 5))).rejects.toBe(error);
   await expect(within(todos.undo())).rejects.toBe(error);
   await within(todos.undo());

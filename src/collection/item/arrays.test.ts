@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import type { Edit } from '../editing/edit.ts';
-import { add, id, meet, patch, remove, set, Tab, tabsWith } from '../editing/model.fixture.ts';
+import { add, meet, patch, remove, set, Tab, tabsWith } from '../editing/model.fixture.ts';
 import type { Fields } from '../json.ts';
 import { Page } from '../schema/lens.fixture.ts';
 
@@ -69,7 +69,7 @@ test('[COLL-35] an array has the elements with an addition that no removal has s
       const all = new Set([...(known[by] ?? []), ...(known[hears] ?? [])]);
       const [seen = all, had] = [waits ? known[by] : all, tagsOf(tab)];
       const tags = had.includes(value) ? had.filter((each) => each !== value) : [...had, value];
-      tab.model.edit(id, patch(kind === 'title' ? { title: at } : { tags }), '', false);
+      tab.queue(patch(kind === 'title' ? { title: at } : { tags }));
       tab.hear(tabs[hears]).edit();
       if (kind === 'toggle' && had.includes(value))
         for (const each of seen) each.value === value && present.delete(each);
@@ -86,7 +86,7 @@ test('[COLL-35] an array has the elements with an addition that no removal has s
 
 test('[COLL-35] [COLL-3] an append that waits for its put shows the elements that arrive meanwhile', () => {
   const [a, b] = tabsWith({ tags: ['m'] });
-  a.model.edit(id, patch({ tags: ['m', 'a'] }), '', false);
+  a.queue(patch({ tags: ['m', 'a'] }));
   expect(tagsOf(a.hear(append(b, 'b')))).toEqual(['m', 'b', 'a']);
   expect(tagsOf(a.edit())).toEqual(['m', 'b', 'a']);
 });
@@ -156,7 +156,7 @@ test('[COLL-15] a loop of `add` encodes each element a constant number of times'
     const page = new Page(1).call(set({ tags: [] }));
     const stringify = vi.spyOn(JSON, 'stringify');
     for (const at of range(count))
-      page.model.edit(id, page.plan(add({ name: `IMG_${1000 + at}.jpg` })).edit, '', false);
+      page.queue(page.plan(add({ name: `IMG_${1000 + at}.jpg` })).edit);
     page.edit();
     const characters = stringify.mock.results.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     stringify.mockRestore();
@@ -190,8 +190,8 @@ test('[COLL-15] [COLL-13] an item whose tags leave no room refuses to grow, and 
   meet(a.edit(...everyOther(0)), b.edit(...everyOther(1)));
   const room = 2 ** 20 - a.edit(add(0)).texts.join().length;
   meet(a.edit(patch({ text: 'x'.repeat(room - 9000) })), b);
-  for (const edit of [add('y'.repeat(2000)), remove(0)]) a.model.edit(id, edit, edit.kind, false);
-  const { puts, refused } = a.model.ready(a.now);
+  for (const edit of [add('y'.repeat(2000)), remove(0)]) a.queue(edit);
+  const { puts, refused } = a.send();
   expect(refused).toMatchObject([{ ticket: 'add', error: { name: 'ValueTooLargeError' } }]);
   expect(tagsOf(a)).toEqual(range(3000).slice(1));
   for (const put of puts) a.model.stored(put, a.store(put));

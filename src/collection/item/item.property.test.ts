@@ -1,7 +1,6 @@
 /** The laws of merging, for random histories of four tabs with clocks that are far apart. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { StorageError } from '../../api/errors.ts';
 import { type Edit, editedFields, needsItem } from '../editing/edit.ts';
 import { deletion, id, increment, meet, patch, set, Tab, unset } from '../editing/model.fixture.ts';
 import { emptyItem, fieldsOf, type Item, mergeItems } from './item.ts';
@@ -43,7 +42,7 @@ function play(history: History, check?: (tab: Tab, edit: Edit) => () => void) {
     if (fate === 'twice') tab.store(put);
     const receipt = tab.store(put);
     if (fate === 'failed') {
-      tab.model.failed(put, new StorageError());
+      tab.model.failed(put);
       // The next edit does not know that this one was stored.
       if (tab.item !== undefined) tab.edit(patch({ after: texts.length }));
     } else {

@@ -7,7 +7,6 @@ import { type LazyMap, SortedItems } from './sorted-items.ts';
 const placeDigits = 16;
 
 export class UnsyncedIds {
-  readonly #keys: UnsyncedKeys;
   readonly #prefix: string;
   /** By their place: a text that sorts in the order in which they became unsynced. */
   readonly #ids = new SortedItems<string>();
@@ -17,7 +16,6 @@ export class UnsyncedIds {
   readonly stop: () => void;
 
   constructor(keys: UnsyncedKeys, prefix: string, changed: () => void) {
-    this.#keys = keys;
     this.#prefix = prefix;
     for (const key of keys.keys()) this.#take(key, true);
     this.stop = keys.listen((key, isUnsynced) => {
@@ -29,11 +27,6 @@ export class UnsyncedIds {
   version(): () => ReadonlySet<string> {
     this.#version ??= lazySetOf(this.#ids.version());
     return this.#version;
-  }
-
-  /** An edit begins or ends. It counts from its call, though its put may wait. */
-  count(id: unknown, change: 1 | -1): void {
-    if (typeof id === 'string') this.#keys.count(this.#prefix + id, change, 'edit');
   }
 
   #take(key: string, isUnsynced: boolean): boolean {

@@ -1,80 +1,53 @@
 /**
- * Drives the model of a collection with a store: it feeds in the watch, sends the puts, and keeps the timer.
- * The invariant: each ticket that the model has taken is settled exactly once.
+ * Drives the model of a collection with a store: it feeds in the watch, and makes the puts when the store's writes ask for them.
+ * The invariant: each call that the model has taken is settled exactly once.
  */
 import type { ByteStore, Receipt } from '../../api/api.ts';
 import { UnreachableError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
-import { Pacer } from '../../async/pacing.ts';
 import { withTimeout } from '../../async/timeout.ts';
-import { inBulk } from '../../store/requests/in-bulk.ts';
-import { callNumber } from '../../store/requests/pending-deletes.ts';
+import { hasSeen } from '../../store/requests/answers.ts';
+import type { Call } from '../../store/requests/write-order.ts';
+import type { Editor, EditPut, Writes } from '../../store/requests/writes.ts';
 import type { CollectionSnapshot } from '../api.ts';
 import type { Edit } from '../editing/edit.ts';
-import type { EditOrder, Member, Turn } from '../editing/edit-order.ts';
 import type { Change, CollectionModel, ItemPut } from '../editing/model.ts';
 import { emptyContext, type KeyVersions } from '../editing/stored-item.ts';
 import { collectionLimits as limits } from '../limits.ts';
-import { ItemReads } from './item-reads.ts';
-
-/** An edit, as its caller waits for it. */
-export interface Ticket {
-  readonly turn: Turn;
-  /** Its place among the calls of the store. */
-  readonly number: number;
-  succeed(receipt: Receipt): void;
-  fail(error: unknown): void;
-}
 
 export interface DriverEvents {
   /** These items, or the status, may have changed. */
   changed(ids: ReadonlySet<string>): void;
+  succeeded(call: Call, receipt: Receipt): void;
+  failed(call: Call, error: unknown): void;
   watchFailed(error: unknown): void;
   /** Whether the schema refuses the item that the model shows. Never throws or rejects. */
   isInvalid(id: string): boolean | Promise<boolean>;
   /** A sibling of this item does not decrypt, and the item shows without it ([SEAL-5]). */
   siblingLeftOut(error: Error, id: string): void;
-  /** Whether the store allows that a set of this key makes no put ([COLL-32]). */
-  maySkip(key: string): boolean;
   /** A set has found its item stored already. Returns its receipt, or throws a QuorumError ([COLL-32]). */
   unchanged(key: string, context: Context): Receipt;
 }
 
-export class CollectionDriver {
-  readonly model: CollectionModel<Ticket>;
-  readonly reads = new ItemReads((id) => this.model.items.has(id));
+export class CollectionDriver implements Editor {
+  readonly model: CollectionModel<Call>;
   readonly #bytes: ByteStore;
   readonly #prefix: string;
-  readonly #order: EditOrder;
+  readonly #writes: Writes;
   readonly #events: DriverEvents;
   readonly #stopper = new AbortController();
   /** Called after the next news from the watch. */
-  #waiters: (() => void)[] = [];
+  readonly #waiters: (() => void)[] = [];
   #status: CollectionSnapshot<unknown>['status'] = 'loading';
-  readonly #pacer = new Pacer(() => this.#send(this.isUrgent));
-  readonly #member: Member = {
-    flush: (unsavedMax) => this.#sendOwn(true, unsavedMax),
-    putsOf: (key) => (key.startsWith(this.#prefix) ? this.model.putsOf(key.slice(this.#prefix.length)) : 0),
-  };
-  #isScheduled = false;
-  /** The items that an asynchronous schema checks after a failed put. Meanwhile only a flush sends edits. */
-  #rechecks = 0;
-  /** While it is set, edits are sent without delay, since the page or the collection is closing. */
-  isUrgent = false;
+  /** The items that an asynchronous schema checks after a failed put. */
+  readonly #rechecked = new Set<string>();
 
-  constructor(
-    bytes: ByteStore,
-    prefix: string,
-    model: CollectionModel<Ticket>,
-    order: EditOrder,
-    events: DriverEvents,
-  ) {
+  constructor(bytes: ByteStore, prefix: string, model: CollectionModel<Call>, writes: Writes, events: DriverEvents) {
     this.model = model;
     this.#bytes = bytes;
     this.#prefix = prefix;
-    this.#order = order;
+    this.#writes = writes;
     this.#events = events;
-    order.members.add(this.#member);
   }
 
   get status(): CollectionSnapshot<unknown>['status'] {
@@ -94,52 +67,67 @@ export class CollectionDriver {
     signal.throwIfAborted();
   }
 
-  /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
-  edit(id: string, edit: Edit, ticket: Ticket): Change {
+  /** Gives the edit to the model, and throws what the model throws. The caller then publishes, and calls `release`. */
+  edit(id: string, edit: Edit, call: Call): { readonly change: Change; release(): void } {
     this.#stopper.signal.throwIfAborted();
-    const skipped = this.model.skip(id, edit, ticket, () => this.#events.maySkip(this.#prefix + id));
-    if (skipped?.context !== undefined) ticket.succeed(this.#events.unchanged(this.#prefix + id, skipped.context));
-    if (skipped) {
-      ticket.turn.end();
-      return skipped.change;
-    }
-    ticket.turn.ready();
-    const change = this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt, ticket.turn);
-    // A page that ends may have time for only one commit, so the edit shares its put with the sets behind it ([COLL-12]).
-    const turnOfSet = this.reads.turnOfOverdueSet(id);
-    if (turnOfSet) void turnOfSet.then(this.#sendSoon);
-    else this.#sendSoon();
-    return change;
-  }
-
-  /** Waits for an item that the tab does not have, unless its owners lack it too. Resolves with what they have, or undefined if no read is needed. */
-  find(id: string): Promise<KeyVersions | undefined> {
-    return this.reads.run(id, () => this.#find(id));
-  }
-
-  async #find(id: string): Promise<KeyVersions> {
-    const { signal } = this.#stopper;
-    const versions = await this.#bytes.get(this.#prefix + id, { signal });
-    const { values, quorum } = versions;
-    if (values.length === 0 && quorum === 'met') return versions;
-    const isMissing = (): boolean =>
-      !this.model.items.has(id) && this.model.siblingsOf(id).length === 0 && !signal.aborted;
-    while (isMissing() && this.#status === 'loading') await this.#news();
-    // The item is on its way through the replica, or has just been deleted. While further items come, it may be among them.
-    for (let size = -1; values.length > 0 && isMissing() && this.model.items.size > size; ) {
-      size = this.model.items.size;
-      await this.#whileTrue(isMissing, limits.diskMs);
-    }
-    return versions;
-  }
-
-  async #whileTrue(condition: () => boolean, ms: number): Promise<void> {
-    let isLate = false;
-    const wait = async (): Promise<void> => {
-      while (!isLate && condition()) await this.#news();
+    const { key } = call;
+    const writes = this.#writes;
+    const skipped = this.model.skip(id, edit, call, () => !writes.hasDelete(key) && !writes.hasPlainCall(key));
+    if (skipped === undefined) return { change: this.model.edit(id, edit, call), release: () => writes.show(call) };
+    const receipt = skipped.context === undefined ? undefined : this.#events.unchanged(key, skipped.context);
+    return {
+      change: skipped.change,
+      release: () => (receipt ? this.#events.succeeded(call, receipt) : writes.skip(call)),
     };
-    await withTimeout(ms, wait(), () => undefined);
-    isLate = true;
+  }
+
+  /** Asks the owners of an item. */
+  read(id: string): Promise<KeyVersions & { readonly quorum: 'met' | 'under' }> {
+    return this.#bytes.get(this.#prefix + id, { signal: this.#stopper.signal });
+  }
+
+  /** Waits for an item that the tab does not have, unless its owners lack it too. */
+  async find(id: string): Promise<void> {
+    let isOver = false;
+    const isMissing = (): boolean => !isOver && !this.model.items.has(id) && this.model.siblingsOf(id).length === 0;
+    const ask = async (): Promise<void> => {
+      const { values, quorum } = await this.read(id);
+      if (values.length === 0 && quorum === 'met') return;
+      await this.#whileTrue(() => isMissing() && this.#status === 'loading');
+      if (values.length > 0) await this.#whileOnItsWay(isMissing);
+    };
+    try {
+      await Promise.race([ask(), this.#whileTrue(isMissing)]);
+      this.#stopper.signal.throwIfAborted();
+    } finally {
+      isOver = true;
+    }
+  }
+
+  /** Waits until the watch has brought the versions that a read has found. */
+  async catchUp(id: string, { context }: KeyVersions): Promise<void> {
+    const key = this.#prefix + id;
+    await this.#whileOnItsWay(
+      () => !hasSeen(key, this.model.storedItems.get(id)?.context ?? emptyContext(key), context),
+    );
+  }
+
+  /** The item is on its way through the replica, or has just been deleted. While further items come, it may be among them. */
+  async #whileOnItsWay(isLacking: () => boolean): Promise<void> {
+    for (let size = -1; isLacking() && this.model.items.size > size; ) {
+      let isLate = false;
+      size = this.model.items.size;
+      await withTimeout(
+        limits.diskMs,
+        this.#whileTrue(() => !isLate && isLacking()),
+        () => undefined,
+      );
+      isLate = true;
+    }
+  }
+
+  async #whileTrue(condition: () => boolean): Promise<void> {
+    while (!this.#stopper.signal.aborted && condition()) await this.#news();
   }
 
   #news(): Promise<void> {
@@ -151,42 +139,26 @@ export class CollectionDriver {
     this.#events.changed(this.model.takeChanged());
   }
 
-  /** Sends all edits that can be sent. */
-  flush(): void {
-    this.#send(true);
-  }
-
-  /** Flushes if the backlog has a key with this prefix. A read waits for no schema, so the deletes before it wait for none either. */
-  beforeRead(prefix: string): void {
-    const overlaps = this.#prefix.startsWith(prefix) || prefix.startsWith(this.#prefix);
-    const isWaiting = (): boolean => overlaps && this.model.hasBacklog(prefix.slice(this.#prefix.length));
-    if (!isWaiting()) return;
-    this.flush();
-    if (!isWaiting()) return;
-    this.#order.giveWay();
-    this.flush();
-  }
-
   /** Ends the watch, and fails the edits that were not sent. */
   stop(reason: unknown): void {
     this.#stopper.abort(reason);
-    this.#pacer.cancel();
-    this.#order.members.delete(this.#member);
     const dropped = this.model.dropQueued();
     this.#setStatus('offline');
-    for (const ticket of dropped) ticket.fail(reason);
+    for (const call of dropped) this.#events.failed(call, reason);
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
     try {
       for await (const { changes, status } of this.#bytes.watchPrefix(this.#prefix, { signal, hold: true })) {
         if (signal.aborted) return;
-        for (const [key, versions] of changes) this.model.watched(key, versions);
+        for (const [key, versions] of changes) {
+          if (this.model.isNewsToQueue(key, versions)) this.#writes.beforeNews(key, this);
+          this.model.watched(key, versions);
+        }
         this.#setStatus(status);
-        // Edits may have waited for the commit of the put before them.
-        if (this.model.pending > 0) this.#sendSoon();
+        if (this.model.pending > 0) this.#writes.progressed();
         for (const [key, { error, values }] of changes)
-          if (error && values.length > 0) this.#events.siblingLeftOut(error, key.slice(this.#prefix.length));
+          if (error && values.length > 0) this.#events.siblingLeftOut(error, this.#idOf(key));
         // The loop keeps its last result until the next one comes, and the first one has all values.
         changes.clear();
       }
@@ -205,79 +177,68 @@ export class CollectionDriver {
     this.publish();
   }
 
-  /** Edits that one piece of code makes in a row share their puts. */
-  readonly #sendSoon = (): void => {
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
-    queueMicrotask(() => {
-      this.#isScheduled = false;
-      this.#send(this.isUrgent);
-    });
-  };
-
-  /** A flush of deletes first flushes the other collections, whose earlier writes they follow ([COLL-33]). */
-  #send(isFlush: boolean): void {
-    this.#sendOwn(isFlush);
-    if (!isFlush || !this.model.hasWaitingDeletes) return;
-    for (const member of this.#order.members) member.flush();
-    this.#sendOwn(true);
+  #idOf(key: string): string {
+    return key.slice(this.#prefix.length);
   }
 
-  #sendOwn(isFlush: boolean, unsavedMax?: number): void {
-    if (this.#rechecks > 0 && !isFlush) return;
-    const now = Date.now();
-    const { puts, refused, wakeAt } = this.model.ready(now, isFlush, unsavedMax);
-    this.#pacer.wakeIn(wakeAt - now);
-    if (this.model.hasWaitingDeletes) this.#order.onProgress(this.#sendSoon);
-    for (const put of puts) {
-      // The last page of a bulk leaves in a later task, which a closing page may not have. Deletes stay in it, or they would pass their copies.
-      const isBulk = put.isBulk && (!isFlush || put.value === undefined);
-      this.#request(put, isBulk).then(
-        (receipt) => this.#stored(put, receipt),
-        (error: unknown) => this.#failed(put, error),
-      );
-    }
-    for (const { ticket, error } of refused) ticket.fail(error);
+  // For the store's writes
+
+  isBusy(key: string, unsavedMax: number): boolean {
+    const id = this.#idOf(key);
+    return this.model.isBusy(id, unsavedMax) || (Number.isFinite(unsavedMax) && this.#rechecked.has(id));
   }
 
-  async #request(put: ItemPut, isBulk: boolean): Promise<Receipt> {
+  putsOf(key: string, calls: readonly Call[], time: number): readonly EditPut[] {
+    const { puts, refused } = this.model.putsOf(this.#idOf(key), calls, time);
+    if (refused.length > 0) this.publish();
+    for (const { ticket, error } of refused) this.#events.failed(ticket, error);
+    return puts.flatMap((put) => this.#requestOf(put));
+  }
+
+  /** None for the delete of an item that the tab lacks, which begins with a read, like that of a plain key ([DEL-4]). */
+  #requestOf(put: ItemPut): EditPut[] {
     const { key, value, context } = put;
-    const number = this.model.ticketsOf(put).at(-1)?.number;
-    const options = {
-      ...(context !== undefined && { context }),
-      ...(isBulk && { [inBulk]: true }),
-      ...(number !== undefined && { [callNumber]: number }),
-    };
-    if (value !== undefined) return this.#bytes.put(key, value, options);
+    const number = this.model.ticketsOf(put).at(-1)?.number ?? 0;
+    const stored = (receipt: Receipt): void => this.#stored(put, receipt);
+    const failed = (error: unknown): void => void this.#failed(put, error);
+    if (value !== undefined || context !== undefined) return [{ key, value, context, number, stored, failed }];
+    this.#deleteUnknown(put, number).then(stored, failed);
+    return [];
+  }
+
+  async #deleteUnknown({ key, precedesWrite }: ItemPut, number: number): Promise<Receipt> {
+    const remove = (options?: { context: Context }) =>
+      this.#writes.onBehalfOf(number, () => this.#bytes.delete(key, options));
     try {
-      return await this.#bytes.delete(key, options);
+      return await remove();
     } catch (error) {
-      if (!(put.precedesWrite && error instanceof UnreachableError)) throw error;
+      if (!(precedesWrite && error instanceof UnreachableError)) throw error;
       // The absent nodes keep their versions, so the receipt says `under`.
-      return { ...(await this.#bytes.delete(key, { ...options, context: emptyContext(key) })), quorum: 'under' };
+      return { ...(await remove({ context: emptyContext(key) })), quorum: 'under' };
     }
   }
 
   #stored(put: ItemPut, receipt: Receipt): void {
-    const tickets = this.model.stored(put, receipt.context);
-    this.publish();
-    this.#pacer.noteReceipt();
-    for (const ticket of tickets) ticket.succeed(receipt);
-    this.#sendSoon();
+    const calls = this.model.stored(put, receipt.context);
+    if (this.model.hasChanged) this.publish();
+    this.#writes.progressed(true);
+    for (const call of calls) this.#events.succeeded(call, receipt);
   }
 
   /** The queued edits were checked on top of the failed ones. If the item is invalid without those, they fail too ([COLL-4]). */
   async #failed(put: ItemPut, error: unknown): Promise<void> {
-    const tickets = [...this.model.failed(put, error)];
-    let isInvalid = tickets.length > 0 && this.#events.isInvalid(put.id);
+    if (this.model.repeats(put, error)) return this.#writes.repeat(this.#requestOf(put));
+    const { failed, queued } = this.model.failed(put);
+    for (const call of queued) this.#writes.show(call);
+    let isInvalid = this.#events.isInvalid(put.id);
     if (isInvalid instanceof Promise) {
-      this.#rechecks += 1;
+      this.#rechecked.add(put.id);
       isInvalid = await isInvalid;
-      this.#rechecks -= 1;
+      this.#rechecked.delete(put.id);
     }
-    if (isInvalid) tickets.push(...this.model.dropQueued([put.id]));
+    if (isInvalid) failed.push(...this.model.dropQueued([put.id]));
     this.publish();
-    for (const ticket of tickets) ticket.fail(error);
-    this.#sendSoon();
+    this.#writes.progressed();
+    for (const call of failed) this.#events.failed(call, error);
   }
 }

@@ -2,7 +2,7 @@
 import type { ByteStore } from '../../api/api.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import type { CollectionSnapshot } from '../api.ts';
-import { emptyContext, isForgotten, type KeyVersions, type StoredItem, storedItemOf } from '../editing/stored-item.ts';
+import { emptyContext, joinStored, type KeyVersions, type StoredItem, storedItemOf } from '../editing/stored-item.ts';
 import { OutdatedError } from '../errors.ts';
 import { isSeedText } from '../item/item-format.ts';
 import { minVersionId, minVersionIn, minVersionText, tombstone } from '../item/markers.ts';
@@ -23,6 +23,7 @@ export class MarkerWriter {
   /** The `minVersion` that this page has yet to declare. */
   #undeclared: number | undefined;
   #isLive = false;
+  #lastPut: Promise<unknown> = Promise.resolve();
   /** Why this page may not edit. */
   outdated: OutdatedError | undefined;
 
@@ -46,6 +47,10 @@ export class MarkerWriter {
     this.changed(id);
   }
 
+  wroteSeed(id: string): void {
+    this.#seeds.wrote(this.#prefix + id);
+  }
+
   changed(id: string): void {
     const stored = !this.#seeds.isEmpty && this.#stored.get(id);
     if (stored && this.#seeds.needsTombstone(this.#prefix + id, stored)) this.#put(id, tombstone);
@@ -55,11 +60,13 @@ export class MarkerWriter {
     else this.outdated ??= new OutdatedError(this.#version, minVersion);
   }
 
-  /** Takes the result of a get of a seeded key. Returns whether the key was ever written. */
-  read(id: string, versions: KeyVersions): boolean {
-    const stored = storedItemOf(this.#prefix + id, versions);
-    if (this.#seeds.needsTombstone(this.#prefix + id, stored)) this.#put(id, tombstone, stored);
-    return !isForgotten(this.#prefix + id, stored);
+  /** Takes the result of a get of a seeded key. Resolves when the tombstones that are due have been put. */
+  read(id: string, versions: KeyVersions): Promise<unknown> {
+    const key = this.#prefix + id;
+    const [known, found] = [this.#stored.get(id), storedItemOf(key, versions)];
+    const stored = known ? joinStored(key, known, found) : found;
+    if (this.#seeds.needsTombstone(key, stored)) this.#put(id, tombstone, stored);
+    return this.#lastPut;
   }
 
   setStatus(status: CollectionSnapshot<unknown>['status']): void {
@@ -76,7 +83,7 @@ export class MarkerWriter {
   async #readSeeds(): Promise<void> {
     for (const key of this.#seeds.keys()) {
       const id = key.slice(this.#prefix.length);
-      if (this.#stored.get(id)?.texts.every(isSeedText)) this.read(id, await this.#bytes.get(key));
+      if (this.#stored.get(id)?.texts.every(isSeedText)) void this.read(id, await this.#bytes.get(key));
     }
   }
 
@@ -88,6 +95,6 @@ export class MarkerWriter {
   #put(id: string, text: string, replaced = this.#stored.get(id)): void {
     const key = this.#prefix + id;
     const context = replaced?.context ?? emptyContext(key);
-    this.#bytes.put(key, utf8Of(text), { context }).catch((error: unknown) => this.#failed(error, id));
+    this.#lastPut = this.#bytes.put(key, utf8Of(text), { context }).catch((error: unknown) => this.#failed(error, id));
   }
 }

@@ -1,11 +1,12 @@
 import fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { seenOf } from '../../core/version/seen.ts';
 import { heal, isolate, ring, until, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
 import { deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
 import { tombstone } from '../item/markers.ts';
 import { collectionLimits } from '../limits.ts';
+import { spyOnPuts } from '../puts.fixture.ts';
 
 const runs = { seed: 14, numRuns: 60 };
 const name = fc.constantFrom('a', 'b', 'c');
@@ -106,7 +107,7 @@ test('[COLL-14] a seed shows in all tabs, and writes nothing if the item is ther
   await within(Promise.all([one.seed('kept', tea), one.seed('gone', tea), one.patch('kept', { done: true })]));
   await until(() => two.snapshot().items.size === 2 && two.get('kept')?.done === true);
   await within(two.delete('gone'));
-  const put = vi.spyOn(b.bytes, 'put');
+  const put = spyOnPuts(b);
   const again = await todosOf(b);
   expect(await within(Promise.all([again.seed('kept', tea), again.seed('gone', tea)]))).toEqual([undefined, undefined]);
   expect([put.mock.calls, [...again.snapshot().items.keys()]]).toEqual([[], ['kept']]);

@@ -11,6 +11,9 @@ export class Seeds {
   /** For each seeded key, the dots of its seeds while nothing else was known to have happened to it. */
   readonly #untouched = new Map<string, readonly string[]>();
 
+  /** The keys whose seed this tab is writing, until a state has it. */
+  readonly #written = new Set<string>();
+
   get isEmpty(): boolean {
     return this.#untouched.size === 0;
   }
@@ -23,11 +26,17 @@ export class Seeds {
     if (!this.#untouched.has(key)) this.#untouched.set(key, []);
   }
 
+  /** The tab writes its seed without knowing what has happened to the key. */
+  wrote(key: string): void {
+    this.#written.add(key);
+  }
+
   /** Call it with each state of a key. True at most once for each `add`, so a program that deletes tombstones starts no loop. */
   needsTombstone(key: string, stored: StoredItem): boolean {
     const untouched = this.#untouched.get(key);
     if (untouched === undefined) return false;
     const { texts, dots } = stored;
+    const isOwn = dots.length > 0 && this.#written.delete(key) && dots.length === 1;
     const values = texts.filter((text) => text !== tombstone);
     if (!values.every(isSeedText)) return false;
     // A plain get or an export would show a seed that stands beside a tombstone.
@@ -37,7 +46,7 @@ export class Seeds {
       return false;
     }
     // A seed replaces nothing, so the obsolete writes were deleted. But a seed with a new dot may come from a restored backup.
-    const isDeleted = dots.length === 0 || dots.some((dot) => untouched.includes(dot));
+    const isDeleted = dots.length === 0 || isOwn || dots.some((dot) => untouched.includes(dot));
     return isDeleted && this.#untouched.delete(key);
   }
 }

@@ -1,6 +1,7 @@
 /** Several versions of one application in a room. */
 import { describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
+import { attachmentsOf } from '../../store/internals.ts';
 import { ring, until, within } from '../../store/store.fixture.ts';
 import { jsonBytes, tea, todosOf } from '../collection.fixture.ts';
 import { add, increment, meet, patch, set, unset } from '../editing/model.fixture.ts';
@@ -116,7 +117,7 @@ test('[COLL-17] an edit that migrate would change again is refused', () => {
 test('[COLL-17] reading writes nothing; the snapshot counts the items that it leaves out, and the first is logged', async () => {
   const { a } = await ring(1);
   for (const name of ['tea', 7, 8]) await within(a.bytes.put(`todo/${name}`, jsonBytes({ name, done: false })));
-  const [put, warn] = [vi.spyOn(a.bytes, 'put'), vi.spyOn(console, 'warn').mockReturnValue()];
+  const [put, warn] = [vi.spyOn(attachmentsOf(a).writes(), 'begin'), vi.spyOn(console, 'warn').mockReturnValue()];
   const migrate = ({ name, ...rest }: { name?: string }) => rename({ name: name?.trim(), ...rest });
   const todos = await todosOf(a, { schema: second, migrate });
   expect([todos.get('tea'), todos.snapshot().leftOut, put.mock.calls]).toEqual([tea, 2, []]);

@@ -6,9 +6,10 @@ import { StorageError } from '../../api/errors.ts';
 import { ring, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
 import type { Edit } from '../editing/edit.ts';
-import { add, deletion, id, increment, meet, patch, remove, set } from '../editing/model.fixture.ts';
+import { add, deletion, increment, meet, patch, remove, set } from '../editing/model.fixture.ts';
 import { inverseOf } from '../editing/undo.ts';
 import { InvalidItemError, MissingItemError } from '../errors.ts';
+import { failWith, spyOnPuts } from '../puts.fixture.ts';
 import { Page } from './lens.fixture.ts';
 
 const purse = z
@@ -55,7 +56,7 @@ function editOf(page: Page, action: Edit | 'empty' | 'fill' | 'undo'): Edit | un
 function accepts(page: Page, given: Edit): boolean {
   try {
     const isValid = page.shown !== undefined;
-    const change = page.model.edit(id, page.plan(given).edit, '', false);
+    const change = page.queue(page.plan(given).edit);
     // An invalid item that was deleted comes back as it was.
     if (isValid && !given.isUndo) page.changes.push(change);
     return true;
@@ -111,15 +112,15 @@ test.each([
   const { a } = await ring(1);
   const todos = await todosOf(a, { schema });
   await within(todos.set('tea', { ...tea, likes: 1 }));
-  const put = vi.spyOn(a.bytes, 'put');
+  const put = spyOnPuts(a);
   for (const [by, status, likes] of [
     [-3, 'rejected', 1],
     [-1, 'fulfilled', 0],
   ] as const) {
     const later = new Promise((resolve) => {
-      put.mockImplementationOnce(() => {
-        resolve(todos.increment('tea', 'likes', by));
-        return new Promise((_, reject) => setTimeout(reject, 500, new StorageError('the disk is full')));
+      put.mockImplementationOnce((made) => {
+        queueMicrotask(() => resolve(todos.increment('tea', 'likes', by)));
+        return failWith(new StorageError('the disk is full'), 500)(made);
       });
     });
     const outcomes = await within(Promise.allSettled([todos.increment('tea', 'likes', 5), later]));

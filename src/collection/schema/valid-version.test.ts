@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { heal, isolate, ring, until, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
-import { add, deletion, id, increment, meet, patch, set } from '../editing/model.fixture.ts';
+import { add, deletion, increment, meet, patch, set } from '../editing/model.fixture.ts';
 import { inverseOf } from '../editing/undo.ts';
 import { Page } from './lens.fixture.ts';
 
@@ -45,7 +45,7 @@ test.each([
 
 test('[COLL-41] an item stays if the other version comes between an edit and its put', () => {
   const [a, b] = twoPages();
-  a.model.edit(id, a.plan(sale).edit, '', false);
+  a.queue(a.plan(sale).edit);
   a.hear(b.call(sale));
   expect(a.listed?.stock).toBe(0);
   b.hear(a.edit());

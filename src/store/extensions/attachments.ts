@@ -3,7 +3,7 @@
 import type { NodeView, Receipt } from '../../api/api.ts';
 import { abortable } from '../../async/abortable.ts';
 import type { Driver } from '../../runtime/driver.ts';
-import type { PendingDeletes } from '../requests/pending-deletes.ts';
+import type { Writes } from '../requests/writes.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { borrowing } from '../watches/lent-values.ts';
 import type { FilePort } from './file-port.ts';
@@ -52,7 +52,9 @@ export interface Attachments extends FirstLoad {
   unsynced(): UnsyncedKeys;
   /** A receipt for the known copies of a key that this node stores ([COLL-32]). */
   receiptOfStored(key: string): Omit<Receipt, 'context'>;
-  pendingDeletes(): PendingDeletes;
+  writes(): Writes;
+  /** A store that components share stays open until the returned function is called ([BIND-1]). */
+  keepOpen(): () => void;
   files(): FilePort;
   snapshots(): SnapshotPort;
   borrowing: typeof borrowing;
@@ -74,7 +76,7 @@ export function createAttachments(
   snapshots: SnapshotPort,
   condition: () => Condition,
   receiptOfStored: (key: string) => Omit<Receipt, 'context'>,
-  pendingDeletes: () => PendingDeletes,
+  writes: () => Writes,
   leaving: Leaving,
   firstLoad: FirstLoad,
 ): Attachments {
@@ -93,7 +95,8 @@ export function createAttachments(
     unsynced: () => unsynced,
     condition,
     receiptOfStored,
-    pendingDeletes,
+    writes,
+    keepOpen: () => () => undefined,
     leaving: () => leaving,
     files,
     snapshots: () => snapshots,

@@ -19,14 +19,10 @@ export interface OpenCollection {
   conflicts(id: string): Readonly<Record<string, readonly unknown[]>>;
   /** The item after `migrate` and before the schema, which is the form that edits have. */
   input(id: string): Fields | undefined;
-  /** The stored value of each version, with its metadata. */
+  /** The value of each version, with its metadata, once the edits that show are stored. */
   siblings(id: string): readonly string[];
   set(id: string, item: Fields): Promise<unknown>;
   /** Writes what a person has changed in the item's JSON. An undefined value removes its field. */
   patch(id: string, fields: Fields): Promise<unknown>;
   delete(id: string): Promise<unknown>;
-  /** The store is about to read keys with this prefix, and must not overtake the backlog ([COLL-3]). */
-  beforeRead(prefix: string): void;
-  /** The store is about to delete a plain key, and must not overtake the edits that are ready ([COLL-33]). Returns whether edits are pending. */
-  beforeDelete(): boolean;
 }

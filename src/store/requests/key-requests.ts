@@ -3,9 +3,10 @@
  * The caller has checked the options.
  */
 import type { Codec, Receipt, Versions } from '../../api/api.ts';
-import { StorageError, UnreachableError } from '../../api/errors.ts';
+import { OverloadedError, StorageError, UnreachableError } from '../../api/errors.ts';
 import { abortable } from '../../async/abortable.ts';
-import type { GetOutcome, Search } from '../../core/client-requests.ts';
+import { throwIfAborted } from '../../async/on-abort.ts';
+import type { ClientReply, GetOutcome, PutRequest, Search } from '../../core/client-requests.ts';
 import type { Times } from '../../core/config.ts';
 import type { Actor, Dot } from '../../core/ids.ts';
 import { isChunk } from '../../core/ring/file-keys.ts';
@@ -13,14 +14,23 @@ import type { CopiedWrite } from '../../core/version/copy.ts';
 import { type KeyContext, merge } from '../../core/version/state.ts';
 import type { Cipher } from '../../room/sealed/sealing.ts';
 import type { Driver } from '../../runtime/driver.ts';
+import {
+  type JoinedPut,
+  requestBytesMax,
+  sizeOfPut,
+  sizeOfRequest,
+  waitingBytesMax,
+} from '../../runtime/pending-requests.ts';
 import { encodeToken } from '../../wire/token.ts';
 import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { type CallOptions, checkKey, encodedBy, type Given } from '../validation.ts';
 import { expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
 import { PendingDeletes } from './pending-deletes.ts';
 import { Session } from './session.ts';
+import type { Call } from './write-order.ts';
+import { type EditPut, Writes } from './writes.ts';
 
-/** `isBulk` marks the requests of `putMany`, `getMany`, an export, an import, or many edits of a collection ([PAGE-1], [BATCH-1]). */
+/** `isBulk` marks the requests of `putMany`, `getMany`, an export or an import ([PAGE-1], [BATCH-1]). */
 type Options = Partial<Given<CallOptions>> & {
   readonly isBulk?: boolean;
   /** Set for the requests of a batch job, which wait for silent nodes ([REQ-6]). A collection's edits do not. */
@@ -29,8 +39,6 @@ type Options = Partial<Given<CallOptions>> & {
   readonly search?: Search;
   readonly writers?: readonly Actor[] | undefined;
   readonly isRestore?: boolean | undefined;
-  /** The number of the call that has caused a write, if that call was made earlier (pending-deletes.ts). */
-  readonly call?: number | undefined;
 };
 
 /** How often `update` reads and writes while owners refuse it for the siblings of other tabs ([VER-25]). */
@@ -55,34 +63,36 @@ interface Parts {
   /** Whether the link to the keeper may be on its way. The node expects it only for a moment. */
   expectsKeeper(): boolean;
   holds(key: string): boolean;
-  beforeRead(key: string): void;
   /** Set while the node takes keys from the database of a frozen tab ([ID-11]). `fetchesChunk`: the get may bring a second copy ([ID-13]). */
   copying(fetchesChunk?: boolean): Promise<unknown> | undefined;
 }
 
 export class KeyRequests {
   readonly session: Session;
-  readonly deletes = new PendingDeletes((key) => this.session.seen(key));
+  readonly writes: Writes;
+  /** The updates, and the deletes without a context, that have not ended. */
+  readonly readingFirst = { calls: 0, bytes: 0 };
+  readonly #deletes = new PendingDeletes((key) => this.session.seen(key));
   readonly #driver: Driver;
   readonly #cipher: Cipher;
   readonly #times: () => Times;
-  readonly #unsynced: UnsyncedKeys;
   readonly #isReadOnly: boolean;
   readonly #copying: Parts['copying'];
   readonly #expectsKeeper: Parts['expectsKeeper'];
   readonly #holds: Parts['holds'];
-  readonly #beforeRead: Parts['beforeRead'];
+  /** The outcomes of edits' puts that their collections have yet to hear of. */
+  readonly #outcomes: (() => void)[] = [];
   /** Set while requests wait for the link to the keeper. */
   #linking: Promise<void> | undefined;
 
   constructor(parts: Parts) {
     const { driver, cipher, times, unsynced, isReadOnly, copying, expectsKeeper, holds } = parts;
-    this.#beforeRead = parts.beforeRead;
+    const send = (puts: readonly EditPut[], isBulk: boolean) => this.#sendTogether(puts, isBulk);
+    this.writes = new Writes({ unsynced, deletes: this.#deletes, send });
     this.#expectsKeeper = expectsKeeper;
     this.#holds = holds;
     this.#copying = copying;
     this.#isReadOnly = isReadOnly;
-    this.#unsynced = unsynced;
     this.#driver = driver;
     this.#cipher = cipher;
     this.#times = times;
@@ -127,7 +137,8 @@ export class KeyRequests {
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
   async read(key: string, options: Options): Promise<GetOutcome> {
     const { r = 0, w, signal, isBulk, isPatient, search, writers } = options;
-    this.#beforeRead(key);
+    const writing = this.writes.beforeRead(key);
+    if (writing !== undefined) await abortable(writing, signal, this.#driver.closed);
     const copying = this.#copying(isChunk(key) && search !== 'here');
     if (copying !== undefined) await abortable(copying, signal, this.#driver.closed);
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
@@ -146,33 +157,48 @@ export class KeyRequests {
     return asksForLess ? this.read(key, options) : outcome;
   }
 
-  async write(
-    key: string,
-    value: Uint8Array,
-    deleted: boolean,
-    { context, signal, w, isBulk, isPatient, isLocal, isRestore, call = this.deletes.nextCall() }: Options,
-    copied?: CopiedWrite,
-  ): Promise<Receipt> {
-    if (this.#isReadOnly) throw new TypeError(readOnly);
+  /** A put, or a delete with a context. */
+  write(key: string, value: Uint8Array, deleted: boolean, options: Options, copied?: CopiedWrite): Promise<Receipt> {
+    return this.writes.during(key, deleted ? 'delete' : 'value', (call) => this.#write(call, value, options, copied));
+  }
+
+  async #write(call: Call, value: Uint8Array, options: Options, copied?: CopiedWrite): Promise<Receipt> {
+    const { key, number, kind } = call;
+    const { context, signal, w = 0, isBulk, isPatient, isLocal, isRestore } = options;
     const request = {
-      kind: 'put',
-      key,
-      value: deleted ? value : this.#cipher.seal(key, value),
-      deleted,
-      w: w ?? 0,
-      time: Date.now(),
-      context: this.deletes.replaceable(key, call, seenIn(context, key)),
+      ...this.#requestOf(key, kind === 'delete' ? undefined : value, context, number),
+      w,
       ...copied,
       ...(isLocal && { isLocal }),
       ...(isRestore && { isRestore }),
       ...(isPatient && { isPatient }),
-    } as const;
-    const named = (dot: Dot) => this.deletes.named(key, { call, dot, deleted, replaces: request.context.seen });
-    const send = () => this.#driver.request(request, signal, undefined, isBulk, named);
+    };
     // The core waits for the keeper alone ([KEEP-13]). A larger W also needs the tabs behind it.
-    const needsTabs = request.w > 2 && this.#awaitsKeeper(key);
-    const replied = this.#unsynced.during(key, needsTabs ? () => this.#keeperLink(signal).then(send) : send);
-    const { outcome } = expectReply(await replied, 'put');
+    if (w > 2 && this.#awaitsKeeper(key)) await this.#keeperLink(signal);
+    const send = () => this.#driver.request(request, signal, undefined, isBulk, this.#namerOf(request, number));
+    return this.#receiptIn(key, await (kind === 'delete' ? this.writes.afterEdits(call, signal, send) : send()));
+  }
+
+  /** Without a value, it is a delete. */
+  #requestOf(key: string, value: Uint8Array | undefined, context: Options['context'], number: number): PutRequest {
+    if (this.#isReadOnly) throw new TypeError(readOnly);
+    return {
+      kind: 'put',
+      key,
+      value: value === undefined ? new Uint8Array() : this.#cipher.seal(key, value),
+      deleted: value === undefined,
+      w: 0,
+      time: Date.now(),
+      context: this.#deletes.replaceable(key, number, seenIn(context, key)),
+    };
+  }
+
+  #namerOf({ key, deleted, context }: PutRequest, call: number): (dot: Dot) => void {
+    return (dot) => this.#deletes.named(key, { call, dot, deleted, replaces: context.seen });
+  }
+
+  #receiptIn(key: string, reply: ClientReply): Receipt {
+    const { outcome } = expectReply(reply, 'put');
     if (!outcome.ok && outcome.error === 'storage' && this.#driver.alarms().some(({ code }) => code === 'storage-full'))
       throw new StorageError(noSpace, { reason: 'full' });
     const receipt = receiptOf(key, outcome);
@@ -180,45 +206,117 @@ export class KeyRequests {
     return receipt;
   }
 
-  /** Reads the key, and replaces its values by the result of `change`. */
-  async update<T>(
-    key: string,
-    change: (siblings: T[]) => T,
-    { signal, w, call }: Options,
-    codec: Codec<T>,
-  ): Promise<Receipt> {
-    for (let attempt = 1; ; attempt++) {
-      const outcome = await this.#readWithKeeper(key, { signal, w });
-      const { values, context } = versionsOf(key, outcome, codec, this.#cipher);
-      try {
-        const value = encodedBy(codec, key, change(values));
-        return afterRead(outcome, await this.write(key, value, false, { context, signal, w, call }));
-      } catch (error) {
-        // Other tabs have filled the key since the read. Nothing was written, and the next attempt replaces their siblings.
-        if (!(error instanceof TooManySiblingsError) || attempt === updateAttempts) throw error;
+  /** One commit takes puts of up to `requestBytesMax` ([COLL-45]). */
+  #sendTogether(puts: readonly EditPut[], isBulk: boolean): void {
+    let sent = 0;
+    try {
+      const all = puts.map((put) => this.#joinedPutOf(put));
+      while (sent < all.length) {
+        let bytes = 0;
+        const rest = all.slice(sent);
+        const over = rest.findIndex(({ request }, at) => {
+          bytes += sizeOfPut(request);
+          return at > 0 && bytes > requestBytesMax;
+        });
+        const together = over === -1 ? rest : rest.slice(0, over);
+        this.#driver.requestTogether(together, isBulk);
+        sent += together.length;
       }
+    } catch (error) {
+      for (const put of puts.slice(sent)) this.#tellSoon(() => put.failed(error));
     }
   }
 
-  /** Reads the key, and deletes what it finds. A delete removes only versions that it names, so it fails if it knows none and there may be some ([DEL-4]). */
-  async readAndDelete(key: string, options: Options & { readonly call: number }): Promise<Receipt> {
-    const { signal, w, call } = options;
-    // The session also knows versions that only absent nodes have.
-    const seen = this.session.seen(key);
-    const found = ({ context, unread = context }: GetOutcome): KeyContext => merge(unread, seen);
-    const isBlind = (outcome: GetOutcome): boolean =>
-      outcome.quorum === 'under' && this.deletes.replaceable(key, call, found(outcome)).seen.length === 0;
-    let outcome = await this.#readWithKeeper(key, { signal, w });
-    if (isBlind(outcome)) {
-      await this.waitForFirstLinks(signal);
-      outcome = await this.read(key, { signal, w });
+  #joinedPutOf(put: EditPut): JoinedPut {
+    const request = this.#requestOf(put.key, put.value, put.context, put.number);
+    const tell = (reply: ClientReply): void => {
+      let receipt: Receipt;
+      try {
+        receipt = this.#receiptIn(put.key, reply);
+      } catch (error) {
+        return put.failed(error);
+      }
+      put.stored(receipt);
+    };
+    return {
+      request,
+      named: this.#namerOf(request, put.number),
+      resolve: (reply) => this.#tellSoon(() => tell(reply)),
+      reject: (error) => this.#tellSoon(() => put.failed(error)),
+    };
+  }
+
+  /** Replies come within a step of the node. A collection hears of them after it, and after its watch has shown the puts ([PREFIX-8]). */
+  #tellSoon(tell: () => void): void {
+    if (this.#outcomes.push(tell) > 1) return;
+    void Promise.resolve()
+      .then()
+      .then(() => {
+        for (const each of this.#outcomes.splice(0)) each();
+      });
+  }
+
+  /** The calls that read a key before they write it run one at a time ([API-31]). One that is aborted while it waits never begins. */
+  async #readingFirst(
+    key: string,
+    kind: Call['kind'],
+    signal: AbortSignal | undefined,
+    run: (call: Call) => Promise<Receipt>,
+  ) {
+    const [load, bytes] = [this.readingFirst, sizeOfRequest(key)];
+    throwIfAborted(signal);
+    if (load.bytes + bytes > waitingBytesMax)
+      throw new OverloadedError(`${load.calls} updates and deletes wait their turn already: wait for some of them`);
+    load.calls += 1;
+    load.bytes += bytes;
+    try {
+      return await this.writes.during(key, kind, async (call) => {
+        await abortable(new Promise<void>((resolve) => this.writes.inTurn(call, resolve)), signal);
+        return run(call);
+      });
+    } finally {
+      load.calls -= 1;
+      load.bytes -= bytes;
     }
-    if (isBlind(outcome))
-      throw new UnreachableError(
-        `nothing was deleted: no node within reach has ${JSON.stringify(key)}, and nodes that may have it are away; delete it again when they are back`,
-      );
-    const context = encodeToken(key, found(outcome));
-    return afterRead(outcome, await this.write(key, new Uint8Array(), true, { ...options, context }));
+  }
+
+  /** Reads the key, and replaces its values by the result of `change`. */
+  update<T>(key: string, change: (siblings: T[]) => T, { signal, w }: Options, codec: Codec<T>): Promise<Receipt> {
+    return this.#readingFirst(key, 'change', signal, async (call) => {
+      for (let attempt = 1; ; attempt++) {
+        const outcome = await this.#readWithKeeper(key, { signal, w });
+        const { values, context } = versionsOf(key, outcome, codec, this.#cipher);
+        try {
+          const value = encodedBy(codec, key, change(values));
+          return afterRead(outcome, await this.#write(call, value, { context, signal, w }));
+        } catch (error) {
+          // Other tabs have filled the key since the read. Nothing was written, and the next attempt replaces their siblings.
+          if (!(error instanceof TooManySiblingsError) || attempt === updateAttempts) throw error;
+        }
+      }
+    });
+  }
+
+  /** Reads the key, and deletes what it finds. A delete removes only versions that it names, so it fails if it knows none and there may be some ([DEL-4]). */
+  readAndDelete(key: string, { signal, w }: Options): Promise<Receipt> {
+    return this.#readingFirst(key, 'delete', signal, async (call) => {
+      // The session also knows versions that only absent nodes have.
+      const seen = this.session.seen(key);
+      const found = ({ context, unread = context }: GetOutcome): KeyContext => merge(unread, seen);
+      const isBlind = (outcome: GetOutcome): boolean =>
+        outcome.quorum === 'under' && this.#deletes.replaceable(key, call.number, found(outcome)).seen.length === 0;
+      let outcome = await this.#readWithKeeper(key, { signal, w });
+      if (isBlind(outcome)) {
+        await this.waitForFirstLinks(signal);
+        outcome = await this.read(key, { signal, w });
+      }
+      if (isBlind(outcome))
+        throw new UnreachableError(
+          `nothing was deleted: no node within reach has ${JSON.stringify(key)}, and nodes that may have it are away; delete it again when they are back`,
+        );
+      const context = encodeToken(key, found(outcome));
+      return afterRead(outcome, await this.#write(call, new Uint8Array(), { context, signal, w }));
+    });
   }
 
   /** A returning member opens before it has links, and a frozen page resumes without them. Requests that need other nodes wait for those links. */

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import { OverloadedError } from '../../api/errors.ts';
 import { KeyedQueue } from './keyed-queue.ts';
 
 test('tasks of one key run one at a time and in order, even after a failure', async () => {
-  const queue = new KeyedQueue(10);
+  const queue = new KeyedQueue();
   const log: string[] = [];
   const task = (name: string) => async (): Promise<void> => {
     log.push(`${name} begins`);
@@ -17,7 +16,7 @@ test('tasks of one key run one at a time and in order, even after a failure', as
 });
 
 test('tasks of different keys run at once', async () => {
-  const queue = new KeyedQueue(10);
+  const queue = new KeyedQueue();
   const log: string[] = [];
   await Promise.all(
     ['a', 'b'].map((key) =>
@@ -31,26 +30,8 @@ test('tasks of different keys run at once', async () => {
   expect(log).toEqual(['a', 'b', 'a', 'b']);
 });
 
-test('[OVR-1] over the limit a task is refused, until one has ended', async () => {
-  const queue = new KeyedQueue(1);
-  let finish: () => void = () => undefined;
-  const first = queue.run(
-    'k',
-    () =>
-      new Promise<void>((resolve) => {
-        finish = resolve;
-      }),
-  );
-  await expect(queue.run('other', async () => 1)).rejects.toThrow(OverloadedError);
-  finish();
-  await first;
-  await Promise.resolve();
-  await Promise.resolve();
-  expect(await queue.run('k', async () => 2)).toBe(2);
-});
-
-test('[OVR-1] a task that is aborted while it waits never begins, and holds up no other', async () => {
-  const queue = new KeyedQueue(3);
+test('a task that is aborted while it waits never begins, and holds up no other', async () => {
+  const queue = new KeyedQueue();
   const begun: string[] = [];
   let finish: () => void = () => undefined;
   const hangs = () =>
@@ -67,10 +48,9 @@ test('[OVR-1] a task that is aborted while it waits never begins, and holds up n
   ]);
   stop.abort('enough');
   expect(await aborted).toEqual(Array.from({ length: 2 }, () => ({ status: 'rejected', reason: 'enough' })));
-  expect(queue.tasks).toBe(1);
-  const last = queue.run('k', task('last'), { size: 2 });
+  const last = queue.run('k', task('last'));
   finish();
   await Promise.all([first, last]);
   await expect(queue.run('k', task('late'), { signal })).rejects.toBe('enough');
-  expect([begun, queue.tasks]).toEqual([['last'], 0]);
+  expect(begun).toEqual(['last']);
 });
