@@ -11,7 +11,7 @@ import { stampSchema, sumSchema } from './counter-format.ts';
 import type { Item, Write } from './item.ts';
 import { deviceOf, stampText } from './stamp.ts';
 
-export interface DeviceCount {
+interface DeviceCount {
   /** Undefined for the increments whose devices the item does not name. */
   readonly device: string | undefined;
   readonly sum: number;

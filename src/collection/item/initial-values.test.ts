@@ -101,6 +101,17 @@ test('[COLL-40] a patch that appends to the initial array appends to the array o
   expect(new Set(Object(item?.tags))).toEqual(new Set(['old', 'a', 'b']));
 });
 
+test('[COLL-30] removed initial values do not return from an old copy, however many there were', () => {
+  const many = Object.fromEntries(Array.from({ length: 50 }, (_, at) => [`field ${at}`, at]));
+  const a = new Tab(1).edit(creating(increment('quantity'), { ...many, quantity: 0 }));
+  const b = new Tab(2).hear(a).edit(increment('quantity'));
+  const emptied = a
+    .edit(...Object.keys(many).map(unset))
+    .reload()
+    .edit(increment('quantity'));
+  expect(merged(emptied, b)).toEqual({ quantity: 3 });
+});
+
 test('[COLL-40] a patch writes its field also if the initial item has that value', () => {
   const late = tabAt(2, 1000).edit(creating(patch({ name: 'cola' })));
   expect(merged(tabAt(1, 0).edit(set(existing)), late)).toEqual({ ...existing, name: 'cola' });

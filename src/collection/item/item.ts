@@ -14,6 +14,7 @@ import {
   compareStamps,
   confirmedStamp,
   deviceOf,
+  isOfCreation,
   isOfSet,
   isSeedEditor,
   isSeedOrigin,
@@ -250,7 +251,7 @@ export function forgetOldEditors({ seen, fields, tags, horizons }: Item): void {
   // The first editor stays. By it, siblings know that they are the same item, however long they were apart (unrelated-items.ts).
   const others = [...seen]
     .slice(1)
-    .filter(([editor]) => !holders.has(editor) && !isSeedEditor(editor))
+    .filter(([editor]) => !holders.has(editor) && !isSeedEditor(editor) && !isOfCreation(editor))
     .sort(([, one], [, other]) => other - one);
   // Editors without a device leave no horizon, so page loads must not push them out.
   const withDevice = others.filter(([editor]) => deviceOf(editor) !== undefined);

@@ -74,6 +74,8 @@ export const creationStamp = (time: number): Stamp => ({ time: 2, editor: `==@${
 /** Undefined for any other stamp. */
 export const creationTimeOf = ({ editor }: Stamp): number | undefined =>
   /^==@[0-9a-z]+$/.test(editor) ? Number.parseInt(editor.slice(3), 36) : undefined;
+/** Whether the editor is that of an initial value or of a creation. An item never forgets these, since they leave no horizon. */
+export const isOfCreation = (editor: string): boolean => /^==[#@]/.test(editor);
 /** Whether no user has chosen the value of the write. */
 export const isAutomatic = ({ editor }: Stamp): boolean => isSeedEditor(editor) || editor.startsWith('==');
 

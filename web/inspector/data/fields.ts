@@ -82,7 +82,7 @@ class FieldList extends LitElement {
 
   #origin({ author, origin }: Pick<FieldWrite, 'author' | 'origin'>) {
     const note = author?.id === this.session.model.you.id ? '(you)' : '';
-    return html`<small class="nodes">${author ? nodeLabel(author, note) : nothing} <span>${origin}</span></small>`;
+    return html`<small class="nodes">${author ? nodeLabel(author, note) : nothing} ${origin ? html`<span>${origin}</span>` : nothing}</small>`;
   }
 
   /** The stored item has no stamps for a conflict that `migrate` has renamed. */
