@@ -89,7 +89,8 @@ async function countUnsynced(prefixes: readonly string[]): Promise<number> {
   // In this order, an edit that is committed meanwhile is in one of the counts.
   const editing = await answered(countEditing(nodes));
   const found = await answered(Promise.all(nodes.map(unsyncedIn)));
-  return Math.max(editing, new Set(found.flatMap(({ states }) => states.map(({ key }) => key))).size);
+  const keys = found.flatMap(({ states, damaged }) => [...states.map(({ key }) => key), ...damaged]);
+  return Math.max(editing, new Set(keys).size);
 }
 
 /** An open tab may have synced the writes of a closed one. The disk says so only after the open tab has taken it over. */

@@ -138,7 +138,6 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Brows
     newZone: copyWatch.newZone,
     bucket,
     copies,
-    readPacked: (prefix) => own.readPacked(prefix),
     damage: own.damage,
     remember: rememberAgain,
     release,

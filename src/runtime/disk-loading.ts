@@ -11,11 +11,7 @@ import type { StoredEntries } from '../core/storage.ts';
 import type { Deadlines } from './deadlines.ts';
 import { type Pages, type PrefixReader, readPrefix } from './prefix-reading.ts';
 
-/** Reads the packed copy of a list, if there is one ([STO-41]). */
-export type ReadPacked = (prefix: string) => AsyncIterable<StoredEntries> | undefined;
-
 interface Database {
-  readonly readPacked: ReadPacked | undefined;
   readonly storage: Pick<StoragePort, 'read' | 'readPrefix'>;
   /** Leaves out the damaged entries. */
   sound(entries: StoredEntries): Promise<StoredEntries>;
@@ -78,12 +74,9 @@ export class DiskLoading {
     if (this.#isOver || !storage.readPrefix || this.#prefixes.some((earlier) => prefix.startsWith(earlier)))
       return undefined;
     this.#prefixes.push(prefix);
-    const records = () => storage.readPrefix?.(prefix) ?? [];
-    const packed = this.#database.readPacked?.(prefix);
-    const pages = readPrefix(storage, () => packed ?? records(), reader);
+    const pages = readPrefix(storage, () => storage.readPrefix?.(prefix) ?? [], reader);
     this.#showing.add(pages);
-    // The node takes only the records themselves.
-    this.#loading.add(pages.then((read) => this.#load(prefix, packed ? records() : read)));
+    this.#loading.add(pages.then((read) => this.#load(prefix, read)));
     this.#listOpened();
     return pages;
   }

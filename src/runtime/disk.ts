@@ -11,7 +11,7 @@ import { diskTimeoutMs, type Found, type Read, type StoredEntries, type WriteBat
 import type { DriverAlarms } from './alarms.ts';
 import { type FoundDamage, soundEntries, soundStored } from './damaged-records.ts';
 import type { Deadlines } from './deadlines.ts';
-import { DiskLoading, type ReadPacked } from './disk-loading.ts';
+import { DiskLoading } from './disk-loading.ts';
 import { DiskReads } from './disk-reads.ts';
 import type { LateStart } from './late-start.ts';
 import { type PrefixReader, readPrefix } from './prefix-reading.ts';
@@ -26,7 +26,6 @@ export interface DiskHandlers {
   /** The database that was opened again is a new one. The host's notes on the old one may be gone, too ([STO-6]). */
   cleared(): void;
   isKeeper?(): boolean;
-  readonly readPacked?: ReadPacked | undefined;
   readonly damage?: FoundDamage | undefined;
 }
 
@@ -229,8 +228,7 @@ export class DriverDisk {
 
   readonly #leftOut = (records: number): void => {
     this.#damaged += records;
-    // Both count an entry with a wrong checksum.
-    const count = Math.max(this.#damaged, this.#handlers.damage?.count ?? 0);
+    const count = this.#damaged + (this.#handlers.damage?.count ?? 0);
     if (count > 0 && !this.#isClosed()) this.#alarms.raise('records-lost', `${count} ${damaged}`);
   };
 
@@ -284,7 +282,6 @@ export class DriverDisk {
     const storage = this.#storage;
     this.#loading = new DiskLoading({
       storage,
-      readPacked: this.#handlers.readPacked,
       sound: (entries) => soundEntries(entries, this.#leftOut),
       deliver: (entries, completes) => {
         if (this.#isCurrent(generation)) this.#handlers.entries(entries, true, completes);

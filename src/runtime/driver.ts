@@ -50,7 +50,7 @@ export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
   halted(reason: ClosedError): void;
 }
 
-type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh' | 'readPacked' | 'damage' | 'cutNotices'> & {
+type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh' | 'damage' | 'cutNotices'> & {
   readonly ports: Omit<Ports, 'random'>;
 };
 
@@ -105,7 +105,7 @@ export class Driver {
   #lateStart: LateStart | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor({ ports, claim, bucket, node, fresh, readPacked, damage, cutNotices }: DriverHost, events: DriverEvents) {
+  constructor({ ports, claim, bucket, node, fresh, damage, cutNotices }: DriverHost, events: DriverEvents) {
     this.#newNode = fresh ? node : undefined;
     this.#claim = claim;
     this.#transport = ports.transport;
@@ -141,7 +141,6 @@ export class Driver {
       read: (id, found) => this.#inputs.feed({ type: 'read', id, found }),
       cleared: () => events.cleared(),
       isKeeper: () => this.#env?.zone === keeperZone,
-      readPacked,
       damage,
     });
     this.#greetings = new Greetings(protocol, this.deadlines, this.#alarms, {

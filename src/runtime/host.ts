@@ -7,7 +7,6 @@ import type { PagedState, SeenKey } from '../core/message.ts';
 import type { AlarmCode } from '../core/monitoring/alarms.ts';
 import type { BorrowingStorage } from './borrowing-storage.ts';
 import type { FoundDamage } from './damaged-records.ts';
-import type { ReadPacked } from './disk-loading.ts';
 import type { Bucket } from './quota.ts';
 import { timerClock } from './timer-clock.ts';
 
@@ -135,7 +134,6 @@ export interface StoreHost {
   readonly bucket?: Bucket | undefined;
   /** Resolves when the page has painted its next frame. Missing unless the node may wait for that ([STO-40]). */
   readonly painted?: (() => Promise<void>) | undefined;
-  readonly readPacked?: ReadPacked;
   /** Missing if the storage reports no damage of its own accord. */
   readonly damage?: FoundDamage;
   /** Lets the page set up its cuts before the node meets any peer ([CUT-2]). */

@@ -19,9 +19,14 @@ export async function atOnce<T extends Transaction, R extends readonly unknown[]
   // If the transaction has ended already, `commit` throws.
   answers.catch(() => undefined);
   transaction.commit();
-  const results = await answers;
+  // If Firefox cannot deserialize a result, its promise never settles ([STO-14]). All others have by the transaction's end.
+  const results = await Promise.race([answers, transaction.done.then(notDeserialized)]);
   await transaction.done;
   return results;
+}
+
+function notDeserialized(): never {
+  throw new DOMException('a record of the database is damaged', 'DataError');
 }
 
 /** Whether an `add` has found its key taken. That stands in for a read and a write in one transaction. */

@@ -1,8 +1,8 @@
 /**
- * Each record has a checksum of its key and its fields, since SQLite, in which browsers keep IndexedDB, notices no changed bit ([STO-43]).
+ * Each row, long value and note has a checksum, since SQLite, in which browsers keep IndexedDB, notices no changed bit ([STO-43]).
  *
- * The invariants: a record without a checksum is valid, since earlier builds leave the field out when they write a record again. The
- * function never changes, or all stored records would count as damaged.
+ * The invariants: a note without a checksum is valid, since earlier builds wrote none. The
+ * functions never change, or all stored records would count as damaged.
  */
 import { bytesOf } from '../../core/basics/bytes.ts';
 
@@ -28,6 +28,15 @@ export function isIntact(key: string, record: unknown): boolean {
 
 /** 32 bits, of data that IndexedDB can clone. It leaves out fields named `checksum`, and is no protection against forgery. */
 export const checksumOf = (key: string, data: unknown): number => add(addText(0x811c9dc5, key), data);
+
+/** As `checksumOf`, for a part of a record, and several times as fast. */
+export function checksumOfBytes(view: DataView, start: number, end: number): number {
+  let sum = addWord(0x811c9dc5, end - start);
+  let at = start;
+  for (; at + 4 <= end; at += 4) sum = addWord(sum, view.getInt32(at, true));
+  for (; at < end; at++) sum = addWord(sum, view.getUint8(at));
+  return sum;
+}
 
 /** Each step is one-to-one in both arguments, so a change within a single word always changes the result. */
 function addWord(sum: number, word: number): number {

@@ -3,13 +3,15 @@
  * invariant: looking makes no database, upgrades none, and keeps none open.
  */
 
-import { deleteDB, openDB } from 'idb';
+import { deleteDB, openDB, unwrap } from 'idb';
 import { sleep } from '../../async/sleep.ts';
 import type { Alive } from '../../core/storage.ts';
 import { soundAlive } from '../../wire/stored.ts';
 import { atOnce } from './at-once.ts';
 import { BlockedError, unlessBeingDeleted } from './blocked.ts';
 import { isIntact } from './checksums.ts';
+import { notesStoreOf } from './migrations/earlier-records.ts';
+import { readRecords } from './reading.ts';
 import { databaseVersion } from './version.ts';
 
 /**
@@ -44,7 +46,7 @@ export async function noteOf(name: string): Promise<Alive | undefined> {
   try {
     // The records of other versions may mean something else.
     if (database === undefined || database.version < 3 || database.version > databaseVersion) return undefined;
-    const [alive] = await atOnce(database.transaction('meta'), ({ store }) => [store.get('alive')]);
+    const [alive] = await readRecords(unwrap(database), [[notesStoreOf(unwrap(database)), 'alive']]);
     return intactAlive(alive);
   } catch {
     return undefined;
@@ -77,13 +79,12 @@ async function readContents(name: string): Promise<Contents | 'blocked'> {
     try {
       const stores = [...database.objectStoreNames];
       if (stores.length === 0) return database.version > databaseVersion ? 'data' : 'nothing';
-      const [history]: unknown[] = stores.includes('meta')
-        ? await atOnce(database.transaction('meta'), ({ store }) => [store.get('history')])
-        : [];
+      const notes = notesStoreOf(unwrap(database));
+      const [history] = stores.includes(notes) ? await readRecords(unwrap(database), [[notes, 'history']]) : [];
       if (Array.isArray(history) && history.length > 0) return 'history';
       if (database.version > databaseVersion) return 'data';
       const counts = await atOnce(database.transaction(stores), (transaction) =>
-        stores.map((store) => (store === 'meta' ? 0 : transaction.objectStore(store).count())),
+        stores.map((store) => (store === notes ? 0 : transaction.objectStore(store).count())),
       );
       return counts.some((count) => count > 0) ? 'data' : 'nothing';
     } finally {

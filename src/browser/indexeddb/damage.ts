@@ -1,148 +1,130 @@
 /**
  * The damage that an opening has found in a database ([STO-43]). A damaged record may have the only copy of a write, and a person can
- * still read most of it. So its bytes are kept, in `meta` under `['damaged', key, …]`, where no node reads them.
+ * still read most of it. So its bytes are kept in the object store `damaged`, where no node reads them. The key of that copy tells later
+ * openings that the damage was reported, and tells `eraseRoom` whether it has cost an unsynced write.
  *
- * The invariant: the copy is made before any write or removal of the key, and before another tab deletes the database.
+ * The invariant: a transaction that replaces or deletes damaged bytes also stores their copy, unless an earlier one has.
  */
-import { isUnsynced } from '../../core/notes/sync-note.ts';
-import type { Write } from '../../core/storage.ts';
-import { atOnce } from './at-once.ts';
-import { checksumOf, isIntact } from './checksums.ts';
-import { intactAlive } from './contents.ts';
-import { deletedKey } from './record-keys.ts';
-import type { DamagedKey, DamagedRecords, Database } from './schema.ts';
+import { isUnsynced, type SyncNote } from '../../core/notes/sync-note.ts';
+import { readAtOnce, readRecords, unreadable } from './reading.ts';
+import { hasLog } from './schema.ts';
+import { writeAtOnce } from './writing.ts';
 
-type Copy = readonly [DamagedKey, DamagedRecords];
+export interface Finding {
+  /** The key that has lost a row or a value, or one of them. */
+  readonly name: string;
+  /** Keeps two damages of one key apart, and is the same for the same damage. */
+  readonly checksum: number;
+  readonly bytes: unknown;
+  /** The serials of the entries that it has cost, with 0 for none. Undefined if they are unknown. */
+  readonly serials: readonly number[] | undefined;
+  /** Set if an earlier build has raised the alarm. */
+  readonly isReported?: boolean;
+}
+
+type CopyKey = [name: string, checksum: number, isUnsynced: 0 | 1];
+type Copy = readonly [key: CopyKey, bytes: unknown];
+
+const idOf = ([name, checksum]: CopyKey): string => `${checksum} ${name}`;
 
 export class Damage {
-  readonly #found = new Set<string>();
-  /** The keys whose bytes have no copy yet. */
-  readonly #exposed = new Set<string>();
-  /** By key, the checksums of the entries that earlier openings have copied, and so reported. */
-  readonly #reported = new Map<string, number[]>();
+  /** The node's note on the disk, which says what is synced. */
+  note: SyncNote | undefined;
+  /** By id, the number of lost rows, values or notes that are news in this opening. */
+  readonly #news = new Map<string, number>();
+  /** By id, the keys of all copies, stored or not. */
+  readonly #known = new Map<string, CopyKey>();
+  readonly #unstored = new Set<Copy>();
   #listener = (): void => undefined;
+  #store = (): void => undefined;
 
-  /** The number of damaged records. */
   get count(): number {
-    return this.#found.size;
+    return [...this.#news.values()].reduce((sum, count) => sum + count, 0);
   }
 
-  get hasExposed(): boolean {
-    return this.#exposed.size > 0;
+  /** A name for each damage that may have cost the last copy of a write, also those of earlier openings. */
+  get unsynced(): string[] {
+    return [...this.#known.values()].flatMap(([name, , isUnsynced]) => (isUnsynced ? [name] : []));
   }
 
   onFound(listener: () => void): void {
     this.#listener = listener;
   }
 
-  /** Reads which entries earlier openings have reported. An unsynced one stays on the disk, and must not be an alarm for ever. */
-  async recall(database: Database): Promise<void> {
-    try {
-      for (const [[, key], [live, deleted]] of await copiesIn(database)) {
-        const checksum = checksumOf(key, live === undefined ? deleted : live);
-        this.#reported.set(key, [...(this.#reported.get(key) ?? []), checksum]);
-      }
-    } catch {
-      // The copies may be damaged too. Their entries are then reported again.
-    }
+  /** Begins an opening: reads what earlier ones have found. The database's owner stores each new copy at once. */
+  async recall(database: IDBDatabase, isOwner: boolean): Promise<void> {
+    for (const all of [this.#news, this.#known, this.#unstored]) all.clear();
+    // If the disk refuses that, the copy waits for the transaction that needs it.
+    this.#store = () => void (isOwner && this.#storeAlone(database).catch(() => undefined));
+    for (const key of await copyKeysIn(database)) this.#known.set(idOf(key), key);
   }
 
-  /** Whether an earlier opening has reported this very damage. */
-  wasReported(key: string, entry: unknown): boolean {
-    try {
-      return this.#reported.get(key)?.includes(checksumOf(key, entry)) === true && isChanged(key, entry);
-    } catch {
-      // Damage can make a record contain itself.
-      return false;
-    }
+  found({ name, checksum, bytes, serials, isReported }: Finding): void {
+    const mayBeLast = serials?.some((serial) => isUnsynced({ serial }, this.note)) ?? true;
+    const key: CopyKey = [name, checksum, mayBeLast ? 1 : 0];
+    if (this.#known.has(idOf(key))) return;
+    this.#known.set(idOf(key), key);
+    this.#unstored.add([key, bytes]);
+    if (!isReported) this.#report(idOf(key), serials?.length ?? 1);
+    this.#store();
   }
 
-  /** The entry of this key, or one of its values, is damaged. */
-  inKey(key: string, entry: unknown): void {
-    this.#exposed.add(key);
-    if (!this.wasReported(key, entry)) this.elsewhere(`key ${key}`);
+  /** A note is damaged. Its bytes need no copy, and the node writes it again. */
+  inNote(name: string): void {
+    this.#report(name, 1);
   }
 
-  /** A record is damaged whose bytes need no copy, such as a note. */
-  elsewhere(name: string): void {
-    if (this.#found.has(name)) return;
-    this.#found.add(name);
+  #report(id: string, count: number): void {
+    this.#news.set(id, count);
     this.#listener();
   }
 
-  clear(): void {
-    this.#found.clear();
-    this.#exposed.clear();
-    this.#reported.clear();
+  /** Whether the copy of this key's bytes is yet to be stored. */
+  isExposed(key: string): boolean {
+    return this.#unstored.size > 0 && [...this.#unstored].some(([[name]]) => name === key);
   }
 
-  /**
-   * Copies the bytes within their own database, before a commit that writes these keys. That commit makes the copies durable.
-   * Returns removals for it to add, since no repair replaces a record whose key itself has changed.
-   */
-  async keep(database: Database, written: ReadonlySet<string>): Promise<Write[]> {
-    const keys = [...this.#exposed];
-    try {
-      const copies = await copiesOf(database, keys);
-      await store(database, copies, 'relaxed');
-      const synced = await syncedAmong(database, copies);
-      for (const key of keys) this.#exposed.delete(key);
-      return synced
-        .filter((key) => !written.has(key))
-        .map((key) => ({ kind: 'key', key, entry: undefined, values: [], drop: [] }));
-    } catch (error) {
-      if (keys.some((key) => written.has(key))) throw error;
-      // A full disk must still take the deletes that free it.
-      return [];
+  /** Adds the copies that are not stored yet to a transaction of their database. */
+  storeWith(transaction: IDBTransaction): void {
+    for (const copy of this.#unstored) {
+      transaction.objectStore('damaged').put(copy[1], copy[0]);
+      transaction.addEventListener('complete', () => this.#unstored.delete(copy));
     }
   }
 
-  /** Copies the bytes, and all earlier copies, to the database of an heir. */
-  async handOver(from: Database, to: Database, ofHeir: Damage): Promise<void> {
-    await store(to, [...(await copiesIn(from)), ...(await copiesOf(from, [...this.#exposed]))], 'strict');
-    for (const key of this.#exposed) ofHeir.elsewhere(`key ${key}`);
+  async #storeAlone(database: IDBDatabase): Promise<void> {
+    // One transaction takes all findings of a turn.
+    const store = this.#store;
+    this.#store = () => undefined;
+    await Promise.resolve();
+    this.#store = store;
+    await writeAtOnce(database, ['damaged'], false, (transaction) => this.storeWith(transaction));
+  }
+
+  /** Stores all copies in the database of an heir, before `from` is deleted. */
+  async handOver(from: IDBDatabase, to: IDBDatabase, ofHeir: Damage): Promise<void> {
+    const unstored = [...this.#unstored];
+    const keys = await copyKeysIn(from);
+    const records = await readRecords(
+      from,
+      keys.map((key) => ['damaged', key]),
+    );
+    const copies = [...keys.map((key, at): Copy => [key, records[at] === unreadable ? [] : records[at]]), ...unstored];
+    if (copies.length === 0) return;
+    await writeAtOnce(to, ['damaged'], true, (transaction) => {
+      for (const [key, bytes] of copies) transaction.objectStore('damaged').put(bytes, key);
+    });
+    for (const [key] of copies) {
+      const count = this.#news.get(idOf(key));
+      if (count !== undefined) ofHeir.#report(idOf(key), count);
+    }
   }
 }
 
-/** The browser gives no record if it cannot read one, so nothing tells that damage from an earlier one. */
-const isChanged = (key: string, entry: unknown): boolean => entry !== undefined && !isIntact(key, entry);
-
-async function copiesIn(database: Database): Promise<Copy[]> {
-  const range = IDBKeyRange.bound(['damaged'], ['damaged', []]);
-  const [keys, records] = await atOnce(database.transaction('meta'), ({ store }) => [
-    store.getAllKeys(range),
-    store.getAll(range).catch(() => []),
+async function copyKeysIn(database: IDBDatabase): Promise<CopyKey[]> {
+  if (!hasLog(database)) return [];
+  const [keys] = await readAtOnce(database, ['damaged'], (transaction) => [
+    transaction.objectStore('damaged').getAllKeys(),
   ]);
-  return records.map((record, at) => [keys[at], record] as Copy);
-}
-
-/** Leaves out what the browser cannot read. */
-async function copiesOf(database: Database, keys: readonly string[]): Promise<Copy[]> {
-  const read = async (key: string): Promise<Copy> => {
-    const records = await atOnce(database.transaction(['entries', 'values']), (transaction) => [
-      transaction.objectStore('entries').get(key),
-      transaction.objectStore('entries').get(deletedKey(key)),
-      transaction.objectStore('values').getAll(IDBKeyRange.bound([key], [key, []])),
-    ]);
-    return [['damaged', key, checksumOf(key, records)], records];
-  };
-  const outcomes = await Promise.allSettled(keys.map(read));
-  return outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
-}
-
-/** The keys whose entries are damaged, and have no unsynced write. The others stay, so that `eraseRoom` still refuses. */
-async function syncedAmong(database: Database, copies: readonly Copy[]): Promise<string[]> {
-  const [alive] = await atOnce(database.transaction('meta'), ({ store }) => [store.get('alive')]);
-  const note = intactAlive(alive)?.synced;
-  return copies.flatMap(([[, key], [live, deleted]]) => {
-    const record = live === undefined ? deleted : live;
-    return record === undefined || isIntact(key, record) || isUnsynced(Object(record), note) ? [] : [key];
-  });
-}
-
-async function store(database: Database, copies: readonly Copy[], durability: IDBTransactionDurability): Promise<void> {
-  if (copies.length === 0) return;
-  await atOnce(database.transaction('meta', 'readwrite', { durability }), ({ store }) =>
-    copies.map(([key, records]) => store.put(records, key)),
-  );
+  return (keys as IDBValidKey[]).filter((key): key is CopyKey => Array.isArray(key));
 }

@@ -4,48 +4,36 @@ import { isStoreId } from '../../core/ids.ts';
 import type { Alive, ReapedShard, StoredEntries } from '../../core/storage.ts';
 import { randomId } from '../../runtime/random-id.ts';
 import { soundAlive } from '../../wire/stored.ts';
-import { atOnce } from './at-once.ts';
 import { isIntact } from './checksums.ts';
 import type { Damage } from './damage.ts';
-import { EntryPages } from './entry-pages.ts';
-import type { Database } from './schema.ts';
+import type { Entries } from './keys.ts';
+import type { Log } from './log.ts';
+import { notesStoreOf } from './migrations/earlier-records.ts';
+import { readAtOnce, readRecords } from './reading.ts';
+import { writeAtOnce } from './writing.ts';
 
 /** The opening of a node that holds no prefix waits for this many keys. The others are read while the node already works. */
 const keysAtOnce = 5000;
 
-/** Takes the next epoch, and reads the node's notes and its first entries. */
-export function readAll(database: Database, pages: EntryPages, damage: Damage): Promise<Stored> {
-  // No entry is checked before the identity is there.
-  const identity = Promise.all([takeEpoch(database, damage), damage.recall(database)]).then(([taken]) => taken);
-  return readWith(database, pages, identity);
-}
+/** With up to this many entries, a node loads all before a list shows. */
+const fewEntries = 100;
 
-/** As `readAll`, for the database of another node: it writes nothing, and leaves out the store id and the epoch. */
-export async function peekAll(database: Database, damage: Damage): Promise<Stored> {
-  const notes = atOnce(database.transaction('meta'), ({ store }) => [store.get('history'), store.get('alive')]);
-  return readWith(
-    database,
-    new EntryPages(database, damage),
-    notes.then(([history, alive]) => ({ storeId: '', epoch: 0, ...notesOf(history, alive, damage) })),
-  );
-}
+type Notes = Omit<Stored, 'entries'>;
 
-async function readWith(
-  database: Database,
-  pages: EntryPages,
-  identity: Promise<Omit<Stored, 'entries'>>,
-): Promise<Stored> {
-  // A failure is thrown below, unless a read fails sooner.
-  const holds = identity.then(
-    ({ alive }) => soundAlive(alive)?.holds ?? [],
-    () => [],
-  );
-  const reaped = readShards(database);
-  const rest = pages.all(holds);
+/** Reads the node's notes and its first entries. Its owner takes the next epoch. Another tab writes nothing, and gets no store id. */
+export async function readAll(log: Log, entries: Entries, isOwner: boolean): Promise<Stored> {
+  const reading = readNotes(log, isOwner);
+  const [notes, reaped] = await Promise.all([reading, readShards(log.database), log.open(reading)]);
+  const holds = soundAlive(notes.alive)?.holds ?? [];
+  const rest = entries.all(holds);
   // A node that holds a prefix is about to show it, and that list should not wait for many other keys.
-  const isListFirst = (await pages.areMany()) && (await holds).length > 0;
-  const first = isListFirst ? { entries: [], rest } : await firstOf(rest);
-  return { ...(await identity), ...(await reaped), ...first };
+  const isListFirst = holds.length > 0 && (await hasMany(log));
+  return { ...notes, ...reaped, ...(isListFirst ? { entries: [], rest } : await firstOf(rest)) };
+}
+
+async function hasMany(log: Log): Promise<boolean> {
+  if (log.spans.length > 1 || log.tail.size > fewEntries) return true;
+  return log.tail.size + ((await log.rowsIn(log.spans))?.length ?? 0) > fewEntries;
 }
 
 async function firstOf(pages: AsyncGenerator<StoredEntries, void>): Promise<Pick<Stored, 'entries' | 'rest'>> {
@@ -59,39 +47,51 @@ async function firstOf(pages: AsyncGenerator<StoredEntries, void>): Promise<Pick
 }
 
 /** Shards that are damaged or cannot be read do not keep the database from opening: every member has a copy. */
-async function readShards(database: Database): Promise<Pick<Stored, 'reaped'>> {
-  const read = async () =>
-    atOnce(database.transaction('meta'), ({ store }) => [store.getAll(IDBKeyRange.bound('reaped ', 'reaped ~'))]);
-  const [records = []]: unknown[][] = await read().catch(() => []);
-  const reaped = records.filter((record) => isIntact('reaped', record)).map(withoutChecksum<ReapedShard>);
-  return reaped.length > 0 ? { reaped } : {};
+async function readShards(database: IDBDatabase): Promise<Pick<Stored, 'reaped'>> {
+  const store = notesStoreOf(database);
+  const [records] = await readAtOnce(database, [store], (transaction) => [
+    transaction.objectStore(store).getAll(IDBKeyRange.bound('reaped ', 'reaped ~')),
+  ]).catch(() => []);
+  const intact = Array.isArray(records) ? records.filter((record) => isIntact('reaped', record)) : [];
+  return intact.length > 0 ? { reaped: intact.map(withoutChecksum<ReapedShard>) } : {};
+}
+
+/** Also tells the log's `damage` what it needs to know. */
+export async function readNotes({ database, damage }: Log, isOwner: boolean): Promise<Notes> {
+  const store = notesStoreOf(database);
+  const [[storeId, epoch, history, alive]] = await Promise.all([
+    readRecords(
+      database,
+      ['storeId', 'epoch', 'history', 'alive'].map((name) => [store, name]),
+    ),
+    damage.recall(database, isOwner),
+  ]);
+  const notes = intactNotes(history, alive, damage);
+  damage.note = soundAlive(notes.alive)?.synced;
+  return { ...(isOwner ? await takeEpoch(database, storeId, epoch) : { storeId: '', epoch: 0 }), ...notes };
 }
 
 /** A power cut or a full disk may take the epoch back, so a writer is not named by it alone ([VER-1]). */
-async function takeEpoch(database: Database, damage: Damage): Promise<Omit<Stored, 'entries'>> {
-  const [storedId, lastEpoch, history, alive] = await atOnce(database.transaction('meta'), ({ store }) => [
-    store.get('storeId'),
-    store.get('epoch'),
-    store.get('history'),
-    store.get('alive'),
-  ]);
+async function takeEpoch(database: IDBDatabase, storedId: unknown, lastEpoch: unknown) {
   const isNew = typeof storedId !== 'string' || !isStoreId(storedId);
   const storeId = isNew ? randomId() : storedId;
   const epoch = !isNew && Number.isSafeInteger(lastEpoch) ? Number(lastEpoch) + 1 : 1;
-  // The node's lock keeps other tabs from writing between the two transactions.
-  const writing = database.transaction('meta', 'readwrite', { durability: 'relaxed' });
-  const written = atOnce(writing, ({ store }) => [store.put(storeId, 'storeId'), store.put(epoch, 'epoch')]);
+  // The node's lock keeps other tabs from writing since the read.
+  const written = writeAtOnce(database, ['notes'], false, (transaction) => {
+    transaction.objectStore('notes').put(storeId, 'storeId');
+    transaction.objectStore('notes').put(epoch, 'epoch');
+  });
   if (isNew) await written;
   // The node shows its data meanwhile, and also if this fails ([STO-30]). Browsers have several names for a full disk; the next write raises the alarm.
   else written.catch(() => undefined);
-  return { storeId, epoch, ...notesOf(history, alive, damage) };
+  return { storeId, epoch };
 }
 
 /** A damaged note counts as missing: it could confirm a write that no other device has, or give the room a wrong ring. */
-function notesOf(history: unknown, alive: unknown, damage: Damage): Pick<Stored, 'history' | 'alive'> {
+function intactNotes(history: unknown, alive: unknown, damage: Damage): Pick<Stored, 'history' | 'alive'> {
   const isUsable = (name: string, note: unknown): boolean => {
     if (isIntact(name, note)) return true;
-    if (note !== undefined) damage.elsewhere(name);
+    if (note !== undefined) damage.inNote(name);
     return false;
   };
   return {

@@ -1,209 +1,108 @@
 /**
- * Reads and writes the records of a node's database, each within one
- * transaction. The database itself, and when it is open, is in storage.ts.
+ * A record of the log, or a page: rows of different keys, between two equal *seals*. A seal has the number of the rows, and a checksum
+ * that covers the record's key. So a reader notices a record that is cut short, or is in another place.
+ *
+ * A browser may lose a record as a whole. So each has a *spare* in the same format, which is read only then ([STO-43]). It has a `lost`
+ * row for each key, which hides the key's earlier rows. It also has the unsynced rows themselves, since no other device can repair those.
  */
-import { type IDBPTransaction, unwrap } from 'idb';
-import { dotName } from '../../core/ids.ts';
-import type { Entry, Found, Read, Write, WriteBatch } from '../../core/storage.ts';
-import { lastShards } from '../../runtime/last-shards.ts';
-import { atOnce } from './at-once.ts';
-import { checksumOf, isIntact, withChecksum } from './checksums.ts';
-import type { Damage } from './damage.ts';
-import { deletedKey } from './record-keys.ts';
-import type { Database, KeyRecord, Schema } from './schema.ts';
+import { bytesOf } from '../../core/basics/bytes.ts';
+import { isUnsynced, type SyncNote } from '../../core/notes/sync-note.ts';
+import { checksumOf } from './checksums.ts';
+import type { Finding } from './damage.ts';
+import { lostRow, type Row, rowAt, viewOf } from './rows.ts';
+import { nameOf } from './schema.ts';
 
-/** The most bytes of a small value. Larger ones have records of their own, which an opening does not read. */
-const smallMax = 512;
+/** A read of one key reads a whole page. Chromium stores a record of over 64 KiB in a file of its own, which is slow. */
+export const recordBytes = 32_768;
 
-/** Begins the transaction for these batches. If one of them is strict, the browser flushes to the disk before `complete`. */
-function begin(database: Database, batches: readonly WriteBatch[]): IDBTransaction {
-  const durability = batches.some(({ strict }) => strict) ? 'strict' : 'relaxed';
-  // An idle tab writes only notes. If it is stopped before their commit, other tabs can still read the files that it lends.
-  const hasKeys = batches.some(({ writes }) => writes.some(({ kind }) => kind === 'key'));
-  return unwrap(database).transaction(hasKeys ? ['meta', 'entries', 'values'] : ['meta'], 'readwrite', { durability });
-}
+const sealBytes = 8;
 
-/**
- * Writes the batches, all or none. Resolves at the transaction's `complete` event. `begun` gets the transaction, and all batches in it.
- * Its requests are all made at once: a tab that is frozen between two of them would block the other tabs' reads.
- */
-export async function commit(
-  database: Database,
-  given: readonly WriteBatch[],
-  damage: Damage,
-  begun: (transaction: IDBTransaction, batches: readonly WriteBatch[]) => void,
-): Promise<void> {
-  const writes = given.flatMap(({ writes }) => writes);
-  const changes = [...changesOf(writes)];
-  const keeping = changes.filter(([, change]) => keptIn(change).length > 0).map(([key]) => key);
-  const before = keeping.length > 0 ? await recordsOf(database, keeping, damage) : undefined;
-  const removals = damage.hasExposed ? await damage.keep(database, new Set(changes.map(([key]) => key))) : [];
-  const batches = [...given, { id: 0, writes: removals, strict: false }];
-  const transaction = begin(database, batches);
-  const ended = endOf(transaction);
-  try {
-    begun(transaction, batches);
-    for (const [key, change] of [...changes, ...changesOf(removals)])
-      putKey(transaction, key, change, before?.get(key));
-    for (const write of writes) if (write.kind !== 'key') putMeta(transaction, write);
-    for (const shard of lastShards(batches))
-      transaction.objectStore('meta').put(withChecksum('reaped', shard), `reaped ${shard.shard}`);
-    transaction.commit();
-  } catch (error) {
-    // Without this the writes before the one that failed would be committed.
-    ended.catch(() => undefined);
-    transaction.abort();
-    throw error;
+export const bytesIn = (rows: readonly Row[]): number => rows.reduce((sum, { bytes }) => sum + bytes.length, 0);
+
+/** Divides the rows among records of about the same size. */
+export function divide(rows: readonly Row[]): Row[][] {
+  const total = bytesIn(rows);
+  const share = total / Math.ceil(total / recordBytes);
+  const parts: Row[][] = [];
+  let before = 0;
+  for (const row of rows) {
+    const place = Math.floor(before / share);
+    parts[place] ??= [];
+    parts[place].push(row);
+    before += row.bytes.length;
   }
-  await ended;
+  // A long row leaves gaps.
+  return parts.filter(Boolean);
 }
 
-/** Undefined if the record is damaged. The driver checks the shape of the others. */
-export function intact(key: string, record: KeyRecord | undefined, damage: Damage): KeyRecord | undefined {
-  if (isIntact(key, record)) return record;
-  damage.inKey(key, record);
-  return undefined;
+const serialOf = ({ serial }: Row): number => Math.max(0, serial);
+
+/** A key that is taken fails the transaction, so no tab overwrites what another one has written. */
+export function addRecord(transaction: IDBTransaction, key: IDBValidKey, rows: readonly Row[], note: SyncNote | undefined): void {
+  const unsynced = rows.filter((row) => row.kind === 'removed' || isUnsynced({ serial: serialOf(row) }, note));
+  const spare = [...rows.map((row) => lostRow(row.key, row.serial)), ...unsynced];
+  transaction.objectStore('entries').add(encode(key, rows, rows.length), key);
+  transaction.objectStore('spares').add(encode(key, spare, rows.length), key);
 }
 
-/** The record without its values and checksums. */
-export function entryOf({ values, large, checksum, ...entry }: KeyRecord): Entry {
-  return entry;
+export function deleteRecords(transaction: IDBTransaction, keys: IDBValidKey | IDBKeyRange): void {
+  transaction.objectStore('entries').delete(keys);
+  transaction.objectStore('spares').delete(keys);
 }
 
-/** A transaction that reads keys. */
-export type Reading = IDBPTransaction<Schema, ('entries' | 'values')[]>;
-
-/** It takes requests until the next microtask, and is then committed, for the reason in at-once.ts. */
-export function beginReading(database: Database): Reading {
-  const transaction = database.transaction(['entries', 'values']);
-  transaction.done.catch(() => undefined);
-  Promise.resolve()
-    .then(() => transaction.commit())
-    .catch(() => undefined);
-  return transaction;
-}
-
-/** The entry and these values of a key, as they were stored. A damaged one is missing. */
-export async function readKey(transaction: Reading, { key, dots, withEntry }: Read, damage: Damage): Promise<Found> {
-  const entries = transaction.objectStore('entries');
-  const names = dots.map(dotName);
-  const [live, deleted, ...large] = await Promise.all([
-    entries.get(key),
-    withEntry ? entries.get(deletedKey(key)) : undefined,
-    ...names.map((name) => transaction.objectStore('values').get([key, name])),
-  ]);
-  const stored = live === undefined ? deleted : live;
-  const record = stored === undefined ? undefined : intact(key, stored, damage);
-  const checked = (name: string, value: Uint8Array | undefined): Uint8Array | undefined => {
-    const checksum = stored?.large?.[name];
-    // An earlier build has stored it, unless damage has removed its checksum.
-    if (checksum === undefined) return record === stored ? value : undefined;
-    if (checksum === checksumOf(key, value)) return value;
-    damage.inKey(key, stored);
-    return undefined;
-  };
-  const values = names.map((name, at) => record?.values?.get(name) ?? checked(name, large[at]));
-  return { entry: withEntry && record ? entryOf(record) : undefined, values };
-}
-
-type KeyWrite = Extract<Write, { kind: 'key' }>;
-
-/** The result of all writes of one transaction for a key. */
-interface KeyChange {
-  readonly entry: Entry | undefined;
-  /** New values, by the names of their dots. */
-  readonly values: ReadonlyMap<string, Uint8Array>;
-  readonly dropped: ReadonlySet<string>;
-  /** Whether a write has removed the key, so that none of its stored values stays. */
-  readonly wasRemoved: boolean;
-}
-
-function changesOf(writes: readonly Write[]): ReadonlyMap<string, KeyChange> {
-  const changes = new Map<string, KeyChange>();
-  for (const write of writes)
-    if (write.kind === 'key') changes.set(write.key, withWrite(changes.get(write.key), write));
-  return changes;
-}
-
-function withWrite(before: KeyChange | undefined, { entry, values, drop }: KeyWrite): KeyChange {
-  if (entry === undefined) return { entry, values: new Map(), dropped: new Set(), wasRemoved: true };
-  const dropped = drop.map(dotName);
-  const kept = [...(before?.values ?? [])].filter(([name]) => !dropped.includes(name));
-  return {
-    entry,
-    values: new Map([...kept, ...values.map(([dot, value]) => [dotName(dot), value] as const)]),
-    dropped: new Set([...(before?.dropped ?? []), ...dropped]),
-    wasRemoved: before?.wasRemoved ?? false,
-  };
-}
-
-/** The names of the values that stay. The new record copies the small ones, and the checksums of the others, from the old one. */
-function keptIn({ entry, values, wasRemoved }: KeyChange): string[] {
-  if (entry === undefined || wasRemoved) return [];
-  const stored = entry.live.filter(({ size }) => size > 0);
-  return stored.map(({ dot }) => dotName(dot)).filter((name) => !values.has(name));
-}
-
-type Kept = Pick<KeyRecord, 'values' | 'large'>;
-
-/** Leaves out the small values of a damaged record, which would otherwise get a valid checksum. */
-async function recordsOf(database: Database, keys: readonly string[], damage: Damage): Promise<Map<string, Kept>> {
-  const records = await atOnce(database.transaction('entries'), ({ store }) => keys.map((key) => store.get(key)));
-  const keptOf = (key: string, record: KeyRecord | undefined): Kept =>
-    (record && intact(key, record, damage)) ?? { large: { ...record?.large } };
-  return new Map(keys.map((key, at) => [key, keptOf(key, records[at])]));
-}
-
-function putKey(transaction: IDBTransaction, key: string, change: KeyChange, before: Kept | undefined): void {
-  const { entry, values, dropped, wasRemoved } = change;
-  const entries = transaction.objectStore('entries');
-  const large = transaction.objectStore('values');
-  // An array sorts after every string: this is all of the key's values.
-  if (wasRemoved) large.delete(IDBKeyRange.bound([key], [key, []]));
-  else for (const name of dropped) large.delete([key, name]);
-  if (entry === undefined || entry.live.length + values.size === 0) {
-    entries.delete(key);
-    if (entry) entries.put(withChecksum(key, entry), deletedKey(key));
-    else entries.delete(deletedKey(key));
-    return;
+function encode(key: IDBValidKey, rows: readonly Row[], count: number): Uint8Array {
+  const record = new Uint8Array(bytesIn(rows) + 2 * sealBytes);
+  let end = sealBytes;
+  for (const { bytes } of rows) {
+    record.set(bytes, end);
+    end += bytes.length;
   }
-  const small = new Map<string, Uint8Array>();
-  const sums: [name: string, checksum: number][] = [];
-  for (const [name, value] of values) {
-    if (value.length <= smallMax) {
-      small.set(name, compact(value));
-      continue;
-    }
-    large.put(compact(value), [key, name]);
-    sums.push([name, checksumOf(key, value)]);
+  const view = viewOf(record);
+  for (const start of [0, end]) {
+    view.setUint32(start, count);
+    view.setInt32(start + 4, checksumOf(nameOf(key), count));
   }
-  for (const name of before ? keptIn(change) : []) {
-    const [value, sum] = [before?.values?.get(name), before?.large?.[name]];
-    if (value) small.set(name, value);
-    if (sum !== undefined) sums.push([name, sum]);
+  return record;
+}
+
+interface Parsed {
+  /** The intact ones. */
+  readonly rows: Row[];
+  /** The number of keys that were written. Undefined if both seals are broken: the rows then do not count. */
+  readonly count: number | undefined;
+}
+
+function parse(key: IDBValidKey, stored: unknown): Parsed {
+  const record = bytesOf(stored);
+  if (record === undefined || record.length < 2 * sealBytes) return { rows: [], count: undefined };
+  const view = viewOf(record);
+  const end = record.length - sealBytes;
+  const seal = [0, end].find((start) => view.getInt32(start + 4) === checksumOf(nameOf(key), view.getUint32(start)));
+  if (seal === undefined) return { rows: [], count: undefined };
+  const rows: Row[] = [];
+  for (let start = sealBytes; start < end; ) {
+    const row = rowAt(record, view, start);
+    if (row) rows.push(row);
+    // The length of a damaged row may be wrong too.
+    start += row?.bytes.length ?? 1;
   }
-  const record = {
-    ...entry,
-    ...(small.size > 0 && { values: small }),
-    ...(sums.length > 0 && { large: Object.fromEntries(sums) }),
-  };
-  entries.put(withChecksum(key, record), key);
+  return { rows, count: view.getUint32(seal) };
 }
 
-function putMeta(transaction: IDBTransaction, write: Exclude<Write, KeyWrite>): void {
-  const meta = transaction.objectStore('meta');
-  if (write.kind === 'epoch') meta.put(write.epoch, write.kind);
-  else meta.put(withChecksum(write.kind, write.kind === 'history' ? write.history : write.alive), write.kind);
+/** Undefined if a row is damaged or missing. */
+export function intactRows(key: IDBValidKey, record: unknown): Row[] | undefined {
+  const { rows, count } = parse(key, record);
+  return rows.length === count ? rows : undefined;
 }
 
-/** Copies a view of a larger buffer, because IndexedDB would store that whole buffer. */
-function compact(value: Uint8Array): Uint8Array {
-  return value.byteLength === value.buffer.byteLength ? value : new Uint8Array(value);
-}
-
-function endOf(transaction: IDBTransaction): Promise<void> {
-  return new Promise((resolve, reject) => {
-    transaction.addEventListener('complete', () => resolve());
-    transaction.addEventListener('abort', () => reject(transaction.error ?? new DOMException('aborted', 'AbortError')));
-  });
+/** The rows of a damaged record, in no order. `loss` is missing if its spare has made up for all damage. */
+export function salvage(key: IDBValidKey, record: unknown, spare: unknown): { rows: Row[]; loss?: Finding } {
+  const [own, spared] = [parse(key, record), parse(key, spare)];
+  const rows = [...new Map([...spared.rows, ...own.rows].map((row) => [row.key, row])).values()];
+  const lost = rows.filter(({ kind }) => kind === 'lost');
+  const areAllKnown = rows.length === (own.count ?? spared.count);
+  if (areAllKnown && lost.length === 0) return { rows };
+  const bytes = [record, spare].flatMap((each) => bytesOf(each) ?? []);
+  const serials = areAllKnown ? lost.map(serialOf) : undefined;
+  return { rows, loss: { name: lost[0]?.key ?? nameOf(key), checksum: checksumOf(nameOf(key), bytes), bytes, serials } };
 }

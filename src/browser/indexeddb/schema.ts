@@ -1,31 +1,27 @@
-/** The types of the records in a node's database. storage.ts draws them. */
-import type { DBSchema, IDBPDatabase } from 'idb';
-import type { MembershipHistory } from '../../core/ring/history.ts';
-import type { Alive, Entry, ReapedShard } from '../../core/storage.ts';
-import type { Checked } from './checksums.ts';
-import type { Pack, PackKey } from './packs.ts';
-import type { RecordKey } from './record-keys.ts';
+/**
+ * The object stores of a node's database. docs/design/device.md has the reasons.
+ *
+ *   notes     name                         → store id, epoch, history, alive, shards of the reaped set
+ *   entries   number                       → a record of the log: the rows of one commit (records.ts)
+ *             [number, first key, last key] → a page: sorted rows, which compaction has taken from the log
+ *   spares    the same keys                → what it takes to salvage that record
+ *   values    [key, dotName]               → the bytes of a long value
+ *   damaged   [name, checksum, unsynced]   → the bytes of a damaged record (damage.ts)
+ */
 
-export interface Schema extends DBSchema {
-  meta: {
-    key: 'storeId' | 'epoch' | 'history' | 'alive' | `reaped ${string}` | 'packed' | PackKey | DamagedKey;
-    value: string | number | MembershipHistory | Alive | ReapedShard | Pack | DamagedRecords;
-  };
-  entries: { key: RecordKey; value: KeyRecord };
-  values: { key: [key: string, dot: string]; value: Uint8Array };
+const stores = ['notes', 'entries', 'spares', 'values', 'damaged'];
+
+export function createStores(database: IDBDatabase): void {
+  for (const store of stores) if (!database.objectStoreNames.contains(store)) database.createObjectStore(store);
 }
 
-/** The entry of a key, and its small values by the names of their dots. They share a record, since two take twice as long to commit. */
-export interface KeyRecord extends Entry, Checked {
-  readonly values?: ReadonlyMap<string, Uint8Array>;
-  /** The checksums of the large values, by the names of their dots. Earlier builds read those records as plain bytes. */
-  readonly large?: Readonly<Record<string, number>>;
-}
+/** Another tab's database may not be migrated yet. */
+export const hasLog = (database: IDBDatabase): boolean => database.objectStoreNames.contains('spares');
 
-export type Database = IDBPDatabase<Schema>;
+export type PageKey = [number: number, first: string, last: string];
 
-/** The checksum keeps two damages of one key apart, and gives the same damage the same place. */
-export type DamagedKey = [kind: 'damaged', key: string, checksum: number];
+export const isPageKey = (key: IDBValidKey): key is PageKey =>
+  Array.isArray(key) && typeof key[1] === 'string' && typeof key[2] === 'string' && key[1] <= key[2];
 
-/** The key's records, and its large values. */
-export type DamagedRecords = readonly unknown[];
+/** Tells the keys of `entries` apart. */
+export const nameOf = (key: IDBValidKey): string => JSON.stringify(key);

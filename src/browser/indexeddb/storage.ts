@@ -1,14 +1,7 @@
 /**
- * StoragePort over IndexedDB ([STO-1], [STO-2]), one database for each node.
+ * StoragePort over IndexedDB ([STO-1], [STO-2]), one database for each node. schema.ts draws its object stores.
  *
- *   meta     name           → store id, epoch, history, alive, shards of the reaped set
- *            [pack, …]      → a part of a long list (packed-lists.ts)
- *            [damaged, …]   → the bytes of a damaged key (damage.ts)
- *   entries  key            → Entry, and its small values
- *            [key]          → Entry of a deleted key (record-keys.ts)
- *   values   [key, dotName] → bytes of a large value
- *
- * The invariant: at most one write transaction is under way. A batch's promise resolves only after
+ * The invariant: at most one commit is under way, until the page ends. A batch's promise resolves only after
  * the `complete` event of its transaction, and after all batches before it have ended. Only the
  * last opening counts: if `open` or `close` is called during an opening, its database is closed.
  *
@@ -21,16 +14,16 @@ import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../../core/storage.ts';
 import { deleteMarked } from './blocked.ts';
+import { commit } from './commit.ts';
+import { Compactor } from './compactor.ts';
 import { Damage } from './damage.ts';
-import { EntryPages } from './entry-pages.ts';
+import { Entries, readKey } from './keys.ts';
+import { Log } from './log.ts';
 import { readAll } from './opening.ts';
-import { PackedLists } from './packed-lists.ts';
 import { withDatabase } from './peek.ts';
-import { commit } from './records.ts';
-import type { Database, Schema } from './schema.ts';
-import { SharedReads } from './shared-reads.ts';
 import { upgrade } from './upgrade.ts';
 import { databaseVersion } from './version.ts';
+import { isFull } from './writing.ts';
 
 /** Milliseconds that a tab with an earlier version gets to close the database. */
 const blockedMs = 5000;
@@ -44,6 +37,8 @@ interface Group {
   readonly batches: WriteBatch[];
   /** The end of the transaction that holds them. */
   readonly done: Promise<void>;
+  /** Begins that transaction, although an earlier one may be under way. */
+  hurry(): void;
 }
 
 /** Called before each opening but the first. `wasAway`: the page was in the back/forward cache since the one before. */
@@ -56,10 +51,11 @@ export class IdbStorage implements StoragePort {
   readonly #name: string;
   readonly #heir: IdbStorage | undefined;
   readonly #beforeReopen: BeforeReopen;
-  readonly #reads = new SharedReads();
-  #database: Database | undefined;
-  #pages: EntryPages | undefined;
-  #packed: PackedLists | undefined;
+  #log: Log | undefined;
+  #entries: Entries | undefined;
+  #compactor: Compactor | undefined;
+  /** Set from `pagehide` on. The page may get no further event, so a commit cannot wait for the one before. */
+  #isEnding = false;
   #hasOpened = false;
   #wasAway = false;
   #onLost: () => void = () => undefined;
@@ -83,32 +79,37 @@ export class IdbStorage implements StoragePort {
     const closed = this.close();
     const controller = new AbortController();
     this.#opening = controller;
-    let database: Database | undefined;
+    let database: IDBDatabase | undefined;
     // Another tab may have had the database meanwhile: it is opened and read again.
     const comeBack = ({ persisted }: PageTransitionEvent): void => {
+      this.#isEnding = false;
       this.#wasAway ||= persisted;
       if (persisted) this.#lose(database);
     };
+    const end = (): void => {
+      this.#isEnding = true;
+      this.#nextGroup?.hurry();
+    };
     globalThis.addEventListener?.('pageshow', comeBack, { signal: controller.signal });
+    globalThis.addEventListener?.('pagehide', end, { signal: controller.signal });
     try {
       await closed;
       if (this.#hasOpened) await this.#beforeReopen(this.#name, this.#wasAway);
       this.#wasAway = false;
       database = await this.#connect(controller);
       controller.signal.throwIfAborted();
-      this.#database = database;
+      const log = new Log(database, this.damage);
+      this.#log = log;
       this.#onLost = onLost;
-      this.damage.clear();
-      this.#pages = new EntryPages(database, this.damage);
-      this.#packed = new PackedLists(database, this.damage);
-      const openPacks = this.#packed.open();
-      const reading = readAll(database, this.#pages, this.damage);
+      this.#entries = new Entries(log);
+      const reading = readAll(log, this.#entries, true);
       // `close` waits for it, as for a write.
       this.#settled = reading.catch(() => undefined);
       const opened = await reading;
-      await openPacks(opened);
-      if (this.#database !== database) throw notOpen();
+      if (this.#log !== log) throw notOpen();
       this.#hasOpened = true;
+      // A database with an heir is about to be deleted.
+      if (this.#heir === undefined) this.#compactor = new Compactor(log);
       return opened;
     } catch (error) {
       this.#forget(database);
@@ -117,12 +118,12 @@ export class IdbStorage implements StoragePort {
   }
 
   /** Rejects at once when the opening is aborted, and does not wait for an IndexedDB that may never answer. */
-  #connect(controller: AbortController): Promise<Database> {
+  #connect(controller: AbortController): Promise<IDBDatabase> {
     controller.signal.throwIfAborted();
-    let database: Database | undefined;
+    let database: IDBDatabase | undefined;
     let notUpgraded: unknown;
     let blocked: ReturnType<typeof setTimeout> | undefined;
-    const opening = openDB<Schema>(this.#name, databaseVersion, {
+    const opening = openDB(this.#name, databaseVersion, {
       upgrade(old, from, _, transaction) {
         clearTimeout(blocked);
         transaction.done.catch(() => undefined);
@@ -141,9 +142,9 @@ export class IdbStorage implements StoragePort {
     });
     const opened = opening.then(
       (connected) => {
-        database = connected;
-        if (controller.signal.aborted) connected.close();
-        return connected;
+        database = unwrap(connected);
+        if (controller.signal.aborted) database.close();
+        return database;
       },
       (error: unknown) => {
         throw notUpgraded ?? error;
@@ -153,46 +154,39 @@ export class IdbStorage implements StoragePort {
   }
 
   async write(batch: WriteBatch): Promise<void> {
-    if (this.#database === undefined) throw failure(notOpen());
-    this.#pages?.forgetFirst();
-    this.#nextGroup ??= this.#startGroup(this.#database);
+    this.#nextGroup ??= this.#startGroup(this.#openLog());
     this.#nextGroup.batches.push(batch);
+    if (this.#isEnding) this.#nextGroup.hurry();
     return this.#nextGroup.done;
   }
 
   async read(read: Read): Promise<Found> {
     // A read must find all earlier writes.
     await this.#settled;
-    const database = this.#database;
-    if (database === undefined) throw failure(notOpen());
+    const log = this.#openLog();
     try {
-      return await this.#reads.read(database, read, this.damage);
+      return await readKey(log, read, true);
     } catch (error) {
-      throw this.#failureOf(database, error);
+      throw this.#failureOf(log.database, error);
     }
   }
 
   readPrefix(prefix: string): AsyncIterable<StoredEntries> {
-    if (this.#pages === undefined) throw failure(notOpen());
-    return this.#pages.ofPrefix(prefix);
-  }
-
-  /** As `readPrefix`, but only for a first paint. Undefined if that would be no quicker. */
-  readPacked(prefix: string): AsyncIterable<StoredEntries> | undefined {
-    return this.#packed?.read(prefix);
+    if (this.#entries === undefined) throw failure(notOpen());
+    return this.#entries.ofPrefix(prefix);
   }
 
   async close(): Promise<void> {
     this.#opening.abort(notOpen());
-    const database = this.#database;
+    this.#compactor?.stop();
+    const database = this.#log?.database;
     await withTimeout<unknown>(closingMs, this.#settled, () => abort(this.#transaction));
     this.#forget(database);
   }
 
   /** Stores the bytes of the damaged records of another database, which is about to be deleted. */
   async takeOverDamage(name: string, damage: Damage): Promise<void> {
-    const database = this.#database;
-    if (database === undefined) throw failure(notOpen());
+    const { database } = this.#openLog();
     await withDatabase(name, (other) => damage.handOver(other, database, this.damage));
   }
 
@@ -207,43 +201,59 @@ export class IdbStorage implements StoragePort {
     });
   }
 
+  #openLog(): Log {
+    if (this.#log === undefined) throw failure(notOpen());
+    return this.#log;
+  }
+
   /** Makes an empty group. It collects batches until all earlier transactions have ended, and is then committed. */
-  #startGroup(database: Database): Group {
+  #startGroup(log: Log): Group {
     const batches: WriteBatch[] = [];
-    const done = this.#settled.then(async () => {
-      if (this.#database !== database) throw failure(notOpen());
-      this.#nextGroup = undefined;
-      try {
-        await commit(database, batches, this.damage, (transaction, all) => {
-          this.#transaction = transaction;
-          if (all.some(({ writes }) => writes.some(({ kind }) => kind === 'key'))) this.keyCommits += 1;
-          this.#packed?.outdate(transaction, all);
-        });
-      } catch (error) {
-        throw this.#failureOf(database, error);
-      }
+    const before = this.#settled;
+    let hurry = (): void => undefined;
+    const mayBegin = new Promise<unknown>((resolve) => {
+      hurry = () => resolve(undefined);
+      void before.then(resolve);
     });
+    const done = mayBegin.then(() => this.#commit(log, batches)).finally(() => before);
     this.#settled = done.catch(() => undefined);
-    return { batches, done };
+    return { batches, done, hurry };
+  }
+
+  async #commit(log: Log, batches: readonly WriteBatch[]): Promise<void> {
+    if (this.#log !== log) throw failure(notOpen());
+    this.#nextGroup = undefined;
+    const hasKeys = batches.some(({ writes }) => writes.some(({ kind }) => kind === 'key'));
+    try {
+      await commit(log, batches, (transaction) => {
+        this.#transaction = transaction;
+        if (hasKeys) this.keyCommits += 1;
+      });
+      if (hasKeys) this.#compactor?.committed();
+    } catch (error) {
+      this.#compactor?.refused(error);
+      throw this.#failureOf(log.database, error);
+    }
   }
 
   /** Turns the error into a StorageFailure. If the connection takes no more transactions, it is lost, as after its `close` event. */
-  #failureOf(database: Database, error: unknown): StorageFailure {
+  #failureOf(database: IDBDatabase, error: unknown): StorageFailure {
     const failed = failure(error);
     if (failed.kind === 'lost') this.#lose(database);
-    return this.#database === database ? failed : new StorageFailure('lost', error);
+    return this.#log?.database === database ? failed : new StorageFailure('lost', error);
   }
 
-  #lose(database: Database | undefined): void {
+  #lose(database: IDBDatabase | undefined): void {
     if (this.#forget(database)) this.#onLost();
   }
 
   /** Closes the database, so that the requests that wait for it are refused. Returns whether it was the current one. */
-  #forget(database: Database | undefined): boolean {
+  #forget(database: IDBDatabase | undefined): boolean {
     database?.close();
-    if (database === undefined || this.#database !== database) return false;
-    this.#database = undefined;
-    this.#packed?.stop();
+    if (database === undefined || this.#log?.database !== database) return false;
+    this.#log = undefined;
+    this.#entries = undefined;
+    this.#compactor?.stop();
     this.#nextGroup = undefined;
     this.#settled = Promise.resolve();
     return true;
@@ -272,7 +282,7 @@ function failure(error: unknown): StorageFailure {
   const { name, message }: { name?: unknown; message?: unknown } = Object(error);
   // Browsers leave the message of some errors empty.
   const cause = message === '' ? name : error;
-  if (name === 'QuotaExceededError')
+  if (isFull(error))
     return new StorageFailure('full', 'free space on this device, then reload this page');
   if (name === 'VersionError') return new StorageFailure('failed', new StorageError(newer, { reason: 'newer' }));
   // Chromium reports blocked site data as an UnknownError.

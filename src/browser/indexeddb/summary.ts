@@ -1,8 +1,10 @@
 /** Reads a node's database for a list of rooms, without its lock. The invariant: this changes nothing in the database. */
 import { lastTime, type MembershipHistory } from '../../core/ring/history.ts';
-import { atOnce } from './at-once.ts';
-import { isIntact } from './checksums.ts';
-import { openExisting } from './contents.ts';
+import { Damage } from './damage.ts';
+import { Log } from './log.ts';
+import { readNotes } from './opening.ts';
+import { withDatabase } from './peek.ts';
+import { hasEntry, preloadedEntryOf } from './rows.ts';
 
 export interface Summary {
   /** Whether this device has founded the room, has no key of it, and knows of no other device in it. */
@@ -12,22 +14,18 @@ export interface Summary {
 }
 
 /** Rejects if the database cannot be read. */
-export async function summaryOf(name: string, key: string): Promise<Summary> {
-  const database = await openExisting(name);
-  try {
-    const [history, someKeys, record] = await atOnce(database.transaction(['meta', 'entries']), (transaction) => [
-      transaction.objectStore('meta').get('history'),
-      transaction.objectStore('entries').getAllKeys(undefined, 1),
-      transaction.objectStore('entries').get(key),
-    ]);
+export const summaryOf = (name: string, key: string): Promise<Summary> =>
+  withDatabase(name, async (database) => {
+    const log = new Log(database, new Damage());
+    const notes = readNotes(log, false);
+    const [{ history }] = await Promise.all([notes, log.open(notes)]);
+    const row = await log.find(key);
+    const hasKeys = log.spans.length > 0 || [...log.tail.values()].some(({ kind }) => kind !== 'removed');
     return {
-      isUnused: someKeys.length === 0 && isOfOneFounder(history ?? []),
-      values: isIntact(key, record) ? [...(record.values?.values() ?? [])] : [],
+      isUnused: !hasKeys && log.damage.unsynced.length === 0 && isOfOneFounder(history),
+      values: row && hasEntry(row) ? [...(preloadedEntryOf(row).preloaded?.values() ?? [])] : [],
     };
-  } finally {
-    database.close();
-  }
-}
+  });
 
 /** The ring of an invited device that still waits has its stamps after `lastTime`. */
 function isOfOneFounder(history: MembershipHistory): boolean {

@@ -14,11 +14,12 @@ import { wrap } from 'idb';
 import { joinSeen } from '../../core/version/seen.ts';
 import { partOf } from '../../core/version/state.ts';
 import { soundEntry } from '../../wire/stored.ts';
+import { createStores } from './schema.ts';
 
 /** Runs within the transaction that upgrades a database of this version (0: none) to the present one. */
 export async function upgrade(database: IDBDatabase, transaction: IDBTransaction, from: number): Promise<void> {
   if (from < 1) {
-    for (const store of ['meta', 'entries', 'values']) database.createObjectStore(store);
+    createStores(database);
     return;
   }
   if (from < 2) await fromOne(database, transaction);

@@ -4,7 +4,7 @@
  * apart from optional fields and records that each build can do without.
  */
 
-export const databaseVersion = 4;
+export const databaseVersion = 5;
 
 /** By version, a hash of all stored shapes. `tests/repository/formats.test.ts` checks the last one against the code. */
 export const databaseHashes: Readonly<Record<number, string>> = {
