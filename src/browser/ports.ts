@@ -45,7 +45,7 @@ import {
 } from './identity/orphans.ts';
 import { answerRollCalls, isRunning, revisionOf } from './identity/roll-call.ts';
 import { remember } from './identity/web-storage.ts';
-import { copiesOf } from './indexeddb/copies.ts';
+import { copiesOf } from './indexeddb/migrations/collection-caches.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
 import { resumeOffline } from './offline-note.ts';
 import type { Room } from './room.ts';

@@ -1,7 +1,7 @@
 /**
  * The data that a node keeps on disk, as schemas. An earlier run has stored it, perhaps of another build, and
  * the disk may have damaged it ([STO-14]). The invariant: data that passes is as the core wrote it, and other
- * data is lost. A change of any schema is a new version of the database: see src/browser/indexeddb/upgrade.ts.
+ * data is lost. A change of any schema is a new version of the database: see src/browser/indexeddb/migrations/upgrade.ts.
  */
 
 import { bytesOf } from '../core/basics/bytes.ts';

@@ -51,7 +51,7 @@ test('[STO-4] what is stored is what this version of the database holds', async 
   const todo =
     `What a node stores is not what version ${databaseVersion} of the database holds. In src/browser/indexeddb/version.ts ` +
     `raise the number, unless no build with it has been released, record its hash '${hash}', and write an upgrade from ` +
-    'the version before in src/browser/indexeddb/upgrade.ts.';
+    'the version before in src/browser/indexeddb/migrations/upgrade.ts.';
   expect(databaseHashes[databaseVersion], todo).toBe(hash);
   expect(Math.max(...Object.keys(databaseHashes).map(Number))).toBe(databaseVersion);
 });

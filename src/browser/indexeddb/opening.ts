@@ -8,7 +8,7 @@ import { isIntact } from './checksums.ts';
 import type { Damage } from './damage.ts';
 import type { Entries } from './keys.ts';
 import type { Log } from './log.ts';
-import { notesStoreOf } from './migrations/earlier-records.ts';
+import { historyIn, notesStoreOf } from './migrations/earlier-records.ts';
 import { readAtOnce, readRecords } from './reading.ts';
 import { writeAtOnce } from './writing.ts';
 
@@ -66,7 +66,7 @@ export async function readNotes({ database, damage }: Log, isOwner: boolean): Pr
     ),
     damage.recall(database, isOwner),
   ]);
-  const notes = intactNotes(history, alive, damage);
+  const notes = intactNotes(historyIn(database, history), alive, damage);
   damage.note = soundAlive(notes.alive)?.synced;
   return { ...(isOwner ? await takeEpoch(database, storeId, epoch) : { storeId: '', epoch: 0 }), ...notes };
 }

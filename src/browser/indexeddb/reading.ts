@@ -32,7 +32,7 @@ export async function readAtOnce(
 }
 
 /** For a record that it cannot deserialize, Firefox throws, and Chromium gives null. */
-function resultOf(request: IDBRequest): unknown {
+export function resultOf(request: IDBRequest): unknown {
   try {
     return request.result === null ? unreadable : request.result;
   } catch {

@@ -19,9 +19,10 @@ import { Compactor } from './compactor.ts';
 import { Damage } from './damage.ts';
 import { Entries, readKey } from './keys.ts';
 import { Log } from './log.ts';
+import { refuseBeforeUpgrade, upgrade } from './migrations/upgrade.ts';
 import { readAll } from './opening.ts';
 import { withDatabase } from './peek.ts';
-import { upgrade } from './upgrade.ts';
+import { hasLog } from './schema.ts';
 import { databaseVersion } from './version.ts';
 import { isFull } from './writing.ts';
 
@@ -109,7 +110,7 @@ export class IdbStorage implements StoragePort {
       if (this.#log !== log) throw notOpen();
       this.#hasOpened = true;
       // A database with an heir is about to be deleted.
-      if (this.#heir === undefined) this.#compactor = new Compactor(log);
+      if (this.#heir === undefined && hasLog(database)) this.#compactor = new Compactor(log);
       return opened;
     } catch (error) {
       this.#forget(database);
@@ -117,21 +118,23 @@ export class IdbStorage implements StoragePort {
     }
   }
 
-  /** Rejects at once when the opening is aborted, and does not wait for an IndexedDB that may never answer. */
-  #connect(controller: AbortController): Promise<IDBDatabase> {
+  /**
+   * Rejects at once when the opening is aborted, and does not wait for an IndexedDB that may never answer.
+   * If the disk refuses to upgrade the database, it opens as it is, and can be read ([STO-30]).
+   */
+  #connect(controller: AbortController, version = databaseVersion): Promise<IDBDatabase> {
     controller.signal.throwIfAborted();
     let database: IDBDatabase | undefined;
-    let notUpgraded: unknown;
+    let upgrading: { readonly from: number; readonly transaction: IDBTransaction } | undefined;
     let blocked: ReturnType<typeof setTimeout> | undefined;
-    const opening = openDB(this.#name, databaseVersion, {
+    const opening = openDB(this.#name, version, {
       upgrade(old, from, _, transaction) {
         clearTimeout(blocked);
         transaction.done.catch(() => undefined);
-        upgrade(unwrap(old), unwrap(transaction), from).catch((error: unknown) => {
-          notUpgraded = transaction.error ?? error;
-          // If the transaction had ended already, that is why the upgrade failed.
-          if (transaction.error === null) transaction.abort();
-        });
+        upgrading = { from, transaction: unwrap(transaction) };
+        // The database was deleted after it had refused its upgrade.
+        if (version < databaseVersion) transaction.abort();
+        else upgrade(unwrap(old), upgrading.transaction, from);
       },
       blocked: () => {
         blocked = setTimeout(() => controller.abort(new StorageFailure('failed', heldOpen)), blockedMs);
@@ -147,7 +150,8 @@ export class IdbStorage implements StoragePort {
         return database;
       },
       (error: unknown) => {
-        throw notUpgraded ?? error;
+        if (upgrading?.from) return this.#connect(controller, upgrading.from);
+        throw upgrading?.transaction.error ?? error;
       },
     );
     return abortable(opened, controller.signal).finally(() => clearTimeout(blocked));
@@ -225,6 +229,7 @@ export class IdbStorage implements StoragePort {
     this.#nextGroup = undefined;
     const hasKeys = batches.some(({ writes }) => writes.some(({ kind }) => kind === 'key'));
     try {
+      if (!hasLog(log.database)) await refuseBeforeUpgrade(log.database);
       await commit(log, batches, (transaction) => {
         this.#transaction = transaction;
         if (hasKeys) this.keyCommits += 1;

@@ -18,9 +18,10 @@ export const summaryOf = (name: string, key: string): Promise<Summary> =>
   withDatabase(name, async (database) => {
     const log = new Log(database, new Damage());
     const notes = readNotes(log, false);
-    const [{ history }] = await Promise.all([notes, log.open(notes)]);
+    const [{ history }] = await Promise.all([notes, log.open(notes, key)]);
     const row = await log.find(key);
-    const hasKeys = log.spans.length > 0 || [...log.tail.values()].some(({ kind }) => kind !== 'removed');
+    const hasRows = log.spans.length > 0 || [...log.tail.values()].some(({ kind }) => kind !== 'removed');
+    const hasKeys = hasRows || log.earlier !== undefined;
     return {
       isUnused: !hasKeys && log.damage.unsynced.length === 0 && isOfOneFounder(history),
       values: row && hasEntry(row) ? [...(preloadedEntryOf(row).preloaded?.values() ?? [])] : [],

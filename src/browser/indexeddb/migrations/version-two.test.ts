@@ -7,13 +7,13 @@ import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
 import { deleteDB, openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Store, Versions } from '../../api/api.ts';
-import { json } from '../../api/codec.ts';
-import type { StoragePort } from '../../api/ports.ts';
-import { openStore } from '../../store/open-store.ts';
-import { MemoryHub } from '../../testing/memory-transport.ts';
-import { IdbStorage } from './storage.ts';
-import { databaseVersion } from './version.ts';
+import type { Store, Versions } from '../../../api/api.ts';
+import { json } from '../../../api/codec.ts';
+import type { StoragePort } from '../../../api/ports.ts';
+import { openStore } from '../../../store/open-store.ts';
+import { MemoryHub } from '../../../testing/memory-transport.ts';
+import { IdbStorage } from '../storage.ts';
+import { databaseVersion } from '../version.ts';
 
 interface RecordedDatabase {
   readonly node: string;

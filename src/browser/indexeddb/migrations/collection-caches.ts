@@ -5,13 +5,13 @@
  *   buckets   [prefix, number] → { rows, checksum }, where `rows` is the JSON of a list of [id, texts, dots, context]
  */
 import { deleteDB, openDB } from 'idb';
-import { withTimeout } from '../../async/timeout.ts';
-import { checksumOf, utf8Of } from '../../core/basics/utf8.ts';
-import { dotName } from '../../core/ids.ts';
-import type { PagedState } from '../../core/message.ts';
-import type { Copies } from '../../runtime/host.ts';
-import { decodeToken } from '../../wire/token.ts';
-import { atOnce } from './at-once.ts';
+import { withTimeout } from '../../../async/timeout.ts';
+import { checksumOf, utf8Of } from '../../../core/basics/utf8.ts';
+import { dotName } from '../../../core/ids.ts';
+import type { PagedState } from '../../../core/message.ts';
+import type { Copies } from '../../../runtime/host.ts';
+import { decodeToken } from '../../../wire/token.ts';
+import { atOnce } from '../at-once.ts';
 
 /** In ms. A frozen tab that has the database open delays its deletion, which the browser then completes by itself. */
 const deletionMs = 1000;

@@ -1,11 +1,11 @@
 /** Faults while a store takes over the copies of 1.0.0. e2e/compatibility has profiles that 1.0.0 itself has written. */
 import { openDB } from 'idb';
 import { expect, test } from 'vitest';
-import { checksumOf } from '../../core/basics/utf8.ts';
-import { dotName } from '../../core/ids.ts';
-import { seenOf } from '../../core/version/seen.ts';
-import { encodeToken } from '../../wire/token.ts';
-import { copiesOf } from './copies.ts';
+import { checksumOf } from '../../../core/basics/utf8.ts';
+import { dotName } from '../../../core/ids.ts';
+import { seenOf } from '../../../core/version/seen.ts';
+import { encodeToken } from '../../../wire/token.ts';
+import { copiesOf } from './collection-caches.ts';
 import 'fake-indexeddb/auto';
 
 const dot = ['aaaaaaaaaa', 1] as const;
