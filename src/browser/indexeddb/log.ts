@@ -22,6 +22,8 @@ export interface Earlier {
   remove(transaction: IDBTransaction, keys: readonly string[]): void;
   /** Gets the last transaction of the compaction. */
   finish(transaction: IDBTransaction): void;
+  /** Whether the owner has committed that transaction since. These rows would then hide newer ones in the pages. */
+  isFinished(): Promise<boolean>;
 }
 
 /** The keys from `from` on, and before `to`. */
@@ -65,17 +67,18 @@ export class Log {
 
   /** `noted`: resolves when `damage` knows the database's notes. `only`: no other key will be read. */
   async open(noted: Promise<unknown>, only?: string): Promise<this> {
-    // In this order, a row that the owner moves meanwhile is found in one of its places.
-    if (hasEarlier(this.database)) this.earlier = await noted.then(() => readEarlier(this.database, this.damage, only));
-    this.#apply(this.earlier?.rows ?? []);
-    for (let tries = 1; hasLog(this.database); tries++) {
+    const { database, damage } = this;
+    for (let tries = 1; tries <= triesMax; tries++) {
+      // In this order, a row that the owner moves meanwhile is found in one of its places.
+      if (hasEarlier(database)) this.earlier = await noted.then(() => readEarlier(database, damage, only));
       const [{ keys, records }] = await Promise.all([this.#readLog(), noted]);
       const all = await Promise.all(keys.map((key, at) => this.#rowsOf(key, records[at])));
-      if (all.includes(undefined) && tries < triesMax) continue;
-      for (const [at, key] of keys.entries()) this.appended(key, all[at] ?? gone());
-      break;
+      if (all.includes(undefined) || (await this.earlier?.isFinished())) continue;
+      this.#apply(this.earlier?.rows ?? []);
+      for (const [at, key] of keys.entries()) this.appended(key, all[at] ?? []);
+      return this;
     }
-    return this;
+    return gone();
   }
 
   nextNumber(): number {
@@ -93,6 +96,7 @@ export class Log {
   }
 
   async #readLog(): Promise<{ keys: IDBValidKey[]; records: unknown[] }> {
+    if (!hasLog(this.database)) return { keys: [], records: [] };
     const numbers = IDBKeyRange.upperBound(numberMax);
     const [own, spared, all] = await readAtOnce(this.database, ['entries', 'spares'], (transaction) => [
       ...askForKeys(transaction),

@@ -68,8 +68,11 @@ export async function readEarlier(database: IDBDatabase, damage: Damage, only?: 
       else records.clear();
       for (const [key] of copies) transaction.objectStore('notes').delete(key);
     },
+    isFinished: async () => first.length > 0 && isMoved(await readPage(database, store, undefined, 1)),
   };
 }
+
+const isMoved = ([first]: readonly Stored[]): boolean => first === undefined || first[0] === allMoved;
 
 /** The pages are in the order of IndexedDB, in which arrays follow all texts. */
 async function rowsOf(pages: AsyncIterable<Stored[]> | Promise<Stored[]>[]): Promise<{ rows: Row[]; damaged: Stored[] }> {

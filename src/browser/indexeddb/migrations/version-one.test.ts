@@ -163,21 +163,19 @@ test('[STO-4] a context of 0.1.0 is valid, and covers all that was stored of the
   }
 });
 
-test('[STO-4] an upgrade that is broken off leaves version 1 as it was, and is repeated', async () => {
-  const put = IDBObjectStore.prototype.put;
-  let puts = 0;
-  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (this: IDBObjectStore, ...args) {
-    if (++puts === 4) throw new DOMException('', 'QuotaExceededError');
-    return put.apply(this, args);
+test('[STO-4] [STO-30] if the disk refuses the upgrade, version 1 opens as it is, and the upgrade is repeated', async () => {
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (this: IDBObjectStore) {
+    this.transaction.abort();
+    return new IDBRequest();
   });
-  await expect(new IdbStorage(nameOf(first)).open(ignore)).rejects.toMatchObject({ kind: 'full' });
+  const asItIs = await opened(first);
   vi.restoreAllMocks();
-  const after = await readDatabases(nameOf(first));
-  expect(after).toEqual([{ ...first, node: '' }]);
-  expect((await opened(first)).entries).toHaveLength(recordsOf(first, 'clocks').length);
+  expect(await readDatabases(nameOf(first))).toEqual([{ ...first, node: '' }]);
+  expect(asItIs.entries).toHaveLength(recordsOf(first, 'clocks').length);
+  expect(await opened(first)).toEqual(asItIs);
 });
 
-test('[STO-4] damaged records of version 1 stop no upgrade, and are kept', async () => {
+test('[STO-4] [STO-14] damaged records of version 1 are left out, and count as unsynced', async () => {
   const damaged: [string, unknown][] = [
     ['no object', 7],
     ['no clocks', { owners: [] }],
@@ -189,9 +187,8 @@ test('[STO-4] damaged records of version 1 stop no upgrade, and are kept', async
   const storage = new IdbStorage(`${prefix}damaged/${first.node}`);
   const { entries } = await storage.open(ignore);
   await storage.close();
-  const isSound = ([, entry]: readonly [string, unknown]): boolean => soundEntry(entry) !== undefined;
-  expect(entries.filter(isSound)).toEqual((await opened(first)).entries);
-  expect(entries.filter((entry) => !isSound(entry)).map(([key]) => key)).toEqual(damaged.map(([key]) => key).sort());
+  expect(entries).toEqual((await opened(first)).entries);
+  expect(storage.damage.unsynced.sort()).toEqual(damaged.map(([key]) => key).sort());
 });
 
 test('[STO-4] a database of a newer build is left alone: opening says to reload the page', async () => {
