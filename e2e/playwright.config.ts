@@ -32,9 +32,9 @@ function projectsOf(tier: Tier) {
 
 const withSqlite = {
   name: 'all-tabs-sqlite',
-  testMatch: ['**/e2e/faults/{disks,power-cut,processes}.spec.ts', '**/e2e/store/crash.spec.ts'],
-  // These only slow a tab down.
-  grepInvert: /stands still|\[MEM-4\]/,
+  testMatch: ['**/e2e/faults/{disks,power-cut,processes}.spec.ts', '**/e2e/store/crash.spec.ts', '**/e2e/compatibility/migration.spec.ts'],
+  // These only slow a tab down, or use no profile of Chromium on a disk.
+  grepInvert: /stands still|\[MEM-4\]|\[ID-(9|11)\].*1\.8\.0|in Firefox/,
   workers: 1,
   use: { ...still, launchOptions: { ...lightLaunchOptions, args: [...lightLaunchOptions.args, inSqlite] } },
 };

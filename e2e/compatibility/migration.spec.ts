@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { databaseVersion } from '../../src/browser/indexeddb/version.ts';
+import { earlierRecordsIn } from '../../tests/releases/databases.ts';
 import { type Build, lastRelease } from '../../tests/releases/deployment.ts';
 import { itemsIn, itemsOf, openList, setAll } from '../../tests/releases/list-page.ts';
 import { addressOf } from '../../tests/releases/served.ts';
@@ -153,17 +154,19 @@ test(`[STO-4] [STO-30] on a full disk, a list of ${lastRelease} shows, and takes
 
   await session.send('Storage.overrideQuotaForOrigin', { origin });
   await expect(() => setAll(page, edited)).toPass();
+  await expect.poll(() => page.evaluate(earlierRecordsIn)).toBe(0);
   await openList(page, addresses.this, room);
   expect(await itemsIn(page)()).toEqual({ ...items, ...edited });
   expect(await page.evaluate(() => tabring.view().alarms.map(({ code }) => code))).not.toContain('records-lost');
 });
 
-/** Runs in the page: reports each commit that may write, without waiting for it. */
-function reportCommits(): void {
+/** Runs in the page: reports the upgrade and each step of the migration, as their commits begin. */
+function reportSteps(): void {
   const { commit } = IDBTransaction.prototype;
   IDBTransaction.prototype.commit = function () {
+    const isStep = this.mode !== 'readonly' && this.objectStoreNames.contains('earlier entries');
     commit.call(this);
-    if (this.mode === 'readwrite' && this.db.name.includes('/pantry/')) console.log('commit');
+    if (isStep) console.log('step');
   };
 }
 
@@ -171,25 +174,26 @@ test(`[STO-4] a browser that is killed again and again while it migrates loses n
   addresses,
   startBrowser,
 }) => {
-  const items = itemsOf(4000);
+  const items = itemsOf(4500);
   {
     await using before = await startBrowser();
     await tabWith(before.context, addresses[lastRelease], items);
   }
-  for (const commits of [1, 2, 3]) {
+  for (let kills = 0; kills < 3; kills++) {
     const device = await startBrowser();
     const page = await device.context.newPage();
-    await page.addInitScript(reportCommits);
-    let seen = 0;
-    const reached = page.waitForEvent('console', (message) => message.text() === 'commit' && ++seen === commits);
+    await page.addInitScript(reportSteps);
+    const reached = page.waitForEvent('console', (message) => message.text() === 'step');
     openList(page, addresses.this, room).catch(() => undefined);
     await reached;
     await device.kill();
   }
   const page = await tabWith((await startBrowser()).context, addresses.this);
   expect(await itemsIn(page)()).toEqual(items);
-  await expect.poll(unsyncedIn(page)).toBe(4000);
-  expect(await versionsIn(page)()).toEqual([databaseVersion]);
+  await expect.poll(() => page.evaluate(earlierRecordsIn)).toBe(0);
+  await openList(page, addresses.this, room);
+  expect(await itemsIn(page)()).toEqual(items);
+  await expect.poll(unsyncedIn(page)).toBe(4500);
 });
 
 test(`[STO-4] in Firefox, a list and a long value of ${lastRelease} open whole, and take edits`, async ({
@@ -219,6 +223,7 @@ test(`[STO-4] in Firefox, a list and a long value of ${lastRelease} open whole, 
   const [first, second] = ['first'.repeat(1000), 'second'.repeat(1000)];
   await visit(lastRelease, items, first);
   expect(await visit('this', added, second)).toEqual({ items, values: [first] });
+  await expect.poll(() => call(earlierRecordsIn, 0)).toBe(0);
   const again = await visit('this', {}, '');
   expect({ ...again, values: again.values.toSorted() }).toEqual({
     items: { ...items, ...added },

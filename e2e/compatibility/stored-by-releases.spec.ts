@@ -1,6 +1,7 @@
 /** Everything that 1.3.0 to 1.8.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
 import { expect, type Page } from '@playwright/test';
 import type { TabRing } from '../../src/testing/playwright.ts';
+import { earlierRecordsIn } from '../../tests/releases/databases.ts';
 import { lastRelease } from '../../tests/releases/deployment.ts';
 import { restored } from '../../tests/releases/devices.ts';
 import { restoreFolder } from '../../tests/releases/family.ts';
@@ -93,12 +94,13 @@ for (const build of releases) {
         expect(await page.evaluate(() => tabring.view().self.id)).toBe(device.node);
         expect(await page.evaluate(() => library.openUserName().snapshot())).toBe(device === laptop ? names.user : '');
         await expectVersionedText(page, build);
+        await expect.poll(() => page.evaluate(earlierRecordsIn)).toBe(0);
         await page.evaluate(() => tabring.close());
       }
     }
   });
 
-  test(`[STO-41] a packed list of ${build} opens whole, also after an edit`, async ({ ring, deployment }) => {
+  test(`[STO-4] a packed list of ${build} opens whole, also after an edit`, async ({ ring, deployment }) => {
     await using server = await deployment.serve('this');
     const page = await restored(ring, server, recordedPackedList(build, server.url));
     const { room, length } = packedList;
@@ -106,6 +108,7 @@ for (const build of releases) {
     await openList(page, addressOf(server, 'this'), { room });
     expect(await itemsIn(page)()).toEqual(itemsOf(length));
     await setAll(page, edited);
+    await expect.poll(() => page.evaluate(earlierRecordsIn)).toBe(0);
     await openList(page, addressOf(server, 'this'), { room });
     expect(await itemsIn(page)()).toEqual({ ...itemsOf(length), ...edited });
   });

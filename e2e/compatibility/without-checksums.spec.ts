@@ -1,6 +1,6 @@
 /** A profile of 1.7.0, whose records have no checksums. */
 import { expect, type Page } from '@playwright/test';
-import { readDatabases } from '../../tests/releases/databases.ts';
+import { earlierRecordsIn } from '../../tests/releases/databases.ts';
 import { restored } from '../../tests/releases/devices.ts';
 import { clockAt } from '../../tests/releases/keeper-hosts.ts';
 import { itemsIn, itemsOf, openList, setAll, statusIn } from '../../tests/releases/list-page.ts';
@@ -22,14 +22,7 @@ const rewrite = (page: Page, turn: number) =>
     return counts;
   }, turn);
 
-/** Whether the list has packs, and each has a checksum. */
-const arePacksCheckedIn = (page: Page) => async () => {
-  const meta = (await page.evaluate(readDatabases, '')).flatMap(({ stores }) => stores.meta ?? []);
-  const packs = meta.filter(([key]) => key[0] === 'pack');
-  return packs.length > 0 && packs.every(([, pack]) => 'checksum' in Object(pack));
-};
-
-test('[STO-43] records without checksums are rewritten, and raise no alarm', async ({ ring, deployment }) => {
+test('[STO-43] records without checksums are migrated, and raise no alarm', async ({ ring, deployment }) => {
   await using server = await deployment.serve('this');
   const profile = recordedPackedList('tabring-1.7.0', server.url);
   const page = await restored(ring, server, profile);
@@ -44,7 +37,7 @@ test('[STO-43] records without checksums are rewritten, and raise no alarm', asy
     await setAll(page, edited);
     Object.assign(items, edited);
     expect(await rewrite(page, turn)).toEqual([turn + 2, turn + 2]);
-    await expect.poll(arePacksCheckedIn(page)).toBe(true);
+    await expect.poll(() => page.evaluate(earlierRecordsIn)).toBe(0);
     expect(await page.evaluate(() => tabring.view().alarms)).toEqual([]);
     await page.evaluate(() => tabring.close());
   }

@@ -135,7 +135,7 @@ test('[STO-2] [VER-3] the database of a tab is closed under it, five times', ({ 
     }
   }));
 
-test('[AE-1] [VER-3] rot: a reloaded tab finds every second value gone from its disk', ({ cluster }) =>
+test('[AE-1] [VER-3] rot: a reloaded tab finds every second record of its disk damaged', ({ cluster }) =>
   survive(cluster, { scripts: [breakableDisks] }, async ({ tabs, carts }) => {
     // After all carts were edited, the tab holds some of them, and so has something to lose.
     await carts.progress(carts.keys.length);

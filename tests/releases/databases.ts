@@ -1,5 +1,5 @@
 /**
- * Whole databases as plain data, to be kept as text. Both functions run in a page, or over any `indexedDB`: each is
+ * Whole databases as plain data, to be kept as text. The functions run in a page, or over any `indexedDB`: each is
  * sent as text, and uses nothing from outside itself.
  */
 import type { RecordedNode } from './recording.ts';
@@ -64,4 +64,18 @@ export async function writeDatabases([prefix, nodes]: readonly [string, readonly
       request.addEventListener('error', () => reject(request.error));
     });
   }
+}
+
+/** The records of earlier builds that the opened databases have yet to migrate. */
+export async function earlierRecordsIn(): Promise<number> {
+  const result = <T>(request: IDBRequest<T>): Promise<T> =>
+    new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+  const store = 'earlier entries';
+  let count = 0;
+  for (const { name = '' } of await indexedDB.databases()) {
+    const database = await result(indexedDB.open(name));
+    if (database.objectStoreNames.contains(store)) count += await result(database.transaction(store).objectStore(store).count());
+    database.close();
+  }
+  return count;
 }

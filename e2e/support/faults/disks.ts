@@ -8,7 +8,7 @@ declare global {
     refuse(refuses: boolean): void;
     /** Keeps each open database busy with one transaction, so that all others wait; or ends that. */
     stall(stalls: boolean): void;
-    /** Removes the values of every second key from the disk, and leaves their metadata. Returns how many. */
+    /** Changes a byte in every second record of rows, and removes every second long value. Returns how many. */
     rot(): Promise<number>;
     /** Write transactions that were made to fail. */
     failed: number;
@@ -32,12 +32,12 @@ export function breakableDisks(): void {
   const openings = new WeakSet<IDBTransaction>();
   const { put } = IDBObjectStore.prototype;
   IDBObjectStore.prototype.put = function (value, key) {
-    if (this.name === 'meta' && key === 'storeId') openings.add(this.transaction);
+    if (this.name === 'notes' && key === 'storeId') openings.add(this.transaction);
     return put.call(this, value, key);
   };
   const { commit } = IDBTransaction.prototype;
   IDBTransaction.prototype.commit = function () {
-    const isWrite = this.mode === 'readwrite' && this.objectStoreNames.contains('meta') && !openings.has(this);
+    const isWrite = this.mode === 'readwrite' && this.db.objectStoreNames.contains('notes') && !openings.has(this);
     if (!refusing || !isWrite) return commit.call(this);
     disks.failed++;
     this.abort();
@@ -64,7 +64,7 @@ export function breakableDisks(): void {
       };
       for (const database of open) {
         try {
-          keepBusy(database.transaction([...database.objectStoreNames], 'readwrite').objectStore('meta'));
+          keepBusy(database.transaction([...database.objectStoreNames], 'readwrite').objectStore('notes'));
         } catch {
           // The store has closed this connection.
         }
@@ -74,19 +74,19 @@ export function breakableDisks(): void {
       let taken = 0;
       for (const database of open) {
         const transaction = database.transaction(['entries', 'values'], 'readwrite');
-        const large = transaction.objectStore('values');
-        const cursor = transaction.objectStore('entries').openCursor();
-        let at = 0;
-        cursor.addEventListener('success', () => {
-          const record = cursor.result;
-          if (record === null) return;
-          if (at++ % 2 === 0) {
-            const { values, ...entry } = record.value;
-            record.update(entry);
-            large.delete(IDBKeyRange.bound([record.key], [record.key, []]));
+        const forEverySecond = (store: string, damage: (record: IDBCursorWithValue) => void): void => {
+          const cursor = transaction.objectStore(store).openCursor();
+          cursor.addEventListener('success', () => {
+            if (cursor.result === null) return;
+            damage(cursor.result);
             taken++;
-          }
-          record.continue();
+            cursor.result.advance(2);
+          });
+        };
+        forEverySecond('values', (record) => record.delete());
+        forEverySecond('entries', (record) => {
+          const bytes: Uint8Array = record.value;
+          record.update(bytes.map((byte, at) => (at === bytes.length >> 1 ? ~byte : byte)));
         });
         await done(transaction);
       }
