@@ -77,20 +77,25 @@ test(`[STO-4] [ID-11] a new tab shows what a frozen tab of ${lastRelease} has, w
   const phone = await ring.newContext();
   const [before, ofNew, later] = [itemsOf(600, 'before '), itemsOf(3, 'new '), itemsOf(3, 'later ')];
   const old = await tabWith(phone, addresses[lastRelease], before);
-  const oldTab = await ring.adopt(old);
-  await ring.freeze(oldTab, { silent: true });
+  // The fixture's `freeze` takes only tabs of this build.
+  const session = await phone.newCDPSession(old);
+  await session.send('Debugger.enable');
+  const paused = new Promise((resolve) => session.once('Debugger.paused', resolve));
+  const resumed = session.send('Runtime.evaluate', { expression: 'debugger' });
+  await paused;
 
   const fresh = await tabWith(phone, addresses.this, ofNew);
   await expect.poll(itemsIn(fresh)).toEqual({ ...before, ...ofNew });
   expect(await versionsIn(fresh)()).toEqual([4, databaseVersion]);
   await fresh.close();
 
-  await ring.resume(oldTab);
+  await session.send('Debugger.resume');
+  await resumed;
   await setAll(old, later);
   await old.evaluate(() => todoList.delete('before 1'));
   await openList(old, addresses.this, room);
   const { 'before 1': _, ...left } = before;
-  await expect.poll(itemsIn(old), { timeout: 60_000 }).toEqual({ ...left, ...ofNew, ...later });
+  await expect.poll(itemsIn(old)).toEqual({ ...left, ...ofNew, ...later });
 });
 
 test(`[STO-4] [ID-2] [ID-9] closed tabs of ${lastRelease} hold up an erasure, and an heir takes them over`, async ({
@@ -112,7 +117,8 @@ test(`[STO-4] [ID-2] [ID-9] closed tabs of ${lastRelease} hold up an erasure, an
   expect(await versionsIn(page)()).toEqual([4, 4]);
 
   await openList(page, addresses.this, room);
-  await expect.poll(versionsIn(page), { timeout: 90_000 }).toEqual([databaseVersion]);
+  await page.evaluate(() => tabring.configure({ heirAfterMs: 1000 }));
+  await expect.poll(versionsIn(page)).toEqual([databaseVersion]);
   await openList(page, addresses.this, room);
   expect(await itemsIn(page)()).toEqual({ ...ofFirst, ...ofSecond });
   await expect.poll(unsyncedIn(page)).toBe(6);
@@ -149,7 +155,7 @@ test(`[STO-4] [STO-30] on a full disk, a list of ${lastRelease} shows, and takes
     await openList(page, addresses.this, room);
     await expect.poll(itemsIn(page), visit).toEqual(items);
     await expect.poll(unsyncedIn(page), visit).toBe(700);
-    await expect(page.evaluate(() => tabring.put('theme', 'dark'))).rejects.toThrow(/full/);
+    await expect(page.evaluate(() => tabring.put('theme', 'dark'))).rejects.toThrow(/no space left/);
   }
 
   await session.send('Storage.overrideQuotaForOrigin', { origin });
