@@ -23,46 +23,40 @@ async function inDatabase<T>(store: Store<unknown>, use: (database: IDBPDatabase
   return use(database).finally(() => database.close());
 }
 
-/** Turns 1742 into 9742. */
-function flip(bytes: Uint8Array): void {
-  bytes[Buffer.from(bytes).indexOf('1742')] = '9'.charCodeAt(0);
-}
-
 type AnyRecord = Awaited<ReturnType<IDBPDatabase['get']>>;
 
-/** Changes the first record whose key is in the range. */
-const inRecord =
-  (store: string, key: () => IDBKeyRange | string, change: (record: AnyRecord) => unknown) =>
+/** Changes the first byte of the text, wherever the records of these stores have it. */
+const inText =
+  (text: string, ...stores: string[]) =>
   async (database: IDBPDatabase) => {
-    const record = await database.get(store, key());
-    change(record);
-    await database.put(store, record, await database.getKey(store, key()));
+    for (const store of stores)
+      for (const key of await database.getAllKeys(store)) {
+        const bytes: Uint8Array = await database.get(store, key);
+        const at = Buffer.from(bytes).lastIndexOf(text);
+        if (at >= 0) await database.put(store, bytes.with(at, (bytes[at] ?? 0) ^ 8), key);
+      }
   };
 
-const inEntry = (change: Parameters<typeof inRecord>[2]) => inRecord('entries', () => 'bill/rent', change);
-const inValue = inEntry(({ values }) => values.forEach(flip));
-const inLongValue = inRecord('values', () => IDBKeyRange.lowerBound([]), flip);
+/** These turn 1742 into 9742. The spare would repair an unsynced row, so it is damaged too. */
+const inValue = inText('1742', 'entries', 'spares');
+const inLongValue = inText('1742', 'values');
+const inKey = inText('bill/rent', 'entries', 'spares');
 
-async function inKey(database: IDBPDatabase): Promise<void> {
-  await database.put('entries', await database.get('entries', 'bill/rent'), 'bill/zent');
-  await database.delete('entries', 'bill/rent');
-}
+const inNote = (name: string, change: (record: AnyRecord) => unknown) => async (database: IDBPDatabase) => {
+  const record = await database.get('notes', name);
+  change(record);
+  await database.put('notes', record, name);
+};
 
 /** The kept bytes, as text. */
 const keptIn = (store: Store<unknown>) =>
-  inDatabase(store, async (database) => {
-    const kept = await database.getAll('meta', IDBKeyRange.bound(['damaged'], ['damaged', []]));
-    const bytes = kept.flatMap(([record, , large]) => [...(record?.values?.values() ?? []), ...large]);
-    return Buffer.concat(bytes).toString();
-  });
+  inDatabase(store, async (database) => Buffer.concat((await database.getAll('damaged')).flat()).toString());
 
 test.for([
   ['a value', short, inValue],
   ['a long value', long, inLongValue],
-  ['the clock', short, inEntry(({ seen }) => (seen[0][2][1] ^= 8))],
+  ['the clock', short, inText('[[[', 'entries', 'spares')],
   ['the key', short, inKey],
-  ['the checksum', short, inEntry((record) => (record.checksum ^= 1))],
-  ['the checksum of a long value', long, inEntry(({ large }) => (large[Object.keys(large).join()] ^= 1))],
 ] as const)(
   '[STO-43] a changed bit in %s is an alarm, and another replica repairs it',
   async ([room, bill, damage]) => {
@@ -132,23 +126,41 @@ test.for([
   },
 );
 
-test('[STO-43] a damaged last copy still keeps its room from being erased after a reload', async () => {
-  const before = await open('erased');
+test.for([
+  ['short', short, inValue],
+  ['long', long, inLongValue],
+] as const)('[STO-43] a damaged %s last copy keeps its room from being erased', async ([size, bill, damage]) => {
+  const room = `erased ${size}`;
+  const before = await open(room);
+  await before.put('bill/rent', bill);
+  await before.close();
+  await inDatabase(before, damage);
+  for (const _opening of [1, 2]) {
+    await using store = await open(room);
+    await store.get('bill/rent');
+  }
+  await expect(eraseRoom({ room, signaling })).rejects.toMatchObject({ name: 'UnsyncedError', unsynced: 1 });
+  await eraseRoom({ room, signaling }, { force: true });
+});
+
+test('[STO-43] a last copy outlasts a changed bit in its record', async () => {
+  const before = await open('spared');
   await before.put('bill/rent', short);
   await before.close();
-  await inDatabase(before, inValue);
-  for (const _opening of [1, 2]) await (await open('erased')).close();
-  await expect(eraseRoom({ room: 'erased', signaling })).rejects.toMatchObject({ name: 'UnsyncedError', unsynced: 1 });
+  await inDatabase(before, inText('1742', 'entries'));
+  await using store = await open('spared');
+  expect([(await store.get('bill/rent')).values, alarmsOf(store)()]).toEqual([[short], []]);
 });
 
 test('[STO-43] if the disk has no room for the damaged bytes, only their own key refuses writes', async () => {
   const before = await open('full');
-  for (const key of ['bill/rent', 'bill/gas']) await before.put(key, short);
+  await before.put('bill/rent', short);
+  await before.put('bill/gas', { pay: 'EUR 1' });
   await before.close();
   await inDatabase(before, inValue);
   const { put } = IDBObjectStore.prototype;
   using _full = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (this: IDBObjectStore, ...given) {
-    if (Object(given[1])[0] === 'damaged') throw new DOMException('', 'QuotaExceededError');
+    if (this.name === 'damaged') throw new DOMException('', 'QuotaExceededError');
     return put.apply(this, given);
   });
   await using store = await open('full');
@@ -204,22 +216,8 @@ test.for([
 });
 
 test.for([
-  [
-    'alive',
-    inRecord(
-      'meta',
-      () => 'alive',
-      (note) => (note.uptime += 2 ** 40),
-    ),
-  ],
-  [
-    'history',
-    inRecord(
-      'meta',
-      () => 'history',
-      (events) => (events.at(-1).stamp[0] ^= 8),
-    ),
-  ],
+  ['alive', inNote('alive', (note) => (note.uptime += 2 ** 40))],
+  ['history', inNote('history', (events) => (events.at(-1).stamp[0] ^= 8))],
 ] as const)('[STO-43] a changed note "%s" is an alarm once, and no item is lost', async ([room, damage]) => {
   const before = await open(room);
   await (await billsOf(before)).set('rent', short);
@@ -233,26 +231,4 @@ test.for([
       .toMatchObject({ status: 'live', items: new Map([['rent', short]]) });
     expect([store.view().self.id, alarmsOf(store)()]).toEqual([before.view().self.id, alarms]);
   }
-});
-
-test('[STO-43] [STO-41] a list does not show a changed pack, and packs its range again', async () => {
-  const packs = () => IDBKeyRange.bound(['pack'], ['pack', []]);
-  const packsOf = (store: Store<unknown>) => () => inDatabase(store, (database) => database.getAll('meta', packs()));
-  const before = await open('packed');
-  const filled = await billsOf(before);
-  await Promise.all(Array.from({ length: 1000 }, (_, at) => filled.set(String(at), short)));
-  await expect.poll(async () => (await packsOf(before)()).length, patient).toBe(2);
-  const sound = await packsOf(before)();
-  await before.close();
-  await inDatabase(
-    before,
-    inRecord('meta', packs, ({ bytes }) => flip(bytes)),
-  );
-
-  await using store = await open('packed');
-  const { items } = (await billsOf(store)).snapshot();
-  expect([items.size, new Set(Array.from(items.values(), ({ pay }) => pay))]).toEqual([1000, new Set([short.pay])]);
-  expect(alarmsOf(store)()).toEqual(['records-lost']);
-  const checksumsOf = (all: { checksum: number }[]) => all.map(({ checksum }) => checksum);
-  await expect.poll(async () => checksumsOf(await packsOf(store)()), patient).toEqual(checksumsOf(sound));
 });

@@ -121,7 +121,7 @@ test('[ID-12] beside a blocked database, a tab opens, writes and says so, and ge
   // A tab that waited for the whole copy would give up later.
   let blockedUntil = performance.now() + 9000;
   const block = async (): Promise<void> => {
-    const { store } = database.transaction('meta', 'readwrite');
+    const { store } = database.transaction('notes', 'readwrite');
     while (performance.now() < blockedUntil) await store.get('');
     database.close();
   };

@@ -73,10 +73,13 @@ test('[SIG-4] a tab with its own storage shows the signaling server the same tok
   expect(edges.tokens[1]).toBe(edges.tokens[0]);
 });
 
-const fillDisk = () =>
-  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+function fillDisk(): { mockRestore(): void } {
+  const refuse = (): never => {
     throw new DOMException('', 'QuotaExceededError');
-  });
+  };
+  const spies = (['put', 'add'] as const).map((method) => vi.spyOn(IDBObjectStore.prototype, method).mockImplementation(refuse));
+  return { mockRestore: () => spies.forEach((spy) => void spy.mockRestore()) };
+}
 
 test('[STO-30] on a full disk, a node shows its data, and refuses writes until there is space', async () => {
   const { options } = await closedIn('full');

@@ -69,14 +69,12 @@ test('[STO-7] a collection opens without a read for each small item', async () =
   const first = await open({ room: 'preloaded' });
   await fill(first, 20);
   await (await openCollection(first, 'todo/')).set('large', { text: 'x'.repeat(1000) });
-  await first.put('plain', Uint8Array.of(1));
   await first.close();
   const get = vi.spyOn(IDBObjectStore.prototype, 'get');
   const again = await open({ room: 'preloaded' });
   expect(await idsAtOpening(again)).toHaveLength(21);
-  await again.get('plain');
-  const keys = get.mock.calls.map(([key]) => key).filter((key) => /^(todo\/\w+|plain)$/.test(String(key)));
-  expect(new Set(keys)).toEqual(new Set(['todo/large', 'plain']));
+  const keys = get.mock.calls.flatMap(([key]) => (Array.isArray(key) ? key[0] : []));
+  expect(new Set(keys)).toEqual(new Set(['todo/large']));
 });
 
 test('[COLL-3] [COLL-12] a long import begins with few puts, and closing the store saves all of it', async () => {

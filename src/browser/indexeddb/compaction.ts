@@ -5,7 +5,6 @@
  * The invariant: the log stays until the pages have all its rows. Applying it to newer pages gives the same rows, so a tab may end after
  * any step. The next compaction does not write those pages again.
  */
-import { equalBytes } from '@noble/ciphers/utils.js';
 import { placeIn } from '../../core/basics/sorted.ts';
 import { gone, type Log, merge } from './log.ts';
 import { placeOf, type Span, spansOf } from './pages.ts';
@@ -113,9 +112,9 @@ async function step(log: Log, shares: readonly Share[], finish?: (transaction: I
 async function changeOf(log: Log, { span, rows: newer }: Share): Promise<Share[]> {
   const older = span ? ((await log.rowsIn([span])) ?? gone()) : [];
   const rows = merge(newer, older).filter(hasEntry);
-  const isSame = (row: Row, at: number): boolean => {
-    const before = older[at];
-    return row === before || (before !== undefined && equalBytes(row.bytes, before.bytes));
+  const isSame = ({ bytes }: Row, at: number): boolean => {
+    const before = older[at]?.bytes;
+    return bytes === before || (bytes.length === before?.length && bytes.every((byte, place) => byte === before[place]));
   };
   const isUnchanged = rows.length === older.length && rows.every(isSame) && !(span && isDamaged(log, span));
   return isUnchanged ? [] : [{ span, rows }];

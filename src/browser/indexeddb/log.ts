@@ -7,24 +7,12 @@
  */
 import { placeIn } from '../../core/basics/sorted.ts';
 import type { Damage } from './damage.ts';
-import { hasEarlier, readEarlier } from './migrations/earlier-records.ts';
+import { type Earlier, hasEarlier, readEarlier } from './migrations/earlier-records.ts';
 import { placeOf, type Span, spansOf } from './pages.ts';
 import { readAtOnce, readRecords, SharedReads } from './reading.ts';
 import { bytesIn, intactRows, salvage } from './records.ts';
 import { byKey, over, type Row } from './rows.ts';
 import { hasLog, isPageKey, nameOf, type PageKey } from './schema.ts';
-
-/** The records of an earlier build. Their rows lie below those of the log, and compaction moves them into pages ([STO-4]). */
-export interface Earlier {
-  readonly rows: readonly Row[];
-  /** The object stores that `remove` and `finish` change. */
-  readonly stores: readonly string[];
-  remove(transaction: IDBTransaction, keys: readonly string[]): void;
-  /** Gets the last transaction of the compaction. */
-  finish(transaction: IDBTransaction): void;
-  /** Whether the owner has committed that transaction since. These rows would then hide newer ones in the pages. */
-  isFinished(): Promise<boolean>;
-}
 
 /** The keys from `from` on, and before `to`. */
 export interface Range {

@@ -44,13 +44,13 @@ export const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer
 
 export const hasEntry = ({ kind }: Row): boolean => kind === 'live' || kind === 'deleted';
 
-/** Without an entry, the row removes its key. `valueOf` is undefined for a value that an earlier row has. */
-export function rowOf(key: string, entry: Entry | undefined, valueOf: (dot: Dot) => StoredValue | undefined): Row {
+/** Without an entry, the row removes its key. `storedOf` is undefined for a value that an earlier row has. */
+export function rowOf(key: string, entry: Entry | undefined, storedOf: (dot: Dot) => StoredValue | undefined): Row {
   if (entry === undefined) return encode({ key, kind: 'removed', serial: -1, keeps: false });
   const short: Uint8Array[] = [];
   let keeps = false;
   const live = entry.live.map(({ dot, size, time }): Text[1][number] => {
-    const value = valueOf(dot);
+    const value = storedOf(dot);
     keeps ||= value === undefined && size > 0;
     if (!ArrayBuffer.isView(value)) return [dot, size, time, value ?? null];
     short.push(value);

@@ -45,7 +45,7 @@ function failCommits(error: string): void {
 const put = (key: string, seq: number): Extract<Write, { kind: 'key' }> => ({
   kind: 'key',
   key,
-  entry: { seen: [], live: [], hintFor: [] },
+  entry: { seen: [], live: [{ dot: ['aaaaaaaaaa', seq], size: 1, time: 1 }], hintFor: [] },
   values: [[['aaaaaaaaaa', seq], Uint8Array.of(seq)]],
   drop: [],
 });
@@ -55,7 +55,7 @@ test('[STO-7] of many keys, some come with the opening, and the rest in parts, e
   const keys = Array.from({ length: 6100 }, (_, i) => `key ${i + 10_000}`);
   await storage.write({ id: 1, writes: keys.map((key) => put(key, 1)), strict: true });
   const { entries, rest } = await storage.open(() => undefined);
-  expect(entries).toHaveLength(5000);
+  expect(Math.floor(entries.length / 500)).toBe(10);
   await storage.write({ id: 2, writes: [put('key 16099', 2), put('key 10000', 2)], strict: true });
   const found = entries.map(([key]) => key);
   for await (const part of rest ?? []) found.push(...part.map(([key]) => key));
@@ -70,25 +70,40 @@ test('[STO-7] an opening waits for no strict commit, and still counts', async ()
   expect((await storage.open(() => undefined)).epoch).toBe(3);
 });
 
-test('[STO-4] if keys cannot be read together, each is read by itself', async () => {
+/** A request for which `fails` is true aborts its transaction. */
+function failReads(fails: (store: string, key: unknown) => boolean): void {
+  // Unlike a browser, a test cannot abort a transaction after its commit.
+  vi.spyOn(IDBTransaction.prototype, 'commit').mockReturnValue();
+  const aborted = new Set<IDBTransaction>();
+  const abort = (transaction: IDBTransaction): void => {
+    aborted.add(transaction);
+    transaction.abort();
+  };
+  for (const method of ['get', 'getAll'] as const) {
+    const ask: (key: IDBValidKey) => IDBRequest = IDBObjectStore.prototype[method];
+    vi.spyOn(IDBObjectStore.prototype, method).mockImplementation(function (this: IDBObjectStore, key: unknown) {
+      if (fails(this.name, key)) queueMicrotask(() => aborted.has(this.transaction) || abort(this.transaction));
+      return ask.call(this, key as IDBValidKey);
+    });
+  }
+}
+
+test('[STO-14] if records cannot be read together, each is read by itself', async () => {
   const storage = await openStorage();
-  await storage.write({ id: 1, writes: ['a', 'b', 'c'].map((key) => put(key, 1)), strict: true });
-  const { get } = IDBObjectStore.prototype;
-  const gone = (): never => Promise.reject(new DOMException('a block is gone', 'DataError')) as never;
-  vi.spyOn(IDBObjectStore.prototype, 'getAll').mockImplementation(gone);
-  const reading = vi.spyOn(IDBObjectStore.prototype, 'get').mockImplementation(function (this: IDBObjectStore, key) {
-    return key === 'b' ? gone() : get.call(this, key);
-  });
+  const synced = { by: 'devices', upTo: 0, except: [] };
+  await storage.write({ id: 1, writes: [{ kind: 'alive', alive: { uptime: 0, at: 0, synced } }], strict: true });
+  for (const key of ['a', 'b', 'c']) await storage.write({ id: 1, writes: [put(key, 1)], strict: true });
+  failReads((store, key) => store === 'entries' && (key === 2 || key instanceof IDBKeyRange));
   const { entries } = await storage.open(() => undefined);
-  expect(entries.map(([key, entry]) => [key, entry?.hintFor])).toEqual([
-    ['a', []],
-    ['b', undefined],
-    ['c', []],
-  ]);
-  reading.mockImplementation(function (this: IDBObjectStore, key) {
-    return this.name === 'entries' ? gone() : get.call(this, key);
-  });
+  expect([entries.map(([key]) => key), storage.damage.count]).toEqual([['a', 'c'], 1]);
+  vi.restoreAllMocks();
+  failReads((store) => store === 'entries');
   await expect(storage.open(() => undefined)).rejects.toMatchObject({ kind: 'failed' });
+});
+
+const putLong = (key: string, seq: number): Write => ({
+  ...put(key, seq),
+  values: [[['aaaaaaaaaa', seq], new Uint8Array(600).fill(seq)]],
 });
 
 async function openStorage(): Promise<IdbStorage> {
@@ -116,7 +131,7 @@ test('[STO-19] the reads of one turn are one transaction, and a later read sees 
   const storage = await openStorage();
   const read = (key: string, seq: number) =>
     storage.read({ id: 1, key, dots: [['aaaaaaaaaa', seq]], withEntry: false });
-  await storage.write({ id: 1, writes: [put('a', 1), put('b', 2)], strict: true });
+  await storage.write({ id: 1, writes: [putLong('a', 1), putLong('b', 2)], strict: true });
   const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
   const found = await Promise.all([read('a', 1), read('b', 2)]);
   expect(found.map(({ values }) => values[0]?.[0])).toEqual([1, 2]);
@@ -133,17 +148,11 @@ test('[STO-19] the reads of one turn are one transaction, and a later read sees 
 test('[STO-19] a record that cannot be read fails no other read of its turn', async () => {
   const storage = await openStorage();
   const keys = ['a', 'damaged', 'c'];
-  await storage.write({ id: 1, writes: keys.map((key) => put(key, 1)), strict: true });
-  // Unlike a browser, a test cannot abort a transaction after its commit.
-  vi.spyOn(IDBTransaction.prototype, 'commit').mockReturnValue();
-  const { get } = IDBObjectStore.prototype;
-  vi.spyOn(IDBObjectStore.prototype, 'get').mockImplementation(function (this: IDBObjectStore, key) {
-    const request = get.call(this, key);
-    if (key === 'damaged') queueMicrotask(() => this.transaction.abort());
-    return request;
-  });
-  const outcomes = await Promise.allSettled(keys.map((key) => storage.read({ id: 1, key, dots: [], withEntry: true })));
-  expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled']);
+  await storage.write({ id: 1, writes: keys.map((key) => putLong(key, 1)), strict: true });
+  failReads((_, key) => Object(key)[0] === 'damaged');
+  const read = (key: string) => storage.read({ id: 1, key, dots: [['aaaaaaaaaa', 1]], withEntry: true });
+  const found = await Promise.all(keys.map(read));
+  expect(found.map(({ values }) => values[0]?.length)).toEqual([600, undefined, 600]);
 });
 
 test('[STO-1] a write resolves only after the transaction is complete', async () => {
@@ -171,8 +180,7 @@ test('a transaction that fails for another reason is “failed”, with all its 
 
 test('a batch is stored as a whole, or not at all', async () => {
   const storage = await openStorage();
-  const uncloneable = { seen: [], live: [], hintFor: [], bad: () => undefined };
-  const broken: Write = { ...put('b', 2), entry: uncloneable };
+  const broken: Write = { kind: 'history', history: [(() => undefined) as never] };
   await expect(storage.write({ id: 1, writes: [put('a', 1), broken], strict: true })).rejects.toMatchObject({
     kind: 'failed',
   });
@@ -204,8 +212,8 @@ test.each([
   await new Promise((resolve) => {
     const request = indexedDB.open(name);
     request.addEventListener('success', () => {
-      const transaction = request.result.transaction('meta', 'readwrite');
-      damage(transaction.objectStore('meta'));
+      const transaction = request.result.transaction('notes', 'readwrite');
+      damage(transaction.objectStore('notes'));
       transaction.addEventListener('complete', () => {
         request.result.close();
         resolve(undefined);

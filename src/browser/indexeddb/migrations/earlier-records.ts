@@ -13,7 +13,6 @@ import { dotName } from '../../../core/ids.ts';
 import { isKey, soundEntry } from '../../../wire/stored.ts';
 import { checksumOf, isIntact } from '../checksums.ts';
 import type { Damage, Finding } from '../damage.ts';
-import type { Earlier } from '../log.ts';
 import { readAtOnce, readRecords, unreadable } from '../reading.ts';
 import { type Row, rowOf } from '../rows.ts';
 import { hasLog } from '../schema.ts';
@@ -37,6 +36,18 @@ export const historyIn = (database: IDBDatabase, history: unknown): unknown =>
 
 const entriesStoreOf = (database: IDBDatabase): string | undefined =>
   (hasLog(database) ? [earlierEntries] : ['entries', 'clocks']).find((name) => database.objectStoreNames.contains(name));
+
+/** The records of an earlier build. Their rows lie below those of the log, and compaction moves them into pages ([STO-4]). */
+export interface Earlier {
+  readonly rows: readonly Row[];
+  /** The object stores that `remove` and `finish` change. */
+  readonly stores: readonly string[];
+  remove(transaction: IDBTransaction, keys: readonly string[]): void;
+  /** Gets the last transaction of the compaction. */
+  finish(transaction: IDBTransaction): void;
+  /** Whether the owner has committed that transaction since. These rows would then hide newer ones in the pages. */
+  isFinished(): Promise<boolean>;
+}
 
 /** Whether `readEarlier` may find records. */
 export const hasEarlier = (database: IDBDatabase): boolean => entriesStoreOf(database) !== undefined;
