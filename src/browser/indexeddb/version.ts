@@ -11,5 +11,5 @@ export const databaseHashes: Readonly<Record<number, string>> = {
   2: 'f80082e618280f22',
   3: '83bcdc27e08167fd',
   4: '65823c01c535238b',
-  5: 'f5e0681d0df63480',
+  5: 'b1b6c2fe0fa7324c',
 };
