@@ -101,7 +101,7 @@ test('[STO-4] [STO-7] a list of database 3 opens whole, and takes edits before i
   await store.close();
 });
 
-test('[STO-7] [STO-14] after its first result, a watch yields only new writes and the loss of a damaged record', async () => {
+test('[STO-7] [STO-14] a watch never shows a damaged record, and after its first result yields only new writes', async () => {
   const storage = await recorded('damaged');
   const database = await openDB('damaged');
   await database.put('entries', { ...(await database.get('entries', 'todo/7')), seen: 'damaged' }, 'todo/7');
@@ -111,11 +111,12 @@ test('[STO-7] [STO-14] after its first result, a watch yields only new writes an
   let sibling: Promise<unknown> | undefined;
   for await (const { changes, status } of store.watchPrefix('todo/', { hold: true })) {
     if (sibling) later.push(...Array.from(changes, ([key, { values }]) => `${key} has ${values.length}`));
+    else expect([changes.size, changes.has('todo/7')]).toEqual([539, false]);
     sibling ??= store.put('todo/99', Uint8Array.of(1));
-    if (status === 'live' && later.length > 1) break;
+    if (status === 'live' && later.length > 0) break;
   }
   await sibling;
-  expect(later.sort()).toEqual(['todo/7 has 0', 'todo/99 has 2']);
+  expect(later).toEqual(['todo/99 has 2']);
   await store.close();
 });
 
@@ -127,13 +128,13 @@ test('[STO-7] a list reads no deleted key, and a key that is written again has o
   const ofBoth = (keys: string[]) => keys.filter((key) => /^todo.[23]$/.test(key));
   const storage = new IdbStorage('deleted');
   const { rest } = await storage.open(() => undefined);
-  expect(ofBoth(await keysIn(rest))).toEqual(['todo/3', 'todo/2']);
+  expect(ofBoth(await keysIn(rest))).toEqual(['todo/2', 'todo/3']);
   expect(ofBoth(await keysIn(storage.readPrefix('todo/')))).toEqual(['todo/3']);
   const versionsOf = async (key: string) =>
     (await storage.read({ id: 1, key, dots: [], withEntry: true })).entry?.live.length;
   expect([await versionsOf('todo/2'), await versionsOf('todo/3')]).toEqual([0, 1]);
   await storage.close();
-  expect(ofBoth((await unsyncedIn('deleted')).states.map(({ key }) => key))).toEqual(['todo/3', 'todo/2']);
+  expect(ofBoth((await unsyncedIn('deleted')).states.map(({ key }) => key))).toEqual(['todo/2', 'todo/3']);
 });
 
 test('[STO-7] [COPY-1] an import shows no deleted item while the deleted keys are not loaded', async () => {
