@@ -32,7 +32,11 @@ function projectsOf(tier: Tier) {
 
 const withSqlite = {
   name: 'all-tabs-sqlite',
-  testMatch: ['**/e2e/faults/{disks,power-cut,processes}.spec.ts', '**/e2e/store/crash.spec.ts', '**/e2e/compatibility/migration.spec.ts'],
+  testMatch: [
+    '**/e2e/faults/{disks,power-cut,processes}.spec.ts',
+    '**/e2e/store/crash.spec.ts',
+    '**/e2e/compatibility/migration.spec.ts',
+  ],
   // These only slow a tab down, or use no profile of Chromium on a disk.
   grepInvert: /stands still|\[MEM-4\]|\[ID-(9|11)\].*1\.8\.0|in Firefox/,
   workers: 1,

@@ -77,7 +77,9 @@ function fillDisk(): { mockRestore(): void } {
   const refuse = (): never => {
     throw new DOMException('', 'QuotaExceededError');
   };
-  const spies = (['put', 'add'] as const).map((method) => vi.spyOn(IDBObjectStore.prototype, method).mockImplementation(refuse));
+  const spies = (['put', 'add'] as const).map((method) =>
+    vi.spyOn(IDBObjectStore.prototype, method).mockImplementation(refuse),
+  );
   return { mockRestore: () => spies.forEach((spy) => void spy.mockRestore()) };
 }
 

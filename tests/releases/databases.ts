@@ -74,7 +74,8 @@ export async function earlierRecordsIn(): Promise<number> {
   let count = 0;
   for (const { name = '' } of await indexedDB.databases()) {
     const database = await result(indexedDB.open(name));
-    if (database.objectStoreNames.contains(store)) count += await result(database.transaction(store).objectStore(store).count());
+    if (database.objectStoreNames.contains(store))
+      count += await result(database.transaction(store).objectStore(store).count());
     database.close();
   }
   return count;

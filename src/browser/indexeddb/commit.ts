@@ -29,7 +29,11 @@ export async function commit(
   // A full disk must still take the writes of other keys, which may free it.
   const needsCopies = changes.some(([key]) => damage.isExposed(key));
   // An idle tab writes only notes. If it is stopped before their commit, other tabs can still read the files that it lends.
-  const stores = ['notes', ...(changes.length > 0 ? ['entries', 'spares', 'values'] : []), ...(needsCopies ? ['damaged'] : [])];
+  const stores = [
+    'notes',
+    ...(changes.length > 0 ? ['entries', 'spares', 'values'] : []),
+    ...(needsCopies ? ['damaged'] : []),
+  ];
   const isStrict = batches.some(({ strict }) => strict);
   let records: (readonly [key: number, rows: Row[]])[] = [];
   await writeAtOnce(database, stores, isStrict, (transaction) => {

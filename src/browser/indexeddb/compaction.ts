@@ -20,7 +20,7 @@ interface Budget {
 }
 
 const budgets = {
-  usual: { spans: 8, rows: 2000 },
+  usual: { spans: 16, rows: 2000 },
   /** A browser may need space for all that a transaction writes, whatever it deletes. */
   tight: { spans: 1, rows: 200 },
   none: { spans: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY },
@@ -73,7 +73,8 @@ function sharesOf(spans: readonly Span[], all: readonly Row[], budget: Budget): 
   const shares: Share[] = [];
   for (let at = 0, row = rows[0]; row && shares.length < budget.spans; row = rows[at]) {
     const span = spans[placeOf(spans, row.key)] ?? spans.at(-1);
-    const end = span === undefined || span === spans.at(-1) ? rows.length : placeIn(rows, ({ key }) => key <= span.last);
+    const end =
+      span === undefined || span === spans.at(-1) ? rows.length : placeIn(rows, ({ key }) => key <= span.last);
     shares.push({ span, rows: rows.slice(at, end) });
     at = end;
   }
@@ -114,7 +115,9 @@ async function changeOf(log: Log, { span, rows: newer }: Share): Promise<Share[]
   const rows = merge(newer, older).filter(hasEntry);
   const isSame = ({ bytes }: Row, at: number): boolean => {
     const before = older[at]?.bytes;
-    return bytes === before || (bytes.length === before?.length && bytes.every((byte, place) => byte === before[place]));
+    return (
+      bytes === before || (bytes.length === before?.length && bytes.every((byte, place) => byte === before[place]))
+    );
   };
   const isUnchanged = rows.length === older.length && rows.every(isSame) && !(span && isDamaged(log, span));
   return isUnchanged ? [] : [{ span, rows }];

@@ -12,10 +12,10 @@ const pauseMs = { commit: 250, opening: 1000 };
 const againMs = { least: 1000, most: 10_000 };
 
 /** A log of this size is compacted at the next pause. */
-const due = { records: 128, bytes: recordBytes };
+const due = { records: 128, bytes: 32 * 1024 };
 
 /** A log of this size waits for no pause, unless the pages are larger: a compaction may write all of them again. */
-const overdue = { records: 1000, bytes: 32 * recordBytes };
+const overdue = { records: 1000, bytes: 1024 * 1024 };
 
 export class Compactor {
   readonly #log: Log;

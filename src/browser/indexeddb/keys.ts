@@ -20,10 +20,7 @@ export async function readKey(log: Log, { key, dots, withEntry }: Read, isOwner:
   // The long values are asked for at once, so that no later commit drops them first.
   const known = last?.kind === 'live' ? decode(last).values : undefined;
   const readLong = (name: string) => ArrayBuffer.isView(known?.get(name)) || log.reads.read(['values', [key, name]]);
-  const [row, long] = await Promise.all([
-    log.find(key),
-    Promise.all(names.map(readLong)),
-  ]);
+  const [row, long] = await Promise.all([log.find(key), Promise.all(names.map(readLong))]);
   if (row === undefined || !hasEntry(row)) return { entry: undefined, values: dots.map(() => undefined) };
   const { entry, values } = decode(row);
   const found = names.map((name, at) => {
@@ -64,17 +61,21 @@ export class Entries {
     const isGiven = ({ first, last }: Span): boolean =>
       [...this.#given].some(
         ([prefix, deleted]) =>
-          first.startsWith(prefix) && last.startsWith(prefix) && placeIn(deleted, (key) => key < first) === placeIn(deleted, (key) => key <= last),
+          first.startsWith(prefix) &&
+          last.startsWith(prefix) &&
+          placeIn(deleted, (key) => key < first) === placeIn(deleted, (key) => key <= last),
       );
     for await (const rows of inParts(this.#log.scan({ from: '' }, isGiven))) {
       const given = [...this.#given.keys()];
       const wanted = rows.filter((row) => row.kind === 'deleted' || !isUnder(given, row));
-      if (wanted.length > 0) yield wanted.map((row) => [row.key, isUnder(holds, row) ? preloadedEntryOf(row) : entryOf(row)]);
+      if (wanted.length > 0)
+        yield wanted.map((row) => [row.key, isUnder(holds, row) ? preloadedEntryOf(row) : entryOf(row)]);
     }
   }
 }
 
-const isUnder = (prefixes: readonly string[], { key }: Row): boolean => prefixes.some((prefix) => key.startsWith(prefix));
+const isUnder = (prefixes: readonly string[], { key }: Row): boolean =>
+  prefixes.some((prefix) => key.startsWith(prefix));
 
 /** The rows that have entries. Rows from the tail need no read, so this lets other tasks run between the parts ([OVR-5]). */
 async function* inParts(scan: AsyncIterable<Row[]>): AsyncGenerator<Row[], void> {

@@ -250,7 +250,11 @@ test('[STO-8] at the end of its page, a commit does not wait for the one before,
   writes.push(write([writeOf('last', 1)]));
   await microtasks();
   expect(commits).toBe(3);
-  expect((await Promise.allSettled(writes)).map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'fulfilled']);
+  expect((await Promise.allSettled(writes)).map(({ status }) => status)).toEqual([
+    'rejected',
+    'fulfilled',
+    'fulfilled',
+  ]);
   expect([...(await entriesOf(await reopen())).keys()]).toEqual(['last', 'waiting']);
 });
 

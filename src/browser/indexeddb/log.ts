@@ -10,7 +10,7 @@ import type { Damage } from './damage.ts';
 import { type Earlier, hasEarlier, readEarlier } from './migrations/earlier-records.ts';
 import { placeOf, type Span, spansOf } from './pages.ts';
 import { readAtOnce, readRecords, SharedReads } from './reading.ts';
-import { bytesIn, intactRows, salvage } from './records.ts';
+import { bytesIn, intactRow, intactRows, salvage } from './records.ts';
 import { byKey, over, type Row } from './rows.ts';
 import { hasLog, isPageKey, nameOf, type PageKey } from './schema.ts';
 
@@ -21,7 +21,7 @@ export interface Range {
 }
 
 /** A scan reads this many pages in one transaction. */
-const pagesAtOnce = 4;
+const pagesAtOnce = 8;
 
 /** A page that is gone has been replaced, so each further try needs another step of the owner's compaction. */
 const triesMax = 20;
@@ -128,10 +128,14 @@ export class Log {
     return rows.sort(byKey);
   }
 
-  /** The sorted rows of these spans. Undefined if compaction has replaced one of their pages. */
-  async rowsIn(spans: readonly Span[]): Promise<Row[] | undefined> {
+  /** The sorted rows of these spans, or perhaps just that of `only`. Undefined if compaction has replaced one of their pages. */
+  async rowsIn(spans: readonly Span[], only?: string): Promise<Row[] | undefined> {
     const keys = spans.flatMap(({ pages }) => pages);
-    const read = async (key: PageKey) => this.#rowsOf(key, await this.reads.read(['entries', key]));
+    const read = async (key: PageKey): Promise<Row[] | undefined> => {
+      const record = await this.reads.read(['entries', key]);
+      const row = only === undefined ? undefined : intactRow(key, record, only);
+      return row ? [row] : this.#rowsOf(key, record);
+    };
     const pages = await Promise.all(keys.map(read));
     if (!pages.every((rows) => rows !== undefined)) return undefined;
     if (pages.length === 1) return pages[0];
@@ -143,7 +147,8 @@ export class Log {
     for (let tries = 1; tries <= triesMax; tries++) {
       const found = await read();
       if (found !== undefined) return found;
-      await (this.replacing ?? readAtOnce(this.database, ['entries', 'spares'], askForKeys).then((keys) => this.#learn(...keys)));
+      await (this.replacing ??
+        readAtOnce(this.database, ['entries', 'spares'], askForKeys).then((keys) => this.#learn(...keys)));
     }
     return gone();
   }
@@ -154,7 +159,7 @@ export class Log {
     if (last && !last.keeps) return last;
     const rows = await this.#untilFound(async () => {
       const span = this.spans[placeOf(this.spans, key)];
-      return span && span.first <= key ? this.rowsIn([span]) : [];
+      return span && span.first <= key ? this.rowsIn([span], key) : [];
     });
     const row = rows[placeIn(rows, (each) => each.key < key)];
     const paged = row?.key === key ? row : undefined;
@@ -167,7 +172,9 @@ export class Log {
     const tail = [...this.tail.values()].filter(({ key }) => key >= from && isBeforeEnd(key)).sort(byKey);
     const readFrom = (start: string) => {
       const reading = this.#untilFound(async () => {
-        const ahead = this.spans.slice(placeOf(this.spans, start)).filter((span) => isBeforeEnd(span.first) && !skips(span));
+        const ahead = this.spans
+          .slice(placeOf(this.spans, start))
+          .filter((span) => isBeforeEnd(span.first) && !skips(span));
         const rows = await this.rowsIn(ahead.slice(0, pagesAtOnce));
         const last = ahead.length > pagesAtOnce ? ahead[pagesAtOnce - 1]?.last : undefined;
         return rows && { rows: rows.filter(({ key }) => key >= start && isBeforeEnd(key)), last };

@@ -9,11 +9,11 @@ import { bytesOf } from '../../core/basics/bytes.ts';
 import { isUnsynced, type SyncNote } from '../../core/notes/sync-note.ts';
 import { checksumOf } from './checksums.ts';
 import type { Finding } from './damage.ts';
-import { lostRow, type Row, rowAt, viewOf } from './rows.ts';
+import { lostRow, type Row, rowAmong, rowAt, viewOf } from './rows.ts';
 import { nameOf } from './schema.ts';
 
-/** A read of one key reads a whole page. Chromium stores a record of over 64 KiB in a file of its own, which is slow. */
-export const recordBytes = 32_768;
+/** A larger record saves little, and a read of one key reads a whole page. */
+export const recordBytes = 16_384;
 
 const sealBytes = 8;
 
@@ -38,7 +38,12 @@ export function divide(rows: readonly Row[]): Row[][] {
 const serialOf = ({ serial }: Row): number => Math.max(0, serial);
 
 /** A key that is taken fails the transaction, so no tab overwrites what another one has written. */
-export function addRecord(transaction: IDBTransaction, key: IDBValidKey, rows: readonly Row[], note: SyncNote | undefined): void {
+export function addRecord(
+  transaction: IDBTransaction,
+  key: IDBValidKey,
+  rows: readonly Row[],
+  note: SyncNote | undefined,
+): void {
   const unsynced = rows.filter((row) => row.kind === 'removed' || isUnsynced({ serial: serialOf(row) }, note));
   const spare = [...rows.map((row) => lostRow(row.key, row.serial)), ...unsynced];
   transaction.objectStore('entries').add(encode(key, rows, rows.length), key);
@@ -72,13 +77,21 @@ interface Parsed {
   readonly count: number | undefined;
 }
 
+/** The number of rows that an intact seal names. */
+function countIn(key: IDBValidKey, record: Uint8Array): number | undefined {
+  if (record.length < 2 * sealBytes) return undefined;
+  const view = viewOf(record);
+  const isIntact = (start: number) => view.getInt32(start + 4) === checksumOf(nameOf(key), view.getUint32(start));
+  const seal = [0, record.length - sealBytes].find(isIntact);
+  return seal === undefined ? undefined : view.getUint32(seal);
+}
+
 function parse(key: IDBValidKey, stored: unknown): Parsed {
   const record = bytesOf(stored);
-  if (record === undefined || record.length < 2 * sealBytes) return { rows: [], count: undefined };
+  const count = record && countIn(key, record);
+  if (record === undefined || count === undefined) return { rows: [], count: undefined };
   const view = viewOf(record);
   const end = record.length - sealBytes;
-  const seal = [0, end].find((start) => view.getInt32(start + 4) === checksumOf(nameOf(key), view.getUint32(start)));
-  if (seal === undefined) return { rows: [], count: undefined };
   const rows: Row[] = [];
   for (let start = sealBytes; start < end; ) {
     const row = rowAt(record, view, start);
@@ -86,7 +99,13 @@ function parse(key: IDBValidKey, stored: unknown): Parsed {
     // The length of a damaged row may be wrong too.
     start += row?.bytes.length ?? 1;
   }
-  return { rows, count: view.getUint32(seal) };
+  return { rows, count };
+}
+
+/** A shortcut to one row. If it finds none, only the whole record tells whether the row is absent or damaged. */
+export function intactRow(key: IDBValidKey, stored: unknown, wanted: string): Row | undefined {
+  const record = bytesOf(stored);
+  return record && countIn(key, record) !== undefined ? rowAmong(record, sealBytes, wanted) : undefined;
 }
 
 /** Undefined if a row is damaged or missing. */
@@ -104,5 +123,8 @@ export function salvage(key: IDBValidKey, record: unknown, spare: unknown): { ro
   if (areAllKnown && lost.length === 0) return { rows };
   const bytes = [record, spare].flatMap((each) => bytesOf(each) ?? []);
   const serials = areAllKnown ? lost.map(serialOf) : undefined;
-  return { rows, loss: { name: lost[0]?.key ?? nameOf(key), checksum: checksumOf(nameOf(key), bytes), bytes, serials } };
+  return {
+    rows,
+    loss: { name: lost[0]?.key ?? nameOf(key), checksum: checksumOf(nameOf(key), bytes), bytes, serials },
+  };
 }

@@ -112,6 +112,18 @@ export function rowAt(record: Uint8Array, view: DataView, start: number): Row | 
   };
 }
 
+/** Looks from `from` on for the row of one key, and checks no other. Undefined if it is not there, or if damage is in the way. */
+export function rowAmong(record: Uint8Array, from: number, key: string): Row | undefined {
+  const [view, wanted] = [viewOf(record), borrowedUtf8Of(key)];
+  for (let start = from; start + at.key < record.length; start += view.getUint32(start + at.length) || 1) {
+    let same = view.getUint16(start + at.keyLength) === wanted.length ? wanted.length : -1;
+    // Neighbours differ in their last bytes.
+    while (same > 0 && wanted[same - 1] === record[start + at.key + same - 1]) same--;
+    if (same === 0) return rowAt(record, view, start);
+  }
+  return undefined;
+}
+
 /** The row with the values that it keeps of the key's row before it. */
 export function over(row: Row, before: Row | undefined): Row {
   if (!row.keeps || before?.kind !== 'live') return row;

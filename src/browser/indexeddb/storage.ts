@@ -287,8 +287,7 @@ function failure(error: unknown): StorageFailure {
   const { name, message }: { name?: unknown; message?: unknown } = Object(error);
   // Browsers leave the message of some errors empty.
   const cause = message === '' ? name : error;
-  if (isFull(error))
-    return new StorageFailure('full', 'free space on this device, then reload this page');
+  if (isFull(error)) return new StorageFailure('full', 'free space on this device, then reload this page');
   if (name === 'VersionError') return new StorageFailure('failed', new StorageError(newer, { reason: 'newer' }));
   // Chromium reports blocked site data as an UnknownError.
   if (name === 'SecurityError' || /denied permission/.test(String(message)))

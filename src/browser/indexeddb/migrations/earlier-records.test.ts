@@ -114,7 +114,11 @@ async function open(onLost = ignore) {
   const storage = new IdbStorage(name);
   storages.push(storage);
   const stored = await storage.open(onLost);
-  return { storage, stored, contents: async () => textOf(await contentsIn({ stored, read: (read) => storage.read(read) })) };
+  return {
+    storage,
+    stored,
+    contents: async () => textOf(await contentsIn({ stored, read: (read) => storage.read(read) })),
+  };
 }
 
 /** Lets the compaction run that follows an opening. Returns whether there was one. */

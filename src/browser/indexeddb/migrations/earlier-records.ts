@@ -35,7 +35,9 @@ export const historyIn = (database: IDBDatabase, history: unknown): unknown =>
   database.version === 1 && Array.isArray(history) ? historyFromOne(history) : history;
 
 const entriesStoreOf = (database: IDBDatabase): string | undefined =>
-  (hasLog(database) ? [earlierEntries] : ['entries', 'clocks']).find((name) => database.objectStoreNames.contains(name));
+  (hasLog(database) ? [earlierEntries] : ['entries', 'clocks']).find((name) =>
+    database.objectStoreNames.contains(name),
+  );
 
 /** The records of an earlier build. Their rows lie below those of the log, and compaction moves them into pages ([STO-4]). */
 export interface Earlier {
@@ -86,7 +88,9 @@ export async function readEarlier(database: IDBDatabase, damage: Damage, only?: 
 const isMoved = ([first]: readonly Stored[]): boolean => first === undefined || first[0] === allMoved;
 
 /** The pages are in the order of IndexedDB, in which arrays follow all texts. */
-async function rowsOf(pages: AsyncIterable<Stored[]> | Promise<Stored[]>[]): Promise<{ rows: Row[]; damaged: Stored[] }> {
+async function rowsOf(
+  pages: AsyncIterable<Stored[]> | Promise<Stored[]>[],
+): Promise<{ rows: Row[]; damaged: Stored[] }> {
   const met = new Set<string>();
   const rows: Row[] = [];
   const damaged: Stored[] = [];
