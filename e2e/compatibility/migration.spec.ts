@@ -6,6 +6,7 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { databaseVersion } from '../../src/browser/indexeddb/version.ts';
 import { earlierRecordsIn } from '../../tests/releases/databases.ts';
 import { type Build, lastRelease } from '../../tests/releases/deployment.ts';
+import type { Item } from '../../tests/releases/family.ts';
 import { itemsIn, itemsOf, openList, setAll } from '../../tests/releases/list-page.ts';
 import { addressOf } from '../../tests/releases/served.ts';
 import { test as base } from '../support/deployed.ts';
@@ -217,7 +218,7 @@ test(`[STO-4] in Firefox, a list and a long value of ${lastRelease} open whole, 
     return call(
       async ({ room, items, value }) => {
         const store = await library.openStore({ ...room, codec: library.json() });
-        const list = await library.openCollection(store, 'todo/');
+        const list = await library.openCollection<Item>(store, 'todo/');
         const had = { items: Object.fromEntries(list.snapshot().items), values: (await store.get('long')).values };
         await Promise.all([...Object.entries(items).map((item) => list.set(...item)), store.put('long', value)]);
         return had;
