@@ -52,7 +52,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
       'web/replay/',
     ],
     ...tests('sim/world', 'absurd'),
-    ...tests('src/collection', 'call-order.property', 'write-rules.property', 'merge-rules.property'),
+    ...tests('src/collection', 'call-order.property', 'closing', 'write-rules.property', 'merge-rules.property'),
     ...tests('src/collection/item', 'item.property', 'page-loads'),
     ...tests('src/store', 'aborted-opening', 'reopening.property'),
     ...tests('src/store', 'store-load', 'store-outages', 'store-visits'),

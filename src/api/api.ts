@@ -353,8 +353,8 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   /** Aborts when the store has ended: after `close` or `leave`, or because it had to stop, as its alarms say ([ID-4]). */
   readonly closed: AbortSignal;
   /**
-   * Closes the store. The node stays in the ring, and the next `openStore` of this browser resumes it. If collections have edits without
-   * a receipt, it first waits up to 3 s for them ([COLL-12]).
+   * Closes the store. The node stays in the ring, and the next `openStore` of this browser resumes it. It first waits for the writes that
+   * were called before, as long as they are being saved. If none advances for 3 s, they reject with a ClosedError ([API-33]).
    */
   close(): Promise<void>;
   /** Listens to an event of `StoreEvents`. */

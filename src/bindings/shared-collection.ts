@@ -7,7 +7,6 @@
  */
 import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
-import { editGuardOf } from '../browser/edit-guard.ts';
 import type { CollectionOptions, CollectionSnapshot } from '../collection/api.ts';
 import type { LiveCollection } from '../collection/collection.ts';
 import type { InvalidItemError } from '../collection/errors.ts';
@@ -15,6 +14,7 @@ import { consoleReport } from '../collection/list/console-report.ts';
 import { openLiveCollection } from '../collection/open-collection.ts';
 import { areNested } from '../collection/overlaps.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
+import { attachmentsOf } from '../store/internals.ts';
 import { Registry } from './registry.ts';
 import { partsOf } from './store-handle.ts';
 
@@ -72,7 +72,6 @@ export class SharedCollection {
   readonly #opened: Promise<void>;
   /** The edits that wait for the opening, in their order. */
   readonly #early: (() => void)[] = [];
-  readonly #guardEdits = editGuardOf();
   #editError: unknown;
   /** Why the opening or the watch has failed, or why the page may not edit. */
   #failure: unknown;
@@ -124,11 +123,14 @@ export class SharedCollection {
 
   #whenOpen<Result>(call: EditCall<Result>): Promise<Result> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
-    return new Promise((resolve, reject) => {
-      this.#early.push(() => (this.collection ? resolve(call(this.collection)) : reject(this.#failure)));
-      this.#guardEdits(true);
-      this.#show();
-    });
+    const { saving } = attachmentsOf(this.#name.store).unsynced();
+    return saving.during(
+      () =>
+        new Promise((resolve, reject) => {
+          this.#early.push(() => (this.collection ? resolve(call(this.collection)) : reject(this.#failure)));
+          this.#show();
+        }),
+    );
   }
 
   async #open(): Promise<void> {
@@ -144,7 +146,6 @@ export class SharedCollection {
       this.#report(error, undefined);
     }
     for (const start of this.#early.splice(0)) start();
-    this.#guardEdits(false);
     this.collection?.subscribe(() => this.#show());
     this.#show();
   }

@@ -33,6 +33,12 @@ function stallDisk(): () => void {
 /** Each prepares an edit. */
 const edits: Record<string, (store: Store<Uint8Array>) => Promise<() => Promise<unknown>>> = {
   photo: async (store) => () => openFiles(store).put(new Blob(['photo'])),
+  put: async (store) => () => store.put('tea', Uint8Array.of(1)),
+  delete: async (store) => {
+    await store.put('tea', Uint8Array.of(1));
+    return () => store.delete('tea');
+  },
+  update: async (store) => () => Promise.all([1, 2].map((n) => store.update('tea', () => Uint8Array.of(n)))),
   async item(store) {
     const todos = await openCollection(store, 'todo/');
     return () => todos.set('tea', {});
@@ -74,12 +80,9 @@ test.each(Object.entries(edits))(
   },
 );
 
-test('[SYNC-16] a page does not ask for a plain put, nor after its store has closed', async () => {
+test('[SYNC-16] a page does not ask after its store has closed', async () => {
   const asks = newPage();
   const store = await openStore<Uint8Array>({ room: 'plain', signaling });
-  const put = store.put('tea', Uint8Array.of(1));
-  expect([openSync(store).snapshot().saving, asks()]).toEqual([true, false]);
-  await put;
   void importRoom(store, new ReadableStream()).next();
   expect(asks()).toBe(true);
   await store.close();

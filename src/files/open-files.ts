@@ -153,7 +153,7 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
     async put(blob, options) {
       const id = newId(store.view().self.id);
       const write = async () => put(id, options?.prepare ? await options.prepare(blob) : blob, options);
-      return unsynced().during(recordKey(id), write, 'edit');
+      return unsynced().during(recordKey(id), write);
     },
     stream(reference, options) {
       const [file, transfer] = [checked(reference), beginTransfer(store, options)];

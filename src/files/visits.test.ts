@@ -180,7 +180,7 @@ async function halfway() {
 
 test('[BLOB-5] a device frees the upload that its closed tab has abandoned', async () => {
   const { hub, a, b } = await halfway();
-  await close(a);
+  await within(a.store.faults.crash());
   await pass(60_000);
   expect(chunksOn(b.disk)).toHaveLength(2);
   await device(hub, a.disk);
@@ -210,7 +210,7 @@ test('[BLOB-5] an upload that was finished offline outlasts months, and the remo
 
 test('[BLOB-5] the application frees the upload of a device that never returns', async () => {
   const { a, b, c } = await halfway();
-  await close(a);
+  await within(a.store.faults.crash());
   for (const file of await within(b.files.list())) await within(b.files.delete(file));
   await until(() => chunksOn(b.disk).length + chunksOn(c.disk).length === 0, visitMs);
 });
@@ -218,7 +218,7 @@ test('[BLOB-5] the application frees the upload of a device that never returns',
 test('[BLOB-5] an heir frees the upload of a closed tab, once it has that tab’s data', async () => {
   const { a, b } = await halfway();
   const node = a.store.view().self.id;
-  await close(a);
+  await within(a.store.faults.crash());
   const { view } = b.store;
   const asHeir = vi.spyOn(b.store, 'view').mockImplementation(() => ({ ...view(), heirOf: [{ node, inMs: 0 }] }));
   b.store.dispatchEvent(new Event('membership'));

@@ -22,6 +22,7 @@ export interface DiskHandlers {
   entries(entries: StoredEntries, more: boolean, completes?: string): void;
   /** `isClosed`: the database that refused the write is closed, and is being opened again. */
   ended(write: number, complete: boolean, isClosed?: boolean): void;
+  committed?(batch: WriteBatch): void;
   read(id: number, found: Found): void;
   /** The database that was opened again is a new one. The host's notes on the old one may be gone, too ([STO-6]). */
   cleared(): void;
@@ -153,6 +154,7 @@ export class DriverDisk {
         this.#isReopenDue = false;
         this.#deadlines.clear('refusing');
         this.#alarms.clear('storage-full', 'storage-failed');
+        this.#handlers.committed?.(batch);
         this.#handlers.ended(batch.id, true);
       },
       (error: unknown) => {
@@ -163,6 +165,10 @@ export class DriverDisk {
         if (!this.#handlers.isKeeper?.()) this.#reopenUnlessWritesResume(generation, error);
       },
     );
+  }
+
+  get isCommitting(): boolean {
+    return this.#writes.size > 0;
   }
 
   /** Takes the write off the list. Returns false if it had ended before, because its database was lost. */

@@ -44,6 +44,7 @@ export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
   /** A link, or signaling, has another state. */
   linksChanged(): void;
   alarm(alarm: Alarm): void;
+  committed?(batch: WriteBatch): void;
   /** The database was deleted while it was open, and was made again ([STO-6]). */
   cleared(): void;
   /** The driver has closed itself: the node broke an invariant, or another tab has taken or evicted it. An alarm says which. */
@@ -139,6 +140,7 @@ export class Driver {
         this.#inputs.completed(write, complete, isClosed);
       },
       read: (id, found) => this.#inputs.feed({ type: 'read', id, found }),
+      committed: (batch) => events.committed?.(batch),
       cleared: () => events.cleared(),
       isKeeper: () => this.#env?.zone === keeperZone,
       damage,
@@ -402,6 +404,10 @@ export class Driver {
     this.#inputs.close();
     this.deadlines.clear('batch');
     this.#transport.stop(true);
+  }
+
+  get isCommitting(): boolean {
+    return this.#disk.isCommitting;
   }
 
   readonly alarms = (): readonly Alarm[] => this.#alarms.list();

@@ -53,7 +53,7 @@ test('[OVR-1] a burst of 1,200 updates is taken, of one key and of many', async 
   expect(a.view().requests.updates).toBe(0);
 });
 
-test('[OVR-1] an abort, or the close, ends waiting requests before they are written', async () => {
+test('[OVR-1] an abort, or the end of the store, ends waiting requests before they are written', async () => {
   const { opened, a, disks } = await ring(3);
   isolate(opened, ...opened);
   const stop = new AbortController();
@@ -63,7 +63,7 @@ test('[OVR-1] an abort, or the close, ends waiting requests before they are writ
   expect(a.view().requests.waiting).toBe(2);
   stop.abort();
   expect(a.view().requests.waiting).toBe(1);
-  const closing = a.close();
+  const closing = a.faults.crash();
   await expect(aborted).rejects.toMatchObject({ name: 'AbortError' });
   await expect(waiting).rejects.toThrow(ClosedError);
   await closing;
@@ -189,7 +189,7 @@ test('[API-5] [PUT-1] if the store ends, putMany says that a begun put may be st
   isolate(opened, ...opened);
   outcomes.push(begun(a));
   await until(() => a.view().requests.underWay === 1);
-  await within(a.close());
+  await within(a.faults.crash());
   const closed = { code: 'closed', mayHaveApplied: true };
   for (const { value } of await within(Promise.all(outcomes))) expect(value).toMatchObject({ reason: closed });
 });

@@ -9,7 +9,7 @@ import type { NodeId } from '../core/ids.ts';
 import type { RingNode } from '../core/node.ts';
 import { isUnsynced, type SyncNote } from '../core/notes/sync-note.ts';
 import type { Notice } from '../core/ready.ts';
-import type { Entry } from '../core/storage.ts';
+import type { Entry, WriteBatch } from '../core/storage.ts';
 import type { Cipher, Sealing } from '../room/sealed/sealing.ts';
 import { DigestExchange } from '../runtime/digest-exchange.ts';
 import { Driver } from '../runtime/driver.ts';
@@ -22,6 +22,7 @@ import type { SetAside } from './device/set-aside.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
 import { createFilePort } from './extensions/file-port.ts';
 import { createSnapshotPort } from './extensions/snapshot-port.ts';
+import { Flushes, flushMs } from './flushes.ts';
 import type { HoldPort } from './internals.ts';
 import type { KeeperCare } from './keeper/keeper-care.ts';
 import { AlarmTimes } from './monitoring/alarm-times.ts';
@@ -54,6 +55,7 @@ export class StoreParts {
   readonly hold: HoldPort = async (request) => void expectReply(await this.driver.request(request), 'done');
   readonly #alarmTimes: AlarmTimes;
   readonly #events: Events;
+  readonly #flushes: Flushes;
   #holdsEventsBack = false;
 
   // enter-room.ts sets these, in this order.
@@ -87,18 +89,21 @@ export class StoreParts {
       },
       alarm: () => this.changeEvents.alarms(),
       payload: (peer, bytes) => snapshots.hear(peer, bytes) || this.digests.hear(peer, bytes),
+      committed: (batch) => this.#committed(batch),
       cleared: () => host.remember?.(),
       halted: (reason) => void this.shutdown.close(reason).catch(() => undefined),
     });
     this.presence = new PresencePort(sealing.presence, (own) =>
       this.driver.presence(own && isReadOnly ? { ...own, state: undefined } : own),
     );
+    this.#flushes = new Flushes(this.driver);
     this.shutdown = new Shutdown(this.driver, host);
     const { deadlines, closed } = this.driver;
     this.attachments = createAttachments(
       () => this.opened,
       room,
       this.driver,
+      this.#flushes,
       () =>
         createFilePort(
           this.driver,
@@ -132,6 +137,7 @@ export class StoreParts {
       isReadOnly,
       times: () => this.node.env.times,
       expectsKeeper: () => this.#expectsKeeper(),
+      advanced: () => this.#flushes.advanced(),
       holds: (key) => this.node.env.holds.covers(key),
       copying: (fetchesChunk) => {
         this.driver.startNow();
@@ -170,13 +176,25 @@ export class StoreParts {
       },
     });
     closed.addEventListener('abort', () => this.sync.changed());
-    const guardEdits = (): void => host.guardEdits?.(keys.saving.hasEdits && !closed.aborted);
+    const guardEdits = (): void => host.guardEdits?.(keys.saving.hasWrites && !closed.aborted);
     keys.saving.listen(guardEdits);
+    this.#flushes.add(() => keys.saving.whenEnded());
     closed.addEventListener('abort', guardEdits);
     host.copied?.addEventListener('abort', () => this.#followZone());
+    // The tab that evicts this one waits only for a few seconds.
     void host.evicted?.then(({ code, message }) =>
-      this.attachments.flushThen(async () => this.driver.halt(code, message, new ClosedError(message))),
+      this.#flushes.run(
+        async () => this.driver.halt(code, message, new ClosedError(message)),
+        AbortSignal.timeout(flushMs),
+      ),
     );
+  }
+
+  /** The writes of other devices, and the node's notes, must not keep a store from closing. */
+  #committed({ writes }: WriteBatch): void {
+    if (!this.#flushes.isWaiting) return;
+    const unsynced = this.attachments.unsynced();
+    if (writes.some((write) => write.kind === 'key' && unsynced.has(write.key))) this.#flushes.advanced();
   }
 
   /** A late start may run within any call of the application, such as a render. So listeners hear of it after that call. */

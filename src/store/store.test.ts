@@ -234,15 +234,24 @@ test('an abort rejects with AbortError', async () => {
   await expect(a.get('cart', { signal: controller.signal })).rejects.toMatchObject({ name: 'AbortError' });
 });
 
-test('close settles all pending calls, and later ones reject with ClosedError', async () => {
+test('a store that ends settles all pending calls, and says which write may be stored', async () => {
   const { opened, a } = await ring(3);
   isolate(opened, ...opened);
   const pending = [a.get('cart'), a.put('cart', []), a.update('cart', () => []), a.inspect('cart')];
-  const closing = a.close();
+  const ending = a.faults.crash();
   for (const promise of pending) await expect(promise).rejects.toThrow(ClosedError);
   const [read, written] = await Promise.allSettled(pending);
   expect(read).not.toHaveProperty('reason.mayHaveApplied');
   expect(written).toHaveProperty('reason.mayHaveApplied', true);
+  await ending;
+});
+
+test('close waits for no read, and later calls reject with ClosedError', async () => {
+  const { opened, a } = await ring(3);
+  isolate(opened, ...opened);
+  const pending = [a.get('cart'), a.inspect('cart')];
+  const closing = a.close();
+  for (const promise of pending) await expect(promise).rejects.toThrow(ClosedError);
   await closing;
   await a.close();
   await expect(a.get('cart')).rejects.toThrow(ClosedError);

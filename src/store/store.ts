@@ -141,15 +141,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   async delete(key: string, options: WriteOptions = {}): Promise<Receipt> {
     const given = this.#checkOptions(options);
     checkKey(key);
-    const { requests, attachments } = this.#parts;
+    const { requests } = this.#parts;
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
-    const deleting =
-      given.context === undefined
-        ? requests.readAndDelete(key, given)
-        : requests.write(key, new Uint8Array(), true, given);
-    if (!attachments.unsynced().saving.hasEdits) return deleting;
-    // A `close` that waits for edits also waits for the deletes behind them.
-    return deleting.finally(attachments.beforeClose(() => deleting.catch(() => undefined)));
+    if (given.context !== undefined) return requests.write(key, new Uint8Array(), true, given);
+    return requests.readAndDelete(key, given);
   }
 
   putMany(

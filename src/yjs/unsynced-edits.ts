@@ -15,16 +15,21 @@ export class UnsyncedEdits {
   /** The tab has edits without a receipt. They count as one unsynced key, the prefix, and the store calls `flush` before it closes ([YJS-7]). */
   begin(flush: () => Promise<void>): void {
     if (this.#stopFlushing) return;
-    const attachments = attachmentsOf(this.#store);
-    this.#stopFlushing = attachments.beforeClose(flush);
-    attachments.unsynced().count(this.#prefix, 1, 'edit');
+    this.#stopFlushing = attachmentsOf(this.#store).beforeClose(flush);
+    this.#count(1);
   }
 
   end(): void {
     if (!this.#stopFlushing) return;
     this.#stopFlushing();
     this.#stopFlushing = undefined;
-    attachmentsOf(this.#store).unsynced().count(this.#prefix, -1, 'edit');
+    this.#count(-1);
+  }
+
+  #count(change: 1 | -1): void {
+    const unsynced = attachmentsOf(this.#store).unsynced();
+    unsynced.saving.countSeries(change);
+    unsynced.count(this.#prefix, change);
   }
 
   /** Whether no write of this device to the document waits for another device or the keeper. */

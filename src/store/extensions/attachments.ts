@@ -1,8 +1,8 @@
 /** The functions that a store provides to the collections, documents and files that are built on it, beside its public methods. */
 
 import type { NodeView, Receipt } from '../../api/api.ts';
-import { abortable } from '../../async/abortable.ts';
 import type { Driver } from '../../runtime/driver.ts';
+import type { Flush, Flushes } from '../flushes.ts';
 import type { Writes } from '../requests/writes.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { borrowing } from '../watches/lent-values.ts';
@@ -10,9 +10,6 @@ import type { FilePort } from './file-port.ts';
 import type { DeleteListener, OpenCollection } from './open-collection.ts';
 import type { RoomIdentity } from './room-identity.ts';
 import type { SnapshotPort } from './snapshot-port.ts';
-
-/** In ms. Edits that have no receipt by then are left to the nodes that have got them. */
-const flushMs = 3000;
 
 export type Condition = Pick<NodeView, 'keys' | 'alarms'>;
 
@@ -33,8 +30,6 @@ interface FirstLoad {
   /** Resolves when `isDone` holds, when no other node can send keys, or after `ms` of the store's clock. Rejects with a ClosedError. */
   awaitPeers(isDone: () => boolean, ms: number): Promise<void>;
 }
-
-type Flush = () => Promise<unknown> | undefined;
 
 /** Its members are closures, so that it also works behind a Proxy such as Vue's. */
 export interface Attachments extends FirstLoad {
@@ -71,7 +66,8 @@ export interface Attachments extends FirstLoad {
 export function createAttachments(
   opened: () => { readonly storeId: string; readonly self: string },
   room: () => RoomIdentity,
-  driver: Pick<Driver, 'closed' | 'alarms' | 'starting'>,
+  driver: Pick<Driver, 'alarms' | 'starting'>,
+  flushes: Flushes,
   files: () => FilePort,
   snapshots: SnapshotPort,
   condition: () => Condition,
@@ -80,8 +76,7 @@ export function createAttachments(
   leaving: Leaving,
   firstLoad: FirstLoad,
 ): Attachments {
-  const { closed, alarms } = driver;
-  const flushes = new Set<Flush>();
+  const { alarms } = driver;
   const collections = new Set<OpenCollection>();
   const deleteListeners = new Set<DeleteListener>();
   const unsynced = new UnsyncedKeys();
@@ -101,16 +96,9 @@ export function createAttachments(
     files,
     snapshots: () => snapshots,
     borrowing,
-    beforeClose(flush) {
-      flushes.add(flush);
-      return () => void flushes.delete(flush);
-    },
+    beforeClose: (flush) => flushes.add(flush),
     collections: () => collections,
     deleteListeners: () => deleteListeners,
-    flushThen(end) {
-      const waits = [...flushes].flatMap((flush) => flush() ?? []);
-      if (waits.length === 0) return end();
-      return abortable(Promise.all(waits), closed, AbortSignal.timeout(flushMs)).then(end, end);
-    },
+    flushThen: (end) => flushes.run(end),
   };
 }

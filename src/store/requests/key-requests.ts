@@ -63,6 +63,8 @@ interface Parts {
   /** Whether the link to the keeper may be on its way. The node expects it only for a moment. */
   expectsKeeper(): boolean;
   holds(key: string): boolean;
+  /** A plain write has its receipt. */
+  advanced(): void;
   /** Set while the node takes keys from the database of a frozen tab ([ID-11]). `fetchesChunk`: the get may bring a second copy ([ID-13]). */
   copying(fetchesChunk?: boolean): Promise<unknown> | undefined;
 }
@@ -88,7 +90,7 @@ export class KeyRequests {
   constructor(parts: Parts) {
     const { driver, cipher, times, unsynced, isReadOnly, copying, expectsKeeper, holds } = parts;
     const send = (puts: readonly EditPut[], isBulk: boolean) => this.#sendTogether(puts, isBulk);
-    this.writes = new Writes({ unsynced, deletes: this.#deletes, send });
+    this.writes = new Writes({ unsynced, advanced: parts.advanced, deletes: this.#deletes, send });
     this.#expectsKeeper = expectsKeeper;
     this.#holds = holds;
     this.#copying = copying;

@@ -29,7 +29,9 @@ export interface Editor extends Writer {
 }
 
 interface Parts {
-  readonly unsynced: Pick<UnsyncedKeys, 'count'>;
+  readonly unsynced: Pick<UnsyncedKeys, 'begin' | 'end'>;
+  /** A plain write has its receipt. */
+  advanced(): void;
   readonly deletes: PendingDeletes;
   /** Gives the puts to the node as one request, for one commit. */
   send(puts: readonly EditPut[], isBulk: boolean): void;
@@ -62,7 +64,7 @@ export class Writes {
     this.#number = undefined;
     if (kind === 'delete') this.#parts.deletes.begin(call);
     if (editor) this.#sendSoon();
-    this.#parts.unsynced.count(key, 1, editor ? 'edit' : 'put');
+    this.#parts.unsynced.begin(call);
     return call;
   }
 
@@ -71,14 +73,16 @@ export class Writes {
     if (call.kind === 'delete') this.#parts.deletes.end(call);
     this.#order.end(call);
     if (call.line.writer) this.#sendSoon();
-    this.#parts.unsynced.count(call.key, -1, call.line.writer ? 'edit' : 'put');
+    this.#parts.unsynced.end(call);
   }
 
   /** A plain call, from its beginning to its end. */
   async during<T>(key: string, kind: CallKind, write: (call: Call) => Promise<T>): Promise<T> {
     const call = this.begin(key, kind);
     try {
-      return await write(call);
+      const result = await write(call);
+      this.#parts.advanced();
+      return result;
     } finally {
       this.end(call);
     }

@@ -1,40 +1,72 @@
 /**
- * The writes of this tab that may be on no disk yet ([SYNC-15]). An *edit* is the user's work: a change of an item or a text, a file, or an
- * import. A *put* may also be housekeeping, such as a compaction, and is no reason to ask the user.
+ * The one count of this tab's writes that may be on no disk yet ([SYNC-15]). The sync state, the page's question before it closes
+ * ([SYNC-16]) and `close()` ([API-33]) all follow it.
  */
-
-export type WriteKind = 'edit' | 'put';
 
 interface Import {
   /** A new one each time that the import waits for its caller's loop. */
   pause: symbol | undefined;
 }
 
+interface Waiter {
+  readonly calls: Set<object>;
+  readonly resolve: () => void;
+}
+
 export class Saving {
-  readonly #counts = { edit: 0, put: 0 };
+  readonly #calls = new Set<object>();
+  readonly #waiters = new Set<Waiter>();
+  /** Imports, and documents with edits. The application can prolong them for ever, so nothing waits for their end. */
+  #series = 0;
   readonly #imports = new Set<Import>();
   readonly #listeners = new Set<() => void>();
 
-  get hasEdits(): boolean {
-    return this.#counts.edit > 0;
-  }
-
   get hasWrites(): boolean {
-    return this.hasEdits || this.#counts.put > 0;
+    return this.#calls.size + this.#series > 0;
   }
 
-  /** A write begins or ends. */
-  count(kind: WriteKind, change: 1 | -1): void {
-    const before = this.#counts[kind];
-    this.#counts[kind] += change;
-    if (before === 0 || this.#counts[kind] === 0) for (const listener of this.#listeners) listener();
+  /** Any object may stand for the call. */
+  begin(call: object): void {
+    const hadWrites = this.hasWrites;
+    this.#calls.add(call);
+    if (!hadWrites) this.#changed();
   }
 
-  /** Counts an import as one edit, also while it reads its file. */
+  end(call: object): void {
+    this.#calls.delete(call);
+    for (const waiter of this.#waiters)
+      if (waiter.calls.delete(call) && waiter.calls.size === 0 && this.#waiters.delete(waiter)) waiter.resolve();
+    if (!this.hasWrites) this.#changed();
+  }
+
+  async during<T>(write: () => Promise<T>): Promise<T> {
+    const call = {};
+    this.begin(call);
+    try {
+      return await write();
+    } finally {
+      this.end(call);
+    }
+  }
+
+  /** Resolves when the calls that were made so far have ended. Undefined if there are none. */
+  whenEnded(): Promise<void> | undefined {
+    if (this.#calls.size === 0) return undefined;
+    return new Promise((resolve) => this.#waiters.add({ calls: new Set(this.#calls), resolve }));
+  }
+
+  /** A series of writes begins or ends. */
+  countSeries(change: 1 | -1): void {
+    const hadWrites = this.hasWrites;
+    this.#series += change;
+    if (hadWrites !== this.hasWrites) this.#changed();
+  }
+
+  /** Counts an import, also while it reads its file. */
   async *importing<T>(outcomes: AsyncIterable<T>): AsyncGenerator<T, undefined> {
     const running: Import = { pause: undefined };
     this.#imports.add(running);
-    this.count('edit', 1);
+    this.countSeries(1);
     try {
       for await (const outcome of outcomes) {
         running.pause = Symbol();
@@ -43,7 +75,7 @@ export class Saving {
       }
     } finally {
       this.#imports.delete(running);
-      this.count('edit', -1);
+      this.countSeries(-1);
     }
   }
 
@@ -53,7 +85,12 @@ export class Saving {
     return () => [...this.#imports].every(({ pause }) => pause !== undefined && pauses.includes(pause));
   }
 
+  /** Calls the listener when `hasWrites` changes. */
   listen(listener: () => void): void {
     this.#listeners.add(listener);
+  }
+
+  #changed(): void {
+    for (const listener of this.#listeners) listener();
   }
 }

@@ -93,6 +93,9 @@ export class StoreSync {
     await Promise.resolve();
     signal?.throwIfAborted();
     closed.throwIfAborted();
+    // A component's edit has no key while its collection opens.
+    const called = keys.saving.whenEnded();
+    if (called) await abortable(called, signal, closed);
     let stop = (): void => undefined;
     const synced = new Promise<void>((resolve) => {
       stop = this.#subscribers.add(({ unsynced }) => {

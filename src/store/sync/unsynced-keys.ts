@@ -1,5 +1,5 @@
 /** The unsynced keys of a store: those that its node names, and those with a put or an edit under way. A change costs the same at any size. */
-import { Saving, type WriteKind } from './saving.ts';
+import { Saving } from './saving.ts';
 
 type Listener = (key: string, isUnsynced: boolean) => void;
 
@@ -7,8 +7,6 @@ export class UnsyncedKeys {
   readonly saving = new Saving();
   /** By key, the number of reasons. */
   readonly #reasons = new Map<string, number>();
-  /** By key, the number of calls of `during` that have not ended. */
-  readonly #writes = new Map<string, number>();
   readonly #listeners = new Set<Listener>();
 
   get size(): number {
@@ -19,13 +17,12 @@ export class UnsyncedKeys {
     return this.#reasons.keys();
   }
 
-  writesOf(key: string): number {
-    return this.#writes.get(key) ?? 0;
+  has(key: string): boolean {
+    return this.#reasons.has(key);
   }
 
-  /** Adds a reason for the key, or takes one back. `kind` is set if the reason is a write under way. */
-  count(key: string, change: 1 | -1, kind?: WriteKind): void {
-    if (kind) this.saving.count(kind, change);
+  /** Adds a reason for the key, or takes one back. */
+  count(key: string, change: 1 | -1): void {
     const before = this.#reasons.get(key) ?? 0;
     const after = before + change;
     if (after > 0) this.#reasons.set(key, after);
@@ -33,16 +30,23 @@ export class UnsyncedKeys {
     if (before === 0 || after === 0) for (const listener of this.#listeners) listener(key, after > 0);
   }
 
-  /** Counts the key until the write has ended. The node names the key before it gives the receipt. */
-  async during<T>(key: string, write: () => Promise<T>, kind: WriteKind = 'put'): Promise<T> {
-    this.#writes.set(key, this.writesOf(key) + 1);
-    this.count(key, 1, kind);
+  /** Counts a call of the application, and its key, until `end`. The node names the key before it gives the receipt. */
+  begin(call: { readonly key: string }): void {
+    this.saving.begin(call);
+    this.count(call.key, 1);
+  }
+
+  end(call: { readonly key: string }): void {
+    this.saving.end(call);
+    this.count(call.key, -1);
+  }
+
+  async during<T>(key: string, write: () => Promise<T>): Promise<T> {
+    this.count(key, 1);
     try {
-      return await write();
+      return await this.saving.during(write);
     } finally {
-      if (this.writesOf(key) > 1) this.#writes.set(key, this.writesOf(key) - 1);
-      else this.#writes.delete(key);
-      this.count(key, -1, kind);
+      this.count(key, -1);
     }
   }
 
