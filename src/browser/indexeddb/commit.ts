@@ -2,7 +2,8 @@
  * Appends batches to the log, all or none. The invariant: a commit reads nothing, and makes all its requests before it returns. So a page
  * that ends right after an edit has handed that edit to the browser ([STO-8]).
  */
-import { type Dot, dotName } from '../../core/ids.ts';
+import { dotName } from '../../core/ids.ts';
+import type { SyncNote } from '../../core/notes/sync-note.ts';
 import type { Entry, Write, WriteBatch } from '../../core/storage.ts';
 import { lastShards } from '../../runtime/last-shards.ts';
 import { checksumOf, withChecksum } from './checksums.ts';
@@ -16,37 +17,52 @@ const shortMax = 512;
 
 type KeyWrite = Extract<Write, { kind: 'key' }>;
 
-/** Resolves at the transaction's `complete` event, when the log's tail has the rows too. `begun` gets the transaction. */
-export async function commit(
-  log: Log,
-  batches: readonly WriteBatch[],
-  begun: (transaction: IDBTransaction) => void,
-): Promise<void> {
-  const { database, damage } = log;
+/** The result of some batches. */
+export interface Change {
+  /** One for each key. */
+  readonly rows: readonly Row[];
+  /** The object stores that `fill` changes. */
+  readonly stores: readonly string[];
+  /** Makes the requests for all but the rows. */
+  fill(transaction: IDBTransaction): void;
+  /** Which entries are synced afterwards. */
+  readonly note: SyncNote | undefined;
+  readonly isStrict: boolean;
+}
+
+export function changeOf({ damage }: Log, batches: readonly WriteBatch[]): Change {
   const writes = batches.flatMap(({ writes }) => writes);
-  const changes = [...changesOf(writes)];
-  const note = (writes.findLast((write) => write.kind === 'alive')?.alive ?? { synced: damage.note }).synced;
+  const changes = [...keyChangesOf(writes)];
   // A full disk must still take the writes of other keys, which may free it.
   const needsCopies = changes.some(([key]) => damage.isExposed(key));
-  // An idle tab writes only notes. If it is stopped before their commit, other tabs can still read the files that it lends.
-  const stores = [
-    'notes',
-    ...(changes.length > 0 ? ['entries', 'spares', 'values'] : []),
-    ...(needsCopies ? ['damaged'] : []),
-  ];
-  const isStrict = batches.some(({ strict }) => strict);
-  let records: (readonly [key: number, rows: Row[]])[] = [];
-  await writeAtOnce(database, stores, isStrict, (transaction) => {
+  return {
+    rows: changes.map(([key, { entry, values }]) =>
+      rowOf(key, entry, (dot) => storedOf(key, values.get(dotName(dot)))),
+    ),
+    // An idle tab writes only notes. If it is stopped before their commit, other tabs can still read the files that it lends.
+    stores: ['notes', ...(changes.length > 0 ? ['values'] : []), ...(needsCopies ? ['damaged'] : [])],
+    fill(transaction) {
+      if (needsCopies) damage.storeWith(transaction);
+      for (const [key, change] of changes) putLongValues(transaction, key, change);
+      const notes = transaction.objectStore('notes');
+      for (const write of writes) if (write.kind !== 'key') notes.put(recordOf(write), write.kind);
+      for (const shard of lastShards(batches)) notes.put(withChecksum('reaped', shard), `reaped ${shard.shard}`);
+    },
+    note: (writes.findLast((write) => write.kind === 'alive')?.alive ?? { synced: damage.note }).synced,
+    isStrict: batches.some(({ strict }) => strict),
+  };
+}
+
+/** Resolves at the transaction's `complete` event, when the log's tail has the rows too. `begun` gets the transaction. */
+export async function commit(log: Log, change: Change, begun: (transaction: IDBTransaction) => void): Promise<void> {
+  const records = divide(change.rows).map((rows) => [log.nextNumber(), rows] as const);
+  const stores = [...change.stores, ...(records.length > 0 ? ['entries', 'spares'] : [])];
+  await writeAtOnce(log.database, stores, change.isStrict, (transaction) => {
     begun(transaction);
-    if (needsCopies) damage.storeWith(transaction);
-    const all = changes.map(([key, change]) => putValues(transaction, key, change));
-    records = divide(all).map((rows) => [log.nextNumber(), rows]);
-    for (const [key, rows] of records) addRecord(transaction, key, rows, note);
-    const notes = transaction.objectStore('notes');
-    for (const write of writes) if (write.kind !== 'key') notes.put(recordOf(write), write.kind);
-    for (const shard of lastShards(batches)) notes.put(withChecksum('reaped', shard), `reaped ${shard.shard}`);
+    change.fill(transaction);
+    for (const [key, rows] of records) addRecord(transaction, key, rows, change.note);
   });
-  damage.note = note;
+  log.damage.note = change.note;
   for (const [key, rows] of records) log.appended(key, rows);
 }
 
@@ -59,7 +75,7 @@ interface KeyChange {
   readonly wasRemoved: boolean;
 }
 
-function changesOf(writes: readonly Write[]): ReadonlyMap<string, KeyChange> {
+function keyChangesOf(writes: readonly Write[]): ReadonlyMap<string, KeyChange> {
   const changes = new Map<string, KeyChange>();
   for (const write of writes) {
     if (write.kind !== 'key') continue;
@@ -74,20 +90,19 @@ function changesOf(writes: readonly Write[]): ReadonlyMap<string, KeyChange> {
   return changes;
 }
 
-/** Stores and deletes the long values. Returns the key's row. */
-function putValues(transaction: IDBTransaction, key: string, { entry, values, wasRemoved }: KeyChange): Row {
+const storedOf = (key: string, value: Uint8Array | undefined): StoredValue | undefined =>
+  value === undefined || value.length <= shortMax ? value : { checksum: checksumOf(key, value) };
+
+function putLongValues(transaction: IDBTransaction, key: string, { values, wasRemoved }: KeyChange): void {
   const long = () => transaction.objectStore('values');
   // An array sorts after every string: this is all of the key's values.
   if (wasRemoved) long().delete(IDBKeyRange.bound([key], [key, []]));
-  else for (const [name, value] of values) if (value === undefined) long().delete([key, name]);
-  return rowOf(key, entry, (dot: Dot): StoredValue | undefined => {
-    const name = dotName(dot);
-    const value = values.get(name);
-    if (value === undefined || value.length <= shortMax) return value;
+  for (const [name, value] of values) {
+    if (value === undefined) long().delete([key, name]);
     // IndexedDB would store the whole buffer of a view.
-    long().put(value.byteLength === value.buffer.byteLength ? value : new Uint8Array(value), [key, name]);
-    return { checksum: checksumOf(key, value) };
-  });
+    else if (value.length > shortMax)
+      long().put(value.byteLength === value.buffer.byteLength ? value : new Uint8Array(value), [key, name]);
+  }
 }
 
 function recordOf(write: Exclude<Write, KeyWrite>): unknown {

@@ -6,6 +6,7 @@
  * any step. The next compaction does not write those pages again.
  */
 import { placeIn } from '../../core/basics/sorted.ts';
+import type { Change } from './commit.ts';
 import { gone, type Log, merge } from './log.ts';
 import { placeOf, type Span, spansOf } from './pages.ts';
 import { addRecord, deleteRecords, divide } from './records.ts';
@@ -32,17 +33,21 @@ interface Share {
   readonly rows: readonly Row[];
 }
 
-/** Rejects if the disk refuses a step. `isTight`: it has refused a write for want of space. */
-export async function compact(log: Log, isTight: boolean): Promise<void> {
+/** What the last step does beside its pages. */
+type Finish = Pick<Change, 'stores' | 'fill'>;
+
+/** Rejects if the disk refuses a step. `isTight`: it has refused a write for want of space. `change`: the last step commits it too. */
+export async function compact(log: Log, isTight: boolean, change?: Change): Promise<void> {
   const { records, earlier } = log;
   const merged = records.map(({ key }) => key);
   const rows = [...log.tail.values()].sort(byKey);
-  const deleteLog = (transaction: IDBTransaction): void => {
+  const fill = (transaction: IDBTransaction): void => {
     // The range includes a commit that the browser has stored, although it has reported a failure.
     const last = merged.findLast((key) => typeof key === 'number' && !log.damaged.has(nameOf(key)));
     if (last !== undefined) deleteRecords(transaction, IDBKeyRange.upperBound(last));
     for (const key of merged) if (log.damaged.has(nameOf(key))) deleteRecords(transaction, key);
     earlier?.finish(transaction);
+    change?.fill(transaction);
   };
   const refused: Row[] = [];
   let shares = sharesOf(log.spans, rows, isTight ? budgets.tight : budgets.usual);
@@ -54,11 +59,17 @@ export async function compact(log: Log, isTight: boolean): Promise<void> {
     });
     shares = sharesOf(log.spans, rows.slice(done), isTight ? budgets.tight : budgets.usual);
   }
-  await step(log, sharesOf(log.spans, refused.concat(rowsOf(shares)), budgets.none), deleteLog);
+  const lastRows = merge(change?.rows.toSorted(byKey) ?? [], refused.concat(rowsOf(shares)));
+  await step(log, sharesOf(log.spans, lastRows, budgets.none), { stores: change?.stores ?? [], fill });
+  if (change) log.damage.note = change.note;
   log.earlier = undefined;
   log.records = log.records.slice(merged.length);
   for (const key of merged) log.damaged.delete(nameOf(key));
   for (const row of rows) if (log.tail.get(row.key) === row) log.tail.delete(row.key);
+}
+
+/** Writes the damaged pages again, with the rows that are left of them. */
+export async function mend(log: Log): Promise<void> {
   for (const span of log.spans.filter((each) => isDamaged(log, each))) await step(log, [{ span, rows: [] }]);
 }
 
@@ -81,15 +92,15 @@ function sharesOf(spans: readonly Span[], all: readonly Row[], budget: Budget): 
   return shares;
 }
 
-async function step(log: Log, shares: readonly Share[], finish?: (transaction: IDBTransaction) => void): Promise<void> {
+async function step(log: Log, shares: readonly Share[], finish?: Finish): Promise<void> {
   const { database, damage, earlier } = log;
-  const changes = (await Promise.all(shares.map((share) => changeOf(log, share)))).flat();
+  const changes = (await Promise.all(shares.map((share) => mergedShare(log, share)))).flat();
   if (changes.length === 0 && !finish && !earlier) return;
   const replaced = new Set(changes.flatMap(({ span }) => span?.pages ?? []));
   const pages = changes
     .flatMap(({ rows }) => divide(rows))
     .map((rows): [PageKey, Row[]] => [[log.nextNumber(), rows[0]?.key ?? '', rows.at(-1)?.key ?? ''], rows]);
-  const stores = ['entries', 'spares', 'damaged', ...(earlier?.stores ?? [])];
+  const stores = ['entries', 'spares', 'damaged', ...(earlier?.stores ?? []), ...(finish?.stores ?? [])];
   const replacing = writeAtOnce(database, stores, true, (transaction) => {
     // Deletions come first, so that the browser can use their space.
     for (const key of replaced) deleteRecords(transaction, key);
@@ -97,7 +108,7 @@ async function step(log: Log, shares: readonly Share[], finish?: (transaction: I
       transaction,
       rowsOf(shares).map(({ key }) => key),
     );
-    finish?.(transaction);
+    finish?.fill(transaction);
     damage.storeWith(transaction);
     for (const [key, rows] of pages) addRecord(transaction, key, rows, damage.note);
   }).then(() => {
@@ -110,7 +121,7 @@ async function step(log: Log, shares: readonly Share[], finish?: (transaction: I
 }
 
 /** The span's new rows, or nothing if its page has them already. */
-async function changeOf(log: Log, { span, rows: newer }: Share): Promise<Share[]> {
+async function mergedShare(log: Log, { span, rows: newer }: Share): Promise<Share[]> {
   const older = span ? ((await log.rowsIn([span])) ?? gone()) : [];
   const rows = merge(newer, older).filter(hasEntry);
   const isSame = ({ bytes }: Row, at: number): boolean => {

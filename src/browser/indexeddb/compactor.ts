@@ -1,6 +1,7 @@
 /** Decides when a tab compacts its log ([STO-41]). The invariant: one compaction runs at a time, and none after `stop`. */
 import { backoff } from '../../core/basics/backoff.ts';
-import { compact } from './compaction.ts';
+import type { Change } from './commit.ts';
+import { compact, mend } from './compaction.ts';
 import type { Log } from './log.ts';
 import { recordBytes } from './records.ts';
 import { isFull } from './writing.ts';
@@ -25,6 +26,8 @@ export class Compactor {
   /** Whether the disk has refused a write for want of space since the last compaction. */
   #isTight = false;
   #failures = 0;
+  /** Never rejects. */
+  #lastRun: Promise<unknown> = Promise.resolve();
 
   constructor(log: Log) {
     this.#log = log;
@@ -47,6 +50,20 @@ export class Compactor {
   refused(error: unknown): void {
     this.#isTight ||= isFull(error);
     if (this.#isDue()) this.#wait(0);
+  }
+
+  /** Resolves when no compaction runs. */
+  ended(): Promise<unknown> {
+    return this.#lastRun;
+  }
+
+  /**
+   * Commits deletes that a full disk has refused, straight to their pages. A log only grows, whereas this transaction frees more than it takes.
+   * No compaction may be running.
+   */
+  commit(change: Change): Promise<void> {
+    this.#isTight = true;
+    return this.#run(() => compact(this.#log, true, change));
   }
 
   /** A step that is under way ends with the connection. */
@@ -73,23 +90,31 @@ export class Compactor {
 
   #runIn(ms: number): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#run(), ms);
+    const work = async (): Promise<void> => {
+      await compact(this.#log, this.#isTight);
+      await mend(this.#log);
+    };
+    // A failure loses nothing, and the next commit tells the user if the disk is full or broken.
+    this.#timer = setTimeout(() => void this.#run(work), ms);
   }
 
-  async #run(): Promise<void> {
-    this.#state = 'running';
-    try {
-      await compact(this.#log, this.#isTight);
-      this.#isTight = false;
-      this.#failures = 0;
-    } catch (error) {
-      // Nothing is lost, and the next commit tells the user if the disk is full or broken.
-      this.#isTight ||= isFull(error);
-      this.#failures += 1;
-    }
-    if (this.#state !== 'running') return;
+  #run(work: () => Promise<void>): Promise<void> {
+    clearTimeout(this.#timer);
+    if (this.#state !== 'stopped') this.#state = 'running';
+    const done = work();
+    this.#lastRun = done.then(
+      () => this.#ran(0, false),
+      (error: unknown) => this.#ran(this.#failures + 1, this.#isTight || isFull(error)),
+    );
+    return done;
+  }
+
+  #ran(failures: number, isTight: boolean): void {
+    this.#failures = failures;
+    this.#isTight = isTight;
+    if (this.#state === 'stopped') return;
     this.#state = 'idle';
-    if (this.#failures > 0) this.#wait(backoff(againMs, this.#failures - 1));
+    if (failures > 0 && this.#isDue()) this.#wait(backoff(againMs, failures - 1));
     else this.committed();
   }
 }

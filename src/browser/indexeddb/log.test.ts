@@ -321,6 +321,27 @@ test('[STO-41] [STO-30] a full disk gets the space of deleted values back', asyn
   expect((await entriesOf(await reopen())).size).toBe(1000);
 });
 
+test('[STO-41] a disk that takes no longer log still takes deletes', async () => {
+  const puts = keysOf('a/', 200).map((key, at) => writeOf(key, at % 2 ? 500 : 600));
+  await write(puts.slice(0, 190));
+  await rest();
+  await write(puts.slice(190));
+  const before = await diskBytes();
+  const adds = vi.spyOn(IDBObjectStore.prototype, 'add');
+  refuseIf((transaction) =>
+    adds.mock.calls.some(
+      ([, key], at) => typeof key === 'number' && Object(adds.mock.contexts[at]).transaction === transaction,
+    ),
+  );
+  await expect(write([writeOf('more', 1)])).rejects.toMatchObject({ kind: 'full' });
+  for (const some of [puts.slice(100), puts.slice(1, 100)])
+    await write(some.map(({ key, entry }) => writeOf(key, undefined, entry)));
+  expect(await diskBytes()).toBeLessThan(before / 2);
+  expect(await recordsIn('values')).toHaveLength(1);
+  const entries = await entriesOf(await reopen());
+  expect([...entries].flatMap(([key, { live }]) => live.map(() => key))).toEqual(['a/1000']);
+});
+
 test('[ID-11] another tab reads all keys although the owner replaces their pages meanwhile', async () => {
   const keys = keysOf('a/', 1000);
   await write([writeOf('own/list', 1), ...keys.map((key) => writeOf(key, 400))]);

@@ -14,7 +14,7 @@ import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../../core/storage.ts';
 import { deleteMarked } from './blocked.ts';
-import { commit } from './commit.ts';
+import { type Change, changeOf, commit } from './commit.ts';
 import { Compactor } from './compactor.ts';
 import { Damage } from './damage.ts';
 import { Entries, readKey } from './keys.ts';
@@ -227,18 +227,31 @@ export class IdbStorage implements StoragePort {
   async #commit(log: Log, batches: readonly WriteBatch[]): Promise<void> {
     if (this.#log !== log) throw failure(notOpen());
     this.#nextGroup = undefined;
-    const hasKeys = batches.some(({ writes }) => writes.some(({ kind }) => kind === 'key'));
     try {
       if (!hasLog(log.database)) await refuseBeforeUpgrade(log.database);
-      await commit(log, batches, (transaction) => {
+      const change = changeOf(log, batches);
+      const hasKeys = change.rows.length > 0;
+      await commit(log, change, (transaction) => {
         this.#transaction = transaction;
         if (hasKeys) this.keyCommits += 1;
-      });
+      }).catch((error: unknown) => this.#commitToPages(log, change, error));
       if (hasKeys) this.#compactor?.committed();
     } catch (error) {
       this.#compactor?.refused(error);
       throw this.#failureOf(log.database, error);
     }
+  }
+
+  /** A full disk must still take the deletes that free it ([STO-41]). Throws the error of any other commit again. */
+  async #commitToPages(log: Log, change: Change, error: unknown): Promise<void> {
+    const compactor = this.#compactor;
+    if (!compactor || !isFull(error) || change.rows.every(({ kind }) => kind === 'live')) throw error;
+    await compactor.ended();
+    // At the end of the page, a later commit may be in the log already.
+    if (this.#isEnding || this.#log !== log) throw error;
+    await compactor.commit(change);
+    // Other tabs may have read the database since the commit that failed.
+    this.keyCommits += 1;
   }
 
   /** Turns the error into a StorageFailure. If the connection takes no more transactions, it is lost, as after its `close` event. */
