@@ -13,6 +13,11 @@ export interface Item {
   tags?: string[];
 }
 
+/** In ms. An opening may wait a second for the list ([COLL-36]). Calls on a list that is loading begin after that, so that both builds have the same items. */
+const firstLoadMs = 1100;
+
+export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
 export class App {
   readonly tab: Tab;
   readonly store: Store<string>;
@@ -20,6 +25,7 @@ export class App {
   readonly #texts = new Map<string, TabringProvider>();
 
   static async open(device: Device, address: string, host: string, conditions: readonly Condition[]): Promise<App> {
+    const hasVisited = device.lastAddress !== undefined;
     const tab = new Tab(device.name, device, address);
     return tab.call(async () => {
       const store = await openStore({
@@ -28,7 +34,9 @@ export class App {
         keep: conditions.includes('keeper'),
         codec: json<string>(),
       });
-      return new App(tab, store, await openCollection<Item>(store, 'list/'));
+      const isFirstLoad = conditions.includes('loading') && device.name === 'Ada' && !hasVisited;
+      const [list] = await Promise.all([openCollection<Item>(store, 'list/'), isFirstLoad && pause(firstLoadMs)]);
+      return new App(tab, store, list);
     });
   }
 

@@ -1,5 +1,6 @@
 /** The differences from the last release that are meant. Recording a release empties this list. */
 import type { Difference } from './differences.ts';
+import type { Call } from './program.ts';
 
 interface Intended {
   /** The first words of its line in the changelog. */
@@ -7,4 +8,56 @@ interface Intended {
   readonly covers: (difference: Difference) => boolean;
 }
 
-export const intended: readonly Intended[] = [];
+const isValue = ({ name }: Call): boolean => name === 'set' || name === 'seed';
+
+const isFieldEdit = (call: Call): boolean => !isValue(call) && call.name !== 'delete';
+
+const itemCallsOf = ({ sequence }: Difference): readonly Call[] => (sequence?.kind === 'item' ? sequence.calls : []);
+
+/** Whether a user makes a call of the first kind, and later one of the second. */
+const hasPair = (
+  calls: readonly Call[],
+  isFirst: (call: Call) => boolean,
+  isSecond: (call: Call) => boolean,
+): boolean =>
+  calls.some(
+    (call, at) => isFirst(call) && calls.slice(at + 1).some((later) => later.by === call.by && isSecond(later)),
+  );
+
+const isQuicker = ({ before, after }: Difference): boolean => before.aspect === 'time' && after.value < before.value;
+
+/** The values in the text of an item, each with its field, as `tags=a`. Undefined unless all devices show the same item, or none. */
+function valuesIn(content: string): string[] | undefined {
+  if (content === 'nothing') return [];
+  const fields = /^\[([^[\]]*)\]$/.exec(content)?.[1]?.split(' ');
+  return fields?.flatMap((field) => {
+    const [name, values = ''] = field.split('=');
+    return values.split(',').flatMap((value) => (value === '' ? [] : `${name}=${value}`));
+  });
+}
+
+/** Whether this build's item has each value of the release's. */
+function losesNothing({ before, after }: Difference): boolean {
+  if (before.aspect !== 'content' && before.aspect !== 'after a reload') return false;
+  const [had, has] = [valuesIn(`${before.value}`), valuesIn(`${after.value}`)];
+  return had !== undefined && has !== undefined && had.every((value) => has.includes(value));
+}
+
+export const intended: readonly Intended[] = [
+  {
+    // These calls no longer wait for the item. So they cannot fail for its absence, and they leave the values that they have not seen.
+    changelog: 'A `set` or a `seed` never waits for the network',
+    covers(difference) {
+      const calls = itemCallsOf(difference);
+      const hasWaited = calls.some(({ name }) => name === 'seed') || hasPair(calls, isFieldEdit, isValue);
+      return hasWaited && (isQuicker(difference) || difference.after.value === 'resolves' || losesNothing(difference));
+    },
+  },
+  {
+    changelog: 'An edit of fields after a `delete` of its item fails at once',
+    covers(difference) {
+      const isAfterDelete = hasPair(itemCallsOf(difference), ({ name }) => name === 'delete', isFieldEdit);
+      return isAfterDelete && isQuicker(difference);
+    },
+  },
+];

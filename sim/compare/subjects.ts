@@ -2,7 +2,7 @@
 import { type FileReference, openFiles } from '../../src/files/index.ts';
 import { exportRoom, importRoom, type KeyOutcome, type Receipt, type Versions } from '../../src/index.ts';
 import { deleteDocument } from '../../src/yjs/index.ts';
-import type { App } from './app.ts';
+import { type App, pause } from './app.ts';
 import type { CallName, Kind, Sequence } from './program.ts';
 
 /** The result and the quorum of a call. */
@@ -28,7 +28,6 @@ const found = ({ values, found, quorum }: Versions<string>): Answer => ({
   quorum,
 });
 const written = (receipt: Receipt | undefined): Answer => ({ quorum: receipt?.quorum });
-const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function first<T>(items: AsyncIterable<T>, isWanted = (_: T) => true): Promise<T> {
   for await (const item of items) if (isWanted(item)) return item;
