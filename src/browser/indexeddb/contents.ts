@@ -37,7 +37,7 @@ export async function contentsOf(name: string): Promise<Contents> {
 /** The wall time in ms at which the node last had contact with its room; undefined if the database does not tell. */
 export const lastContactOf = async (name: string): Promise<number | undefined> => (await noteOf(name))?.at;
 
-export const intactAlive = (record: unknown): Alive | undefined =>
+const intactAlive = (record: unknown): Alive | undefined =>
   isIntact('alive', record) ? soundAlive(record) : undefined;
 
 /** Undefined if the node has no note, or it cannot be read. */

@@ -6,7 +6,7 @@
 /** Stands for a record that the browser has, and cannot give. */
 export const unreadable = Symbol('unreadable');
 
-export type Address = readonly [store: string, key: IDBValidKey];
+type Address = readonly [store: string, key: IDBValidKey];
 
 /** A record counts as unreadable after so many failures, with a successful read of its store after each. */
 const triesMax = 3;
