@@ -48,6 +48,16 @@ const chosen = all.filter(({ group, name }) => asked.includes(group) || asked.in
 
 const figure = (number: number): string => Math.round(number).toLocaleString('en');
 
+async function printRow(name: string, workload: Workload): Promise<void> {
+  const { does, size, large } = workload;
+  // The first run warms up the compiler.
+  await measure(workload, size);
+  const [usual, grown] = [await measure(workload, size), await measure(workload, large ?? 10 * size)];
+  const sizes = `${figure(size)}${large ? ` (then ${large})` : ''} ${does}`;
+  console.log(`| \`${name}\` | ${sizes} | ${figure(usual)} | ${figure(grown)} | ${(grown / usual).toFixed(1)} |`);
+  if (grown > mostGrowth * usual) process.exitCode ??= 1;
+}
+
 if (unknown !== undefined) {
   console.error(`There is no workload "${unknown}": --list names them.`);
   process.exitCode = 2;
@@ -55,13 +65,9 @@ if (unknown !== undefined) {
   for (const { group, name, workload } of chosen) console.log(`${group.padEnd(12)}${name.padEnd(20)}${workload.does}`);
 } else {
   console.log('| Workload | Usual size | CPU time (ms) | At ten times the size (ms) | Ratio |\n|---|---|--:|--:|--:|');
-  for (const { name, workload } of chosen) {
-    const { does, size, large } = workload;
-    // The first run warms up the compiler.
-    await measure(workload, size);
-    const [usual, grown] = [await measure(workload, size), await measure(workload, large ?? 10 * size)];
-    const sizes = `${figure(size)}${large ? ` (then ${large})` : ''} ${does}`;
-    console.log(`| \`${name}\` | ${sizes} | ${figure(usual)} | ${figure(grown)} | ${(grown / usual).toFixed(1)} |`);
-    if (grown > mostGrowth * usual) process.exitCode = 1;
-  }
+  for (const { name, workload } of chosen)
+    await printRow(name, workload).catch((error: unknown) => {
+      console.error(`The workload ${name} has failed.`, error);
+      process.exitCode = 2;
+    });
 }
