@@ -1,9 +1,10 @@
 /** A long list crosses a slow connection: as an import, and to a new device. Each item should cross it once. */
 import assert from 'node:assert/strict';
+import type { CollectionStore } from '../../src/collection/surroundings.ts';
 import { dotName } from '../../src/core/ids.ts';
 import { statesIn } from '../../src/core/pacing/contents.ts';
-import { holdPrefix, openCollection } from '../../src/index.ts';
-import type { Page } from './page.ts';
+import { holdPrefix, openCollection, openStore, pageInvitation } from '../../src/index.ts';
+import { type Page, roomName } from './page.ts';
 import { clock, sleep } from './platform/clock.ts';
 import { until } from './sleep-stories.ts';
 import { kept, type Story, unkept } from './story.ts';
@@ -31,7 +32,7 @@ function countValues({ wiretap }: World) {
   return counts;
 }
 
-async function listOf({ tab, store }: Page) {
+async function listOf({ tab, store }: { tab: Page['tab']; store: CollectionStore }) {
   return (await tab.do(() => openCollection(store, 'long/'))) ?? assert.fail('the tab has ended');
 }
 
@@ -122,9 +123,14 @@ export const importStories: Readonly<Record<string, Story>> = {
     const page = await world.open(await world.found(world.addDevice(slow)));
     await addAll(page);
     const counts = countValues(world);
-    const other = await world.open(world.addDevice(slow));
-    const list = await listOf(other);
-    await until('the list has come', 120_000, () => other.tab.call(() => list.snapshot().items.size) === items);
+    // A pull waits only for the lists that a page opens at its start.
+    const tab = world.newTab(world.addDevice(slow));
+    const options = () => ({ ...pageInvitation(roomName, { sealed: true }), signaling: `wss://${world.server.host}/` });
+    const list = await listOf({
+      tab,
+      store: (await tab.do(() => openStore(options()))) ?? assert.fail('the tab has ended'),
+    });
+    await until('the list has come', 120_000, () => tab.call(() => list.snapshot().items.size) === items);
     await assertSentOnce(world, page, counts);
   }),
 };
