@@ -145,9 +145,12 @@ function editedArray(array: unknown[], edit: ElementEdit): unknown[] {
   return result;
 }
 
+const isEmpty = (fields: Fields = {}): boolean => Object.keys(fields).length === 0;
+
 /** Undefined stands for no item. Throws a MissingItemError, or a TypeError if the field's type does not fit the edit. */
 export function editedFields(id: string, stored: Fields | undefined, edit: Edit): Fields | undefined {
   if (stored === undefined && needsItem(edit)) throw new MissingItemError(id);
+  if (stored === undefined && edit.kind === 'set' && isEmpty(edit.before)) return edit.fields;
   const fields = stored && edit.implied ? patched(stored, edit.implied) : (stored ?? edit.initial ?? {});
   switch (edit.kind) {
     case 'delete':

@@ -35,6 +35,8 @@ export interface Written {
 /** A put of nothing but seeds replaces no version. */
 export const areSeeds = (edits: readonly Edit[]): boolean => edits.every(({ kind }) => kind === 'seed');
 
+const noWrites: ReadonlyMap<string, string> = new Map();
+
 export class ItemWriter {
   readonly #id: string;
   readonly #editor: string;
@@ -42,7 +44,7 @@ export class ItemWriter {
   #last: Stamp | undefined;
   /** The metadata of the item that this tab has deleted. With it, a new item also replaces the old fields in a concurrent edit. */
   #deleted: string | undefined;
-  #deletedWrites: ReadonlyMap<string, string> = new Map();
+  #deletedWrites = noWrites;
 
   constructor(id: string, editor: string) {
     this.#id = id;

@@ -154,11 +154,20 @@ export class CollectionModel<Ticket> {
   watched(key: string, versions: KeyVersions): void {
     const id = key.slice(this.#prefix.length);
     const stored = storedItemOf(key, versions);
+    const isEcho = !this.#stored.has(id) && this.#isOnlyPut(id, stored.texts);
     this.#sizes.loaded(stored.texts);
     if (isForgotten(key, stored)) this.#stored.delete(id);
     else this.#stored.set(id, stored);
     for (const flight of unsavedOf(this.#editing.get(id))) if (isSavedIn(stored, flight)) flight.stage = 'saved';
-    this.#show(id);
+    if (isEcho) this.#changed.add(id);
+    else this.#show(id);
+  }
+
+  /** Whether the siblings are just the put of a new item, with all its edits. The tab shows those fields already. */
+  #isOnlyPut(id: string, texts: readonly string[]): boolean {
+    const editing = this.#editing.get(id);
+    if (editing?.flights.length !== 1 || editing.queue.length > 0 || texts.length !== 1) return false;
+    return editing.flights[0]?.tickets.length === 1 && editing.flights[0].text === texts[0];
   }
 
   /** Whether the key has queued edits, and these are other versions than the tab has. */
@@ -285,10 +294,11 @@ export class CollectionModel<Ticket> {
   /** The put has a receipt with this context. Returns the edits that have succeeded. */
   stored(put: ItemPut, context: Context): readonly Ticket[] {
     const flight = this.#flightOf(put);
-    const written = storedByReceipt(put.key, flight.text, context);
     const known = this.#stored.get(put.id);
-    const isShown = flight.stage !== 'sent' && written.dots.some((dot) => known?.dots.includes(dot));
-    if (isShown) return this.#end(flight);
+    if (flight.stage !== 'sent' && known?.texts.length === 1 && known.texts[0] === flight.text && flight.attempts === 1)
+      return this.#end(flight);
+    const written = storedByReceipt(put.key, flight.text, context);
+    if (flight.stage !== 'sent' && written.dots.some((dot) => known?.dots.includes(dot))) return this.#end(flight);
     // The driver may take the receipt before the watch's result of the same moment.
     this.#stored.set(put.id, known ? joinStored(put.key, known, written) : written);
     const tickets = this.#end(flight);
