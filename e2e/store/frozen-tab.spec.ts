@@ -68,12 +68,17 @@ function stopAtEachStep(): void {
   const { addEventListener } = IDBRequest.prototype;
   IDBRequest.prototype.addEventListener = function (...given: Parameters<typeof addEventListener>) {
     if (given[0] === 'upgradeneeded') addEventListener.call(this, 'upgradeneeded', stop);
-    if (this.transaction && !met.has(this.transaction)) {
-      met.add(this.transaction);
-      addEventListener.call(this, 'success', stop);
-    }
     addEventListener.apply(this, given);
   };
+  for (const method of ['get', 'getAll', 'getAllKeys', 'count', 'add', 'put', 'delete', 'clear'] as const) {
+    const ask = IDBObjectStore.prototype[method];
+    IDBObjectStore.prototype[method] = function (this: IDBObjectStore, ...given: unknown[]) {
+      const request = Reflect.apply(ask, this, given);
+      if (!met.has(this.transaction)) request.addEventListener('success', stop);
+      met.add(this.transaction);
+      return request;
+    };
+  }
 }
 
 /** Resolves when each database has taken a transaction that may write. */
