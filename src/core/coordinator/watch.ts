@@ -29,6 +29,9 @@ type Env = Needs<
   'out' | 'timers' | 'placement' | 'reach' | 'silence' | 'inventory' | 'crowd' | 'rest' | 'holds' | 'group'
 >;
 
+/** In ms. A replica may stay incomplete for ever, as a full keeper does. After this long, asking it again is routine, so that its room can sleep ([RETRY-5]). */
+const SETTLING_MS = 60_000;
+
 /** The merged state of a watched key, with the values that could be loaded. */
 export interface WatchedState {
   readonly state: KeyState<Told>;
@@ -64,6 +67,8 @@ interface Watch {
   shown: string | undefined;
   /** Whether no replica has sent a state since the last renewal. */
   isQuiet: boolean;
+  /** When a replica last sent a state. */
+  heardAt: number;
   loading: Loading | undefined;
   /** Counts the replies. */
   shows: number;
@@ -121,6 +126,7 @@ export class Watches {
       last: undefined,
       shown: undefined,
       isQuiet: false,
+      heardAt: this.#env.now,
       loading: undefined,
       shows: 0,
     };
@@ -213,6 +219,7 @@ export class Watches {
     if (state === undefined) return;
     watch.told.set(from, { ...state, settled, ...(lost && { lost }) });
     watch.isQuiet = false;
+    watch.heardAt = this.#env.now;
     if (from === this.#env.group.hub) this.#follow(key, watch);
     this.#show(key, watch);
   }
@@ -294,10 +301,11 @@ export class Watches {
     // An owner may take writes while it is out of reach. So its last state no longer counts as complete (`settled`), until the owner confirms it.
     for (const [node, said] of watch.told)
       if (said.settled && !watch.leases.includes(node)) watch.told.set(node, { ...said, settled: false });
+    const hasWaited = this.#env.now - watch.heardAt >= SETTLING_MS;
     for (const node of direct) {
       const said = watch.told.get(node);
       // An idle link is not woken for a routine renewal (pacing/rest.ts).
-      if (said && (said.settled || rest.isAsleep(node)) && rest.defers(node)) continue;
+      if (said && (said.settled || hasWaited || rest.isAsleep(node)) && rest.defers(node)) continue;
       const told = said && { of: nameOf(said), settled: said.settled };
       out.send(node, { type: 'watch', key, ...(told && { told }), lease: this.#leaseAt(node) });
     }
