@@ -1,6 +1,6 @@
 /** The differences from the last release that are meant. Recording a release empties this list. */
 import type { Difference } from './differences.ts';
-import type { Call } from './program.ts';
+import type { Call, CallName } from './program.ts';
 
 interface Intended {
   /** The first words of its line in the changelog. */
@@ -36,28 +36,51 @@ function valuesIn(content: string): string[] | undefined {
   });
 }
 
-/** Whether this build's item has each value of the release's. */
-function losesNothing({ before, after }: Difference): boolean {
+const fieldsOfCalls: Partial<Record<CallName, string>> = {
+  patch: 'title',
+  typing: 'title',
+  increment: 'count',
+  add: 'tags',
+};
+
+/** The fields of the edits that this build has refused. No receipt has promised their values. */
+const refusedFields = ({ outcomes, sequence }: Difference): string[] =>
+  outcomes.after.flatMap(({ sequence: id, call, value }) =>
+    id === sequence?.id && call && value === 'MissingItemError' ? (fieldsOfCalls[call] ?? []) : [],
+  );
+
+/** Whether this build's item has each value of the release's, apart from the `refused` fields. */
+function losesNothing({ before, after }: Difference, refused: readonly string[] = []): boolean {
   if (before.aspect !== 'content' && before.aspect !== 'after a reload') return false;
   const [had, has] = [valuesIn(`${before.value}`), valuesIn(`${after.value}`)];
-  return had !== undefined && has !== undefined && had.every((value) => has.includes(value));
+  return (
+    had !== undefined &&
+    has !== undefined &&
+    had.every((value) => has.includes(value) || refused.some((field) => value.startsWith(`${field}=`)))
+  );
 }
 
 export const intended: readonly Intended[] = [
   {
-    // These calls no longer wait for the item. So they cannot fail for its absence, and they leave the values that they have not seen.
+    // These calls no longer wait for the item. So they cannot fail for its absence, they leave the values that they have not seen,
+    // and their puts may meet a fault that used to be over by then.
     changelog: 'A `set` or a `seed` never waits for the network',
     covers(difference) {
       const calls = itemCallsOf(difference);
       const hasWaited = calls.some(({ name }) => name === 'seed') || hasPair(calls, isFieldEdit, isValue);
-      return hasWaited && (isQuicker(difference) || difference.after.value === 'resolves' || losesNothing(difference));
+      const { aspect, value } = difference.after;
+      return (
+        hasWaited && (isQuicker(difference) || value === 'resolves' || aspect === 'quorum' || losesNothing(difference))
+      );
     },
   },
   {
     changelog: 'An edit of fields after a `delete` of its item fails at once',
     covers(difference) {
       const isAfterDelete = hasPair(itemCallsOf(difference), ({ name }) => name === 'delete', isFieldEdit);
-      return isAfterDelete && isQuicker(difference);
+      const refused = refusedFields(difference);
+      const isRefused = difference.after.aspect === 'result' && difference.after.value === 'MissingItemError';
+      return isAfterDelete && (isQuicker(difference) || isRefused || losesNothing(difference, refused));
     },
   },
 ];

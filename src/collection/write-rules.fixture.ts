@@ -40,7 +40,7 @@ class SlowStorage extends MemoryStorage {
   }
 }
 
-/** A store with the collections `stock/` and `sales/`. */
+/** A store with two collections: the stock and the sales. */
 async function openApp(hub: MemoryHub, disk: MemoryDisk, zone: string, delayMs = () => 0) {
   const storage = new SlowStorage(disk);
   const ports = { ...(delayed(hub, disk, delayMs) ?? optionsOn(hub)).ports, storage };
