@@ -284,7 +284,9 @@ export class Hold implements ReplicaSink {
     const refused = complete ? [] : (this.#unsaved.get(write) ?? []);
     this.#unsaved.delete(write);
     for (const [key, state] of refused) this.#showUnsaved(key, state);
-    this.#parts.watches.run(this.#watch, () => this.#watch.writeEnded(write));
+    // Of hundreds of holds, a write concerns few.
+    if (this.#views.size + this.#inner.size > 0 || this.#watch.awaitsWrite(write))
+      this.#parts.watches.run(this.#watch, () => this.#watch.writeEnded(write));
   }
 
   /** Storage was opened again: the writes under way are void. */

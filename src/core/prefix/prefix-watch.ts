@@ -251,6 +251,11 @@ export class PrefixWatch {
     if (isLacking) sink.refill(source.node, key, theirs);
   }
 
+  awaitsWrite(write: number): boolean {
+    for (const { unsaved } of this.#sources.values()) if (unsaved.has(write)) return true;
+    return false;
+  }
+
   /** A disk write of the sink has been committed or refused. */
   writeEnded(write: number): void {
     const waiting = [...this.#sources.values()].filter(({ unsaved }) => unsaved.delete(write));

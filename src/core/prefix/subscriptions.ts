@@ -273,6 +273,7 @@ export class Subscriptions {
   /** A holder has the states that it sends, so they are not pushed back to it ([PREFIX-15]). */
   heard(from: NodeId, message: Message): void {
     const inner = message.type === 'relay' && message.from === undefined ? message.message : message;
+    if (inner.type !== 'refused' && statesIn(inner).length === 0) return;
     for (const subscriber of this.#subscribers.get(from)?.values() ?? []) {
       const { holds, topic, known } = subscriber;
       if (!holds || !known) continue;
