@@ -6,7 +6,7 @@ import type { Workload, Workloads } from './workload.ts';
 const searching = (option: 'steps' | 'tabs'): Pick<Workload, 'hasOwnClock' | 'prepare'> => ({
   hasOwnClock: true,
   prepare: async (_, size) => async () => {
-    for (const open of Object.values(rightApps)) await search({ ...counting(open), seed: 1, runs: 1, [option]: size });
+    await search({ ...counting(rightApps.cart), seed: 1, runs: 3, [option]: size });
   },
 });
 
