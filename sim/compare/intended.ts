@@ -83,4 +83,18 @@ export const intended: readonly Intended[] = [
       return isAfterDelete && (isQuicker(difference) || isRefused || losesNothing(difference, refused));
     },
   },
+  {
+    // The release made such an edit only after its read, when another user had deleted the item again. Now the delete has not seen the edit.
+    changelog: 'An edit of fields that waits for its item is made when the item arrives',
+    covers(difference) {
+      const calls = itemCallsOf(difference);
+      const isOvertaken = calls.some(
+        (edit) => isFieldEdit(edit) && calls.some(({ name, by }) => name === 'delete' && by !== edit.by),
+      );
+      const wasMissing = difference.outcomes.before.some(({ value }) => value === 'MissingItemError');
+      const { aspect, value } = difference.after;
+      const isEarlier = isQuicker(difference) || value === 'resolves' || aspect === 'quorum';
+      return isOvertaken && wasMissing && (isEarlier || losesNothing(difference));
+    },
+  },
 ];
