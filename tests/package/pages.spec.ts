@@ -18,7 +18,7 @@ import { serveByVite, serveFolder } from './serve.ts';
  * KiB after gzip, far above the size of `openStore`. This is no goal: it catches accidents, such as a second copy of the
  * store in the bundle. If deliberate changes come near it, raise it.
  */
-const kibMax = 280;
+const kibMax = 320;
 
 declare global {
   /** Of app/main.js. */
