@@ -25,7 +25,6 @@ export class App {
   readonly #texts = new Map<string, TabringProvider>();
 
   static async open(device: Device, address: string, host: string, conditions: readonly Condition[]): Promise<App> {
-    const hasVisited = device.lastAddress !== undefined;
     const tab = new Tab(device.name, device, address);
     return tab.call(async () => {
       const store = await openStore({
@@ -34,8 +33,8 @@ export class App {
         keep: conditions.includes('keeper'),
         codec: json<string>(),
       });
-      const isFirstLoad = conditions.includes('loading') && device.name === 'Ada' && !hasVisited;
-      const [list] = await Promise.all([openCollection<Item>(store, 'list/'), isFirstLoad && pause(firstLoadMs)]);
+      const mayLackCopy = conditions.includes('loading') && device.name === 'Ada';
+      const [list] = await Promise.all([openCollection<Item>(store, 'list/'), mayLackCopy && pause(firstLoadMs)]);
       return new App(tab, store, list);
     });
   }

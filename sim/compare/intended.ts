@@ -10,7 +10,9 @@ interface Intended {
 
 const isValue = ({ name }: Call): boolean => name === 'set' || name === 'seed';
 
-const isFieldEdit = (call: Call): boolean => !isValue(call) && call.name !== 'delete';
+const isDelete = ({ name }: Call): boolean => name === 'delete';
+
+const isFieldEdit = (call: Call): boolean => !isValue(call) && !isDelete(call);
 
 const itemCallsOf = ({ sequence }: Difference): readonly Call[] => (sequence?.kind === 'item' ? sequence.calls : []);
 
@@ -77,7 +79,10 @@ export const intended: readonly Intended[] = [
   {
     changelog: 'An edit of fields after a `delete` of its item fails at once',
     covers(difference) {
-      const isAfterDelete = hasPair(itemCallsOf(difference), ({ name }) => name === 'delete', isFieldEdit);
+      const calls = itemCallsOf(difference);
+      // Typing goes on after the next calls.
+      const isAfterDelete =
+        hasPair(calls, isDelete, isFieldEdit) || hasPair(calls, ({ name }) => name === 'typing', isDelete);
       const refused = refusedFields(difference);
       const isRefused = difference.after.aspect === 'result' && difference.after.value === 'MissingItemError';
       return isAfterDelete && (isQuicker(difference) || isRefused || losesNothing(difference, refused));
@@ -95,6 +100,20 @@ export const intended: readonly Intended[] = [
       const { aspect, value } = difference.after;
       const isEarlier = isQuicker(difference) || value === 'resolves' || aspect === 'quorum';
       return isOvertaken && wasMissing && (isEarlier || losesNothing(difference));
+    },
+  },
+  {
+    changelog: 'The puts of an item leave at other moments',
+    covers(difference) {
+      const calls = itemCallsOf(difference);
+      const deletes = calls.filter(isDelete);
+      const isRace = deletes.some(({ by }) => calls.some((call) => call.by !== by && !isDelete(call)));
+      const last = calls.at(-1);
+      const endsDeleted = last !== undefined && isDelete(last) && calls.every(({ by }) => by === last.by);
+      const { call, value } = difference.after;
+      // Only a delete that leaves together with a later write says `under` if the nodes are away. Neither deletes anything.
+      const leavesAlone = call === 'delete' && value === 'UnreachableError' && hasPair(calls, isDelete, isValue);
+      return (isRace && losesNothing(difference)) || (endsDeleted && value === 'nothing') || leavesAlone;
     },
   },
 ];
