@@ -108,12 +108,33 @@ export const intended: readonly Intended[] = [
       const calls = itemCallsOf(difference);
       const deletes = calls.filter(isDelete);
       const isRace = deletes.some(({ by }) => calls.some((call) => call.by !== by && !isDelete(call)));
-      const last = calls.at(-1);
+      // In their order, one user's calls leave no item. The edits of fields after the last delete are refused.
+      const last = calls.findLast((call) => !isFieldEdit(call));
       const endsDeleted = last !== undefined && isDelete(last) && calls.every(({ by }) => by === last.by);
+      const isRefusal =
+        difference.after.aspect === 'time' &&
+        difference.outcomes.after.some(
+          ({ sequence, name, value }) =>
+            sequence === difference.sequence?.id && name === difference.after.name && value === 'MissingItemError',
+        );
       const { call, value } = difference.after;
       // Only a delete that leaves together with a later write says `under` if the nodes are away. Neither deletes anything.
       const leavesAlone = call === 'delete' && value === 'UnreachableError' && hasPair(calls, isDelete, isValue);
-      return (isRace && losesNothing(difference)) || (endsDeleted && value === 'nothing') || leavesAlone;
+      return (isRace && losesNothing(difference)) || (endsDeleted && (value === 'nothing' || isRefusal)) || leavesAlone;
+    },
+  },
+  {
+    // Whether a delete without a receipt outlasts a reload is open. The writes after it must stay.
+    changelog: 'So a last `delete` before a reload now takes effect',
+    covers({ sequence, before, after, outcomes }) {
+      const cutOff = outcomes.after.find(
+        (fact) => fact.sequence === sequence?.id && fact.call === 'delete' && fact.value === 'the page closes first',
+      );
+      if (sequence?.kind !== 'key' || cutOff === undefined) return false;
+      if (after.aspect === 'result') return after.call === 'get' && after.value === 'deleted';
+      const laterMarks = [...'abcd'.slice(Number.parseInt(cutOff.name, 10))];
+      const stays = (mark: string): boolean => !`${before.value}`.includes(mark) || `${after.value}`.includes(mark);
+      return /^\[[a-do ]*\]$/.test(`${after.value}`) && laterMarks.every(stays);
     },
   },
 ];

@@ -67,7 +67,7 @@ export class Play {
       await this.#show(app);
       if (conditions.includes('hidden peers') && app !== ada) app.tab.hide();
     }
-    await sleep(3000 + 2000 * Math.random());
+    await Promise.all([isLoading || room.loadLists(), sleep(3000 + 2000 * Math.random())]);
     if (isLoading) await room.join('Ada');
   }
 

@@ -4,7 +4,7 @@ import { sleep } from '../histories/platform/clock.ts';
 import { Device } from '../histories/platform/device.ts';
 import { Program as Process } from '../histories/platform/program.ts';
 import { pageOrigin, Server } from '../histories/server.ts';
-import { App } from './app.ts';
+import { App, pause } from './app.ts';
 import type { Condition, Incident, Program } from './program.ts';
 
 const speeds = {
@@ -82,6 +82,21 @@ export class Room {
       () => Object.assign(connection, fault),
       () => Object.assign(connection, name === 'cut' ? { island: undefined } : { state: 'up' }),
     );
+  }
+
+  /** Loads the lists of Ada's background work, so that their opening takes no time on either build ([COLL-36]). */
+  async loadLists(): Promise<void> {
+    const { tab, store } = await this.app('Ada');
+    const wanted = [
+      this.#conditions.includes('busy page') && 'board/',
+      this.#conditions.includes('import') && 'imported/',
+    ];
+    const load = async (prefix: string): Promise<void> => {
+      const list = await openCollection(store, prefix);
+      await pause(2000);
+      await list.close();
+    };
+    await tab.do(() => Promise.all(wanted.map((prefix) => prefix && load(prefix))));
   }
 
   /** Ada's page moves dozens of items, several times a second. */
