@@ -155,8 +155,7 @@ test('[COLL-15] a loop of `add` encodes each element a constant number of times'
   const encodedFor = (count: number): number => {
     const page = new Page(1).call(set({ tags: [] }));
     const stringify = vi.spyOn(JSON, 'stringify');
-    for (const at of range(count))
-      page.queue(page.plan(add({ name: `IMG_${1000 + at}.jpg` })).edit);
+    for (const at of range(count)) page.queue(page.plan(add({ name: `IMG_${1000 + at}.jpg` })).edit);
     page.edit();
     const characters = stringify.mock.results.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     stringify.mockRestore();
