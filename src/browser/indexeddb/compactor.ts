@@ -4,13 +4,14 @@ import type { Change } from './commit.ts';
 import { compact, mend } from './compaction.ts';
 import type { Log } from './log.ts';
 import { recordBytes } from './records.ts';
+import { deletes } from './rows.ts';
 import { isFull } from './writing.ts';
 
 /** In ms: the pause in its commits after which a tab compacts. The first list of a page has shown by `opening`. */
 const pauseMs = { commit: 250, opening: 1000 };
 
-/** The ms until a compaction that has failed is tried again. */
-const againMs = { least: 1000, most: 10_000 };
+/** The ms until a compaction that has failed is tried again. A disk may stay full for days, and each try encodes the whole log. */
+const againMs = { least: 1000, most: 600_000 };
 
 /** A log of this size is compacted at the next pause. */
 const due = { records: 128, bytes: 32 * 1024 };
@@ -35,7 +36,9 @@ export class Compactor {
     if (this.#isDue()) this.#wait(pauseMs.opening);
   }
 
-  committed(): void {
+  /** `hasDeletes`: the commit may free space, so it ends the wait after a failure. */
+  committed(hasDeletes = false): void {
+    if (hasDeletes && this.#failures > 0 && this.#state === 'waiting') this.#state = 'idle';
     if (this.#state !== 'idle' || !this.#isDue()) return;
     const pages = this.#log.spans.length;
     const isOverdue = this.#exceeds({
@@ -73,8 +76,10 @@ export class Compactor {
   }
 
   #isDue(): boolean {
-    const { earlier, damaged, records } = this.#log;
-    return earlier !== undefined || damaged.size > 0 || (this.#isTight && records.length > 0) || this.#exceeds(due);
+    const { earlier, damaged, records, tail } = this.#log;
+    if (earlier !== undefined || damaged.size > 0 || (this.#isTight && records.length > 0)) return true;
+    // A deleted value would stay readable for as long as the log stays short.
+    return this.#exceeds(due) || [...tail.values()].some(deletes);
   }
 
   #exceeds(most: typeof due): boolean {

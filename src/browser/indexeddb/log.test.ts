@@ -307,6 +307,37 @@ test('[STO-41] visits that each end after one step finish a compaction', async (
   expect([...(await entriesOf(await reopen())).keys()]).toEqual(keys);
 });
 
+test.for([
+  ['a delete', 'at the next pause', (put: KeyWrite) => writeOf(put.key, undefined, put.entry)],
+  ['a removal', 'at the next pause', (put: KeyWrite) => removalOf(put.key)],
+  ['a delete', 'in the next visit', (put: KeyWrite) => writeOf(put.key, undefined, put.entry)],
+] as const)('[STO-41] %s takes its value out of a short log %s', async ([, when, endOf]) => {
+  const put = writeOf('own/password', 100);
+  const value = Buffer.from(put.values[0]?.[1] ?? []);
+  const copies = async () =>
+    [...(await recordsIn('entries')), ...(await recordsIn('spares'))].filter(([, bytes]) =>
+      Buffer.from(bytes).includes(value),
+    );
+  await write([put]);
+  await rest();
+  expect(await copies()).toHaveLength(2);
+  await write([endOf(put)]);
+  if (when === 'in the next visit') await reopen();
+  await rest();
+  expect(await copies()).toEqual([]);
+});
+
+test('[STO-41] a compaction that the disk keeps refusing is tried ever more rarely, and again after a delete', async () => {
+  await write(keysOf('a/', 100).map((key) => writeOf(key, 500)));
+  const full = refuseIf(() => true);
+  for (let seconds = 0; seconds < 3600; seconds += 10) await rest();
+  expect(vi.mocked(compaction.compact).mock.calls.length).toBeLessThan(20);
+  full.mockRestore();
+  await write([writeOf('a/1000')]);
+  await rest();
+  expect((await recordsIn('entries')).every(([key]) => isPageKey(key))).toBe(true);
+});
+
 test('[STO-41] [STO-30] a full disk gets the space of deleted values back', async () => {
   const keys = keysOf('a/', 1000);
   await write(keys.map((key) => writeOf(key, 500)));

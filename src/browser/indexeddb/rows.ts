@@ -44,6 +44,8 @@ export const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer
 
 export const hasEntry = ({ kind }: Row): boolean => kind === 'live' || kind === 'deleted';
 
+export const deletes = ({ kind }: Row): boolean => kind === 'deleted' || kind === 'removed';
+
 /** Without an entry, the row removes its key. `storedOf` is undefined for a value that an earlier row has. */
 export function rowOf(key: string, entry: Entry | undefined, storedOf: (dot: Dot) => StoredValue | undefined): Row {
   if (entry === undefined) return encode({ key, kind: 'removed', serial: -1, keeps: false });

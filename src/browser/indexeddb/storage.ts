@@ -22,6 +22,7 @@ import { Log } from './log.ts';
 import { refuseBeforeUpgrade, upgrade } from './migrations/upgrade.ts';
 import { readAll } from './opening.ts';
 import { withDatabase } from './peek.ts';
+import { deletes } from './rows.ts';
 import { hasLog } from './schema.ts';
 import { databaseVersion } from './version.ts';
 import { isFull } from './writing.ts';
@@ -235,7 +236,7 @@ export class IdbStorage implements StoragePort {
         this.#transaction = transaction;
         if (hasKeys) this.keyCommits += 1;
       }).catch((error: unknown) => this.#commitToPages(log, change, error));
-      if (hasKeys) this.#compactor?.committed();
+      if (hasKeys) this.#compactor?.committed(change.rows.some(deletes));
     } catch (error) {
       this.#compactor?.refused(error);
       throw this.#failureOf(log.database, error);
@@ -245,7 +246,7 @@ export class IdbStorage implements StoragePort {
   /** A full disk must still take the deletes that free it ([STO-41]). Throws the error of any other commit again. */
   async #commitToPages(log: Log, change: Change, error: unknown): Promise<void> {
     const compactor = this.#compactor;
-    if (!compactor || !isFull(error) || change.rows.every(({ kind }) => kind === 'live')) throw error;
+    if (!compactor || !isFull(error) || !change.rows.some(deletes)) throw error;
     await compactor.ended();
     // At the end of the page, a later commit may be in the log already.
     if (this.#isEnding || this.#log !== log) throw error;
