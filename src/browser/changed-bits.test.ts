@@ -143,6 +143,30 @@ test.for([
   await eraseRoom({ room, signaling }, { force: true });
 });
 
+test.for([
+  ['an unsynced short', short, inValue, 'device'],
+  ['an unsynced long', long, inLongValue, 'device'],
+  ['a synced long', long, inLongValue, 'devices'],
+] as const)('[STO-43] [SYNC-18] %s value that is damaged counts in `saved`', async ([kind, bill, damage, saved]) => {
+  const [room, hub] = [`saved with ${kind}`, new MemoryHub()];
+  const openOther = () =>
+    openStore({ room, signaling, ports: { transport: hub.transport(), storage: new MemoryStorage() } });
+  const before = await open(room, hub);
+  await before.put('bill/rent', bill);
+  await using early = saved === 'devices' ? await openOther() : undefined;
+  if (early) await openSync(before).whenSynced();
+  await before.close();
+  await inDatabase(before, damage);
+  await using store = await open(room, hub);
+  await using _late = early ? undefined : await openOther();
+  await store.get('bill/rent');
+  await expect.poll(alarmsOf(store), patient).toContain('records-lost');
+  await store.put('other', short);
+  const sync = openSync(store);
+  await expect.poll(() => sync.keys().has('other'), patient).toBe(false);
+  await expect.poll(() => sync.snapshot(), patient).toMatchObject({ saved, lost: true });
+});
+
 test('[STO-43] a last copy outlasts a changed bit in its record', async () => {
   const before = await open('spared');
   await before.put('bill/rent', short);

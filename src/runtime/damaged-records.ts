@@ -14,6 +14,8 @@ type Lost = (records: number) => void;
 /** The damage that a storage has found by its checksums since its opening, also in values and notes ([STO-43]). */
 export interface FoundDamage {
   readonly count: number;
+  /** Whether it may have cost the last copy of a write. */
+  readonly hasCostUnsynced: boolean;
   onFound(listener: () => void): void;
 }
 

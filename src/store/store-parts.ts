@@ -155,6 +155,7 @@ export class StoreParts {
       isDiskSlow: () => !closed.aborted && this.driver.alarms().some(isSlowDisk),
       isDiskRefusing: () => this.driver.alarms().some(({ code }) => diskRefusals.includes(code)),
       hasLostData: () => this.driver.alarms().some(({ code }) => diskLosses.includes(code)),
+      hasLostUnsynced: () => host.damage?.hasCostUnsynced ?? false,
       keeperTrouble: () => this.keeperCare?.trouble,
       now: () => deadlines.now(),
     });

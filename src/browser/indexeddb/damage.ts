@@ -47,6 +47,10 @@ export class Damage {
     return [...this.#known.values()].flatMap(([name, , isUnsynced]) => (isUnsynced ? [name] : []));
   }
 
+  get hasCostUnsynced(): boolean {
+    return [...this.#news.keys()].some((id) => this.#known.get(id)?.[2] === 1);
+  }
+
   onFound(listener: () => void): void {
     this.#listener = listener;
   }
@@ -115,6 +119,7 @@ export class Damage {
       for (const [key, bytes] of copies) transaction.objectStore('damaged').put(bytes, key);
     });
     for (const [key] of copies) {
+      ofHeir.#known.set(idOf(key), key);
       const count = this.#news.get(idOf(key));
       if (count !== undefined) ofHeir.#report(idOf(key), count);
     }

@@ -16,7 +16,7 @@ export interface SyncState {
   readonly saving?: boolean;
   /** Set if this tab cannot save: its store has closed, or its disk refuses writes ([SYNC-18]). A page must then say neither "saved" nor "saving". */
   readonly stopped?: true | undefined;
-  /** Set if this tab's database was deleted or has damaged records ([SYNC-18]). `saved` does not cover the writes that were lost with them. */
+  /** Set if this tab's database was deleted or has damaged records ([SYNC-18]). `saved` does not cover the writes of a deleted database. */
   readonly lost?: true | undefined;
   /**
    * The number of keys with a write or delete of this device that no other device is known to have ([SYNC-1]). If the room asks for a

@@ -32,6 +32,7 @@ export interface SyncHost {
   isDiskSlow(): boolean;
   isDiskRefusing(): boolean;
   hasLostData(): boolean;
+  hasLostUnsynced(): boolean;
   /** The node's clock, in ms. */
   now(): number;
 }
@@ -140,7 +141,7 @@ export class StoreSync {
   }
 
   #saved({ by, syncedAt }: SyncView): SyncState['saved'] {
-    if (this.#host.keys.size > 0 || this.#host.isBlocked()) return 'device';
+    if (this.#host.keys.size > 0 || this.#host.isBlocked() || this.#host.hasLostUnsynced()) return 'device';
     if (this.#isChecking) return 'checking';
     if (this.#host.keys.saving.hasWrites || syncedAt === undefined || by === 'keeper') return 'device';
     return by === 'devices' ? 'devices' : 'server';
