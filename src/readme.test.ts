@@ -394,6 +394,28 @@ test('the recipes for collections in the guide run, and print what they say', as
   await store.close();
 });
 
+test('the recipes for counting in the guide run, and print what they say', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  await using store = await openAlone({ room: 'kitchen' });
+
+  // example begins
+  const lines = await openCollection<{ product: string; quantity: number }>(store, 'line/');
+  const initial = { product: 'cola', quantity: 0 }; // the line before its first unit
+  await lines.increment('table-4/cola', 'quantity', 1, { initial });
+  console.log(lines.get('table-4/cola')?.quantity); // 1
+  // example ends
+
+  // example begins
+  const products = await openCollection<{ stock: number }>(store, 'product/');
+  await products.increment('cola', 'stock', 24, { initial: { stock: 0 } }); // a delivery
+  await products.increment('cola', 'stock', -1); // a sale
+  await products.patch('cola', { stock: 20 }); // counted on the shelf
+  console.log(products.get('cola')?.stock); // 20
+  // example ends
+
+  expect(log.mock.calls).toEqual([[1], [20]]);
+});
+
 test('the examples of invitations in the guide run, and a guest waits', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const { createInvitation, formatInvitation, pageInvitation, readInvitation } = tabring;
@@ -523,6 +545,29 @@ test('the example without a server in the guide runs, and prints what it says', 
   expect(log.mock.calls).toEqual([['off']]);
   await store.close();
 });
+
+test('the example of a cut in the guide keeps both sides apart, and merges them', async () => {
+  const { openStore } = tabring;
+
+  // example begins
+  const hub = new MemoryHub();
+  const ports = () => ({ transport: hub.transport(), storage: new MemoryStorage() });
+  const ada = await openStore({ room: 'kitchen', ports: ports() });
+  const ben = await openStore({ room: 'kitchen', ports: ports() });
+  const adas = await openCollection<{ jars: number }>(ada, 'stock/');
+  await adas.set('honey', { jars: 1 });
+  const bens = await openCollection<{ jars: number }>(ben, 'stock/');
+
+  ada.faults.cut([ben.view().self.id]); // drops their messages in both directions
+  await Promise.all([adas.increment('honey', 'jars', 2), bens.increment('honey', 'jars', 4)]);
+  expect([adas.get('honey'), bens.get('honey')]).toEqual([{ jars: 3 }, { jars: 5 }]);
+
+  ada.faults.heal();
+  for (const stock of [adas, bens])
+    await expect.poll(() => stock.get('honey'), { timeout: 20_000 }).toEqual({ jars: 7 });
+  await Promise.all([ada.close(), ben.close()]);
+  // example ends
+}, 60_000);
 
 test('the README and the guide show exactly the examples that tests run', () => {
   const marked = textOf('readme.test.ts').matchAll(/\n +\/\/ example begins\n(.*?\n) +\/\/ example ends\n/gs);
