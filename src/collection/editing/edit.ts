@@ -37,8 +37,6 @@ type FieldsEdit =
       readonly fields: Fields;
       /** The fields that the tab showed. A set changes only fields that differ from them, so concurrent changes of others stay. */
       readonly before?: Fields | undefined;
-      /** Fields that `before` has from an edit which has failed since. The set writes them in any case. */
-      readonly takenBack?: readonly string[];
     }
   /** An undefined value removes the field. `before`: the fields that the tab showed, from which an array's change is told. */
   | { readonly kind: 'patch'; readonly fields: Fields; readonly before?: Fields | undefined }
@@ -64,6 +62,8 @@ export type Edit = (
   readonly checked?: Fields | undefined;
   /** The siblings that the tab had when the edit was made. Default: those that it has when the model takes the edit. */
   readonly saw?: readonly string[];
+  /** Fields that `before` has from an edit which has failed since. A set writes them in any case, and their arrays are whole values. */
+  readonly takenBack?: readonly string[];
   /** Whether the application could not see the item. The values that a set or a patch replaces then stay as conflicts. */
   readonly isBlind?: boolean;
   /** Whether a person has edited the item's JSON, so that more changes of an array count as changes of its elements. */
@@ -92,7 +92,7 @@ export const changesNothing = (edit: Edit & { kind: 'set' }, fields: Fields): bo
   writtenBy({ before: fields, ...edit }).length + Object.keys(edit.implied ?? {}).length === 0;
 
 /** The new value of each field that the edit writes; undefined removes a field. `names`: the fields that the item has. */
-function changesOf(edit: FieldsEdit, names: string[] | undefined) {
+function changesOf(edit: Edit & FieldsEdit, names: string[] | undefined) {
   if (edit.kind === 'patch') return Object.entries(edit.fields);
   if (edit.kind === 'unset') return [[edit.field, undefined] as const];
   const { fields, before, takenBack = [] } = edit;
@@ -103,7 +103,7 @@ function changesOf(edit: FieldsEdit, names: string[] | undefined) {
 /** Undefined if the edit writes this value as a whole ([COLL-35]). `isOfSet`: whether the field is known to be a set. */
 export function elementChangeIn(edit: Edit, name: string, isOfSet = false): ElementChange | undefined {
   if ((edit.kind !== 'set' && edit.kind !== 'patch') || !edit.before || edit.isBlind) return undefined;
-  if (edit.kind === 'set' && edit.takenBack?.includes(name)) return undefined;
+  if (edit.takenBack?.includes(name)) return undefined;
   const [before, after] = [fieldOf(edit.implied ?? {}, name) ?? fieldOf(edit.before, name), fieldOf(edit.fields, name)];
   return elementChangeOf(before, after) ?? (edit.isByHand ? changeByHandOf(before, after, isOfSet) : undefined);
 }

@@ -111,6 +111,16 @@ test('[COLL-4] a set stores all its fields, also those that it has in common wit
   expect(a.edit().item).toEqual(item);
 });
 
+test('[COLL-4] a patch stores its whole array, also the elements that it has in common with an earlier edit that fails', () => {
+  const [a] = tabsWith({ tags: ['old', 'm'] });
+  const failing = a.begin(patch({ tags: ['m', 'a'] }));
+  const item = { tags: ['m', 'a', 'b'] };
+  a.queue(patch(item));
+  a.model.failed(failing);
+  expect(a.item).toEqual(item);
+  expect(a.edit().item).toEqual(item);
+});
+
 test('[COLL-3] an edit shows once, in whatever order receipt and watch come', () => {
   const [a] = tabsWith(tea);
   const first = a.begin(increment('likes'));

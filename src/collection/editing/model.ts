@@ -15,7 +15,7 @@ import { conflictsOf, emptyItem, seenStampsOf } from '../item/item.ts';
 import { isSeedText, readFields, readItem } from '../item/item-format.ts';
 import { isMarker } from '../item/markers.ts';
 import type { Stamp } from '../item/stamp.ts';
-import { differingFields, type Fields, frozen, isIdenticalJson, isSameJson, patched } from '../json.ts';
+import { changedFields, type Fields, frozen, isIdenticalJson, isSameJson, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { changesNothing, type Edit, editedFields } from './edit.ts';
 import { checkedSizeOf } from './item-limits.ts';
@@ -405,11 +405,11 @@ export class CollectionModel<Ticket> {
       flight.stage !== 'overtaken' && flight === editing.flights.at(-1) ? flight.followers.splice(0) : [];
     editing.queue.unshift(...followers);
     const failed = this.#end(flight);
-    // A queued set has counted on the fields of the failed put, and would leave them out of its own.
-    const names = differingFields(withPut, readFields(this.siblingsOf(id)) ?? {});
+    // A queued set or patch has counted on the fields of the failed put, and would leave them out of its own.
+    const names = changedFields(withPut, readFields(this.siblingsOf(id)) ?? {});
     editing.queue = editing.queue.map(({ edit, ...queued }) => ({
       ...queued,
-      edit: edit.kind === 'set' ? { ...edit, takenBack: [...(edit.takenBack ?? []), ...names] } : edit,
+      edit: { ...edit, takenBack: [...(edit.takenBack ?? []), ...names] },
     }));
     this.#show(id);
     return { failed, queued: followers.map(({ ticket }) => ticket) };
