@@ -49,6 +49,29 @@ test.each([
   expect(merged(before, ones, others)).toEqual([others.at(-1), [ones.at(-1)]]);
 });
 
+test('[COLL-35] a whole value that equals the old array does not silently take back a removal', () => {
+  const [old, reordered] = [[...'ab'], [...'ba']];
+  expect(merged(old, [reordered, old], [['b']])).toEqual([['b'], [old]]);
+  expect(merged(old, [['b']], [reordered, old])).toEqual([old, [['b']]]);
+  expect(merged(old, [[...'abc']], [reordered, old])).toEqual([[...'abc'], undefined]);
+});
+
+test('[COLL-35] [COLL-16] the undo of another change brings no removed element back', () => {
+  const [a, b] = tabsWith({ tags: ['a', 'b'] });
+  b.edit(patch({ tags: ['b', 'a'] })).undo();
+  meet(drop(a, 'a'), b);
+  expect([tagsOf(a), a.conflicts]).toEqual([['b'], {}]);
+});
+
+test('[COLL-35] the upgrade of another version of the item brings no removed element back', () => {
+  const migrate = ({ labels, name, ...item }: Fields) => (labels ? { ...item, tags: labels, title: name } : item);
+  const [old, a, b] = [new Tab(1), new Page(2, undefined, migrate), new Page(3, undefined, migrate)];
+  meet(old.edit(set({ name: 'tea', labels: ['a', 'b'] })), a);
+  meet(old.edit(patch({ name: 'gin' })), b);
+  meet(a.call(patch({ tags: ['b'] })), b.call(patch({ tags: ['a', 'b', 'c'] })));
+  expect(a.shown?.tags).toEqual(['b', 'c']);
+});
+
 test('[COLL-35] an array has the elements with an addition that no removal has seen, also if edits wait for their put', () => {
   const tabIndex = fc.constantFrom(0, 1, 2);
   const kind = fc.constantFrom('toggle', 'title');

@@ -4,9 +4,9 @@
  * The invariant: beside an item that existed earlier, initial values count for nothing, and the edits on top of them all count.
  */
 import type { Fields } from '../json.ts';
-import { baseOfValue, hasSeen, type Item, latestFirst, noteSeen, seenStampsOf, sharedBaseOf } from './item.ts';
+import { baseOfValue, hasSeen, type Item, latestFirst, noteSeen, seenStampsOf, sharedBaseOf, tagsOf } from './item.ts';
 import { creationStamp, creationTimeOf, initialStamp, isInitial, type Stamp } from './stamp.ts';
-import { withoutTags } from './tagged-set.ts';
+import { onlyWildcards, unionOfTags, withoutTags } from './tagged-set.ts';
 
 const creationsOf = (item: Item): Stamp[] => seenStampsOf(item).filter((stamp) => creationTimeOf(stamp) !== undefined);
 
@@ -58,7 +58,7 @@ function lateEditorsOf(item: Item, earlier: readonly Item[]): Set<string> {
 }
 
 /** The elements that a patch has added to a late initial array are meant for the array of the earlier item ([COLL-35]). */
-function rebaseArrays({ fields }: Item, late: ReadonlySet<string>, earlier: readonly Item[]): void {
+function rebaseArrays({ fields, tags }: Item, late: ReadonlySet<string>, earlier: readonly Item[]): void {
   for (const [name, writes] of fields) {
     const own = sharedBaseOf(writes);
     if (own === undefined || !late.has(initialStamp(name, own).editor)) continue;
@@ -69,6 +69,9 @@ function rebaseArrays({ fields }: Item, late: ReadonlySet<string>, earlier: read
       name,
       writes.map((write) => ({ ...write, base })),
     );
+    // Without the elements of its new base, the item would seem to have removed them.
+    const ofBase = earlier.map((other) => onlyWildcards(tagsOf(other, name)));
+    tags.set(name, unionOfTags([tags.get(name) ?? new Map(), ...ofBase]));
   }
 }
 

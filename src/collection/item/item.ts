@@ -22,7 +22,7 @@ import {
   type Stamp,
   stampText,
 } from './stamp.ts';
-import { elementsOf, mergeTags, stampsIn, type Tags, wildcardsOf } from './tagged-set.ts';
+import { elementsOf, mergeTags, stampsIn, type Tags, wildcardsOf, withoutTags } from './tagged-set.ts';
 
 export interface Write {
   readonly stamp: Stamp;
@@ -154,7 +154,8 @@ function mergeChangesOfElements(items: readonly Item[], name: string, writes: re
   const arrays = sides.flatMap(writesOf);
   const base = arrays.find((write) => write.base !== undefined)?.base;
   if (base === undefined || arrays.some((write) => (write.base ?? baseOfValue(write.value)) !== base)) return;
-  const tags = mergedTagsOf(sides, name);
+  const tags = tagsAfterRemovals(sides, name, arrays);
+  if (tags === undefined) return;
   // A merge keeps the stamps of its writes, so two siblings may have different values under one stamp.
   const latest = arrays.sort(
     (one, other) =>
@@ -166,6 +167,20 @@ function mergeChangesOfElements(items: readonly Item[], name: string, writes: re
     writes.map(({ stamp }) => ({ stamp, value, counted: 0, base })),
   );
   merged.tags.set(name, tags);
+}
+
+/**
+ * Sides may have their base from different writes, and a removal has seen only one of them. It also removes the element from a weak write.
+ * Undefined if a user has written the element in a whole value, which then competes with the removal.
+ */
+function tagsAfterRemovals(sides: readonly Item[], name: string, writes: readonly Write[]): Tags | undefined {
+  const tags = mergedTagsOf(sides, name);
+  if (sides.length === 1) return tags;
+  const ofSides = sides.map((side) => tagsOf(side, name));
+  const isRemoved = (element: string): boolean => ofSides.some((each) => !each.has(element));
+  const chosen = wildcardsOf(writes.filter(({ base, stamp }) => base === undefined && !isWeak(stamp)));
+  if ([...chosen.keys()].some(isRemoved)) return undefined;
+  return withoutTags(tags, (stamp, element) => isWeak(stamp) && isRemoved(element));
 }
 
 function mergeWrites(items: readonly Item[], name: string, { counters, seen }: Item): Write[] {

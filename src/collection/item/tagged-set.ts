@@ -69,6 +69,8 @@ export function withoutTags(all: Tags, isRemoved: (stamp: Stamp, element: string
   return rest;
 }
 
+export const onlyWildcards = (all: Tags): Tags => withoutTags(all, (_stamp, _element, tag) => !isWildcard(tag));
+
 export function mergeTags(sides: readonly { readonly tags: Tags; hasSeen(stamp: Stamp): boolean }[]): Tags {
   const [only, other] = sides;
   if (only && !other) return only.tags;
