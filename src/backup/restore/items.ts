@@ -10,7 +10,7 @@ import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { hasMetadata, isSeedText, readFields } from '../../collection/item/item-format.ts';
 import { minVersionId, minVersionIn, tombstone } from '../../collection/item/markers.ts';
 import { restorerName } from '../../collection/item/stamp.ts';
-import { isSameJson } from '../../collection/json.ts';
+import { changedFields } from '../../collection/json.ts';
 import { deviceNameOf } from '../../collection/surroundings.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { randomId } from '../../runtime/random-id.ts';
@@ -47,7 +47,7 @@ export function compareItem(
   const [fields, before] = [readFields(savedTexts), readFields(texts)];
   const isOfCollection = [...savedTexts, ...texts].some(hasMetadata);
   if (!fields || !before || !isOfCollection) return { state: 'changed', values: saved };
-  if (isSameJson(fields, before)) return { state: 'present', values: present };
+  if (changedFields(fields, before).length === 0) return { state: 'present', values: present };
   // The old metadata would lose in each merge with a sibling that has seen the change.
   const editor = restorerName(deviceNameOf(store), randomId());
   const { text, errors } = new ItemWriter(key, editor).write(texts, [{ kind: 'set', fields, before }], Date.now());

@@ -530,3 +530,13 @@ test('[BACK-10] an offline edit in a removed block survives a new provider on th
   await pass(20_000);
   for (const page of [ada, ben, await pageOf(a)]) expect(blocksOf(page).toJSON()).toEqual(['Give 2 mg!']);
 });
+
+test('[BACK-2] a restore takes back a new order of the members of an object', async () => {
+  const page = await alone();
+  const boards = await within(openCollection<{ columns: Record<string, number> }>(page.store, 'board/'));
+  await within(boards.set('one', { columns: { open: 1, done: 2 } }));
+  const backup = await backupOf(page);
+  await within(boards.set('one', { columns: { done: 2, open: 1 } }));
+  expect((await restore(page, backup)).items).toMatchObject({ changed: 1 });
+  expect(Object.keys(boards.get('one')?.columns ?? {})).toEqual(['open', 'done']);
+});
