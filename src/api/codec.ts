@@ -89,7 +89,7 @@ const leastBytesOf = (value: unknown): number =>
         : 0;
 
 /** An array or object of no class, of whatever window. */
-function isPlain(value: object): boolean {
+export function isPlain(value: object): boolean {
   // The prototype of arrays is an array itself.
   if (Array.isArray(value)) return Array.isArray(value.constructor?.prototype);
   const prototype: unknown = Object.getPrototypeOf(value);

@@ -1,5 +1,5 @@
 /** Checks the arguments of a collection's edits, and copies them: the caller may go on changing its objects. */
-import { checkedCopyOf } from '../../api/codec.ts';
+import { checkedCopyOf, isPlain } from '../../api/codec.ts';
 import { describeValue } from '../../store/validation.ts';
 import { type Fields, isRecord, patched } from '../json.ts';
 import type { Edit } from './edit.ts';
@@ -27,10 +27,10 @@ function givenName(method: string, field: unknown): string {
   return field;
 }
 
-/** Adds the options of an edit of fields. */
+/** Adds the options of an edit of fields. Only a plain object counts: a bound method also gets the index of a `map`, or an event. */
 export function withOptions(edit: Edit, options: unknown): Edit {
-  if (options === undefined) return edit;
-  if (!isRecord(options) || Object.keys(options).some((name) => name !== 'initial'))
+  if (!isRecord(options) || !isPlain(options)) return edit;
+  if (Object.keys(options).some((name) => name !== 'initial'))
     throw new TypeError(`${edit.kind}: the only option is the item to begin with: pass { initial: item }`);
   const { initial } = options;
   return initial === undefined ? edit : { ...edit, initial: givenFields(`${edit.kind}, option initial`, initial) };

@@ -40,6 +40,15 @@ test('[COLL-40] an edit with `initial` shows at once, and is saved while the tab
   expect(todos.get('1')).toEqual({ ...tea, likes: 3 });
 });
 
+test('[COLL-40] a bound edit takes neither an index nor an event for its options', async () => {
+  const todos = await todosOf((await ring(1)).a);
+  await within(todos.set('1', tea));
+  const like = todos.increment.bind(todos, '1', 'likes', 1);
+  const click = Object.assign(new Event('click'), { clientX: 5 });
+  for (const argument of [0, click]) await within(like(argument as never));
+  expect(todos.get('1')?.likes).toBe(2);
+});
+
 test('[COLL-40] an edit refuses options that are no initial item, and leaves an unreadable value alone', async () => {
   const { a } = await ring(1);
   const todos = await todosOf(a, { onError: () => undefined });
