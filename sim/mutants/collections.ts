@@ -178,7 +178,7 @@ const ofLaws: readonly Mutant[] = [
   {
     name: 'collection: a removal takes an addition that it has not seen',
     file: '../collection/item/tagged-set.ts',
-    find: 'hasSeen(stamp) &&',
+    find: 'hasSeen(stamp, element) &&',
     replace: '',
     test: 'src/collection/item/sets.test.ts',
   },

@@ -12,10 +12,18 @@ import {
   valuesOf,
   withoutBase,
 } from '../item/item.ts';
-import { compareStamps, isSeedEditor, type Stamp, seedOriginStamp, setStamp } from '../item/stamp.ts';
+import {
+  compareStamps,
+  isSeedEditor,
+  type Stamp,
+  seedOriginStamp,
+  setStamp,
+  untaggedSeedStamp,
+} from '../item/stamp.ts';
 import {
   addTag,
   removeTags,
+  stampsIn,
   type Tags,
   unionOfTags,
   wildcardStampsIn,
@@ -56,6 +64,12 @@ export function valueFor(item: Item, name: string, { stamp }: Author): unknown {
   return write && !other && compareStamps(write.stamp, setStamp(stamp)) === 0 ? write.value : valuesOf(item, name)[0];
 }
 
+/** Call it before an element loses its tags. A different seed that has the element too then does not bring it back ([COLL-14]). */
+function noteIfSeeded(item: Item, name: string, tags: Tags, element: string): void {
+  if (stampsIn([tags.get(element) ?? []]).some(({ editor }) => isSeedEditor(editor)))
+    noteSeen(item, untaggedSeedStamp(name, element));
+}
+
 /** `array`: the field as it is. The element gets a new tag in any case, so the addition wins against a concurrent removal. */
 export function addElement(
   item: Item,
@@ -64,14 +78,16 @@ export function addElement(
   { value, at }: { readonly value: unknown; readonly at?: number },
   author: Author,
 ): void {
-  const tags = tagsOf(item, name);
-  addTag(tags, canonicalOf(value), setStamp(author.stamp), author.saw);
+  const [tags, text] = [tagsOf(item, name), canonicalOf(value)];
+  noteIfSeeded(item, name, tags, text);
+  addTag(tags, text, setStamp(author.stamp), author.saw);
   writeSet(item, name, withElement(array, value, at), tags, author.stamp);
 }
 
 /** `array`: the field as it is. */
 export function removeElement(item: Item, name: string, array: unknown[], element: unknown, author: Author): void {
   const [tags, text] = [tagsOf(item, name), canonicalOf(element)];
+  noteIfSeeded(item, name, tags, text);
   removeTags(tags, text, author.saw);
   writeSet(item, name, tags.has(text) ? array : withoutElement(array, element), tags, author.stamp);
 }
@@ -96,6 +112,7 @@ export function writeElements(item: Item, name: string, change: ElementChange, a
     return;
   }
   if (isSame) return;
+  for (const text of change.removed) noteIfSeeded(item, name, tags, text);
   for (const text of change.removed) removeTags(tags, text, author.saw);
   for (const text of change.added) addTag(tags, text, isSet(writes) ? setStamp(tagStamp) : tagStamp, author.saw);
   const value = changedArray(array, change, (text) => tags.has(text));

@@ -26,6 +26,17 @@ test('[COLL-14] [COLL-15] sets that began as different seeds lose no element, an
   expect(c.item).toEqual({ tags: ['home', 'rum'] });
 });
 
+test.each([
+  ['remove', [remove('work')]],
+  ['an add and a remove', [add('work'), remove('work')]],
+  ['a patch', [add('home'), patch({ tags: ['home'] })]],
+])('[COLL-14] [COLL-15] a different seed brings back no element after %s', (_, edits) => {
+  const a = new Tab(1).edit(seed({ tags: ['home', 'work'] })).edit(...edits);
+  const b = new Tab(2).edit(seed({ tags: ['home', 'work', 'school'] })).edit(add('rum'));
+  meet(a, b);
+  expect(new Set(Object(a.item?.tags))).toEqual(new Set(['home', 'school', 'rum']));
+});
+
 const random = z.number().default(Math.random);
 const withDefaults = z.object({
   title: z.string(),

@@ -21,6 +21,7 @@ import {
   isWeak,
   type Stamp,
   stampText,
+  untaggedSeedStamp,
 } from './stamp.ts';
 import { elementsOf, mergeTags, stampsIn, type Tags, wildcardsOf, withoutTags } from './tagged-set.ts';
 
@@ -133,8 +134,9 @@ function mergedTagsOf(items: readonly Item[], name: string): Tags {
   const sides = items.map((item) => {
     const { length } = origins.size > 1 ? originsOf(item) : [];
     const lacksSeed = length > 0 && length < origins.size;
-    const hasSeen = (stamp: Stamp) => !(lacksSeed && isSeedEditor(stamp.editor)) && hasReplaced(item, stamp);
-    return { tags: tagsOf(item, name), hasSeen };
+    const hasSeenTag = (stamp: Stamp, element: string) =>
+      hasReplaced(item, lacksSeed && isSeedEditor(stamp.editor) ? untaggedSeedStamp(name, element) : stamp);
+    return { tags: tagsOf(item, name), hasSeen: hasSeenTag };
   });
   return mergeTags(sides);
 }

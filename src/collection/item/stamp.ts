@@ -51,10 +51,15 @@ export const confirmedStamp = (field: string, value: unknown, time: 1 | 2 = 1): 
   time,
   editor: `!!${checksumText([field, value])}`,
 });
-/** An item has seen this stamp if a set has begun as this seeded array. Sets that began differently remove none of each other's seeded elements. */
+/** An item has seen this stamp if a set has begun as this seeded array. Sets that began differently remove only the seeded elements that they had. */
 export const seedOriginStamp = (field: string, array: unknown): Stamp => ({
   time: 1,
   editor: `${seedStamp(field).editor}:${checksumText(array)}`,
+});
+/** An item has seen this stamp if an edit has taken the seed's tag from this element. Like a confirmation, it goes if the item is full. */
+export const untaggedSeedStamp = (field: string, element: string): Stamp => ({
+  time: 1,
+  editor: `!!-${checksumText([field, element])}`,
 });
 export const isSeedOrigin = (editor: string, field: string): boolean =>
   isSeedEditor(editor) && editor.startsWith(`${seedStamp(field).editor}:`);

@@ -71,12 +71,15 @@ export function withoutTags(all: Tags, isRemoved: (stamp: Stamp, element: string
 
 export const onlyWildcards = (all: Tags): Tags => withoutTags(all, (_stamp, _element, tag) => !isWildcard(tag));
 
-export function mergeTags(sides: readonly { readonly tags: Tags; hasSeen(stamp: Stamp): boolean }[]): Tags {
+export function mergeTags(
+  sides: readonly { readonly tags: Tags; hasSeen(stamp: Stamp, element: string): boolean }[],
+): Tags {
   const [only, other] = sides;
   if (only && !other) return only.tags;
   return withoutTags(unionOfTags(sides.map(({ tags }) => tags)), (stamp, element, tag) =>
     sides.some(
-      ({ tags, hasSeen }) => hasSeen(stamp) && !tags.get(element)?.some((held) => held === tag || isWildcard(held)),
+      ({ tags, hasSeen }) =>
+        hasSeen(stamp, element) && !tags.get(element)?.some((held) => held === tag || isWildcard(held)),
     ),
   );
 }
