@@ -18,6 +18,8 @@ export const collectionLimits = {
   diskMs: 5000,
   /** [COLL-36] How long an opening waits for the other nodes, if the device has no copy of the list. */
   firstLoadMs: 1000,
+  /** [COLL-14] A tab that finds its seed among so many replaces them by their merge. */
+  seeds: 8,
   /** [COLL-16] The steps that undo can take back. */
   undoSteps: 200,
   /** [COLL-22] A time that is further ahead of this tab's clock counts as wrong. */

@@ -198,7 +198,7 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
       item.tags.clear();
       break;
     case 'seed':
-      if (!exists) writeSeed(item, edit.fields);
+      if (!exists) writeSeed(item, edit.fields, author.stamp.time);
       break;
     case 'increment':
       if (!item.fields.has(edit.field)) writeField(item, edit.field, 0, author);
@@ -268,7 +268,8 @@ function restoreWrites({ item, deletedWrites }: Draft, deleted: Item, name: stri
   if (tags) item.tags.set(name, tags);
 }
 
-export function writeSeed(item: Item, fields: Fields): void {
+export function writeSeed(item: Item, fields: Fields, time: number): void {
+  item.seededAt = time;
   noteSeen(item, seededStamp);
   for (const [name, value] of Object.entries(fields))
     writeField(item, name, value, { stamp: seedStamp(name), saw: () => true });

@@ -107,7 +107,7 @@ export class ItemWriter {
   /** `tooLarge`: the indexes of the edits for which the item has no room. */
   #write(siblings: readonly string[], edits: readonly Edit[], now: number, tooLarge?: ReadonlySet<number>): Written {
     const [first] = edits;
-    if (first?.kind === 'seed' && areSeeds(edits)) return { text: seedTextOf(first.fields), errors: new Map() };
+    if (first?.kind === 'seed' && areSeeds(edits)) return { text: seedTextOf(first.fields, now), errors: new Map() };
     const found = readItem(siblings);
     const item = found ?? readItem(first?.initial ? [] : this.remains) ?? emptyItem();
     const isCurrent = ({ saw = siblings }: Edit): boolean =>
@@ -175,9 +175,9 @@ export class ItemWriter {
   }
 }
 
-function seedTextOf(fields: Fields): string {
+function seedTextOf(fields: Fields, now: number): string {
   const item = emptyItem();
-  writeSeed(item, fields);
+  writeSeed(item, fields, Math.floor(now));
   return textOf(item);
 }
 

@@ -8,7 +8,7 @@
  *       "sets": [[name, [the tags of each element above, …]], …],
  *       "longSets": [[name, packed tags: see tag-format.ts], …],
  *       "arrays": [[name, base, [the stamps of further writes, …], packed tags], …],
- *       "horizons": [stamp with a device as its editor, …], "removedAt": time,
+ *       "horizons": [stamp with a device as its editor, …], "removedAt": time, "seededAt": time,
  *       "checked": [[name, value]  or  [name], …]: the fields that differ in what the author's schema has accepted,
  *       "counters", "steps" and "gaps": see counter-format.ts; "counted": see count-since.ts } }
  *
@@ -34,8 +34,11 @@ import { createdAt, keepFirstCreation } from './initial-values.ts';
 import {
   emptyItem,
   fieldsOf,
+  firstSeededAt,
+  hasSeededValues,
   hasSeen,
   type Item,
+  isSeeded,
   mergeItems,
   noteSeen,
   noteShown,
@@ -74,6 +77,7 @@ const metadataSchema = v.object({
   arrays: v.optional(v.array(v.strictTuple([v.string(), v.string(), v.array(stampSchema), packedTagsSchema]))),
   horizons: v.optional(v.array(stampSchema)),
   removedAt: v.optional(timeSchema),
+  seededAt: v.optional(timeSchema),
   checked: v.optional(checkedSchema),
   counted: v.optional(countedSchema),
   ...countersSchema.entries,
@@ -94,6 +98,7 @@ export function textOf(item: Item, checked?: Fields): string {
   if (item.horizons.size > 0)
     metadata.horizons = Array.from(item.horizons, ([editor, time]) => stampText({ editor, time }));
   if (item.removedAt > 0) metadata.removedAt = item.removedAt;
+  if (item.seededAt > 0) metadata.seededAt = item.seededAt;
   const counted = storedCounted(item);
   if (counted.length > 0) metadata.counted = counted;
   const unchecked = checked ? changedFields(checked, shown) : [];
@@ -191,13 +196,18 @@ const isSeed = ({ item, foreign }: Described): boolean =>
 /** Whether an edit has created the item without knowing of a seed. A seed then counts as the item that existed before ([COLL-40]). */
 const yieldsToSeeds = ({ item }: Described): boolean => createdAt(item) > 0 && !hasSeen(item, seededStamp);
 
-/** Beside any other item, seeds only say that the id was seeded. */
+/** Beside any other item, seeds only say that the id was seeded, and which values it began with if they are the earlier ones. */
 function withoutSeeds(all: readonly Described[]): readonly Described[] {
   const others = all.filter((each) => !isSeed(each));
   if (others.length === all.length || others.every(yieldsToSeeds)) return all;
   const item = emptyItem();
   noteSeen(item, seededStamp);
-  return [...others, { item, foreign: [] }];
+  const seeded = others.map((each) => each.item).filter(hasSeededValues);
+  const earlier = all.filter((each) => isSeed(each) && each.item.seededAt < firstSeededAt(seeded));
+  for (const { fields } of earlier.map((each) => each.item))
+    for (const name of fields.keys())
+      if (!seeded.some((other) => other.fields.get(name)?.some(isSeeded))) fields.delete(name);
+  return [...others, ...earlier, { item, foreign: [] }];
 }
 
 function mergeSiblings(siblings: readonly Sibling[]): Item {
@@ -244,6 +254,7 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
     arrays = [],
     horizons = [],
     removedAt = 0,
+    seededAt = 0,
     counted = [],
     ...counters
   }: Partial<Metadata> = parsed.success ? parsed.output : {};
@@ -251,6 +262,7 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
   for (const text of seen) noteSeen(item, stampIn(text));
   for (const { editor: device, time } of horizons.map(stampIn)) item.horizons.set(device, time);
   item.removedAt = removedAt;
+  item.seededAt = seededAt;
   for (const [name, counter] of countersIn(counters)) item.counters.set(name, counter);
   const storedByName = new Map(stored.map((field) => [field[0], field]));
   const foreign: [string, unknown][] = [];

@@ -55,6 +55,8 @@ export interface Item {
   readonly horizons: Horizons;
   /** The time of the last put that has removed a value and left no later write in its place; 0 if there was none. */
   removedAt: number;
+  /** The wall time of the first seed that it has values of; 0 if that is unknown. */
+  seededAt: number;
 }
 
 export const emptyItem = (): Item => ({
@@ -64,6 +66,7 @@ export const emptyItem = (): Item => ({
   tags: new Map(),
   horizons: new Map(),
   removedAt: 0,
+  seededAt: 0,
 });
 
 export const hasSeen = ({ seen }: Item, { editor, time }: Stamp): boolean => (seen.get(editor) ?? 0) >= time;
@@ -116,6 +119,7 @@ export function mergeItems(items: readonly Item[]): Item {
     for (const [device, time] of horizons) advanceHorizon(merged.horizons, device, time);
     merged.removedAt = Math.max(merged.removedAt, removedAt);
   }
+  merged.seededAt = firstSeededAt(items.filter(hasSeededValues));
   for (const name of new Set(items.flatMap(({ counters }) => [...counters.keys()])))
     merged.counters.set(name, mergeCounters(items.flatMap(({ counters }) => counters.get(name) ?? [])));
   for (const name of new Set(items.flatMap(({ fields }) => [...fields.keys()]))) {
@@ -127,6 +131,14 @@ export function mergeItems(items: readonly Item[]): Item {
   }
   return merged;
 }
+
+export const isSeeded = ({ stamp }: Write): boolean => isSeedEditor(stamp.editor);
+
+export const hasSeededValues = ({ fields }: Item): boolean =>
+  [...fields.values()].some((writes) => writes.some(isSeeded));
+
+export const firstSeededAt = (items: readonly Item[]): number =>
+  items.length > 0 ? Math.min(...items.map(({ seededAt }) => seededAt)) : 0;
 
 function mergedTagsOf(items: readonly Item[], name: string): Tags {
   const originsOf = ({ seen }: Item) => [...seen.keys()].filter((editor) => isSeedOrigin(editor, name));
@@ -143,8 +155,7 @@ function mergedTagsOf(items: readonly Item[], name: string): Tags {
 
 /** All seeds of a field have one stamp, so a seed with other elements would seem to have removed those of the set ([COLL-14]). */
 function withoutReplacedSeeds(items: readonly Item[], name: string, merged: readonly Write[]): readonly Item[] {
-  const isSeed = ({ stamp }: Write): boolean => isSeedEditor(stamp.editor);
-  return merged.some(isSeed) ? items : items.filter(({ fields }) => !fields.get(name)?.every(isSeed));
+  return merged.some(isSeeded) ? items : items.filter(({ fields }) => !fields.get(name)?.every(isSeeded));
 }
 
 /** Arrays merge only if they began with the same value. Else they stay whole values, so that parts of two values never mix ([COLL-35]). */
@@ -189,6 +200,12 @@ function mergeWrites(items: readonly Item[], name: string, { counters, seen }: I
   const counter = counters.get(name);
   const rankOf = ({ value }: Write): number => seen.get(confirmedStamp(name, value).editor) ?? 0;
   const writesOf = ({ fields }: Item) => fields.get(name) ?? [];
+  const seededAt = ({ value }: Write): number =>
+    firstSeededAt(
+      items.filter((item) => writesOf(item).some((held) => isSeeded(held) && isSameJson(held.value, value))),
+    );
+  const compareSeeds = (one: Write, other: Write): number =>
+    rankOf(one) - rankOf(other) || (isSeeded(one) ? seededAt(other) - seededAt(one) : 0);
   // A shown number stands only if its tab had all increments.
   const currentWritesOf = (item: Item): Write[] =>
     writesOf(item).map((write) =>
@@ -197,7 +214,7 @@ function mergeWrites(items: readonly Item[], name: string, { counters, seen }: I
   const distinct = new Map<string, Write>();
   for (const write of items.flatMap(currentWritesOf)) {
     const known = distinct.get(stampText(write.stamp));
-    if (known === undefined || isPreferred(write, known, rankOf)) distinct.set(stampText(write.stamp), write);
+    if (known === undefined || isPreferred(write, known, compareSeeds)) distinct.set(stampText(write.stamp), write);
   }
   const isReplacedIn = (item: Item, { stamp }: Write): boolean =>
     hasReplaced(item, stamp, writesOf(item)[0]?.stamp.time) &&
@@ -208,11 +225,11 @@ function mergeWrites(items: readonly Item[], name: string, { counters, seen }: I
 const withoutShown = ({ shown: _, ...write }: Write): Write => write;
 const shownOf = ({ shown }: Write): number => shown?.number ?? Number.NEGATIVE_INFINITY;
 
-/** If two writes have one stamp, as seeds do, all tabs keep the same one. A confirmed seed has the higher rank ([COLL-14]). */
-function isPreferred(write: Write, known: Write, rankOf: (write: Write) => number): boolean {
+/** If two writes have one stamp, as seeds do, all tabs keep the same one. A confirmed seed wins, and then the earlier one ([COLL-14]). */
+function isPreferred(write: Write, known: Write, compareSeeds: (one: Write, other: Write) => number): boolean {
   if (isSameJson(write.value, known.value))
     return (write.counted - known.counted || shownOf(write) - shownOf(known)) > 0;
-  return (rankOf(write) - rankOf(known) || compareTexts(canonicalOf(write.value), canonicalOf(known.value))) > 0;
+  return (compareSeeds(write, known) || compareTexts(canonicalOf(write.value), canonicalOf(known.value))) > 0;
 }
 
 /** The values of a field, with the increments that each write has not replaced. The chosen one is first. */

@@ -41,6 +41,8 @@ export const restoringDeviceOf = ({ editor }: Stamp): string | undefined => /^re
 
 /** An item has seen this stamp if its id was ever seeded. */
 export const seededStamp: Stamp = { time: 1, editor: '!' };
+/** A seed has seen this stamp if it has replaced the seeds that it is the merge of. No write has it. */
+export const joinedSeedsStamp: Stamp = { time: 1, editor: '!&' };
 /** All seeds of a field are the same write, so an edit that has replaced one has replaced all ([COLL-14]). */
 export const seedStamp = (field: string): Stamp => ({ time: 1, editor: `!${checksumText(field)}` });
 /**

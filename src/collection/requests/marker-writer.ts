@@ -2,7 +2,14 @@
 import type { ByteStore } from '../../api/api.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import type { CollectionSnapshot } from '../api.ts';
-import { emptyContext, joinStored, type KeyVersions, type StoredItem, storedItemOf } from '../editing/stored-item.ts';
+import {
+  emptyContext,
+  joinStored,
+  type KeyVersions,
+  partOfStored,
+  type StoredItem,
+  storedItemOf,
+} from '../editing/stored-item.ts';
 import { OutdatedError } from '../errors.ts';
 import { isSeedText } from '../item/item-format.ts';
 import { minVersionId, minVersionIn, minVersionText, tombstone } from '../item/markers.ts';
@@ -54,10 +61,17 @@ export class MarkerWriter {
   changed(id: string): void {
     const stored = !this.#seeds.isEmpty && this.#stored.get(id);
     if (stored && this.#seeds.needsTombstone(this.#prefix + id, stored)) this.#put(id, tombstone);
+    else if (stored) this.#joinSeeds(id, stored);
     if (id !== minVersionId) return;
     const minVersion = this.#minVersion();
     if (minVersion <= this.#version) this.outdated = undefined;
     else this.outdated ??= new OutdatedError(this.#version, minVersion);
+  }
+
+  #joinSeeds(id: string, stored: StoredItem): void {
+    const key = this.#prefix + id;
+    const joined = this.#seeds.joined(key, stored);
+    if (joined !== undefined) this.#put(id, joined, partOfStored(key, stored, isSeedText));
   }
 
   /** Takes the result of a get of a seeded key. Resolves when the tombstones that are due have been put. */

@@ -1,11 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seenOf } from '../../core/version/seen.ts';
-import { heal, isolate, ring, until, within } from '../../store/store.fixture.ts';
+import { heal, isolate, open, ring, until, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
 import { deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
 import { tombstone } from '../item/markers.ts';
 import { collectionLimits } from '../limits.ts';
+import { openCollection } from '../open-collection.ts';
 import { spyOnPuts } from '../puts.fixture.ts';
 
 const runs = { seed: 14, numRuns: 60 };
@@ -130,5 +131,49 @@ test.each(['online', 'offline'])(
     heal(opened);
     await until(async () => JSON.stringify((await within(a.get('todo/1'))).values) === `[${tombstone}]`);
     await until(() => one.get('1') === undefined && two.get('1') === undefined);
+  },
+);
+
+test.each([
+  ['Ada', 'Ben'],
+  ['Ben', 'Ada'],
+])('[COLL-14] the seed of %s keeps its values against a later one of %s', (first, second) => {
+  for (const [before, after] of [
+    [[], []],
+    [[], [increment('visits')]],
+    [[increment('visits')], [increment('visits')]],
+  ] as const) {
+    const [host, guest, last] = [new Tab(1), new Tab(2), new Tab(3)];
+    guest.now += 2000;
+    last.now += 1000;
+    host.edit(seed({ host: first, guest: second, visits: 0 }), ...before);
+    guest.edit(seed({ host: second, guest: first, visits: 0 }), ...after);
+    meet(host, guest);
+    guest.edit(increment('visits'));
+    meet(host, guest, last.edit(seed({ host: second, guest: first, visits: 0 }), increment('visits')));
+    const visits = before.length + after.length + 2;
+    for (const tab of [host, guest, last]) expect(tab.item).toEqual({ host: first, guest: second, visits });
+  }
+});
+
+test.each(['seeded', 'edited'])(
+  '[COLL-14] the seeds of newcomers do not pile up beside an item that is %s',
+  async (how) => {
+    const { hub, opened, a, b } = await ring(2);
+    const todos = await todosOf(a);
+    await within(todos.seed('1', tea));
+    if (how === 'edited') await within(todos.patch('1', { done: true }));
+    const item = todos.get('1');
+    for (let visit = 0; visit < 2 * collectionLimits.seeds; visit++) {
+      const visitor = await open(hub, undefined, { join: 'visit' });
+      isolate([...opened, visitor], visitor);
+      const list = await within(openCollection<typeof tea>(visitor, 'todo/'));
+      await within(list.seed('1', { ...tea, title: `tea ${visit}` }));
+      heal([...opened, visitor]);
+      await until(() => list.snapshot().status === 'live' && list.snapshot().unsynced.size === 0);
+      await within(visitor.close());
+    }
+    expect((await within(b.get('todo/1'))).values.length).toBeLessThanOrEqual(collectionLimits.seeds);
+    expect(todos.get('1')).toEqual(item);
   },
 );
