@@ -13,7 +13,6 @@ import { onAbort } from '../async/on-abort.ts';
 import { Subscribers } from '../async/subscribers.ts';
 import type { DeleteListener, OpenCollection } from '../store/extensions/open-collection.ts';
 import { attachmentsOf } from '../store/internals.ts';
-import { hasSeen } from '../store/requests/answers.ts';
 import type { Call, CallKind } from '../store/requests/write-order.ts';
 import type { Writes } from '../store/requests/writes.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
@@ -32,6 +31,7 @@ import {
 import { type Direction, History, type Step } from './editing/history.ts';
 import { type Change, CollectionModel, checkPending } from './editing/model.ts';
 import { laterId, newIdAfter } from './editing/new-id.ts';
+import { type StoredItem, storedItemOf } from './editing/stored-item.ts';
 import { inverseOf } from './editing/undo.ts';
 import type { InvalidItemError } from './errors.ts';
 import { minVersionId } from './item/markers.ts';
@@ -44,6 +44,7 @@ import { UnsyncedIds } from './list/unsynced-ids.ts';
 import { CollectionDriver } from './requests/driver.ts';
 import { MarkerWriter } from './requests/marker-writer.ts';
 import { type Outcome, type PendingEdit, PendingEdits } from './requests/pending-edits.ts';
+import { isFirstSeed } from './requests/seeds.ts';
 import { ItemLens } from './schema/item-lens.ts';
 import { andThen, type Eventually } from './schema/schema.ts';
 import { beforeUnload, type CollectionStore, followSurroundings, newEditorOf } from './surroundings.ts';
@@ -259,10 +260,19 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const key = this.#prefix + id;
     const reading = this.#driver.read(id).catch(() => undefined);
     this.#markers.wroteSeed(id);
+    const calledAt = Date.now();
     return async (receipt) => {
       const versions = await reading;
-      const isNew = !versions || hasSeen(key, receipt.context, versions.context);
-      if (isNew) return receipt;
+      if (!versions) return receipt;
+      const isFirstIn = (stored?: StoredItem): boolean =>
+        !stored || isFirstSeed(key, stored, receipt.context, calledAt);
+      if (isFirstIn(storedItemOf(key, versions))) {
+        if (versions.quorum === 'met' || this.#driver.status !== 'loading') return receipt;
+        // The read has not waited for slow nodes, which may yet bring the item.
+        const isFirst = (): boolean => isFirstIn(this.#driver.model.storedItems.get(id));
+        await this.#driver.whileLoading(isFirst);
+        return isFirst() ? receipt : undefined;
+      }
       await this.#markers.read(id, versions);
       if (versions.values.length > 0) await this.#driver.catchUp(id, versions);
       return undefined;

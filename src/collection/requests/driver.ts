@@ -93,7 +93,7 @@ export class CollectionDriver implements Editor {
     const ask = async (): Promise<void> => {
       const { values, quorum } = await this.read(id);
       if (values.length === 0 && quorum === 'met') return;
-      await this.#whileTrue(() => isMissing() && this.#status === 'loading');
+      await this.whileLoading(isMissing);
       if (values.length > 0) await this.#whileOnItsWay(isMissing);
     };
     try {
@@ -102,6 +102,10 @@ export class CollectionDriver implements Editor {
     } finally {
       isOver = true;
     }
+  }
+
+  whileLoading(condition: () => boolean): Promise<void> {
+    return this.#whileTrue(() => this.#status === 'loading' && condition());
   }
 
   /** Waits until the watch has brought the versions that a read has found. */

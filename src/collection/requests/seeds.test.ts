@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seenOf } from '../../core/version/seen.ts';
 import { heal, isolate, open, ring, until, within } from '../../store/store.fixture.ts';
+import { slowPair } from '../call-order.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
 import { deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
 import { tombstone } from '../item/markers.ts';
@@ -177,3 +178,19 @@ test.each(['seeded', 'edited'])(
     expect(todos.get('1')).toEqual(item);
   },
 );
+
+test('[COLL-14] a seed on a slow line resolves with undefined when the list shows the item of the room', async () => {
+  const { store, other, line } = await slowPair(0, 0, { join: 'visit' });
+  await within((await within(openCollection(other, 'todo/'))).set('1', { title: 'rum' }));
+  line.ms = 2500;
+  const list = await within(openCollection(store, 'todo/'));
+  expect([list.snapshot().status, list.get('1')]).toEqual(['loading', undefined]);
+  expect([await within(list.seed('1', { ...tea })), list.get('1')]).toEqual([undefined, { title: 'rum' }]);
+});
+
+test('[COLL-14] if two devices seed an item at once, not both hear that it was written before', async () => {
+  const { a, b } = await ring(2);
+  const lists = [await todosOf(a), await todosOf(b)];
+  const receipts = await within(Promise.all(lists.map((list) => list.seed('1', tea))));
+  expect(receipts.some((receipt) => receipt !== undefined)).toBe(true);
+});

@@ -4,6 +4,8 @@
  * It also finds the keys where seeds pile up, since each new device writes its own before it has loaded the list.
  */
 
+import type { Context } from '../../api/request-options.ts';
+import { hasSeen as hasSeenAll } from '../../store/requests/answers.ts';
 import { hasObsoleteWrites, type StoredItem } from '../editing/stored-item.ts';
 import { emptyItem, hasSeen, noteSeen } from '../item/item.ts';
 import { isSeedText, readItem, textOf } from '../item/item-format.ts';
@@ -69,6 +71,13 @@ export class Seeds {
     const isDeleted = dots.length === 0 || isOwn || dots.some((dot) => untouched.includes(dot));
     return isDeleted && this.#untouched.delete(key);
   }
+}
+
+/** Whether the key had no write before the seed with this context. Of the seeds that devices write at once, at least one is the first. */
+export function isFirstSeed(key: string, stored: StoredItem, own: Context, calledAt: number): boolean {
+  if (hasSeenAll(key, own, stored.context)) return true;
+  const isLaterSeed = (text: string): boolean => isSeedText(text) && (readItem([text])?.seededAt ?? 0) >= calledAt;
+  return stored.texts.every(isLaterSeed) && !hasObsoleteWrites(key, stored);
 }
 
 const isJoined = (text: string): boolean => hasSeen(readItem([text]) ?? emptyItem(), joinedSeedsStamp);
