@@ -88,3 +88,17 @@ test('[SYNC-16] a page does not ask after its store has closed', async () => {
   await store.close();
   expect(asks()).toBe(false);
 });
+
+test("[SYNC-16] Tabring's own write does not make the page ask, and a put beside it does", async () => {
+  const asks = newPage();
+  await using store = await openStore<Uint8Array>({ room: 'upkeep', signaling });
+  const goOn = stallDisk();
+  await openCollection(store, 'todo/', { version: 2, minVersion: 2 });
+  await vi.waitUntil(() => openSync(store).snapshot().saving, 30_000);
+  const alone = asks();
+  const put = store.put('tea', Uint8Array.of(1));
+  const beside = asks();
+  goOn();
+  await put;
+  expect([alone, beside, asks()]).toEqual([false, true, false]);
+});

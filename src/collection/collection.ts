@@ -12,6 +12,7 @@ import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { Subscribers } from '../async/subscribers.ts';
 import type { DeleteListener, OpenCollection } from '../store/extensions/open-collection.ts';
+import { upkeepOf } from '../store/extensions/upkeep.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import type { Call, CallKind } from '../store/requests/write-order.ts';
 import type { Writes } from '../store/requests/writes.ts';
@@ -144,7 +145,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       invalid: (error) => queueMicrotask(() => this.#report(error, error.id)),
       checked: () => this.#changed([]),
     });
-    this.#markers = new MarkerWriter(store.bytes, prefix, model.storedItems, options, (error, id) => {
+    this.#markers = new MarkerWriter(upkeepOf(store), prefix, model.storedItems, options, (error, id) => {
       if (this.#closedBy === undefined) this.#report(error, id);
     });
     this.#typed = new TypedField(

@@ -2,9 +2,11 @@
  * Frees files by mark and sweep ([BLOB-13]). The invariant: unless the user has chosen it, a file goes only if two tabs that were up to
  * date, a long time apart, have found no value that names it, and no tab has found one in between.
  */
+
 import { allFiles, allRecords } from '../core/ring/file-keys.ts';
 import { type KeyChange, openSync, type Store } from '../index.ts';
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
+import { asUpkeep } from '../store/extensions/upkeep.ts';
 import { attachmentsOf, forElementsOf } from '../store/internals.ts';
 import type { FileReference, FreeOptions, ListedFile } from './api.ts';
 import { bytesOfChunks, checked, unusedKey } from './keys.ts';
@@ -47,7 +49,7 @@ export async function freeUnusedFiles(
       const mark = marks.get(unusedKey(file.id));
       const since = timeIn(mark);
       const setMark = (value?: Uint8Array) =>
-        transfer.port.putLocally(unusedKey(file.id), value, mark?.context, transfer.signal);
+        asUpkeep(store, () => transfer.port.putLocally(unusedKey(file.id), value, mark?.context, transfer.signal));
       const isUsed = !search.unnamed.has(file.id);
       const isDue = chosen.has(file.id) || (time && since !== undefined && time.earliest - since >= afterMs);
       if (mark?.values.length && (isUsed || (isSure && isDue))) await setMark();

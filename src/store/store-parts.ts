@@ -177,7 +177,7 @@ export class StoreParts {
       },
     });
     closed.addEventListener('abort', () => this.sync.changed());
-    const guardEdits = (): void => host.guardEdits?.(keys.saving.hasWrites && !closed.aborted);
+    const guardEdits = (): void => host.guardEdits?.(keys.saving.hasWritesOfApplication && !closed.aborted);
     keys.saving.listen(guardEdits);
     this.#flushes.add(() => keys.saving.whenEnded());
     closed.addEventListener('abort', guardEdits);

@@ -4,6 +4,7 @@ import { Awareness } from 'y-protocols/awareness';
 import { type Doc, encodeStateAsUpdateV2, getState } from 'yjs';
 import type { PrefixChanges, Store } from '../index.ts';
 import { announceRestore } from '../store/extensions/announce-restore.ts';
+import { upkeepOf } from '../store/extensions/upkeep.ts';
 import { checkVersions } from '../store/extensions/versions.ts';
 import { conflictsOf, outdatedOf, selfOf } from '../store/internals.ts';
 import { AppVersion } from './app-version.ts';
@@ -140,7 +141,7 @@ export class TabringProvider {
       changed: (change) => this.#changed(change),
       mayHavePending: () => this.#destroyed || this.#batches.addPending(),
     });
-    this.#log = new UpdateLog(store.bytes, this.prefix, selfOf(store));
+    this.#log = new UpdateLog(upkeepOf(store), this.prefix, selfOf(store));
     this.#unsynced = new UnsyncedEdits(store, this.prefix);
     this.#compaction = new Compaction(this.#log, doc, this.#unsynced.areNone);
     this.#batches = new Batches(this.#log, doc, this.#version, {

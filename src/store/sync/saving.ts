@@ -15,6 +15,9 @@ interface Waiter {
 
 export class Saving {
   readonly #calls = new Set<object>();
+  /** Those of the calls that Tabring has made of its own accord. */
+  readonly #upkeep = new Set<object>();
+  #isUpkeep = false;
   readonly #waiters = new Set<Waiter>();
   /** Imports, and documents with edits. The application can prolong them for ever, so nothing waits for their end. */
   #series = 0;
@@ -25,18 +28,36 @@ export class Saving {
     return this.#calls.size + this.#series > 0;
   }
 
+  /** Whether closing the page could lose something. The next visit repeats Tabring's own writes. */
+  get hasWritesOfApplication(): boolean {
+    return this.#calls.size - this.#upkeep.size + this.#series > 0;
+  }
+
+  /** The call that `write` begins at once is Tabring's own, such as a compaction. */
+  asUpkeep<T>(write: () => T): T {
+    this.#isUpkeep = true;
+    try {
+      return write();
+    } finally {
+      this.#isUpkeep = false;
+    }
+  }
+
   /** Any object may stand for the call. */
   begin(call: object): void {
-    const hadWrites = this.hasWrites;
+    const hadWrites = this.hasWritesOfApplication;
     this.#calls.add(call);
+    if (this.#isUpkeep) this.#upkeep.add(call);
+    this.#isUpkeep = false;
     if (!hadWrites) this.#changed();
   }
 
   end(call: object): void {
     this.#calls.delete(call);
+    this.#upkeep.delete(call);
     for (const waiter of this.#waiters)
       if (waiter.calls.delete(call) && waiter.calls.size === 0 && this.#waiters.delete(waiter)) waiter.resolve();
-    if (!this.hasWrites) this.#changed();
+    if (!this.hasWritesOfApplication) this.#changed();
   }
 
   async during<T>(write: () => Promise<T>): Promise<T> {
@@ -57,9 +78,9 @@ export class Saving {
 
   /** A series of writes begins or ends. */
   countSeries(change: 1 | -1): void {
-    const hadWrites = this.hasWrites;
+    const hadWrites = this.hasWritesOfApplication;
     this.#series += change;
-    if (hadWrites !== this.hasWrites) this.#changed();
+    if (hadWrites !== this.hasWritesOfApplication) this.#changed();
   }
 
   /** Counts an import, also while it reads its file. */
@@ -85,7 +106,7 @@ export class Saving {
     return () => [...this.#imports].every(({ pause }) => pause !== undefined && pauses.includes(pause));
   }
 
-  /** Calls the listener when `hasWrites` changes. */
+  /** Calls the listener when `hasWrites` or `hasWritesOfApplication` may have changed. */
   listen(listener: () => void): void {
     this.#listeners.add(listener);
   }
