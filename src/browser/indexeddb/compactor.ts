@@ -7,8 +7,11 @@ import { recordBytes } from './records.ts';
 import { deletes } from './rows.ts';
 import { isFull } from './writing.ts';
 
-/** In ms: the pause in its commits after which a tab compacts. The first list of a page has shown by `opening`. */
-const pauseMs = { commit: 250, opening: 1000 };
+/**
+ * In ms: the pause in its commits after which a tab compacts. The first list of a page has shown by `opening`.
+ * `delete` is for a short log, so that deletes in a row do not each write a page and flush the disk.
+ */
+const pauseMs = { commit: 250, opening: 1000, delete: 5000 };
 
 /** The ms until a compaction that has failed is tried again. A disk may stay full for days, and each try encodes the whole log. */
 const againMs = { least: 1000, most: 600_000 };
@@ -46,7 +49,7 @@ export class Compactor {
       bytes: Math.max(overdue.bytes, pages * recordBytes),
     });
     if (isOverdue) this.#wait(0);
-    else this.#runIn(pauseMs.commit);
+    else this.#runIn(this.#needsWork() ? pauseMs.commit : pauseMs.delete);
   }
 
   /** The disk has refused a commit. The log may have deletes, whose space only compaction frees. */
@@ -76,10 +79,14 @@ export class Compactor {
   }
 
   #isDue(): boolean {
-    const { earlier, damaged, records, tail } = this.#log;
-    if (earlier !== undefined || damaged.size > 0 || (this.#isTight && records.length > 0)) return true;
     // A deleted value would stay readable for as long as the log stays short.
-    return this.#exceeds(due) || [...tail.values()].some(deletes);
+    return this.#needsWork() || [...this.#log.tail.values()].some(deletes);
+  }
+
+  /** Whether a compaction is due even without a delete. */
+  #needsWork(): boolean {
+    const { earlier, damaged, records } = this.#log;
+    return earlier !== undefined || damaged.size > 0 || (this.#isTight && records.length > 0) || this.#exceeds(due);
   }
 
   #exceeds(most: typeof due): boolean {

@@ -327,6 +327,17 @@ test.for([
   expect(await copies()).toEqual([]);
 });
 
+test('[STO-41] deletes in a row share a compaction', async () => {
+  for (const key of keysOf('a/', 200)) {
+    await write([writeOf(key)]);
+    vi.advanceTimersByTime(1000);
+    await compactionsEnded();
+  }
+  await rest();
+  expect(compaction.compact).toHaveBeenCalledTimes(2);
+  expect((await recordsIn('entries')).every(([key]) => isPageKey(key))).toBe(true);
+});
+
 test('[STO-41] a compaction that the disk keeps refusing is tried ever more rarely, and again after a delete', async () => {
   await write(keysOf('a/', 100).map((key) => writeOf(key, 500)));
   const full = refuseIf(() => true);
@@ -429,6 +440,19 @@ test('[STO-43] an unsynced row that is damaged in its spare too counts as unsync
   expect([[...(await entriesOf(await reopen())).keys()], storage.damage.count]).toEqual([['own/beside'], 1]);
   await rest();
   expect((await unsyncedIn(name)).damaged).toEqual(['own/tea']);
+});
+
+test('[STO-43] the copy of a damaged record keeps no value of its intact rows', async () => {
+  const [password, hit] = [writeOf('own/password', 100), writeOf('theirs', 100)];
+  await write([password, hit]);
+  await storage.close();
+  const [number = 0, bytes = new Uint8Array()] = (await recordsIn('entries')).at(-1) ?? [];
+  await replace('entries', number, inLastValue(bytes));
+  await reopen();
+  await rest();
+  const copy = Buffer.concat((await recordsIn('damaged')).flatMap(([, parts]) => parts));
+  const isKept = ({ values }: KeyWrite) => copy.includes(Buffer.from(values[0]?.[1] ?? []).subarray(0, 80));
+  expect([isKept(password), isKept(hit)]).toEqual([false, true]);
 });
 
 test('[STO-43] a page whose own key has changed hides no other page', async () => {

@@ -121,10 +121,22 @@ export function salvage(key: IDBValidKey, record: unknown, spare: unknown): { ro
   const lost = rows.filter(({ kind }) => kind === 'lost');
   const areAllKnown = rows.length === (own.count ?? spared.count);
   if (areAllKnown && lost.length === 0) return { rows };
-  const bytes = [record, spare].flatMap((each) => bytesOf(each) ?? []);
+  const bytes = [...withoutIntact(record, own), ...withoutIntact(spare, spared)];
   const serials = areAllKnown ? lost.map(serialOf) : undefined;
   return {
     rows,
     loss: { name: lost[0]?.key ?? nameOf(key), checksum: checksumOf(nameOf(key), bytes), bytes, serials },
   };
+}
+
+/** A copy with zeros for the intact rows, whose values would otherwise outlast their deletion. `lost` rows have no value, and stay. */
+function withoutIntact(stored: unknown, { rows }: Parsed): Uint8Array[] {
+  const record = bytesOf(stored);
+  if (record === undefined) return [];
+  const copy = new Uint8Array(record);
+  for (const { kind, bytes } of rows) {
+    const start = bytes.byteOffset - record.byteOffset;
+    if (kind !== 'lost') copy.fill(0, start, start + bytes.length);
+  }
+  return [copy];
 }
