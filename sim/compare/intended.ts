@@ -137,4 +137,17 @@ export const intended: readonly Intended[] = [
       return /^\[[a-do ]*\]$/.test(`${after.value}`) && laterMarks.every(stays);
     },
   },
+  {
+    // The key may gain the mark of that update, and nothing else may change.
+    changelog: 'An `update` that a reload cuts off may be stored',
+    covers({ sequence, before, after, outcomes }) {
+      const cutOff = outcomes.after.find(
+        (fact) => fact.sequence === sequence?.id && fact.call === 'update' && fact.value === 'the page closes first',
+      );
+      if (sequence?.kind !== 'key' || cutOff === undefined) return false;
+      if (after.aspect !== 'content' && after.aspect !== 'after a reload') return false;
+      const mark = 'abcd'.charAt(Number.parseInt(cutOff.name, 10) - 1);
+      return `${after.value}`.replaceAll(mark, '') === before.value;
+    },
+  },
 ];
