@@ -121,3 +121,16 @@ test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (t
   await Promise.all(edits);
   expect([todos.get('1'), todos.conflicts('1')]).toEqual([{ title: 'te' }, {}]);
 });
+
+test('[COLL-3] a page that returns paces its edits again, also if its lists have closed meanwhile', async () => {
+  vi.stubGlobal('addEventListener', document.addEventListener.bind(document));
+  vi.stubGlobal('removeEventListener', document.removeEventListener.bind(document));
+  const store = await open({ room: 'returning' });
+  const todos = await openCollection(store, 'todo/');
+  const writes = attachmentsOf(store).writes();
+  document.dispatchEvent(new Event('pagehide'));
+  await todos.close();
+  const wasLeft = writes.isPageLeft;
+  document.dispatchEvent(new Event('pageshow'));
+  expect([wasLeft, writes.isPageLeft]).toEqual([true, false]);
+});

@@ -30,9 +30,10 @@ export function followSurroundings(store: CollectionStore, signal: AbortSignal, 
   const stops = [onAbort([store.closed], events.storeClosed), attachmentsOf(store).beforeClose(events.storeClosing)];
   if (hasPage()) {
     stops.push(listen(document, 'visibilitychange', () => document.hidden && events.pageMayEnd()));
-    stops.push(listen(globalThis, 'pageshow', () => events.pageLeft(false)));
     stops.push(
       listen(globalThis, 'pagehide', () => {
+        // The store outlives the collection, which may close before the page is back.
+        addEventListener('pageshow', () => events.pageLeft(false), { once: true });
         events.pageLeft(true);
         events.pageMayEnd();
       }),
