@@ -176,3 +176,13 @@ test('[COLL-8] a delete that waits for an earlier edit leaves what another devic
   await vi.advanceTimersByTimeAsync(1000);
   expect([mine.get('1'), theirs.get('1')]).toEqual(Array(2).fill({ ...tea, done: true }));
 });
+
+test('[COLL-45] a set that is called with a paced edit resolves while a fake clock stands still', async () => {
+  const list = await todosOf((await ring(1)).a);
+  const first = list.set('1', tea);
+  await Promise.resolve();
+  const paced = list.patch('1', { likes: 1 });
+  await list.set('2', tea);
+  await Promise.all([first, paced]);
+  expect(list.get('1')).toEqual({ ...tea, likes: 1 });
+});

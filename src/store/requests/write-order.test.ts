@@ -100,7 +100,14 @@ test('[COLL-6] a put of the backlog has the time at which it was due, and can le
   expect([rest.length, new Set(rest.map(({ time }) => time))]).toEqual([2 * putsAtOnce - 1, new Set([1000])]);
 });
 
-test('[COLL-45] a burst waits for the pause and the unsaved put of each of its items, and so does a burst that shares one', () => {
+test('[COLL-45] a burst waits for a pause only while each of its items has one', () => {
+  const tab = new Tab();
+  tab.edit(['a', 'b']).take();
+  expect(tab.save(30).edit(['a', 'b']).take()).toEqual([]);
+  expect(tab.edit(['b', 'c']).take().flat().sort()).toEqual(['a', 'b', 'c']);
+});
+
+test('[COLL-45] a burst waits for the unsaved put of each of its items, and so does a burst that shares one', () => {
   const tab = new Tab();
   tab.edit(['stock']).take();
   expect(tab.edit(['sale 1', 'stock']).take()).toEqual([]);

@@ -10,7 +10,7 @@
  *
  * - A *line* has the calls of one writer for one key. They take turns, and its edits that are due share a put ([API-31]).
  * - A *burst* is the edits that were called with no `await` between them. It is due when all of them show.
- * - A *group* is the bursts that share a line. It leaves as one request, when none of its lines has a pause or an unsaved put ([COLL-45]).
+ * - A *group* is the bursts that share a line. It leaves as one request, when one line has no pause, and none an unsaved put ([COLL-45]).
  * - The *backlog* has the lines of bursts that are too large for a group. They leave as the disk saves those before them ([COLL-3]).
  *
  * The invariants: no edit that shows waits for the network ([COLL-34]). No delete leaves before an earlier edit that shows ([COLL-33]).
@@ -452,8 +452,8 @@ export class WriteOrder<W extends Writer> {
       if (haste === 'last') return lines.filter((line) => !isBusy(line, never)).map((line) => [line]);
       // On a slow disk, lines with unsaved puts may keep joining a group.
       const unsavedMax = lines.length > 1 && isOverdue(group, now) ? 2 : 1;
-      const mustWait = (line: Line) => isBusy(line, unsavedMax) || (isPaced && this.#pauseEnd(line, now) > now);
-      return lines.some(mustWait) ? [] : [lines];
+      const isPaused = isPaced && lines.every((line) => this.#pauseEnd(line, now) > now);
+      return isPaused || lines.some((line) => isBusy(line, unsavedMax)) ? [] : [lines];
     });
     for (let count = never; free.length < count && free.some((lines) => lines.some(isDelete)); ) {
       count = free.length;
