@@ -364,12 +364,14 @@ export class LiveCollection<T> implements Collection<T, Fields> {
         return () => this.#history.drop(step, change);
       };
       const turn: Turn = (pending) => {
+        const { initial } = pending.call;
+        if (initial) edit = { ...edit, initial: initial as Fields };
         // If this tab's own edits have removed the item, other nodes cannot know better.
         if (!needsItem(edit) || model.items.has(id) || model.hasEdits(id)) return this.#write(pending, edit, record);
         edit = { ...edit, isBlind: true };
         this.#afterFinding(pending, () => this.#write(pending, edit, record));
       };
-      return { kind: kindOf(edit), turn };
+      return { kind: kindOf(edit), turn, initial: edit.initial };
     });
     return edited as Promise<Receipt>;
   }
@@ -420,7 +422,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   }
 
   /** `prepare` runs at once. The `turn` that it returns runs when the earlier edits of the item show. */
-  #call(id: string, prepare: () => { kind: CallKind; turn: Turn }): Promise<Outcome> {
+  #call(id: string, prepare: () => { kind: CallKind; turn: Turn; initial?: Fields | undefined }): Promise<Outcome> {
     let prepared: ReturnType<typeof prepare>;
     try {
       if (this.#closedBy !== undefined) throw this.#closedBy;
@@ -435,6 +437,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       return refused;
     }
     const pending = this.#pending.add(id, this.#writes.begin(this.#prefix + id, prepared.kind, this.#driver));
+    pending.call.initial = prepared.initial;
     this.#writes.inTurn(pending.call, () => this.#run(pending, prepared.turn));
     this.#subscribers.announceNow();
     return pending.promise;
@@ -454,7 +457,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const item = given.kind === 'set' && given.isBlind ? undefined : this.#list.get(id);
     return andThen(this.#lens.plan(id, given, item), ({ edit, valid }) => {
       const { change, release } = this.#driver.edit(id, edit, call);
-      if (given.kind === 'set') pending.replaced = this.#writes.replace(call);
+      // An edit with `initial` passes only changes that a delete has followed.
+      if (given.kind === 'set' || given.initial) pending.replaced = this.#writes.replace(call);
       if (edit.kind === 'delete') pending.finish = (receipt) => this.#deleted(call.key, change, receipt);
       // While an asynchronous schema was at work, another tab may have changed the item.
       const shown = this.#driver.model.items.get(id);

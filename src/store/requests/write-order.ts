@@ -40,7 +40,7 @@ export interface Writer {
 /** `hurried`: pauses and the backlog's pace do not count. `last`: the page may end, so whatever can leave does. */
 export type Haste = 'calm' | 'hurried' | 'last';
 
-/** Only `number`, `key` and `kind` are for other files. */
+/** Only `number`, `key`, `kind` and `initial` are for other files. */
 export class Call {
   readonly number: number;
   readonly line: Line;
@@ -50,6 +50,8 @@ export class Call {
   place: number;
   burst: Burst | undefined;
   start: (() => void) | undefined;
+  /** The item that this edit creates first if there is none. A change may get it from a later value ([COLL-40]). */
+  initial: object | undefined;
   /** The earlier changes that this value has passed. */
   passed: Call[] | undefined;
 
@@ -213,13 +215,19 @@ export class WriteOrder<W extends Writer> {
 
   /**
    * A change lacks its item, and wants to ask other nodes. A later value must not wait for that, so it passes the change, now or when it is
-   * called. The change then starts again behind it, unless it is replaced. Returns whether the change still has its turn.
+   * called. The change then starts again behind it, unless it is replaced. A value with `initial` lends that to the change instead, which starts
+   * again at once. Returns whether the change may ask.
    */
   ask(call: Call): boolean {
     const { line } = call;
     const value = line.behind?.find(({ kind }) => kind === 'value');
     line.isAsking = value === undefined;
     if (value === undefined) return true;
+    if (value.initial && line.behind?.find(({ kind }) => kind !== 'change') === value) {
+      call.initial = value.initial;
+      call.start?.();
+      return false;
+    }
     value.passed ??= [];
     value.passed.push(call);
     this.#endTurn(call);

@@ -1,0 +1,37 @@
+/** Edits of an item that has not loaded. */
+import { expect, test, vi } from 'vitest';
+import { within } from '../../store/store.fixture.ts';
+import { slowPair } from '../call-order.fixture.ts';
+import { type Todo, tea, todosOf } from '../collection.fixture.ts';
+
+/** Two lists on a slow line. `item` is on its way to the first. */
+async function listsWith(item?: Todo) {
+  const { store, other } = await slowPair(300, 300);
+  const [mine, theirs] = [await todosOf(store), await todosOf(other)];
+  if (item) void theirs.set('1', item);
+  await vi.advanceTimersByTimeAsync(10);
+  const settled = async (edits: Promise<unknown>[]) => {
+    await within(Promise.all(edits));
+    await vi.advanceTimersByTimeAsync(5000);
+    expect(theirs.get('1')).toEqual(mine.get('1'));
+    return mine.get('1');
+  };
+  return { mine, settled };
+}
+
+const rum: Todo = { title: 'rum', done: true, likes: 3 };
+
+test.each([undefined, rum])('[COLL-34] edits that wait stay before a later one with initial: %o', async (item) => {
+  const { mine, settled } = await listsWith(item);
+  const edits = [mine.patch('1', { title: 'old' }), mine.patch('1', { likes: 5 })];
+  await vi.advanceTimersByTimeAsync(10);
+  edits.push(mine.patch('1', { title: 'new' }, { initial: tea }), mine.increment('1', 'likes', 1, { initial: tea }));
+  expect(mine.get('1')).toEqual({ title: 'new', done: false, likes: 6 });
+  expect(await settled(edits)).toEqual({ ...(item ?? tea), title: 'new', likes: 6 });
+});
+
+test('[COLL-34] an edit that waits before a delete does not change the item that initial then creates', async () => {
+  const { mine, settled } = await listsWith(rum);
+  const edits = [mine.patch('1', { title: 'old' }), mine.delete('1'), mine.patch('1', { likes: 1 }, { initial: tea })];
+  expect(await settled(edits)).toEqual({ ...tea, likes: 1 });
+});
