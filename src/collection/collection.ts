@@ -76,6 +76,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #pending: PendingEdits;
   /** The conflicts that the application has asked for. Only these are followed, since they cost a look at the metadata. */
   readonly #conflicts = new Map<string, Conflicts>();
+  /** The ids whose seed this tab has written, until it knows whether the room has the item. */
+  readonly #seeding = new Set<string>();
   #status: CollectionSnapshot<T>['status'] = 'loading';
   readonly #nodeHasCopy: () => boolean;
   #hasCopy: boolean;
@@ -262,7 +264,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const reading = this.#driver.read(id).catch(() => undefined);
     this.#markers.wroteSeed(id);
     const calledAt = Date.now();
-    return async (receipt) => {
+    const check = async (receipt: Receipt): Promise<Outcome> => {
       const versions = await reading;
       if (!versions) return receipt;
       const isFirstIn = (stored?: StoredItem): boolean =>
@@ -278,6 +280,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       if (versions.values.length > 0) await this.#driver.catchUp(id, versions);
       return undefined;
     };
+    this.#seeding.add(id);
+    return (receipt) => check(receipt).finally(() => this.#seeding.delete(id));
   }
 
   patch(id: string, fields: Partial<Fields>, options?: EditOptions<Fields>): Promise<Receipt> {
@@ -366,6 +370,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       const turn: Turn = (pending) => {
         const { initial } = pending.call;
         if (initial) edit = { ...edit, initial: initial as Fields };
+        if (this.#seeding.has(id) || (initial && !model.storedItems.has(id))) edit = { ...edit, isAssumed: true };
         // If this tab's own edits have removed the item, other nodes cannot know better.
         if (!needsItem(edit) || model.items.has(id) || model.hasEdits(id)) return this.#write(pending, edit, record);
         edit = { ...edit, isBlind: true };

@@ -20,6 +20,7 @@ import { readItem } from '../item/item-format.ts';
 import {
   confirmedStamp,
   impliedStamp,
+  isAutomatic,
   isSeedEditor,
   type Stamp,
   seededStamp,
@@ -66,6 +67,8 @@ export type Edit = (
   readonly takenBack?: readonly string[];
   /** Whether the application could not see the item. The values that a set or a patch replaces then stay as conflicts. */
   readonly isBlind?: boolean;
+  /** Whether the tab has only just made the item up, by a seed or by `initial`. A patch is then meant for the item that may exist elsewhere. */
+  readonly isAssumed?: boolean;
   /** Whether a person has edited the item's JSON, so that more changes of an array count as changes of its elements. */
   readonly isByHand?: boolean;
   /** Whether the edit is an undo or a redo, whose writes are weak. */
@@ -241,6 +244,7 @@ function writeChanges(draft: Draft, edit: Edit & FieldsEdit, editor: Author): vo
   const changes = changesOf(edit, exists ? [...item.fields.keys()] : undefined);
   for (const [name, value] of changes) {
     if (deleted) restoreWrites(draft, deleted, name);
+    if (edit.kind === 'patch' && edit.isAssumed && isOnlyAssumed(item, name, value)) item.fields.delete(name);
     const isRestored = deleted && isSameJson(valuesOf(item, name)[0], value);
     const change = exists || edit.initial ? elementChangeIn(edit, name, isSet(item.fields.get(name) ?? [])) : undefined;
     if (change) writeElements(item, name, change, author, editor.stamp);
@@ -249,6 +253,10 @@ function writeChanges(draft: Draft, edit: Edit & FieldsEdit, editor: Author): vo
   if ('fields' in edit && !edit.isUndo)
     confirmSeeds(item, edit.fields, edit.kind === 'set' && changes.length > 0 ? 1 : 2);
 }
+
+/** Whether the field has this value, though no user has chosen it. */
+const isOnlyAssumed = (item: Item, name: string, value: unknown): boolean =>
+  (item.fields.get(name) ?? []).every(({ stamp }) => isAutomatic(stamp)) && isSameJson(valuesOf(item, name)[0], value);
 
 /** The seeded values among these fields keep their writes, so that they still lose against each concurrent edit ([COLL-14]). */
 function confirmSeeds(item: Item, fields: Fields, rank: 1 | 2): void {

@@ -35,3 +35,17 @@ test('[COLL-34] an edit that waits before a delete does not change the item that
   const edits = [mine.patch('1', { title: 'old' }), mine.delete('1'), mine.patch('1', { likes: 1 }, { initial: tea })];
   expect(await settled(edits)).toEqual({ ...tea, likes: 1 });
 });
+
+test.each(['seed', 'initial'])("[COLL-14] a patch to the value of a %s wins against the room's item", async (how) => {
+  const { mine, settled } = await listsWith(rum);
+  const first = how === 'seed' ? mine.seed('1', tea) : mine.increment('1', 'likes', 1, { initial: tea });
+  const second = mine.patch('1', { done: false }, how === 'seed' ? {} : { initial: tea });
+  expect(await settled([first, second])).toMatchObject({ title: 'rum', done: false });
+});
+
+test("[COLL-14] a patch to the value of a stored seed wins against the room's item that is on its way", async () => {
+  const { mine, settled } = await listsWith(rum);
+  const seeding = mine.seed('1', tea);
+  await vi.advanceTimersByTimeAsync(200);
+  expect(await settled([seeding, mine.patch('1', { done: false })])).toEqual({ ...rum, done: false });
+});
