@@ -360,6 +360,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const edited = this.#call(id, () => {
       if (this.#markers.outdated) throw this.#markers.outdated;
       let edit = given();
+      if (this.#isShared(id)) edit = { ...edit, isShared: true };
       const typing = this.#typed.note(id, edit);
       const step = this.#history.stepFor(typing);
       const record: Recorder = (change) => {
@@ -379,6 +380,12 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       return { kind: kindOf(edit), turn, initial: edit.initial };
     });
     return edited as Promise<Receipt>;
+  }
+
+  /** Ask before the edit begins, which makes its item unsynced. */
+  #isShared(id: string): boolean {
+    const { model, status } = this.#driver;
+    return status === 'live' && model.items.has(id) && !this.#seeding.has(id) && !this.#unsynced.has(id);
   }
 
   /** Asks the other nodes for an item that the tab lacks. If a later value passes the edit meanwhile, their answer no longer counts ([COLL-34]). */

@@ -69,6 +69,8 @@ export type Edit = (
   readonly isBlind?: boolean;
   /** Whether the tab has only just made the item up, by a seed or by `initial`. A patch is then meant for the item that may exist elsewhere. */
   readonly isAssumed?: boolean;
+  /** Whether other devices had the item as this tab showed it. No seed that comes later then changes its seeded values ([COLL-14]). */
+  readonly isShared?: boolean;
   /** Whether a person has edited the item's JSON, so that more changes of an array count as changes of its elements. */
   readonly isByHand?: boolean;
   /** Whether the edit is an undo or a redo, whose writes are weak. */
@@ -192,6 +194,7 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
   if (!exists && needsItem(edit)) throw new MissingItemError(id);
   if (!exists) beginItem(id, item, edit, author);
   else if (edit.implied) writeImplied(item, edit.implied, author);
+  if (edit.isShared) item.seededAt = 0;
   switch (edit.kind) {
     case 'delete':
       // An edit that has come meanwhile keeps the item ([COLL-8]). A tab that had no item deletes whatever there is ([DEL-4]).

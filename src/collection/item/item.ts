@@ -55,7 +55,7 @@ export interface Item {
   readonly horizons: Horizons;
   /** The time of the last put that has removed a value and left no later write in its place; 0 if there was none. */
   removedAt: number;
-  /** The wall time of the first seed that it has values of; 0 if that is unknown. */
+  /** The wall time of the first seed that it has values of; 0, which counts as the earliest, if that is unknown or the room has adopted them. */
   seededAt: number;
 }
 

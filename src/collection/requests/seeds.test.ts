@@ -194,3 +194,20 @@ test('[COLL-14] if two devices seed an item at once, not both hear that it was w
   const receipts = await within(Promise.all(lists.map((list) => list.seed('1', tea))));
   expect(receipts.some((receipt) => receipt !== undefined)).toBe(true);
 });
+
+test.each(['seeded', 'edited'])(
+  '[COLL-14] an earlier seed that comes late and is %s changes no item that the room has shared and edited',
+  async (how) => {
+    const { opened, a, b, c } = await ring(3);
+    const [one, two, late] = [await todosOf(a), await todosOf(b), await todosOf(c)];
+    isolate(opened, c);
+    await within(late.seed('1', { ...tea, title: 'whisky' }));
+    if (how === 'edited') await within(late.increment('1', 'likes'));
+    await within(one.seed('1', tea));
+    await until(() => two.get('1') !== undefined && [one, two].every((list) => list.snapshot().unsynced.size === 0));
+    await within(two.patch('1', { done: true }));
+    heal(opened);
+    await until(() => late.get('1')?.done === true && late.snapshot().unsynced.size === 0);
+    for (const list of [one, two, late]) expect(list.get('1')?.title).toBe('tea');
+  },
+);
