@@ -76,8 +76,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #pending: PendingEdits;
   /** The conflicts that the application has asked for. Only these are followed, since they cost a look at the metadata. */
   readonly #conflicts = new Map<string, Conflicts>();
-  /** The ids whose seed this tab has written, until it knows whether the room has the item. */
-  readonly #seeding = new Set<string>();
+  /** By id, the seeds that this tab has written, until it knows whether the room has the item. */
+  readonly #seeding = new Map<string, Call>();
   #status: CollectionSnapshot<T>['status'] = 'loading';
   readonly #nodeHasCopy: () => boolean;
   #hasCopy: boolean;
@@ -129,7 +129,10 @@ export class LiveCollection<T> implements Collection<T, Fields> {
         };
       },
       ended: () => this.#subscribers.announceSoon(),
-      failed: ({ id, promise }, error) => this.#reportFailure(promise, error, id),
+      failed: ({ id, call, promise }, error) => {
+        if (this.#seeding.get(id) === call) this.#seeding.delete(id);
+        this.#reportFailure(promise, error, id);
+      },
     });
     const model = new CollectionModel<Call>(prefix, newEditorOf(store));
     this.#driver = new CollectionDriver(bytes, prefix, model, this.#writes, {
@@ -247,7 +250,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       const turn: Turn = (pending) => {
         const isKnown = model.items.has(id) || model.storedItems.has(id) || model.hasEdits(id);
         if (isKnown || this.#markers.outdated) return this.#pending.succeed(pending.call, undefined);
-        pending.finish = this.#seedCheck(id);
+        pending.finish = this.#seedCheck(pending);
         return this.#write(pending, edit);
       };
       // After a delete, a seed writes nothing, so it has no reason to pass other edits.
@@ -259,7 +262,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
    * A seed is written at once, and a read finds out meanwhile whether the key was ever written. If so, the seed resolves with undefined, when
    * the list shows what has won against it. The read may fail, since the watch brings the same news later.
    */
-  #seedCheck(id: string): (receipt: Receipt) => Promise<Outcome> {
+  #seedCheck({ id, call }: PendingEdit): (receipt: Receipt) => Promise<Outcome> {
     const key = this.#prefix + id;
     const reading = this.#driver.read(id).catch(() => undefined);
     this.#markers.wroteSeed(id);
@@ -280,7 +283,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       if (versions.values.length > 0) await this.#driver.catchUp(id, versions);
       return undefined;
     };
-    this.#seeding.add(id);
+    this.#seeding.set(id, call);
     return (receipt) => check(receipt).finally(() => this.#seeding.delete(id));
   }
 
