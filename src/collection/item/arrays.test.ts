@@ -56,6 +56,18 @@ test('[COLL-35] a whole value that equals the old array does not silently take b
   expect(merged(old, [[...'abc']], [reordered, old])).toEqual([[...'abc'], undefined]);
 });
 
+test('[COLL-35] a change of an equal array that another tab has set does not silently take back a removal', () => {
+  const created = (number: number) => new Tab(number).edit(set({ tags: ['a', 'b'] }));
+  const [a, b] = [append(created(1), 'c'), drop(created(2), 'a')];
+  meet(a, b);
+  expect([tagsOf(a), a.conflicts]).toEqual([['b'], { tags: [[...'abc']] }]);
+  const [c, d] = [append(created(3), 'c'), append(created(4), 'd')];
+  meet(c, d);
+  expect([tagsOf(c), c.conflicts]).toEqual([[...'abcd'], {}]);
+  meet(drop(c, 'a'), append(d, 'e'));
+  expect([tagsOf(c), c.conflicts]).toEqual([[...'bcde'], {}]);
+});
+
 test('[COLL-35] [COLL-16] the undo of another change brings no removed element back', () => {
   const [a, b] = tabsWith({ tags: ['a', 'b'] });
   b.edit(patch({ tags: ['b', 'a'] })).undo();

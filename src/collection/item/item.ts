@@ -23,7 +23,7 @@ import {
   stampText,
   untaggedSeedStamp,
 } from './stamp.ts';
-import { elementsOf, mergeTags, stampsIn, type Tags, wildcardsOf, withoutTags } from './tagged-set.ts';
+import { elementsOf, mergeTags, onlyWildcards, stampsIn, type Tags, wildcardsOf, withoutTags } from './tagged-set.ts';
 
 export interface Write {
   readonly stamp: Stamp;
@@ -167,7 +167,7 @@ function mergeChangesOfElements(items: readonly Item[], name: string, writes: re
   const arrays = sides.flatMap(writesOf);
   const base = arrays.find((write) => write.base !== undefined)?.base;
   if (base === undefined || arrays.some((write) => (write.base ?? baseOfValue(write.value)) !== base)) return;
-  const tags = tagsAfterRemovals(sides, name, arrays);
+  const tags = tagsAfterRemovals(sides, name);
   if (tags === undefined) return;
   // A merge keeps the stamps of its writes, so two siblings may have different values under one stamp.
   const latest = arrays.sort(
@@ -184,14 +184,14 @@ function mergeChangesOfElements(items: readonly Item[], name: string, writes: re
 
 /**
  * Sides may have their base from different writes, and a removal has seen only one of them. It also removes the element from a weak write.
- * Undefined if a user has written the element in a whole value, which then competes with the removal.
+ * Undefined if a user has written the element in a whole value that the removal has not seen. The arrays then compete.
  */
-function tagsAfterRemovals(sides: readonly Item[], name: string, writes: readonly Write[]): Tags | undefined {
+function tagsAfterRemovals(sides: readonly Item[], name: string): Tags | undefined {
   const tags = mergedTagsOf(sides, name);
   if (sides.length === 1) return tags;
   const ofSides = sides.map((side) => tagsOf(side, name));
   const isRemoved = (element: string): boolean => ofSides.some((each) => !each.has(element));
-  const chosen = wildcardsOf(writes.filter(({ base, stamp }) => base === undefined && !isWeak(stamp)));
+  const chosen = withoutTags(onlyWildcards(tags), isWeak);
   if ([...chosen.keys()].some(isRemoved)) return undefined;
   return withoutTags(tags, (stamp, element) => isWeak(stamp) && isRemoved(element));
 }
