@@ -138,7 +138,7 @@ export const intended: readonly Intended[] = [
     },
   },
   {
-    // The key may gain the mark of that update, and nothing else may change.
+    // The key gains the mark of that update, which also joins its siblings. All other marks stay.
     changelog: 'An `update` that a reload cuts off may be stored',
     covers({ sequence, before, after, outcomes }) {
       const cutOff = outcomes.after.find(
@@ -147,7 +147,9 @@ export const intended: readonly Intended[] = [
       if (sequence?.kind !== 'key' || cutOff === undefined) return false;
       if (after.aspect !== 'content' && after.aspect !== 'after a reload') return false;
       const mark = 'abcd'.charAt(Number.parseInt(cutOff.name, 10) - 1);
-      return `${after.value}`.replaceAll(mark, '') === before.value;
+      const marksIn = (content: string): string => [...new Set(content.replaceAll(' ', ''))].sort().join('');
+      const [had, has] = [`${before.value}`, `${after.value}`];
+      return /^\[[a-do ]*\]$/.test(has) && !had.includes(mark) && marksIn(has) === marksIn(had + mark);
     },
   },
 ];
