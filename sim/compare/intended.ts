@@ -146,8 +146,14 @@ export const intended: readonly Intended[] = [
       );
       if (sequence?.kind !== 'key' || cutOff === undefined) return false;
       if (after.aspect !== 'content' && after.aspect !== 'after a reload') return false;
-      const mark = 'abcd'.charAt(Number.parseInt(cutOff.name, 10) - 1);
-      const marksIn = (content: string): string => [...new Set(content.replaceAll(' ', ''))].sort().join('');
+      const [mark = '', ...later] = 'abcd'.slice(Number.parseInt(cutOff.name, 10) - 1);
+      // The read after the reload races with the later calls. Their marks count in the end.
+      const ignored = [' ', ...(after.aspect === 'content' ? [] : later)];
+      const marksIn = (content: string): string =>
+        [...new Set(content)]
+          .filter((each) => !ignored.includes(each))
+          .sort()
+          .join('');
       const [had, has] = [`${before.value}`, `${after.value}`];
       return /^\[[a-do ]*\]$/.test(has) && !had.includes(mark) && marksIn(has) === marksIn(had + mark);
     },
