@@ -75,14 +75,14 @@ test('[NET-23] the traffic of a holder at rest grows neither with its peers nor 
   expect(bytesOf(4, 10)).toBeLessThan(1.3 * few);
 });
 
-test('[NET-23] [AE-6] an owner that loses a value in a mesh at rest soon counts for a quorum again', () => {
+test.each([30, 60])('[NET-23] [AE-6] an owner that loses a value after %i s of rest soon counts again', (seconds) => {
   const cluster = new Cluster(8, { replication: { n: 5, r: 2, w: 4 }, limits: { cacheBytes: 0 } });
   for (const host of cluster.hosts) holder(cluster, host);
   const { context } = cluster.put(cluster.host(0), 'plain', 'tea');
   const owner = must(cluster.owners('plain').at(-1), 'an owner');
   // The last value stays in memory, from where the owner would write it again.
   cluster.put(owner, 'todo/a', 'milk');
-  cluster.wait(30_000);
+  cluster.wait(seconds * 1000);
   cluster.world.damage(
     owner,
     'rotten',

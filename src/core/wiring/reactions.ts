@@ -151,7 +151,6 @@ export class Reactions {
     // A tab must fetch the keys that its disk has refused again, so its links leave their idle mode. The keeper need not: the tabs resend those
     // keys.
     if (undone.length > 0 && env.zone !== keeperZone) this.#parts.rest.stir();
-    if (complete && write === replica.lastLoss && env.zone !== keeperZone) this.#valueLost();
     replica.ended(write, complete, env.now);
     this.#parts.unsynced.writeEnded(write, undone);
     if (env.zone === keeperZone) replica.log.stored(changes);
@@ -162,13 +161,14 @@ export class Reactions {
     if (complete) this.#parts.freeSpace.committed(changes);
     else this.#parts.freeSpace.refused(undone);
     if (undone.length > 0) this.#parts.antiEntropy.diskRefused();
+    if (complete && write === replica.lastLoss && env.zone !== keeperZone) this.#valueLost();
   }
 
   /** The partition counts for no quorum until this node has compared it with all other owners. On idle links, that could take minutes ([AE-6]). */
   #valueLost(): void {
-    const { env, rest, handOff } = this.#parts;
+    const { env, rest, antiEntropy } = this.#parts;
     rest.stir();
-    handOff.mayLack(env.reach.linked());
+    for (const peer of env.reach.linked()) antiEntropy.compareNow(peer);
   }
 
   /** The peer's disk may now accept the copies that it has refused. Hints and unsynced keys are resent by their own timers. */
