@@ -162,6 +162,10 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { 
   await expect(theirs.getByTestId('receipt')).toContainText('Saved here only');
   await expect(theirs.getByTestId('facts')).toContainText('changes are saved on 1 of 2 tabs');
   await expect(mine.getByTestId('receipt')).toContainText('Saved here only');
+  // A tab that was only late is not explained as disconnected.
+  await expect
+    .poll(() => mine.evaluate(() => tabring.view().members.map(({ status }) => status)))
+    .toContain('unreachable');
   await heal(theirs);
   for (const page of [mine, theirs]) {
     await expect(page.getByTestId('merge-side')).toContainText([/Side A.*Honey/s, /Side B.*Lemons/s]);
