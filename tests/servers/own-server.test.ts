@@ -261,6 +261,7 @@ test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the 
   if (node === undefined) return skip(withoutNewerNode);
   const report = { pid: 1, at: Date.now(), hasEnded: true, jumpedAt: 7, rooms: {} };
   fs.mkdirSync(folder, { recursive: true });
+  fs.rmSync(join(folder, 'keeper.report'), { force: true });
   fs.writeFileSync(join(folder, 'keeper.json'), JSON.stringify(report));
   fs.writeFileSync(join(folder, 'keeper.lock'), '');
   await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
