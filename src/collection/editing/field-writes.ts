@@ -70,6 +70,12 @@ function noteIfSeeded(item: Item, name: string, tags: Tags, element: string): vo
     noteSeen(item, untaggedSeedStamp(name, element));
 }
 
+/** Call it before a change of elements replaces the field's writes. A different seed then does not seem to have removed elements ([COLL-14]). */
+function noteSeedOrigin(item: Item, name: string): void {
+  const seed = item.fields.get(name)?.find((write) => isSeedEditor(write.stamp.editor));
+  if (seed) noteSeen(item, seedOriginStamp(name, seed.value));
+}
+
 /** `array`: the field as it is. The element gets a new tag in any case, so the addition wins against a concurrent removal. */
 export function addElement(
   item: Item,
@@ -120,6 +126,7 @@ export function writeElements(item: Item, name: string, change: ElementChange, a
     writeSet(item, name, value, tags, tagStamp);
     return;
   }
+  noteSeedOrigin(item, name);
   const merged = { value, counted: 0, base: base ?? baseOfValue(array) };
   item.fields.set(name, latestFirst([author, ...unseen].map(({ stamp }) => ({ stamp, ...merged }))));
   item.tags.set(name, tags);
@@ -138,8 +145,7 @@ export function joinSets(item: Item, stamp: Stamp): void {
 /** Each element of `value` has a tag. */
 function writeSet(item: Item, name: string, value: unknown, tags: Tags, editStamp: Stamp): void {
   const stamp = setStamp(editStamp);
-  const seed = item.fields.get(name)?.find((write) => isSeedEditor(write.stamp.editor));
-  if (seed) noteSeen(item, seedOriginStamp(name, seed.value));
+  noteSeedOrigin(item, name);
   item.fields.set(name, [{ stamp, value, counted: 0 }]);
   item.tags.set(name, tags);
   noteSeen(item, stamp);

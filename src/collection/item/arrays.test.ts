@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import type { Edit } from '../editing/edit.ts';
-import { add, meet, patch, remove, set, Tab, tabsWith } from '../editing/model.fixture.ts';
+import { add, meet, patch, remove, seed, set, Tab, tabsWith } from '../editing/model.fixture.ts';
 import type { Fields } from '../json.ts';
 import { Page } from '../schema/lens.fixture.ts';
 
@@ -66,6 +66,13 @@ test('[COLL-35] a change of an equal array that another tab has set does not sil
   expect([tagsOf(c), c.conflicts]).toEqual([[...'abcd'], {}]);
   meet(drop(c, 'a'), append(d, 'e'));
   expect([tagsOf(c), c.conflicts]).toEqual([[...'bcde'], {}]);
+});
+
+test('[COLL-35] [COLL-14] a set that began with another seed takes no element from a patched array', () => {
+  const seeded = (number: number, tags: string) => new Tab(number).edit(seed({ tags: [...tags] }));
+  const [a, b] = [seeded(1, 'abc').edit(remove('a')), drop(append(seeded(2, 'abd'), 'e'), 'b')];
+  meet(a, b);
+  expect([tagsOf(a).toSorted(), a.conflicts]).toEqual([[...'cde'], {}]);
 });
 
 test('[COLL-35] [COLL-16] the undo of another change brings no removed element back', () => {
