@@ -47,7 +47,7 @@ import {
   type Write,
 } from './item.ts';
 import { tombstone } from './markers.ts';
-import { isSeedEditor, type Stamp, seededStamp, stampIn, stampText } from './stamp.ts';
+import { isSeedEditor, type Stamp, seededStamp, seedStamp, stampIn, stampText } from './stamp.ts';
 import { type PackedTags, packed, packedTagsSchema, unpacked } from './tag-format.ts';
 import { stampsIn } from './tagged-set.ts';
 import { keepIncrementsApart } from './unrelated-items.ts';
@@ -204,9 +204,13 @@ function withoutSeeds(all: readonly Described[]): readonly Described[] {
   noteSeen(item, seededStamp);
   const seeded = others.map((each) => each.item).filter(hasSeededValues);
   const earlier = all.filter((each) => isSeed(each) && each.item.seededAt < firstSeededAt(seeded));
-  for (const { fields } of earlier.map((each) => each.item))
-    for (const name of fields.keys())
-      if (!seeded.some((other) => other.fields.get(name)?.some(isSeeded))) fields.delete(name);
+  for (const { fields, seen } of earlier.map((each) => each.item))
+    for (const name of fields.keys()) {
+      if (seeded.some((other) => other.fields.get(name)?.some(isSeeded))) continue;
+      fields.delete(name);
+      // A seed that has seen the field and lacks it would seem to have removed the seeded elements of a set.
+      seen.delete(seedStamp(name).editor);
+    }
   return [...others, ...earlier, { item, foreign: [] }];
 }
 

@@ -4,7 +4,7 @@ import { seenOf } from '../../core/version/seen.ts';
 import { heal, isolate, open, ring, until, within } from '../../store/store.fixture.ts';
 import { slowPair } from '../call-order.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
-import { deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
+import { add, deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
 import { tombstone } from '../item/markers.ts';
 import { collectionLimits } from '../limits.ts';
 import { openCollection } from '../open-collection.ts';
@@ -211,3 +211,15 @@ test.each(['seeded', 'edited'])(
     for (const list of [one, two, late]) expect(list.get('1')?.title).toBe('tea');
   },
 );
+
+test.each([
+  ['an add', add('new'), ['old', 'kept', 'new']],
+  ['a remove', remove('old'), ['kept']],
+  ['a patch', patch({ tags: ['old', 'kept', 'new'] }), ['old', 'kept', 'new']],
+])('[COLL-14] an earlier seed takes no element from an array after %s on a later one', (_, edit, tags) => {
+  const initial = { title: 'tea', tags: ['old', 'kept'] };
+  const [host, guest] = [new Tab(1), new Tab(2)];
+  guest.now += 2000;
+  meet(host.edit(seed(initial)), guest.edit(seed(initial)).edit(edit));
+  for (const tab of [host, guest]) expect(tab.item).toEqual({ ...initial, tags });
+});
