@@ -41,6 +41,19 @@ describe('a watcher', () => {
     expect(watching.latest() ?? []).toEqual([]);
   });
 
+  test.each([1, 2, 4, 8])('[WATCH-2] loads a long sibling without a write that came %i ms after it', (ms) => {
+    const cluster = new Cluster(1, { limits: { answerBytes: 2 } });
+    const host = cluster.host(0);
+    const { context } = cluster.put(host, 'cart', 'apple');
+    const watching = cluster.watch(host, 'cart');
+    cluster.until(() => watching.latest()?.join() === 'apple', 'the first version');
+    cluster.begin(host, 'cart', 'pear');
+    cluster.wait(ms);
+    cluster.begin(host, 'cart', 'plum', { context });
+    cluster.until(() => watching.latest()?.includes('plum') === true, 'the replacement');
+    expect(cluster.onDisk(host, 'cart')).toEqual(cluster.dots(host, 'cart'));
+  });
+
   for (const how of ['filter', 'wall'] as const) {
     test(`[WATCH-3] is told the final state after a cut (${how}) that outlasts its leases`, () => {
       const cluster = new Cluster(5);

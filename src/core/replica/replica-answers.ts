@@ -223,9 +223,10 @@ export class ReplicaAnswers {
       const versions = found
         .filter((version) => !(stores && carried.spare(from, key, version)))
         .sort((a, b) => compareDots(a.dot, b.dot));
-      // If a requested version was replaced, the answer has its replacement. That waits for the disk, since the asker
-      // may be a watcher, which must see only committed versions ([WATCH-2]).
-      const write = asked.length < dots.length ? this.#replica.uncommitted(key) : undefined;
+      // If a requested version was replaced, the answer has its replacement, and it names all other versions. That waits for the disk,
+      // since the asker may be a watcher, which must see only committed versions ([WATCH-2]).
+      const tellsMore = asked.length < dots.length || asked.length < state.live.length;
+      const write = tellsMore ? this.#replica.uncommitted(key) : undefined;
       const answer = { type: 'loaded', id, ...statePartOf(state, versions), ...(stores && { key }) } as const;
       if (sent || (write === undefined && found.some((version) => carried.isUnderWay(from, key, version))))
         out.sendBehind(from, answer, write);
