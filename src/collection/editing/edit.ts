@@ -30,7 +30,15 @@ import {
 } from '../item/stamp.ts';
 import { changedFields, type Fields, fieldOf, isSameJson, patched } from '../json.ts';
 import { changeByHandOf, changedArray, type ElementChange, elementChangeOf } from './element-change.ts';
-import { type Author, addElement, removeElement, valueFor, writeElements, writeField } from './field-writes.ts';
+import {
+  type Author,
+  addElement,
+  noteSeededElements,
+  removeElement,
+  valueFor,
+  writeElements,
+  writeField,
+} from './field-writes.ts';
 
 type FieldsEdit =
   | {
@@ -200,6 +208,7 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
       // An edit that has come meanwhile keeps the item ([COLL-8]). A tab that had no item deletes whatever there is ([DEL-4]).
       if (edit.saw?.length && !seenStampsOf(item).every(author.saw)) return;
       if (exists) draft.deletedWrites = new Map([...item.fields].map(([name, writes]) => [name, stampsOf(writes)]));
+      for (const name of item.tags.keys()) noteSeededElements(item, name);
       item.fields.clear();
       item.tags.clear();
       break;

@@ -51,6 +51,7 @@ export function writeField(item: Item, name: string, value: unknown, author: Aut
   const isReplaced = (other: Stamp): boolean => saw(other) || compareStamps(other, stamp) === 0;
   const own = value === undefined ? [] : [{ stamp, value, ...countedIn(item.counters.get(name), value) }];
   const unseen = unseenWrites(item, name, author).map(withoutBase);
+  noteSeededElements(item, name);
   if (isSet(unseen)) item.tags.set(name, unionOfTags([withoutTags(tagsOf(item, name), isReplaced), wildcardsOf(own)]));
   else item.tags.delete(name);
   if (own.length + unseen.length > 0) item.fields.set(name, latestFirst([...own, ...unseen]));
@@ -68,6 +69,12 @@ export function valueFor(item: Item, name: string, { stamp }: Author): unknown {
 function noteIfSeeded(item: Item, name: string, tags: Tags, element: string): void {
   if (stampsIn([tags.get(element) ?? []]).some(({ editor }) => isSeedEditor(editor)))
     noteSeen(item, untaggedSeedStamp(name, element));
+}
+
+/** Call it before all elements of a field lose their tags. */
+export function noteSeededElements(item: Item, name: string): void {
+  const tags: Tags = item.tags.get(name) ?? new Map();
+  for (const element of tags.keys()) noteIfSeeded(item, name, tags, element);
 }
 
 /** Call it before a change of elements replaces the field's writes. A different seed then does not seem to have removed elements ([COLL-14]). */

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import type { Edit } from '../editing/edit.ts';
-import { add, meet, patch, remove, seed, set, Tab, tabsWith } from '../editing/model.fixture.ts';
+import { add, deletion, meet, patch, remove, seed, set, Tab, tabsWith } from '../editing/model.fixture.ts';
 import type { Fields } from '../json.ts';
 import { Page } from '../schema/lens.fixture.ts';
 
@@ -73,6 +73,18 @@ test('[COLL-35] [COLL-14] a set that began with another seed takes no element fr
   const [a, b] = [seeded(1, 'abc').edit(remove('a')), drop(append(seeded(2, 'abd'), 'e'), 'b')];
   meet(a, b);
   expect([tagsOf(a).toSorted(), a.conflicts]).toEqual([[...'cde'], {}]);
+});
+
+test.each([
+  ['a patch', [patch({ tags: [...'abce'] })]],
+  ['an add', [add('e')]],
+  ['a patch and a delete', [patch({ tags: [...'abce'] }), deletion]],
+])('[COLL-14] another seed brings back no element that a whole value has replaced after %s', (_, edits) => {
+  const a = new Tab(1).edit(seed({ tags: [...'abc'] }));
+  for (const edit of edits) a.edit(edit);
+  const b = new Tab(2).edit(seed({ tags: [...'abd'] })).edit(add('f'));
+  meet(a.edit(set({ tags: ['x'] })), b);
+  expect([tagsOf(a).toSorted(), a.conflicts]).toEqual([[...'dfx'], {}]);
 });
 
 test('[COLL-35] [COLL-16] the undo of another change brings no removed element back', () => {
