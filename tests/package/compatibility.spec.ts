@@ -42,8 +42,16 @@ test('the samples of the guide of 1.8.0 compile', async () => {
     ...components.map((name) => `tests/package/app/${name}`),
   ];
   const compilerOptions = {
-    ...{ target: 'esnext', module: 'esnext', moduleResolution: 'bundler', jsx: 'react-jsx', types: ['node'] },
-    ...{ strict: true, noEmit: true, skipLibCheck: true, allowJs: true, allowImportingTsExtensions: true },
+    target: 'esnext',
+    module: 'esnext',
+    moduleResolution: 'bundler',
+    jsx: 'react-jsx',
+    types: ['node'],
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    allowJs: true,
+    allowImportingTsExtensions: true,
   };
   await writeFile(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }));
   expect(await node(folder, compiler)).toBe('');
