@@ -1,4 +1,4 @@
-/** What a row of the growth table is, and the room in memory in which it runs. */
+/** Each row of the growth table is a workload, which the benchmark runs in a room in memory. */
 import {
   type Collection,
   type CollectionOptions,
@@ -10,7 +10,7 @@ import {
 import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 
 export interface Workload {
-  /** What the size counts, and what is done with it. */
+  /** The row's label. It names the work, and the things that `size` counts. */
   readonly does: string;
   /** The usual size, and the large one if that is not ten times as much. */
   readonly size: number;

@@ -73,7 +73,7 @@ export interface KeyPlace extends Explanation {
   readonly met?: number;
 }
 
-/** What a node has told its client. */
+/** A node's answer to its client's put or get. */
 export type LessonAnswer =
   | { readonly kind: 'put'; readonly node: string; readonly acks: readonly string[]; readonly isUnderQuorum: boolean }
   | { readonly kind: 'get'; readonly node: string; readonly values: readonly string[] };

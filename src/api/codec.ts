@@ -38,7 +38,7 @@ const codecAdvice = 'use other values, or another codec';
 const encodeJson = (value: unknown): Uint8Array => utf8Of(jsonOf(value, codecAdvice));
 const decodeJson = <T>(bytes: Uint8Array): T => JSON.parse(decoder.decode(bytes));
 
-/** What the codec makes of the value. Only `json` stops at the bounds: another codec may compress. */
+/** Encodes the value with the codec. Only `json` stops at the bounds: another codec may compress. */
 export const encodedWithin = <T>(codec: Codec<T>, value: T, bounds: JsonBounds): Uint8Array =>
   codec.encode === encodeJson ? utf8Of(jsonOf(value, codecAdvice, bounds)) : codec.encode(value);
 

@@ -55,7 +55,7 @@ type Conflicts = Readonly<Record<string, readonly unknown[]>>;
 /** Notes an edit that the model has taken. Returns what to do if its put fails. */
 type Recorder = (change: Change) => () => void;
 
-/** What an edit does in its turn. It may run again, if a later value has passed it. */
+/** When an edit has its turn, the collection calls this. If a later value passes the edit, it calls this again. */
 type Turn = (pending: PendingEdit) => Eventually<void>;
 
 export class LiveCollection<T> implements Collection<T, Fields> {

@@ -33,7 +33,7 @@ interface Share {
   readonly rows: readonly Row[];
 }
 
-/** What the last step does beside its pages. */
+/** The last step of a compaction commits this change together with its pages. */
 type Finish = Pick<Change, 'stores' | 'fill'>;
 
 /** Rejects if the disk refuses a step. `isTight`: it has refused a write for want of space. `change`: the last step commits it too. */

@@ -17,7 +17,7 @@ export interface Bounded {
 /** A code unit takes at most three bytes, so most texts need not be encoded to be measured. */
 const fits = (text: string, bytes: number): boolean => 3 * text.length <= bytes || utf8Of(text).length <= bytes;
 
-/** What an item drops if it does not fit, in this order, after its checked fields. Without its tags, an array that is no set is one value again. */
+/** If an item is still too large without its checked fields, the writer makes these cuts in order. Without its tags, an array that is no set is one value again. */
 const cuts: readonly ((item: Item) => void)[] = [
   (item) => trim(item, collectionLimits.valuesOfField),
   forgetCounted,

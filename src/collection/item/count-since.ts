@@ -26,7 +26,7 @@ function sumsByDevice({ shares }: Counter): Map<string, number> {
   return sums;
 }
 
-/** What a write of this value records of its field's counter. */
+/** When an edit writes a field, its write records the counter's total. For a number, it also records each device's sum. */
 export function countedIn(counter: Counter | undefined, value: unknown): Pick<Write, 'counted' | 'countedBy'> {
   const counted = totalOf(counter);
   const countedBy = counter && typeof value === 'number' ? [...sumsByDevice(counter)] : [];
