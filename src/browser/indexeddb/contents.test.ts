@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import type { MembershipHistory } from '../../core/ring/history.ts';
 import type { Write } from '../../core/storage.ts';
 import { contentsOf, removeDatabase } from './contents.ts';
-import { IdbStorage } from './storage.ts';
+import { storageOfTest } from './storage.fixture.ts';
 
 let names = 0;
 
 async function stored(...writes: Write[]): Promise<string> {
   const name = `test ${++names}`;
-  const storage = new IdbStorage(name);
+  const storage = storageOfTest(name);
   await storage.open(() => undefined);
   if (writes.length > 0) await storage.write({ id: 1, writes, strict: true });
   await storage.close();

@@ -7,7 +7,8 @@ import type { Store } from '../../api/api.ts';
 import { openCollection } from '../../collection/open-collection.ts';
 import { openStore } from '../../store/open-store.ts';
 import { MemoryHub } from '../../testing/index.ts';
-import { IdbStorage } from './storage.ts';
+import { storageOfTest } from './storage.fixture.ts';
+import type { IdbStorage } from './storage.ts';
 import { unsyncedIn } from './unsynced.ts';
 
 afterEach(() => {
@@ -25,14 +26,14 @@ async function firstShown(store: Store<unknown>): Promise<number> {
 
 /** A list of 520 items, with 300 other keys before it and 300 after it. */
 async function filled(name: string): Promise<IdbStorage> {
-  const store = await openOn(new IdbStorage(name));
+  const store = await openOn(storageOfTest(name));
   await firstShown(store);
   const items = Array.from({ length: 520 }, (_, at) => `todo/${at || '\uffff😀'}`);
   const others = Array.from({ length: 600 }, (_, at) => `${at % 2 ? 'a' : 'todo0'}${at}`);
   const entries = [...items, ...others].map((key) => [key, Uint8Array.of(1)] as const);
   for await (const { status } of store.putMany(entries)) expect(status).toBe('fulfilled');
   await store.close();
-  return new IdbStorage(name);
+  return storageOfTest(name);
 }
 
 /** The storage gives only prefixes until the returned function is called. */
@@ -78,7 +79,7 @@ test('[STO-7] if its prefix cannot be read, a list shows whole with the other ke
 /** The long list of tests/releases/README.md, in a database of version 3. */
 async function recorded(name: string): Promise<IdbStorage> {
   await writeDatabases([name, recordedList()]);
-  return new IdbStorage(name);
+  return storageOfTest(name);
 }
 
 async function keysIn(pages: AsyncIterable<readonly (readonly [string, unknown])[]> | undefined): Promise<string[]> {
@@ -126,7 +127,7 @@ test('[STO-7] a list reads no deleted key, and a key that is written again has o
   await store.update('todo/3', () => Uint8Array.of(1));
   await store.close();
   const ofBoth = (keys: string[]) => keys.filter((key) => /^todo.[23]$/.test(key));
-  const storage = new IdbStorage('deleted');
+  const storage = storageOfTest('deleted');
   const { rest } = await storage.open(() => undefined);
   expect(ofBoth(await keysIn(rest))).toEqual(['todo/2', 'todo/3']);
   expect(ofBoth(await keysIn(storage.readPrefix('todo/')))).toEqual(['todo/3']);
@@ -142,7 +143,7 @@ test('[STO-7] [COPY-1] an import shows no deleted item while the deleted keys ar
   const copy = await earlier.getCopy('todo/2');
   await earlier.delete('todo/2');
   await earlier.close();
-  const storage = new IdbStorage('imported');
+  const storage = storageOfTest('imported');
   const release = delayRest(storage);
   const store = await openOn(storage);
   const todos = await openCollection(store, 'todo/');
@@ -154,18 +155,18 @@ test('[STO-7] [COPY-1] an import shows no deleted item while the deleted keys ar
 });
 
 test('[STO-7] [SYNC-10] a list of 200 items shows before its node has loaded it, with its unsynced ids', async () => {
-  const earlier = await openOn(new IdbStorage('short'));
+  const earlier = await openOn(storageOfTest('short'));
   const written = await openCollection(earlier, 'todo/');
   await Promise.all(Array.from({ length: 200 }, (_, at) => written.set(`${at}`, {})));
   await earlier.close();
   const hub = new MemoryHub();
-  const store = await openOn(new IdbStorage('short'), hub);
+  const store = await openOn(storageOfTest('short'), hub);
   const todos = await openCollection(store, 'todo/');
   expect([todos.snapshot().items.size, todos.snapshot().unsynced.size, store.view().keys]).toEqual([200, 200, 0]);
-  const other = await openOn(new IdbStorage('of another device'), hub);
+  const other = await openOn(storageOfTest('of another device'), hub);
   await expect.poll(() => todos.snapshot().unsynced.size).toBe(0);
   await Promise.all([store.close(), other.close()]);
-  const later = await openOn(new IdbStorage('short'));
+  const later = await openOn(storageOfTest('short'));
   expect((await openCollection(later, 'todo/')).snapshot().unsynced.size).toBe(0);
   await later.close();
 });

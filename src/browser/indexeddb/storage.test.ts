@@ -4,7 +4,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { Write } from '../../core/storage.ts';
 import { storageContract } from '../../testing/storage.contract.ts';
 import { forceClose } from '../identity/profile.fixture.ts';
-import { IdbStorage } from './storage.ts';
+import { storageOfTest } from './storage.fixture.ts';
+import type { IdbStorage } from './storage.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -22,7 +23,7 @@ storageContract('IndexedDB', () => {
     return request;
   });
   return {
-    storage: () => new IdbStorage(name),
+    storage: () => storageOfTest(name),
     fill: () => failCommits('QuotaExceededError'),
     free: () => vi.mocked(IDBTransaction.prototype.commit).mockRestore(),
     lose: () => {
@@ -107,7 +108,7 @@ const putLong = (key: string, seq: number): Write => ({
 });
 
 async function openStorage(): Promise<IdbStorage> {
-  const storage = new IdbStorage(`test ${++names}`);
+  const storage = storageOfTest(`test ${++names}`);
   await storage.open(() => undefined);
   return storage;
 }
@@ -189,7 +190,7 @@ test('a batch is stored as a whole, or not at all', async () => {
 
 test('[STO-2] a connection that was closed without an event is noticed at the next write', async () => {
   const onLost = vi.fn();
-  const storage = new IdbStorage(`test ${++names}`);
+  const storage = storageOfTest(`test ${++names}`);
   await storage.open(onLost);
   vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementationOnce(() => {
     throw new DOMException('The database connection is closing.', 'InvalidStateError');
@@ -205,7 +206,7 @@ test.each([
   ['a store id after which nobody can be named', (meta: IDBObjectStore) => meta.put('my store', 'storeId')],
 ])('[VER-1] [API-1] a database that has %s gets a new one, and its first epoch', async (_, damage) => {
   const name = `test ${++names}`;
-  const storage = new IdbStorage(name);
+  const storage = storageOfTest(name);
   const { storeId } = await storage.open(() => undefined);
   await storage.write({ id: 1, writes: [put('k', 1), { kind: 'epoch', epoch: 5 }], strict: true });
   await storage.close();
@@ -238,7 +239,7 @@ async function heldOpen(): Promise<{ name: string; letGo: () => void }> {
 }
 
 async function epochOf(name: string): Promise<number> {
-  const storage = new IdbStorage(name);
+  const storage = storageOfTest(name);
   const { epoch } = await storage.open(() => undefined);
   await storage.close();
   return epoch;
@@ -248,7 +249,7 @@ test('[API-4] an upgrade that another connection holds up fails after 5 s, with 
   const { name, letGo } = await heldOpen();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   let outcome: string | undefined;
-  const opening = new IdbStorage(name).open(() => undefined);
+  const opening = storageOfTest(name).open(() => undefined);
   opening.then(String, String).then((text) => {
     outcome = text;
   });
@@ -266,7 +267,7 @@ test('[API-4] an upgrade that another connection holds up fails after 5 s, with 
 
 test('[API-3] an opening that is closed before the database answers ends at once, and leaves nothing open', async () => {
   const { name, letGo } = await heldOpen();
-  const storage = new IdbStorage(name);
+  const storage = storageOfTest(name);
   const opening = storage.open(() => undefined);
   const outcome = opening.then(String, String);
   await storage.close();
@@ -278,7 +279,7 @@ test('[API-3] an opening that is closed before the database answers ends at once
 
 test('[API-3] opening and closing at any time leaves at most one connection', async () => {
   const name = `test ${++names}`;
-  const storage = new IdbStorage(name);
+  const storage = storageOfTest(name);
   const openings = [storage.open(() => undefined), storage.open(() => undefined)].map((opening) =>
     opening.then(
       () => 'open',
@@ -293,7 +294,7 @@ test('[API-3] opening and closing at any time leaves at most one connection', as
 
 test('[STO-2] closing does not wait for ever for a transaction', async () => {
   const name = `test ${++names}`;
-  const storage = new IdbStorage(name);
+  const storage = storageOfTest(name);
   await storage.open(() => undefined);
   vi.spyOn(IDBTransaction.prototype, 'addEventListener').mockImplementation(() => undefined);
   vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementation(() => undefined);

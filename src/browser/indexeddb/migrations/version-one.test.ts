@@ -14,7 +14,7 @@ import { MemoryHub } from '../../../testing/memory-transport.ts';
 import { soundAlive, soundEntry } from '../../../wire/stored.ts';
 import { decodeToken } from '../../../wire/token.ts';
 import { soundHistory } from '../../../wire/valid-history.ts';
-import { IdbStorage } from '../storage.ts';
+import { storageOfTest } from '../storage.fixture.ts';
 
 const recorded = recordingOf('tabring-0.1.0');
 const prefix = 'tabring/old/';
@@ -33,7 +33,7 @@ afterEach(async () => {
 });
 
 async function opened(node: RecordedNode): Promise<Opened> {
-  const storage = new IdbStorage(nameOf(node));
+  const storage = storageOfTest(nameOf(node));
   const found = await storage.open(ignore);
   await storage.close();
   return found;
@@ -107,7 +107,7 @@ test.each(recorded.nodes.map((node) => [node.node, node] as const))(
 
 test('[STO-4] every value is found under its dot, as it was', async () => {
   for (const node of recorded.nodes) {
-    const storage = new IdbStorage(nameOf(node));
+    const storage = storageOfTest(nameOf(node));
     const { entries } = await storage.open(ignore);
     const stored = new Map(recordsOf(node, 'values'));
     let found = 0;
@@ -184,7 +184,7 @@ test('[STO-4] [STO-14] damaged records of version 1 are left out, and count as u
   ];
   const stores = { ...first.stores, clocks: [...(first.stores.clocks ?? []), ...damaged] };
   await writeDatabases([`${prefix}damaged/`, [{ ...first, stores }]]);
-  const storage = new IdbStorage(`${prefix}damaged/${first.node}`);
+  const storage = storageOfTest(`${prefix}damaged/${first.node}`);
   const { entries } = await storage.open(ignore);
   await storage.close();
   expect(entries).toEqual((await opened(first)).entries);
@@ -196,8 +196,8 @@ test('[STO-4] a database of a newer build is left alone: opening says to reload 
   const newer = await openDB(name, 9, { upgrade: (database) => void database.createObjectStore('of nine') });
   newer.close();
   const says = /written by a newer version of this page: reload this page/;
-  await expect(new IdbStorage(name).open(ignore)).rejects.toMatchObject({ kind: 'failed', message: says });
-  const ports = { transport: new MemoryHub().transport(), storage: new IdbStorage(name) };
+  await expect(storageOfTest(name).open(ignore)).rejects.toMatchObject({ kind: 'failed', message: says });
+  const ports = { transport: new MemoryHub().transport(), storage: storageOfTest(name) };
   const opening = openStore({ room: 'newer', signaling: '', ports });
   await expect(opening).rejects.toThrow(StorageError);
   await expect(opening).rejects.toThrow(says);

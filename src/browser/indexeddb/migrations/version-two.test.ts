@@ -12,7 +12,7 @@ import { json } from '../../../api/codec.ts';
 import type { StoragePort } from '../../../api/ports.ts';
 import { openStore } from '../../../store/open-store.ts';
 import { MemoryHub } from '../../../testing/memory-transport.ts';
-import { IdbStorage } from '../storage.ts';
+import { storageOfTest } from '../storage.fixture.ts';
 import { databaseVersion } from '../version.ts';
 
 interface RecordedDatabase {
@@ -90,7 +90,7 @@ afterEach(async () => {
 async function opened(): Promise<Store<unknown>> {
   const hub = new MemoryHub();
   for (const { node } of databases) {
-    const ports = { transport: hub.transport(), storage: new IdbStorage(nameOf(node)) };
+    const ports = { transport: hub.transport(), storage: storageOfTest(nameOf(node)) };
     stores.push(await openStore<unknown>({ room: 'earlier', signaling: '', codec: json(), ports }));
   }
   const [store] = stores;
@@ -129,7 +129,7 @@ test('[STO-4] [PUT-1] so does the context of an earlier put', async () => {
 
 test('[STO-4] the earlier build cannot open a database that this one has opened', async () => {
   const [{ node } = { node: '' }] = databases;
-  const storage = new IdbStorage(nameOf(node));
+  const storage = storageOfTest(nameOf(node));
   await storage.open(() => undefined);
   await storage.close();
   const again = await openDB(nameOf(node));
