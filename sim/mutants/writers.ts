@@ -21,7 +21,7 @@ export const writers: readonly Mutant[] = [
   {
     name: 'a write is dated by its clock alone, before the writers that it follows',
     file: 'coordinator/put.ts',
-    find: 'Math.max(this.#env.clocks.second, ...known.map((seen) => dateAfter(seen, dot[1] === 1)))',
+    find: 'Math.max(this.#env.clocks.second, ...known.map((seen) => dateAfter(seen, isNewWriter)))',
     replace: 'this.#env.clocks.second',
     test: 'sim/scenarios/writer-limit.test.ts',
   },

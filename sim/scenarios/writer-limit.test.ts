@@ -1,6 +1,7 @@
 /** Keys with more writers than they remember: which writers go, and that all owners agree on them ([VER-5]). */
 import { expect, test } from 'vitest';
-import { covers, dateOf, type Seen, type Sighting, seenOf } from '../../src/core/version/seen.ts';
+import { copiedWrites } from '../../src/core/version/copy.ts';
+import { covers, dateOf, includes, type Seen, type Sighting, seenOf } from '../../src/core/version/seen.ts';
 import { type Version, writeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must } from './cluster.ts';
@@ -134,4 +135,17 @@ test('[VER-5] time alone does not change which writers an owner keeps', () => {
   const before = host.disk.entry('cart')?.seen;
   cluster.wait(200_000);
   expect(host.disk.entry('cart')?.seen).toEqual(before);
+});
+
+test('[VER-5] [COPY-1] importing an old copy, again and again, does not make a key forget its latest writer', () => {
+  const cluster = new Cluster(5, setup);
+  const { first } = cluster.roles('cart');
+  const old = writers(20, hours);
+  const latest = writers(1, hours + 20, 'z');
+  for (const owner of cluster.owners('cart')) tell(cluster, owner, [...old, ...latest]);
+  const copies = Array.from({ length: 10 }, () => copiedWrites({ seen: old, live: [] })).flat();
+  for (const write of copies)
+    cluster.answer(first, { kind: 'put', key: 'cart', value: new Uint8Array(), w: 3, ...write });
+  const remembered = cluster.owners('cart').map(({ disk }) => includes(disk.entry('cart')?.seen ?? [], latest));
+  expect(remembered).toEqual([true, true, true]);
 });

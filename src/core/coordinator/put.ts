@@ -134,7 +134,9 @@ export class Puts implements CallOwner {
     this.#budget.earn();
     const known = [context.seen, this.#seenHere(key)];
     const dot = copied ?? this.#writer.next(key, known);
-    const date = Math.max(this.#env.clocks.second, ...known.map((seen) => dateAfter(seen, dot[1] === 1)));
+    // A copy gives its date to all its writers. If it counted as a new writer, a few copies would outnumber the key's latest writers.
+    const isNewWriter = copied === undefined && dot[1] === 1;
+    const date = Math.max(this.#env.clocks.second, ...known.map((seen) => dateAfter(seen, isNewWriter)));
     this.#env.out.notice({ kind: 'named', request, key, dot, time, date, isCopy: copied !== undefined });
     return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date);
   }
