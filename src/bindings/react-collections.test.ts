@@ -8,6 +8,7 @@ import type { Store } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { ValueTooLargeError } from '../api/errors.ts';
 import { InvalidItemError, OutdatedError } from '../collection/errors.ts';
+import { openCollection } from '../collection/open-collection.ts';
 import { openPresence } from '../presence/open-presence.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
@@ -162,6 +163,43 @@ test('[COLL-23] a component may change to an overlapping prefix, but two may not
   await until(() => expect(page.now()).toMatchObject({ status: 'live', error: undefined }));
   await render(beside.component, { prefix: 'list/' });
   await until(() => expect(String(beside.now().error)).toContain('overlap'));
+});
+
+test('[BIND-8] a refused list opens when the last component has left the overlapping one, even with an edit pending', async () => {
+  const { other: store } = await room();
+  const onError = vi.fn();
+  let check = (): void => undefined;
+  const checked = new Promise<void>((resolve) => {
+    check = resolve;
+  });
+  const validate = (value: unknown) => checked.then(() => ({ value: value as object }));
+  const schema = { '~standard': { version: 1, vendor: 'test', validate } } as const;
+  const leaving = using(() => useCollection(store, 'list/', { schema }));
+  const coming = using(() => useCollection(store, 'list/a/task/', { onError }));
+  const { unmount } = await render(leaving.component, {});
+  await until(() => expect(leaving.now().status).toBe('live'));
+  await render(coming.component, {});
+  await until(() => expect(String(coming.now().error)).toContain('overlap'));
+  act(() => void leaving.now().set('b', {}));
+  await unmount();
+  await until(() => expect(coming.now()).toMatchObject({ status: 'live', error: undefined }));
+  check();
+  await act(() => coming.now().set('tea', {}));
+  expect([...coming.now().items.keys()]).toEqual(['tea']);
+  expect(onError).toHaveBeenCalledOnce();
+});
+
+test.each([
+  ['overlap', ['list/a/']],
+  ['are open', Array.from({ length: 64 }, (_, at) => `other/${at}/`)],
+])('[BIND-8] a refused list opens when the collections in its way have closed (%s)', async (why, prefixes) => {
+  const { other: store } = await room();
+  const [first] = await Promise.all(prefixes.map((prefix) => openCollection(store, prefix)));
+  const list = using(() => useCollection(store, 'list/', { onError: () => undefined }));
+  await render(list.component, {});
+  await until(() => expect(String(list.now().error)).toContain(why));
+  await act(async () => first?.close());
+  await until(() => expect(list.now()).toMatchObject({ status: 'live', error: undefined }));
 });
 
 test('a server renders an empty collection that is loading, and nobody who is here', async () => {

@@ -5,8 +5,10 @@
  * The invariant: the collection is open while a component uses it or an edit is pending, and until the end of that task. So React's StrictMode,
  * which mounts a component twice, opens it once.
  */
+import { OverloadedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
+import { onAbort } from '../async/on-abort.ts';
 import type { CollectionOptions, CollectionSnapshot } from '../collection/api.ts';
 import type { LiveCollection } from '../collection/collection.ts';
 import type { InvalidItemError } from '../collection/errors.ts';
@@ -62,6 +64,9 @@ export interface CollectionUser {
 
 const shared = /* @__PURE__ */ new Registry<SharedCollection>({ lingers: true });
 
+/** For each collection that others may have kept from opening, the function that tries again. */
+const retries = /* @__PURE__ */ new Set<() => void>();
+
 export class SharedCollection {
   /** The same object until the state changes. */
   values: CollectionValues<unknown> = notOpen;
@@ -69,7 +74,10 @@ export class SharedCollection {
   readonly #name: CollectionName;
   readonly #users = new Set<CollectionUser>();
   readonly #log: (error: unknown) => void;
-  readonly #opened: Promise<void>;
+  #opened: Promise<void>;
+  #isOpening = false;
+  #isClosed = false;
+  #cancelRetry = (): void => undefined;
   /** The edits that wait for the opening, in their order. */
   readonly #early: (() => void)[] = [];
   #editError: unknown;
@@ -103,6 +111,8 @@ export class SharedCollection {
     return () => {
       this.#users.delete(user);
       release();
+      // The collection may stay open for its edits, but no longer refuses an overlap.
+      if (this.#users.size === 0) for (const retry of [...retries]) retry();
     };
   }
 
@@ -122,7 +132,7 @@ export class SharedCollection {
   }
 
   #whenOpen<Result>(call: EditCall<Result>): Promise<Result> {
-    if (this.#failure !== undefined) return Promise.reject(this.#failure);
+    if (!this.#isOpening) return Promise.reject(this.#failure);
     const { saving } = attachmentsOf(this.#name.store).unsynced();
     return saving.during(
       () =>
@@ -136,18 +146,41 @@ export class SharedCollection {
   async #open(): Promise<void> {
     const { store, prefix, options } = this.#name;
     const onError = (error: unknown, id: string | undefined): void => this.#report(error, id);
+    const refusal = this.#failure;
+    this.#isOpening = true;
     // By then this render's components are added, and those that it replaces are gone: their prefixes may overlap ([COLL-23]).
     await Promise.resolve();
     // Lit updates nested elements one after the other, so a child may be about to leave such a prefix.
     if (shared.find((other) => other.#users.size > 0 && areNested(prefix, other.#name.prefix))) await nextTask();
     try {
       this.collection = await openLiveCollection(store, prefix, { ...options, onError }, () => this.#users.size > 0);
+      if (this.#failure === refusal) this.#failure = undefined;
     } catch (error) {
-      this.#report(error, undefined);
+      if (String(error) !== String(refusal)) this.#report(error, undefined);
+      if (error instanceof TypeError || error instanceof OverloadedError) this.#retryLater();
     }
+    this.#isOpening = false;
     for (const start of this.#early.splice(0)) start();
-    this.collection?.subscribe(() => this.#show());
+    // The same refusal causes no render, which could cause the next retry.
+    if (this.collection === undefined) return;
+    this.collection.subscribe(() => this.#show());
     this.#show();
+  }
+
+  /** Another list may be in the way only for a moment, as while a router fades out its page ([BIND-8]). */
+  #retryLater(): void {
+    if (this.#isClosed) return;
+    const retry = (): void => {
+      this.#cancelRetry();
+      this.#opened = this.#open();
+    };
+    const ends = Array.from(attachmentsOf(this.#name.store).collections(), ({ ended }) => ended);
+    const stop = onAbort(ends, retry);
+    retries.add(retry);
+    this.#cancelRetry = () => {
+      stop();
+      retries.delete(retry);
+    };
   }
 
   #report(error: unknown, id: string | undefined): void {
@@ -170,6 +203,8 @@ export class SharedCollection {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#cancelRetry();
     await this.#opened;
     await this.collection?.close();
   }

@@ -173,6 +173,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   #register(all: Set<OpenCollection>, isExclusive: () => boolean): void {
     const open: OpenCollection = {
       prefix: this.#prefix,
+      ended: this.#ender.signal,
       refusesOverlaps: () => this.#closedBy === undefined && isExclusive(),
       snapshot: this.snapshot,
       invalid: this.invalid,

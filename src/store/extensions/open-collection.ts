@@ -12,6 +12,8 @@ export type DeleteListener = (deleted: { readonly key: string; readonly siblings
 /** A collection of the page, for the store and the inspector. It reads and edits with the application's schema and `migrate`. */
 export interface OpenCollection {
   readonly prefix: string;
+  /** Aborts when the collection has closed. */
+  readonly ended: AbortSignal;
   /** False if it allows overlapping prefixes, or is only finishing its edits ([COLL-23]). */
   refusesOverlaps(): boolean;
   snapshot(): { readonly items: ReadonlyMap<string, unknown>; readonly status: 'loading' | 'live' | 'offline' };
