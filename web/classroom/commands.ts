@@ -1,7 +1,7 @@
 /** The commands that only a teacher's room has, and all commands of a teacher in words. */
 import { msg, str } from '@lit/localize';
+import { commandKeys } from '../../src/api/command-keys.ts';
 import type { RingConfig } from '../../src/index.ts';
-import { commandKeys } from '../command-keys.ts';
 import type { CutCommand } from '../state/network-partition.ts';
 import type { OutageCommand } from '../state/outages.ts';
 import { type Command, giverOf } from '../state/room-commands.ts';

@@ -1,4 +1,5 @@
 import { exportRoom, openRoomName, openSync, type Store } from '../../src/index.ts';
+import { exportedPart } from '../room-parts/files-without-commands.ts';
 import { saveRoom } from '../room-parts/save-room.ts';
 import { nicknameOf } from './room-labels.ts';
 import type { Menu } from './view.ts';
@@ -8,7 +9,7 @@ export async function saveBackup(
   store: Store<unknown>,
   signal: AbortSignal,
 ): Promise<void> {
-  const lines = exportRoom(store, { signal });
+  const lines = exportRoom(exportedPart(store), { signal });
   const label = openRoomName(store).snapshot() || (link && nicknameOf(link));
   await saveRoom(label && label !== name ? `${label} ${name}` : name, lines, progress);
   const { reach, waiting } = openSync(store).snapshot();

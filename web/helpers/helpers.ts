@@ -6,9 +6,10 @@
  * room's store has it as well, so nothing has to be handed over when the helpers leave. The items that helpers put into a cart never
  * reach the room, or a file.
  */
+
+import { commandKeys } from '../../src/api/command-keys.ts';
 import type { NodeId, NodeView, Receipt, Store } from '../../src/index.ts';
 import { MemoryHub } from '../../src/testing/index.ts';
-import { commandKeys } from '../command-keys.ts';
 import { isAlone } from '../state/reachability.ts';
 import type { Helpers } from '../state/room-controller.ts';
 import { diskOf, openInMemory, runHelper } from './helper.ts';

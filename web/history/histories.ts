@@ -3,6 +3,7 @@
  * in memory, have a bounded size, and cause no message.
  */
 import type { Store } from '../../src/api/api.ts';
+import { isCommandKey } from '../../src/api/command-keys.ts';
 import { isHidden } from '../../src/api/room-keys.ts';
 import { onAbort } from '../../src/async/on-abort.ts';
 import { tombstone } from '../../src/collection/item/markers.ts';
@@ -15,7 +16,6 @@ import { type KeyState, versionAt, wholeOf } from '../../src/core/version/state.
 import { historyLimits, KeyHistory, type Sighted } from '../../src/history/key-history.ts';
 import { internalsOf } from '../../src/store/internals.ts';
 import type { StepPort } from '../../src/store/monitoring/step-port.ts';
-import { isCommandKey } from '../command-keys.ts';
 import { RecentHistories } from './recent-histories.ts';
 
 /** The keys of documents and files are written once, and would crowd out all others. */

@@ -10,7 +10,7 @@ import { count, listed, share } from '../words/words.ts';
 import { doneInWords, readFile } from './file-reading.ts';
 import type { Inspected } from './inspected.ts';
 import './restore-question.ts';
-import { exportedPart } from './without-commands.ts';
+import { exportedPart } from '../room-parts/files-without-commands.ts';
 
 class FileJob {
   readonly stop = new AbortController();

@@ -1,11 +1,11 @@
 /** Reads a file into a room, and says in words what it has done there, or would do ([FILE-6]). */
 import { msg, str } from '@lit/localize';
+import { isCommandKey } from '../../src/api/command-keys.ts';
 import { type ImportOptions, importRoom, type LineEffect, OtherFileError } from '../../src/index.ts';
-import { isCommandKey } from '../command-keys.ts';
+import { importedPart } from '../room-parts/files-without-commands.ts';
 import { explained } from '../words/errors.ts';
 import { count, listed, shortened } from '../words/words.ts';
 import type { Inspected } from './inspected.ts';
-import { importedPart } from './without-commands.ts';
 
 /** How many lines and keys are named one by one. */
 const namedMax = 5;

@@ -1,7 +1,7 @@
 /** Reads the rows of the list of keys. Invariant: a node is named as a holder only if it has answered, and no key of the application is repaired. */
 import { msg, str } from '@lit/localize';
+import { isCommandKey } from '../../src/api/command-keys.ts';
 import type { NodeId, Store } from '../../src/index.ts';
-import { isCommandKey } from '../command-keys.ts';
 import { mergedItem, valueText } from '../words/value-text.ts';
 import { bytes, count } from '../words/words.ts';
 import { type HeldVersion, holdingOf } from './held-versions.ts';

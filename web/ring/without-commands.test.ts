@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { exportRoom, openSync } from '../../src/index.ts';
 import { ring, within } from '../../src/store/store.fixture.ts';
+import { exportedPart } from '../room-parts/files-without-commands.ts';
 import { commandKey } from '../state/network-partition.ts';
 import { readFile } from './file-reading.ts';
 import { firstKeys } from './key-rows.ts';
-import { exportedPart, keysHere, syncStateOf } from './without-commands.ts';
+import { keysHere, syncStateOf } from './without-commands.ts';
 
 test('a command is in no list, count or file', async () => {
   const { a: store } = await ring(1);

@@ -2,8 +2,9 @@
  * The recent events of this tab about keys, for users who watch a change. Invariant: the store is traced only while the ring is
  * shown, and for a while after each press; the number of events is limited, and background traffic and commands are left out.
  */
+
+import { isCommandKey } from '../../src/api/command-keys.ts';
 import type { NodeId, Store, TraceEvent } from '../../src/index.ts';
-import { isCommandKey } from '../command-keys.ts';
 import { type SeenComparison, withEvent } from './comparison.ts';
 
 const followMs = 10_000;

@@ -2,8 +2,9 @@
  * The commands that begin and heal a network partition, which the page calls a split. They are stored under a well-known key.
  * Invariant: every page reads the same two sides from them, also for a node that joined later.
  */
+
+import { commandKeys } from '../../src/api/command-keys.ts';
 import type { NodeId } from '../../src/index.ts';
-import { commandKeys } from '../command-keys.ts';
 import type { RollCall } from './roll-call.ts';
 import type { Command } from './room-commands.ts';
 

@@ -2,8 +2,9 @@
  * Nodes that a user pauses or kills for a while, to show what the others do without them. The command reaches all pages as cuts do,
  * and each page applies it to its own node. Invariant: a page that comes back does not follow the same command again.
  */
+
+import { commandKeys } from '../../src/api/command-keys.ts';
 import type { NodeId, Store } from '../../src/index.ts';
-import { commandKeys } from '../command-keys.ts';
 import { type Authority, type Command, giverOf, leadMs, RoomCommands } from './room-commands.ts';
 
 export type OutageKind = 'pause' | 'kill';

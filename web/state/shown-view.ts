@@ -1,7 +1,8 @@
 /** The view of a store, as the pages show it. */
+
+import { isCommandKey } from '../../src/api/command-keys.ts';
 import type { NodeView, Store } from '../../src/index.ts';
 import { faultPortOf } from '../../src/store/internals.ts';
-import { isCommandKey } from '../command-keys.ts';
 
 /** Commands are no data of the room, so they do not count among the held hints. */
 export function shownView(store: Store<unknown>): NodeView {

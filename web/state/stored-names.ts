@@ -1,6 +1,8 @@
 /** Pages without presence keep the names of their tabs in one key. This page shows those names, and adds none. */
+
+import { commandKeys } from '../../src/api/command-keys.ts';
 import type { NodeId, Store } from '../../src/index.ts';
-import { commandKeys } from '../command-keys.ts';
+import { asUpkeep } from '../../src/store/extensions/upkeep.ts';
 import { asName } from './own-name.ts';
 
 export const peopleKey = `${commandKeys}people`;
@@ -25,7 +27,8 @@ export async function watchStoredNames(
     if (hasTakenBack || !names.get(id)) continue;
     // The name may be that of another person, whose tab was this node before. If this fails, the next page tries again.
     hasTakenBack = true;
-    store.update(peopleKey, (siblings) => withoutNameOf(id, siblings), { signal }).catch(() => undefined);
+    const takeBack = () => store.update(peopleKey, (siblings) => withoutNameOf(id, siblings), { signal });
+    asUpkeep(store, takeBack).catch(() => undefined);
   }
 }
 

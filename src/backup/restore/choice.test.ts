@@ -203,3 +203,16 @@ test('[BACK-21] nothing counts as added only because a backup is partial, or fro
     expect((await ada.restore(lines, { only: [], remove })).removed).toEqual([]);
   }
 });
+
+test("[BACK-2] a restore neither lists nor writes the inspector's commands", async () => {
+  const { store, set, backup, preview, restore } = await notebook();
+  const command = (key: string, text: string) => within(store.bytes.put(key, new TextEncoder().encode(text)));
+  await set('a');
+  await command('~control/cut', 'split');
+  const lines = await backup();
+  await within(store.delete('~control/cut'));
+  await command('~control/outage', 'pause');
+  expect(await preview(lines)).toMatchObject({ entries: [], added: [], problems: [] });
+  await restore(lines);
+  expect((await within(store.bytes.get('~control/cut'))).values).toEqual([]);
+});

@@ -5,6 +5,7 @@
  * The invariant: an item either gets all fields of the backup and no others, or stays unchanged.
  */
 import type { Store } from '../../api/api.ts';
+import { isCommandKey } from '../../api/command-keys.ts';
 import { roomKeys } from '../../api/room-keys.ts';
 import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { hasMetadata, isSeedText, readFields } from '../../collection/item/item-format.ts';
@@ -56,7 +57,8 @@ export function compareItem(
 }
 
 export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Promise<void> {
-  if (isMinVersion(key, saved)) return;
+  // A restored command would split the room again.
+  if (isMinVersion(key, saved) || isCommandKey(key)) return;
   const { store, signal, dryRun, report } = run;
   // If a room has lost its name, as after a move to another server, its own backup restores the name whichever entries the user has chosen.
   const isOwnName = key.startsWith(roomKeys) && report.room.isOther === false;

@@ -3,6 +3,7 @@
  * `RoomThing`: its entry for the preview, its content, and a function that removes it. That function deletes an item or a file as their own APIs
  * would, and restores a document to empty ([BACK-22]).
  */
+import { isCommandKey } from '../../api/command-keys.ts';
 import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { readFields } from '../../collection/item/item-format.ts';
 import type { Fields } from '../../collection/json.ts';
@@ -35,7 +36,7 @@ export interface RoomThing {
 export function thingAt(key: string): Thing | undefined {
   const prefix = documentOf(key);
   if (prefix !== undefined) return hasUpdates(key) ? { kind: 'document', key: prefix } : undefined;
-  if (!key.startsWith(allFiles)) return isMinVersion(key) ? undefined : { kind: 'item', key };
+  if (!key.startsWith(allFiles)) return isMinVersion(key) || isCommandKey(key) ? undefined : { kind: 'item', key };
   return key.startsWith(allRecords) && !fileOf(key)?.includes('/') ? { kind: 'file', key } : undefined;
 }
 
