@@ -3,6 +3,7 @@
  * command of the key once, and knows whether it is older than the page.
  */
 import type { NodeId, RingConfig, Store } from '../../src/index.ts';
+import { asUpkeep } from '../../src/store/extensions/upkeep.ts';
 
 export interface Command {
   /** Contains the node that gave the command, and the time. */
@@ -59,7 +60,8 @@ export class RoomCommands<C extends Command> {
     const { values, context } = await this.#store.get(this.#key, { signal });
     const at = Math.max(Date.now(), ((await this.#newestOf(values))?.at ?? 0) + 1);
     const given = { ...command, id: `${id}.${epoch}.${at}`, at };
-    await this.#store.put(this.#key, (await this.#authority?.sign(this.#key, given)) ?? given, { context, signal });
+    const signed = (await this.#authority?.sign(this.#key, given)) ?? given;
+    await asUpkeep(this.#store, () => this.#store.put(this.#key, signed, { context, signal }));
   }
 
   async newest(): Promise<C | undefined> {
