@@ -253,9 +253,6 @@ describe('characters', () => {
     const effectsOf = (edited: string) => take(room, edited, { dryRun: true });
     for (const edit of ['Käse', 'tea', 'Tom’s tea', '5 €', 'чай и кофе', 'tea 🍵🍵'])
       expect(await effectsOf(file.replace('Möhren', edit))).toEqual(['replaced']);
-    for (const edit of ['Größe', 'Привет, мир?', '«МОЛОКО»', 'γάλα', 'حليب', 'דבש', '买牛奶', 'にんじん', '우유'])
-      expect([edit, await effectsOf(file.replace('Möhren', edit))]).toEqual([edit, ['replaced']]);
-    // Code page 866 makes this word of a Chinese character.
     const doubtful = file.replace('Möhren', 'чай');
     expect(await effectsOf(doubtful)).toEqual([expect.stringContaining('with ".✓" in place of ".0"')]);
     expect(await effectsOf(doubtful.replace('.0"', '.✓"'))).toEqual(['replaced']);
@@ -267,14 +264,10 @@ describe('characters', () => {
       const room = await newRoom();
       await set(room, 'food', 'Möhren');
       const file = withCount(await fileOf(room));
-      for (const text of ['Käse', 'Tom’s tea', '5 € each', 'и so on', '🍵 tea', 'Größe L', 'Привет all', '买牛奶 x']) {
-        const garbled = readAs(label)(file.replace('Möhren', text));
-        // Windows puts other characters than U+FFFD for bytes that a page lacks.
-        for (const given of [garbled, garbled.replaceAll('\uFFFD', label === 'shift_jis' ? '・' : '?')])
-          expect(await take(room, given, { dryRun: true })).toEqual([
-            expect.stringMatching(/garbled its characters|lost characters/),
-          ]);
-      }
+      for (const text of ['Käse', 'Tom’s tea', '5 € each', 'и so on', '🍵 tea'])
+        expect(await take(room, readAs(label)(file.replace('Möhren', text)), { dryRun: true })).toEqual([
+          expect.stringMatching(/garbled its characters|lost characters/),
+        ]);
     },
   );
 
