@@ -140,6 +140,16 @@ test('[HOST-32] a store that is alone ends silently by force, and with a warning
   expect(aborted.closed.aborted).toBe(true);
 });
 
+test('[HOST-32] a close() beside a call that closes the store in any case ends as that one does', async () => {
+  const forced = await openStore(linkTo('twice-forced'), { codec });
+  const disposed = await openStore(linkTo('twice-disposed'), { codec });
+  for (const store of [forced, disposed]) await store.put('list', ['tea']);
+  await Promise.all([forced.close(), forced.close({ force: true })]);
+  const lost = { status: 'rejected', reason: { name: 'UnreachableError' } };
+  expect(await Promise.allSettled([disposed.close(), disposed[Symbol.asyncDispose]()])).toMatchObject([lost, lost]);
+  expect([forced.closed.aborted, disposed.closed.aborted]).toEqual([true, true]);
+});
+
 test('[HOST-32] a store that has founded its room hands its data to a later visitor when its signal aborts', async () => {
   const warned = warnings();
   const end = new AbortController();

@@ -86,22 +86,37 @@ function guardClosing<T>(store: Store<T>, wish: KeepWish, isJob: boolean): Scrip
     });
     return rest;
   };
-  const end = async (withRest: 'stay' | 'reject' | 'drop'): Promise<void> => {
+  const handOverShared = (): Promise<Rest | undefined> => {
     handing ??= handOverOnce().finally(() => {
       handing = undefined;
     });
-    const rest = await handing;
-    if (rest && withRest === 'stay') {
-      // The hand-over may still wait for absent members. It would refuse all writes, and close the store at their return.
-      await attachmentsOf(store).leaving().stay();
-      throw new UnsyncedError(rest.keys, refusalOf(rest));
-    }
-    await closeAtOnce();
-    if (rest && withRest === 'reject') throw new UnreachableError(lossOf('this store was closed', rest));
+    return handing;
+  };
+  /** A call under way that closes the store in any case. */
+  let ending: Promise<void> | undefined;
+  const end = (withRest: 'reject' | 'drop'): Promise<void> => {
+    const close = async (rest: Rest | undefined): Promise<void> => {
+      await closeAtOnce();
+      if (rest && withRest === 'reject') throw new UnreachableError(lossOf('this store was closed', rest));
+    };
+    ending = handOverShared()
+      .then(close)
+      .finally(() => {
+        ending = undefined;
+      });
+    return ending;
+  };
+  const endUnlessLastCopy = async (): Promise<void> => {
+    const rest = await handOverShared();
+    if (ending) return ending;
+    if (rest === undefined) return closeAtOnce();
+    // The hand-over may still wait for absent members. It would refuse all writes, and close the store at their return.
+    await attachmentsOf(store).leaving().stay();
+    throw new UnsyncedError(rest.keys, refusalOf(rest));
   };
   return Object.assign(store, {
     close: (options?: { force?: boolean | undefined }) =>
-      end(options?.force === true ? 'drop' : isJob ? 'reject' : 'stay'),
+      options?.force === true ? end('drop') : isJob ? end('reject') : endUnlessLastCopy(),
     [Symbol.asyncDispose]: () => end('reject'),
   });
 }
