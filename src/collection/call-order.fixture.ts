@@ -19,7 +19,7 @@ export function delayed(hub: MemoryHub, disk: MemoryDisk, delay: () => number) {
 }
 
 /** The messages of `store` take `line.ms`. `other` is another device, whose messages take `backMs`. */
-export async function slowPair(ms: number, backMs = 0, more: Pick<StoreOptions<unknown>, 'join'> = {}) {
+export async function slowPair(ms: number, backMs = 0, more: Pick<StoreOptions<unknown>, 'join' | 'readOnly'> = {}) {
   const [hub, disk, line] = [new MemoryHub(), newDisk(), { ms: 0, backMs: 0 }];
   const slow = delayed(hub, disk, () => line.ms);
   const ofOther = backMs > 0 ? delayed(hub, newDisk(), () => line.backMs) : {};

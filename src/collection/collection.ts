@@ -251,7 +251,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       const turn: Turn = (pending) => {
         const isKnown = model.items.has(id) || model.storedItems.has(id) || model.hasEdits(id);
         if (isKnown || this.#markers.outdated) return this.#pending.succeed(pending.call, undefined);
-        pending.finish = this.#seedCheck(pending);
+        this.#checkSeed(pending);
         return this.#write(pending, edit);
       };
       // After a delete, a seed writes nothing, so it has no reason to pass other edits.
@@ -263,7 +263,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
    * A seed is written at once, and a read finds out meanwhile whether the key was ever written. If so, the seed resolves with undefined, when
    * the list shows what has won against it. The read may fail, since the watch brings the same news later.
    */
-  #seedCheck({ id, call }: PendingEdit): (receipt: Receipt) => Promise<Outcome> {
+  #checkSeed(pending: PendingEdit): void {
+    const { id, call } = pending;
     const key = this.#prefix + id;
     const reading = this.#driver.read(id).catch(() => undefined);
     this.#markers.wroteSeed(id);
@@ -285,7 +286,14 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       return undefined;
     };
     this.#seeding.set(id, call);
-    return (receipt) => check(receipt).finally(() => this.#seeding.delete(id));
+    pending.finish = (receipt) => check(receipt).finally(() => this.#seeding.delete(id));
+    // A read-only store or a full disk refuses the put, which the room may not have needed.
+    pending.recover = async (error) => {
+      const versions = await reading;
+      if (!versions?.values.length) throw error;
+      await this.#driver.catchUp(id, versions);
+      return undefined;
+    };
   }
 
   patch(id: string, fields: Partial<Fields>, options?: EditOptions<Fields>): Promise<Receipt> {

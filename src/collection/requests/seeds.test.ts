@@ -7,7 +7,7 @@ import { tea, todosOf } from '../collection.fixture.ts';
 import { add, deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
 import { tombstone } from '../item/markers.ts';
 import { collectionLimits } from '../limits.ts';
-import { openCollection } from '../open-collection.ts';
+import { openCollection, openLiveCollection } from '../open-collection.ts';
 import { spyOnPuts } from '../puts.fixture.ts';
 
 const runs = { seed: 14, numRuns: 60 };
@@ -222,4 +222,19 @@ test.each([
   guest.now += 2000;
   meet(host.edit(seed(initial)), guest.edit(seed(initial)).edit(edit));
   for (const tab of [host, guest]) expect(tab.item).toEqual({ ...initial, tags });
+});
+
+test('[COLL-14] a seed that cannot be written fails only if the room lacks its item', async () => {
+  const { store: reader, other, line } = await slowPair(0, 1, { readOnly: true, join: 'visit' });
+  await within((await todosOf(other)).set('1', tea));
+  line.backMs = 100;
+  const errors: unknown[] = [];
+  const todos = await openLiveCollection(reader, 'todo/', { onError: (_, id) => errors.push(id) });
+  expect(todos.get('1')).toBeUndefined();
+  const seeds = ['1', '2'].map((id) => todos.seed(id, { ...tea, title: 'milk' }));
+  expect(await within(Promise.allSettled(seeds))).toMatchObject([
+    { status: 'fulfilled', value: undefined },
+    { status: 'rejected', reason: { name: 'TypeError' } },
+  ]);
+  expect([todos.get('1'), todos.get('2'), errors]).toEqual([tea, undefined, ['2']]);
 });
