@@ -118,7 +118,9 @@ export function elementChangeIn(edit: Edit, name: string, isOfSet = false): Elem
   if ((edit.kind !== 'set' && edit.kind !== 'patch') || !edit.before || edit.isBlind) return undefined;
   if (edit.takenBack?.includes(name)) return undefined;
   const [before, after] = [fieldOf(edit.implied ?? {}, name) ?? fieldOf(edit.before, name), fieldOf(edit.fields, name)];
-  return elementChangeOf(before, after) ?? (edit.isByHand ? changeByHandOf(before, after, isOfSet) : undefined);
+  if (!edit.isByHand) return elementChangeOf(before, after);
+  const change = elementChangeOf(before, after) ?? changeByHandOf(before, after, isOfSet);
+  return change && { ...change, isByHand: true };
 }
 
 /** The value that an edit gives a field. It keeps the elements that other tabs have changed since the edit was made. */

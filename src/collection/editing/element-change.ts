@@ -8,6 +8,8 @@ export interface ElementChange {
   /** The canonical JSON of these elements. */
   readonly added: ReadonlySet<string>;
   readonly removed: ReadonlySet<string>;
+  /** Whether a person has edited the item's JSON. A set then stays one. */
+  readonly isByHand?: boolean;
 }
 
 /** Numbers, booleans and null mean something by their place, as in a point or a row of checkboxes. */

@@ -2,6 +2,7 @@
 import { withElement, withoutElement } from '../item/arrays.ts';
 import { countedIn } from '../item/count-since.ts';
 import {
+  baseOfSet,
   baseOfValue,
   type Item,
   isSet,
@@ -14,6 +15,7 @@ import {
 } from '../item/item.ts';
 import {
   compareStamps,
+  isInitial,
   isSeedEditor,
   type Stamp,
   seedOriginStamp,
@@ -101,6 +103,8 @@ export function addElement(
 export function removeElement(item: Item, name: string, array: unknown[], element: unknown, author: Author): void {
   const [tags, text] = [tagsOf(item, name), canonicalOf(element)];
   noteIfSeeded(item, name, tags, text);
+  // The initial item stands for one that another device may have seeded ([COLL-40]).
+  if (stampsIn([tags.get(text) ?? []]).some(isInitial)) noteSeen(item, untaggedSeedStamp(name, text));
   removeTags(tags, text, author.saw);
   writeSet(item, name, tags.has(text) ? array : withoutElement(array, element), tags, author.stamp);
 }
@@ -113,9 +117,8 @@ export function writeElements(item: Item, name: string, change: ElementChange, a
   const writes = item.fields.get(name) ?? [];
   const unseen = unseenWrites(item, name, author);
   const array = valueFor(item, name, author) ?? (change.before.length === 0 ? [] : undefined);
-  const base = sharedBaseOf(writes);
-  const hasTags = isSet(writes) || base !== undefined;
-  const tags = hasTags ? tagsOf(item, name) : wildcardsOf(writes.slice(0, 1));
+  const base = isSet(writes) ? baseOfSet : sharedBaseOf(writes);
+  const tags = base !== undefined ? tagsOf(item, name) : wildcardsOf(writes.slice(0, 1));
   const knowsBase = () => base !== undefined && wildcardStampsIn(tags).every(author.saw);
   const merges = isSet(writes) || unseen.length === 0 || knowsBase();
   // Like each write of the same value, it only ends a conflict.
@@ -127,9 +130,11 @@ export function writeElements(item: Item, name: string, change: ElementChange, a
   if (isSame) return;
   for (const text of change.removed) noteIfSeeded(item, name, tags, text);
   for (const text of change.removed) removeTags(tags, text, author.saw);
-  for (const text of change.added) addTag(tags, text, isSet(writes) ? setStamp(tagStamp) : tagStamp, author.saw);
+  // A concurrent whole value conflicts with the change, whereas a set would silently take its elements.
+  const staysSet = isSet(writes) && (unseen.length > 0 || change.isByHand);
+  for (const text of change.added) addTag(tags, text, staysSet ? setStamp(tagStamp) : tagStamp, author.saw);
   const value = changedArray(array, change, (text) => tags.has(text));
-  if (isSet(writes)) {
+  if (staysSet) {
     writeSet(item, name, value, tags, tagStamp);
     return;
   }

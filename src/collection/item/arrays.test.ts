@@ -105,7 +105,7 @@ test('[COLL-35] the upgrade of another version of the item brings no removed ele
 
 test('[COLL-35] an array has the elements with an addition that no removal has seen, also if edits wait for their put', () => {
   const tabIndex = fc.constantFrom(0, 1, 2);
-  const kind = fc.constantFrom('toggle', 'title');
+  const kind = fc.constantFrom('toggle', 'element', 'title');
   const step = fc.record({
     by: tabIndex,
     hears: tabIndex,
@@ -123,11 +123,12 @@ test('[COLL-35] an array has the elements with an addition that no removal has s
       const all = new Set([...(known[by] ?? []), ...(known[hears] ?? [])]);
       const [seen = all, had] = [waits ? known[by] : all, tagsOf(tab)];
       const tags = had.includes(value) ? had.filter((each) => each !== value) : [...had, value];
-      tab.queue(patch(kind === 'title' ? { title: at } : { tags }));
+      if (kind === 'element') tab.queue(had.includes(value) ? remove(value) : add(value));
+      else tab.queue(patch(kind === 'title' ? { title: at } : { tags }));
       tab.hear(tabs[hears]).edit();
-      if (kind === 'toggle' && had.includes(value))
+      if (kind !== 'title' && had.includes(value))
         for (const each of seen) each.value === value && present.delete(each);
-      else if (kind === 'toggle') present.add([...all.add({ value })].at(-1) ?? first);
+      else if (kind !== 'title') present.add([...all.add({ value })].at(-1) ?? first);
       known[by] = all;
     }
     meet(...tabs);
@@ -155,6 +156,44 @@ test('[COLL-35] appends merge with `add`, after a conflict, and in items that tw
   meet(append(a, 'a'), append(b, 'b'));
   meet(drop(a, 'b'), b.edit(add('c')));
   expect([tagsOf(a), a.conflicts]).toEqual([[winner, 'a', 'c'], {}]);
+});
+
+test.each([
+  ['a removal and a new order', [...'bc'], [...'cba']],
+  ['a clearing and a replaced element', [], [...'abx']],
+  ['an append and another array', [...'abcd'], ['x']],
+])('[COLL-35] %s conflict also if `add` has made the field a set', (_, changed, whole) => {
+  for (const [earlier, later] of [
+    [changed, whole],
+    [whole, changed],
+  ]) {
+    const [a, b] = tabsWith({ tags: ['a', 'b'] });
+    meet(a.edit(add('c')), b);
+    a.now += 1000;
+    b.now += 2000;
+    meet(a.edit(patch({ tags: earlier })), b.edit(patch({ tags: later })));
+    expect([tagsOf(a), a.conflicts]).toEqual([later, { tags: [earlier] }]);
+  }
+});
+
+test('[COLL-35] a patch of the elements of a set merges with `add`, and with patches that began before or after it', () => {
+  const [a, b, c] = tabsWith({ tags: ['a', 'b'] });
+  append(c, 'e');
+  meet(a.edit(add('c')), b);
+  const d = b.reload().edit(remove('c'));
+  meet(drop(a.edit(add('x')), 'a'), append(b, 'd'));
+  expect([tagsOf(a).toSorted(), a.conflicts]).toEqual([[...'bcdx'], {}]);
+  meet(a, c);
+  expect([tagsOf(a).toSorted(), a.conflicts]).toEqual([[...'bcdex'], {}]);
+  meet(a.edit(patch({ title: 'tea' })), d);
+  expect([tagsOf(a).toSorted(), a.conflicts]).toEqual([[...'bdex'], {}]);
+});
+
+test('[COLL-35] a patch of the elements of a set merges with an append that another tab has merged into the set', () => {
+  const [a, b, c] = tabsWith({ tags: ['a'] });
+  drop(c.hear(b.edit(add('b'))), 'a');
+  meet(b.hear(append(a, 'b')).edit(patch({ title: 'tea' })), c);
+  expect([tagsOf(c), c.conflicts]).toEqual([['b'], {}]);
 });
 
 test('[COLL-35] appends that create their item both apply', () => {

@@ -176,3 +176,13 @@ test('[COLL-40] the schema checks the edited item, and its defaults are initial 
   const first = a.shown;
   expect([b.shown?.stock, merged(a, b)]).toEqual([9, { ...first, quantity: 1, stock: 9 }]);
 });
+
+test.each([
+  ['as it is', [], ['big']],
+  ['with an addition', [add('diet')], ['big', 'diet']],
+  ['that has added the element again', [add('cold')], ['big', 'cold']],
+])("[COLL-40] a `remove` with `initial` counts beside another device's seed %s", (_, edits, tags) => {
+  const seeded = edits.reduce((tab, edit) => tab.edit(edit), new Tab(1).edit(seed({ ...line, tags: ['cold', 'big'] })));
+  const item = merged(tabAt(2, 1000).edit(creating(remove('cold'))), seeded);
+  expect(Object(item).tags.toSorted()).toEqual(tags);
+});

@@ -91,6 +91,9 @@ export const isSet = (writes: readonly Write[]): boolean => writes.some(({ stamp
 /** By content, so that two tabs which have each created an empty array have the same base. */
 export const baseOfValue = checksumText;
 
+/** The base of changes that began with a set. A set has no single value to begin with, so they merge with the changes of any base. */
+export const baseOfSet = '+';
+
 export const sharedBaseOf = ([write]: readonly Write[]): string | undefined => write?.base;
 
 export const withoutBase = ({ base: _, ...write }: Write): Write => write;
@@ -147,7 +150,9 @@ function mergedTagsOf(items: readonly Item[], name: string): Tags {
     const { length } = origins.size > 1 ? originsOf(item) : [];
     const lacksSeed = length > 0 && length < origins.size;
     const hasSeenTag = (stamp: Stamp, element: string) =>
-      hasReplaced(item, lacksSeed && isSeedEditor(stamp.editor) ? untaggedSeedStamp(name, element) : stamp);
+      isSeedEditor(stamp.editor)
+        ? (!lacksSeed && hasReplaced(item, stamp)) || hasSeen(item, untaggedSeedStamp(name, element))
+        : hasReplaced(item, stamp);
     return { tags: tagsOf(item, name), hasSeen: hasSeenTag };
   });
   return mergeTags(sides);
@@ -165,8 +170,13 @@ function mergeChangesOfElements(items: readonly Item[], name: string, writes: re
   const writesOf = ({ fields }: Item) => (fields.get(name) ?? []).filter(({ stamp }) => stamps.has(stampText(stamp)));
   const sides = items.filter((item) => writesOf(item).length > 0);
   const arrays = sides.flatMap(writesOf);
-  const base = arrays.find((write) => write.base !== undefined)?.base;
-  if (base === undefined || arrays.some((write) => (write.base ?? baseOfValue(write.value)) !== base)) return;
+  // An array that a sibling has merged into a set is no whole value there.
+  const basedWritesOf = (item: Item): Write[] =>
+    writesOf(item).map((write) =>
+      Array.isArray(write.value) && isSet(item.fields.get(name) ?? []) ? { ...write, base: baseOfSet } : write,
+    );
+  const base = commonBaseOf(sides.flatMap(basedWritesOf));
+  if (base === undefined) return;
   const tags = tagsAfterRemovals(sides, name);
   if (tags === undefined) return;
   // A merge keeps the stamps of its writes, so two siblings may have different values under one stamp.
@@ -180,6 +190,13 @@ function mergeChangesOfElements(items: readonly Item[], name: string, writes: re
     writes.map(({ stamp }) => ({ stamp, value, counted: 0, base })),
   );
   merged.tags.set(name, tags);
+}
+
+function commonBaseOf(arrays: readonly Write[]): string | undefined {
+  const bases = arrays.flatMap(({ base }) => base ?? []);
+  if (bases.length === arrays.length && bases.includes(baseOfSet)) return baseOfSet;
+  const [first] = bases;
+  return arrays.every(({ base, value }) => (base ?? baseOfValue(value)) === first) ? first : undefined;
 }
 
 /**
