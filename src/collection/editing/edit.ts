@@ -38,6 +38,7 @@ import {
   valueFor,
   writeElements,
   writeField,
+  writeZero,
 } from './field-writes.ts';
 
 type FieldsEdit =
@@ -218,7 +219,7 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
       if (!exists) writeSeed(item, edit.fields, author.stamp.time);
       break;
     case 'increment':
-      if (!item.fields.has(edit.field)) writeField(item, edit.field, 0, author);
+      if (!item.fields.has(edit.field)) writeZero(item, edit.field, author);
       numberIn(id, edit.field, valuesOf(item, edit.field)[0]);
       confirmSeeds(item, { [edit.field]: item.fields.get(edit.field)?.[0]?.value }, 2);
       incrementField(item, edit.field, edit.by, draft.lastStamp);

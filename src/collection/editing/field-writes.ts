@@ -1,9 +1,11 @@
 /** Writes one field of an item. The invariant: a write replaces only the values and tags that its author could see ([COLL-6]). */
 import { withElement, withoutElement } from '../item/arrays.ts';
 import { countedIn } from '../item/count-since.ts';
+import { createdAt } from '../item/initial-values.ts';
 import {
   baseOfSet,
   baseOfValue,
+  hasSeen,
   type Item,
   isSet,
   latestFirst,
@@ -15,9 +17,11 @@ import {
 } from '../item/item.ts';
 import {
   compareStamps,
+  initialStamp,
   isInitial,
   isSeedEditor,
   type Stamp,
+  seededStamp,
   seedOriginStamp,
   setStamp,
   untaggedSeedStamp,
@@ -59,6 +63,17 @@ export function writeField(item: Item, name: string, value: unknown, author: Aut
   if (own.length + unseen.length > 0) item.fields.set(name, latestFirst([...own, ...unseen]));
   else item.fields.delete(name);
   noteSeen(item, stamp);
+}
+
+/**
+ * Gives a missing field the zero that increments count from. A seed or an initial item stands for an item that may have the field elsewhere.
+ * There the zero is an initial value, so it replaces no number ([COLL-40]).
+ */
+export function writeZero(item: Item, name: string, author: Author): void {
+  const stamp = initialStamp(name, baseOfValue(0));
+  // An item that has seen the stamp has removed that write.
+  const isAssumed = (hasSeen(item, seededStamp) || createdAt(item) > 0) && !hasSeen(item, stamp);
+  writeField(item, name, 0, isAssumed ? { ...author, stamp } : author);
 }
 
 /** The field's value. After an edit of a set in the same put, that is the array which it has written. */

@@ -186,3 +186,17 @@ test.each([
   const item = merged(tabAt(2, 1000).edit(creating(remove('cold'))), seeded);
   expect(Object(item).tags.toSorted()).toEqual(tags);
 });
+
+test.each([
+  ['seed', (tab: Tab, edit: Edit) => tab.edit(seed({ title: 'Tea' })).edit(edit)],
+  ['initial item', (tab: Tab, edit: Edit) => tab.edit({ ...edit, initial: { title: 'Tea' } })],
+])('[COLL-14] [COLL-40] an edit of a field that the %s lacks builds on the field of the room’s item', (_, begin) => {
+  const merged = (edit: Edit) => {
+    const room = new Tab(0).edit(set({ title: 'Tea', views: 10, tags: ['green'] }));
+    const visitors = [1, 2].map((at) => begin(new Tab(at), edit));
+    meet(room, ...visitors);
+    return [room.item, room.conflicts];
+  };
+  expect(merged(increment('views'))).toEqual([{ title: 'Tea', views: 12, tags: ['green'] }, {}]);
+  expect(merged(add('hot'))).toEqual([{ title: 'Tea', views: 10, tags: ['green', 'hot'] }, {}]);
+});
