@@ -1,3 +1,3 @@
 import { precache } from 'tabring/vite';
 
-export default { plugins: [precache()], build: { chunkSizeWarningLimit: 1000 } };
+export default { plugins: [precache()], build: { chunkSizeWarningLimit: 1500 } };

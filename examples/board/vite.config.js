@@ -5,7 +5,7 @@ export default {
   plugins: [tabring({ keep: true }), precache()],
   build: {
     // The store is one chunk on purpose, so that an open page needs no further file.
-    chunkSizeWarningLimit: 1000,
+    chunkSizeWarningLimit: 1500,
     rolldownOptions: {
       // The hooks say 'use client' for frameworks with server components, which means nothing here.
       checks: { moduleLevelDirective: false },

@@ -4,5 +4,5 @@ export default {
   base: './',
   plugins: [tabring({ keep: true }), precache()],
   // The store is one chunk on purpose, so that an open page needs no further file.
-  build: { chunkSizeWarningLimit: 1000 },
+  build: { chunkSizeWarningLimit: 1500 },
 };

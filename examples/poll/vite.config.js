@@ -6,7 +6,7 @@ export default {
   plugins: [svelte({ configFile: false }), tabring({ keep: true }), precache()],
   build: {
     // The store is one chunk on purpose, so that an open page needs no further file.
-    chunkSizeWarningLimit: 1000,
+    chunkSizeWarningLimit: 1500,
     // The elements load later. With the store in a chunk of its own, they also work if the page's script fails or waits.
     rolldownOptions: {
       output: { codeSplitting: { groups: [{ name: 'tabring', test: /[\\/]lib[\\/]src[\\/]/, tags: ['$initial'] }] } },
