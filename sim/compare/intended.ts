@@ -89,6 +89,17 @@ export const intended: readonly Intended[] = [
     },
   },
   {
+    // In a stall, a delete says `under` in both builds. Only beside such an edit of another item, which had to wait, did the release's end later.
+    changelog: 'An edit of fields after a `delete` of its item fails at once',
+    covers: ({ program, sequence, after }) =>
+      after.aspect === 'quorum' &&
+      after.call === 'delete' &&
+      program.incidents.some(({ name }) => name === 'own stall') &&
+      program.sequences.some(
+        (other) => other.id !== sequence?.id && other.kind === 'item' && hasPair(other.calls, isDelete, isFieldEdit),
+      ),
+  },
+  {
     // The release made such an edit only after its read, when another user had deleted the item again. Now the delete has not seen the edit.
     changelog: 'An edit of fields that waits for its item is made when the item arrives',
     covers(difference) {
