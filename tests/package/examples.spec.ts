@@ -444,6 +444,14 @@ for (const template of ['list', 'board'])
     await page.getByRole('button', { name: 'Delete' }).first().dblclick();
     await expect(page.locator('#undo')).toContainText('Deleted “tea”');
     await expect(items).toHaveCount(2);
+    await test.step('each quick click on Undo counts', async () => {
+      const undo = page.getByRole('button', { name: 'Undo' });
+      await page.getByRole('button', { name: 'Delete' }).first().click();
+      await expect(items).toHaveCount(1);
+      await expect(undo).toBeFocused();
+      await undo.dblclick();
+      await expect(items).toHaveCount(3);
+    });
     await page.getByRole('button', { name: 'Room', exact: true }).dblclick();
     await expect(page.getByRole('dialog')).toBeVisible();
     if (template === 'list') return;
@@ -455,7 +463,7 @@ for (const template of ['list', 'board'])
     await field.focus();
     for (const text of ['r', ' ']) await field.fill(text);
     await field.blur();
-    await expect(field).toHaveValue('rum');
+    await expect(field).toHaveValue('tea');
   });
 
 test('[INIT-6] the list edits the text of an item, while another device checks it', async ({ init, ring }) => {

@@ -1,8 +1,13 @@
-import { useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 
 /** Offers to take back the last deletions, one by one. `undo` takes back any kind of edit, so each other edit must call `forget`. */
 export function useUndoOffer(undo: () => unknown) {
   const [deletions, setDeletions] = useState<readonly string[]>([]);
+  const button = useRef<HTMLButtonElement>(null);
+  // The button that had the focus has gone with the deleted thing.
+  useLayoutEffect(() => {
+    if (deletions.length > 0) button.current?.focus();
+  }, [deletions]);
   const takeBack = () => {
     undo();
     setDeletions(deletions.slice(0, -1));
@@ -13,9 +18,9 @@ export function useUndoOffer(undo: () => unknown) {
     bar: (
       <div id="undo" aria-live="polite">
         {deletions.length > 0 && (
-          <p key={deletions.length}>
+          <p>
             <span>{deletions.at(-1)}</span>
-            <button type="button" ref={focus} onClick={takeBack}>
+            <button type="button" data-repeats ref={button} onClick={takeBack}>
               Undo
             </button>
           </p>
@@ -24,6 +29,3 @@ export function useUndoOffer(undo: () => unknown) {
     ),
   };
 }
-
-/** The button that had the focus has gone with the deleted thing. */
-const focus = (button: HTMLButtonElement | null) => button?.focus();
