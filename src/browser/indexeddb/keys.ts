@@ -8,7 +8,7 @@ import type { Found, Read, StoredEntries } from '../../core/storage.ts';
 import { checksumOf } from './checksums.ts';
 import type { Log } from './log.ts';
 import type { Span } from './pages.ts';
-import { decode, entryOf, hasEntry, preloadedEntryOf, type Row } from './rows.ts';
+import { decode, entriesOf, hasEntry, type Row } from './rows.ts';
 
 /** Entries that are decoded in one task. */
 const partLength = 500;
@@ -51,7 +51,7 @@ export class Entries {
     const deleted: string[] = [];
     for await (const rows of inParts(this.#log.scan({ from: prefix, to: prefix + '\uffff'.repeat(limits.keyBytes) }))) {
       for (const { kind, key } of rows) if (kind === 'deleted') deleted.push(key);
-      yield rows.filter(({ kind }) => kind === 'live').map((row) => [row.key, preloadedEntryOf(row)]);
+      yield entriesOf(rows.filter(({ kind }) => kind === 'live'));
     }
     this.#given.set(prefix, deleted);
   }
@@ -68,8 +68,7 @@ export class Entries {
     for await (const rows of inParts(this.#log.scan({ from: '' }, isGiven))) {
       const given = [...this.#given.keys()];
       const wanted = rows.filter((row) => row.kind === 'deleted' || !isUnder(given, row));
-      if (wanted.length > 0)
-        yield wanted.map((row) => [row.key, isUnder(holds, row) ? preloadedEntryOf(row) : entryOf(row)]);
+      if (wanted.length > 0) yield entriesOf(wanted, (row) => isUnder(holds, row));
     }
   }
 }

@@ -267,15 +267,59 @@ test('[STO-19] a read gets a long value that the next write drops', async () => 
   expect([(await reading).values[0]?.length, storage.damage.count]).toEqual([1000, 0]);
 });
 
+async function keysOfList(prefix: string): Promise<string[]> {
+  const listed: string[] = [];
+  for await (const part of storage.readPrefix(prefix)) listed.push(...part.map(([key]) => key));
+  return listed;
+}
+
+/** Returns a function that gives the number of pages that each request has read since. */
+function watchPageReads(): () => number[] {
+  const spies = [vi.spyOn(IDBObjectStore.prototype, 'get'), vi.spyOn(IDBObjectStore.prototype, 'getAll')];
+  return () =>
+    spies.flatMap(({ mock }) =>
+      mock.calls.flatMap(([asked], at) =>
+        Array.isArray(asked instanceof IDBKeyRange ? asked.lower : asked)
+          ? [mock.results[at]?.value.result].flat().length
+          : [],
+      ),
+    );
+}
+
 test('[STO-7] a short list opens without reading the pages of other keys', async () => {
   await write([...keysOf('a/', 1000), ...keysOf('own/', 10), ...keysOf('z/', 1000)].map((key) => writeOf(key, 200)));
   await rest();
-  const get = vi.spyOn(IDBObjectStore.prototype, 'get');
+  const pageReads = watchPageReads();
   await reopen();
-  const listed: string[] = [];
-  for await (const part of storage.readPrefix('own/')) listed.push(...part.map(([key]) => key));
-  expect(listed).toEqual(keysOf('own/', 10));
-  expect(get.mock.calls.filter(([key]) => Array.isArray(key)).length).toBeLessThanOrEqual(2);
+  expect(await keysOfList('own/')).toEqual(keysOf('own/', 10));
+  expect([1, 2]).toContain(pageReads().reduce((sum, pages) => sum + pages, 0));
+});
+
+test('[STO-7] a long list reads many pages in each request, and each page once', async () => {
+  const keys = keysOf('own/', 2000);
+  await write(keys.map((key) => writeOf(key, 400)));
+  await rest();
+  await write([writeOf('own/1500', 1), ...keysOf('z/', 100).map((key) => writeOf(key, 400))]);
+  await rest();
+  const pages = (await recordsIn('entries')).filter(([key]) => isPageKey(key) && key[1].startsWith('own/'));
+  await reopen();
+  const pageReads = watchPageReads();
+  expect(await keysOfList('own/')).toEqual(keys);
+  expect(pageReads().reduce((sum, read) => sum + read, 0)).toBe(pages.length);
+  expect(pageReads().length).toBeLessThan(pages.length / 8);
+});
+
+test.each([
+  ['is missing', undefined],
+  ['has other bytes', new Uint8Array(100)],
+])('[STO-43] if a page amid a long list %s, its spare makes up for it', async (_, damaged) => {
+  const keys = keysOf('own/', 300);
+  await write(keys.map((key) => writeOf(key, 400)));
+  await rest();
+  await storage.close();
+  await replace('entries', (await recordsIn('entries'))[3]?.[0] ?? 0, damaged);
+  await reopen();
+  expect([await keysOfList('own/'), storage.damage.count]).toEqual([keys, 0]);
 });
 
 test('[STO-41] many edits of a list leave a short log, and take no more space', async () => {

@@ -8,8 +8,8 @@
 import { placeIn } from '../../core/basics/sorted.ts';
 import type { Damage } from './damage.ts';
 import { type Earlier, hasEarlier, readEarlier } from './migrations/earlier-records.ts';
-import { placeOf, type Span, spansOf } from './pages.ts';
-import { readAtOnce, readRecords, SharedReads } from './reading.ts';
+import { placeOf, runsOf, type Span, spansOf } from './pages.ts';
+import { hasAll, readAtOnce, readEach, readRuns, SharedReads } from './reading.ts';
 import { bytesIn, intactRow, intactRows, salvage } from './records.ts';
 import { byKey, over, type Row } from './rows.ts';
 import { hasLog, isPageKey, nameOf, type PageKey } from './schema.ts';
@@ -21,7 +21,7 @@ export interface Range {
 }
 
 /** A scan reads this many pages in one transaction. */
-const pagesAtOnce = 8;
+const pagesAtOnce = 32;
 
 /** A page that is gone has been replaced, so each further try needs another step of the owner's compaction. */
 const triesMax = 20;
@@ -91,14 +91,7 @@ export class Log {
       transaction.objectStore('entries').getAll(numbers),
     ]).catch(() => readAtOnce(this.database, ['entries', 'spares'], askForKeys));
     const keys = this.#learn(own, spared);
-    const isWhole = Array.isArray(all) && all.length === keys.length;
-    const records = isWhole
-      ? all
-      : await readRecords(
-          this.database,
-          keys.map((key) => ['entries', key]),
-        );
-    return { keys, records };
+    return { keys, records: hasAll(all, keys) ? all : await readEach(this.database, 'entries', keys) };
   }
 
   /** Takes the keys of all records and of their spares. Returns those of the log, in order. */
@@ -131,8 +124,12 @@ export class Log {
   /** The sorted rows of these spans, or perhaps just that of `only`. Undefined if compaction has replaced one of their pages. */
   async rowsIn(spans: readonly Span[], only?: string): Promise<Row[] | undefined> {
     const keys = spans.flatMap(({ pages }) => pages);
-    const read = async (key: PageKey): Promise<Row[] | undefined> => {
-      const record = await this.reads.read(['entries', key]);
+    // A single page shares the transaction of the turn's other reads ([STO-19]).
+    const records = await (spans.length > 1
+      ? readRuns(this.database, 'entries', runsOf(keys))
+      : Promise.all(keys.map((key) => this.reads.read(['entries', key]))));
+    const read = async (key: PageKey, at: number): Promise<Row[] | undefined> => {
+      const record = records[at];
       const row = only === undefined ? undefined : intactRow(key, record, only);
       return row ? [row] : this.#rowsOf(key, record);
     };

@@ -28,3 +28,13 @@ export function spansOf(pages: readonly PageKey[]): Span[] {
 
 /** The place of the first span that ends with this key or after it. */
 export const placeOf = (spans: readonly Span[], key: string): number => placeIn(spans, ({ last }) => last < key);
+
+/** Splits the pages where their numbers do not follow each other. A step of compaction writes such a run. */
+export function runsOf(pages: readonly PageKey[]): PageKey[][] {
+  const runs: PageKey[][] = [];
+  for (const [at, page] of pages.entries()) {
+    if (pages[at - 1]?.[0] === page[0] - 1) runs.at(-1)?.push(page);
+    else runs.push([page]);
+  }
+  return runs;
+}

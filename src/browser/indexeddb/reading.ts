@@ -46,6 +46,29 @@ export async function readRecords(database: IDBDatabase, addresses: readonly Add
   return readTogether(database, addresses).catch(() => Promise.all(addresses.map((each) => readAlone(database, each))));
 }
 
+/** The keys of records that follow each other in their object store. */
+type Run = readonly IDBValidKey[];
+
+/** As `readRecords`, with one request for each run. A browser takes long for each request, however little it reads. */
+export async function readRuns(database: IDBDatabase, store: string, runs: readonly Run[]): Promise<unknown[]> {
+  if (runs.length === 0) return [];
+  const found = await readAtOnce(database, [store], (transaction) =>
+    runs.map((keys) => transaction.objectStore(store).getAll(IDBKeyRange.bound(keys[0], keys.at(-1)))),
+  ).catch((): unknown[] => []);
+  if (runs.every((keys, at) => hasAll(found[at], keys))) return found.flat();
+  return readEach(database, store, runs.flat());
+}
+
+/** Whether the result of a `getAll` has a record for each key. If one is missing or unreadable, only `readEach` tells which. */
+export const hasAll = (result: unknown, keys: Run): result is unknown[] =>
+  Array.isArray(result) && result.length === keys.length;
+
+export const readEach = (database: IDBDatabase, store: string, keys: readonly IDBValidKey[]): Promise<unknown[]> =>
+  readRecords(
+    database,
+    keys.map((key) => [store, key]),
+  );
+
 const readTogether = (database: IDBDatabase, addresses: readonly Address[]): Promise<unknown[]> =>
   readAtOnce(database, [...new Set(addresses.map(([store]) => store))], (transaction) =>
     addresses.map(([store, key]) => transaction.objectStore(store).get(key)),

@@ -7,7 +7,7 @@
  */
 import { borrowedUtf8Of } from '../../core/basics/utf8.ts';
 import { type Dot, dotName } from '../../core/ids.ts';
-import type { Entry, OpenedEntry } from '../../core/storage.ts';
+import type { Entry, OpenedEntry, StoredEntries } from '../../core/storage.ts';
 import { checksumOfBytes } from './checksums.ts';
 
 /** `deleted`: an entry without a value. `removed`: the key has no entry. `lost`: only the key and the serial of the row are known. */
@@ -140,20 +140,36 @@ interface Decoded {
 }
 
 /** For a row with an entry. */
-export function decode({ bytes, serial }: Row): Decoded {
-  const textStart = at.key + numberAt(bytes, at.keyLength, 2);
-  let end = textStart + numberAt(bytes, at.textLength, 4);
-  const [seen, versions, hintFor, heldOnly]: Text = JSON.parse(decoder.decode(bytes.subarray(textStart, end)));
+export function decode(row: Row): Decoded {
   const values = new Map<string, StoredValue>();
+  const entry = entryIn(row, JSON.parse(decoder.decode(textOf(row))), (dot, place, start) => {
+    values.set(dotName(dot), typeof place === 'number' ? row.bytes.subarray(start, start + place) : place);
+  });
+  return { entry, values };
+}
+
+const textStartOf = ({ bytes }: Row): number => at.key + numberAt(bytes, at.keyLength, 2);
+const valuesStartOf = (row: Row): number => textStartOf(row) + numberAt(row.bytes, at.textLength, 4);
+const textOf = (row: Row): Uint8Array => row.bytes.subarray(textStartOf(row), valuesStartOf(row));
+
+type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
+
+/** Calls `found` for each value that the row has. `start`: where a short one begins in the row. */
+function entryIn(
+  row: Row,
+  [seen, versions, hintFor, heldOnly]: Text,
+  found: (dot: Dot, place: NonNullable<Place>, start: number) => void,
+): Writable<OpenedEntry> {
+  let start = valuesStartOf(row);
   const live = versions.map(([dot, size, time, place]) => {
-    if (typeof place === 'number') end += place;
-    if (place !== null) values.set(dotName(dot), typeof place === 'number' ? bytes.subarray(end - place, end) : place);
+    if (place !== null) found(dot, place, start);
+    if (typeof place === 'number') start += place;
     return { dot, size, time };
   });
-  const entry: { -readonly [Field in keyof Entry]: Entry[Field] } = { seen, live, hintFor };
+  const entry: Writable<Entry> = { seen, live, hintFor };
   if (heldOnly) entry.heldOnly = true;
-  if (serial >= 0) entry.serial = serial;
-  return { entry, values };
+  if (row.serial >= 0) entry.serial = row.serial;
+  return entry;
 }
 
 /** A view for each row would take longer. */
@@ -163,14 +179,38 @@ function numberAt(bytes: Uint8Array, start: number, length: number): number {
   return number;
 }
 
-/** The entry with copies of its short values. */
-export function preloadedEntryOf(row: Row): OpenedEntry {
-  const { entry, values } = decode(row);
-  for (const [name, value] of values) {
-    if (ArrayBuffer.isView(value)) values.set(name, value.slice());
-    else values.delete(name);
+const comma = 0x2c;
+
+/** Parses the texts of all rows as one array, since a call of the decoder and the parser takes longer than one text does. */
+function textsOf(rows: readonly Row[]): Text[] {
+  const texts = rows.map(textOf);
+  const joined = new Uint8Array(texts.reduce((sum, { length }) => sum + length + 1, 0)).fill(comma);
+  let end = 0;
+  for (const text of texts) {
+    joined.set(text, end);
+    end += text.length + 1;
   }
-  return values.size > 0 ? Object.assign(entry, { preloaded: values as Map<string, Uint8Array> }) : entry;
+  return JSON.parse(`[${decoder.decode(joined.subarray(0, -1))}]`);
+}
+
+/** For rows with entries. `isPreloaded`: the entry gets copies of its short values. All copies share one buffer, as rows do. */
+export function entriesOf(rows: readonly Row[], isPreloaded = (_: Row): boolean => true): StoredEntries {
+  const texts = textsOf(rows);
+  const copies = new Uint8Array(
+    rows.filter(isPreloaded).reduce((sum, row) => sum + row.bytes.length - valuesStartOf(row), 0),
+  );
+  let end = 0;
+  return rows.map((row, index) => {
+    const preloaded = new Map<string, Uint8Array>();
+    const entry = entryIn(row, texts[index] as Text, (dot, place, start) => {
+      if (typeof place !== 'number' || !isPreloaded(row)) return;
+      copies.set(row.bytes.subarray(start, start + place), end);
+      preloaded.set(dotName(dot), copies.subarray(end, end + place));
+      end += place;
+    });
+    if (preloaded.size > 0) entry.preloaded = preloaded;
+    return [row.key, entry];
+  });
 }
 
 export const entryOf = (row: Row): Entry => decode(row).entry;

@@ -4,7 +4,7 @@ import { Damage } from './damage.ts';
 import { Log } from './log.ts';
 import { readNotes } from './opening.ts';
 import { withDatabase } from './peek.ts';
-import { hasEntry, preloadedEntryOf } from './rows.ts';
+import { decode, hasEntry } from './rows.ts';
 
 export interface Summary {
   /** Whether this device has founded the room, has no key of it, and knows of no other device in it. */
@@ -24,7 +24,7 @@ export const summaryOf = (name: string, key: string): Promise<Summary> =>
     const hasKeys = hasRows || log.earlier !== undefined;
     return {
       isUnused: !hasKeys && log.damage.unsynced.length === 0 && isOfOneFounder(history),
-      values: row && hasEntry(row) ? [...(preloadedEntryOf(row).preloaded?.values() ?? [])] : [],
+      values: row && hasEntry(row) ? [...decode(row).values.values()].filter((value) => ArrayBuffer.isView(value)) : [],
     };
   });
 
