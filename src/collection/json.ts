@@ -66,9 +66,9 @@ export const isIdenticalJson = (one: unknown, other: unknown): boolean => isEqua
 
 /** The names of the fields that only one of both has, or that have different values. */
 export const differingFields = (one: Fields, other: Fields, isSame = isSameJson): string[] =>
-  [...new Set([...Object.keys(one), ...Object.keys(other)])].filter(
-    (name) => !isSame(fieldOf(one, name), fieldOf(other, name)),
-  );
+  Object.keys(one)
+    .concat(Object.keys(other).filter((name) => !Object.hasOwn(one, name)))
+    .filter((name) => !isSame(fieldOf(one, name), fieldOf(other, name)));
 
 /** The fields that an edit has changed. A new order of a nested object's members is a change ([COLL-32]). */
 export const changedFields = (one: Fields, other: Fields): string[] => differingFields(one, other, isIdenticalJson);

@@ -110,6 +110,7 @@ function changesOf(edit: Edit & FieldsEdit, names: string[] | undefined) {
   if (edit.kind === 'patch') return Object.entries(edit.fields);
   if (edit.kind === 'unset') return [[edit.field, undefined] as const];
   const { fields, before, takenBack = [] } = edit;
+  if (names === undefined && takenBack.length === 0) return Object.entries(fields);
   const written = before && names ? changedFields(fields, before) : [...Object.keys(fields), ...(names ?? [])];
   return [...new Set([...written, ...takenBack])].map((name) => [name, fieldOf(fields, name)] as const);
 }

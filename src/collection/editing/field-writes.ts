@@ -90,8 +90,8 @@ function noteIfSeeded(item: Item, name: string, tags: Tags, element: string): vo
 
 /** Call it before all elements of a field lose their tags. */
 export function noteSeededElements(item: Item, name: string): void {
-  const tags: Tags = item.tags.get(name) ?? new Map();
-  for (const element of tags.keys()) noteIfSeeded(item, name, tags, element);
+  const tags = item.tags.get(name);
+  if (tags) for (const element of tags.keys()) noteIfSeeded(item, name, tags, element);
 }
 
 /** Call it before a change of elements replaces the field's writes. A different seed then does not seem to have removed elements ([COLL-14]). */

@@ -7,7 +7,9 @@ import { type Fields, fieldOf, isDeeperThan, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { type Edit, editedFields } from './edit.ts';
 
+/** The sizes of long items. A short one is measured faster than the garbage collector handles its entry. */
 const measured = new WeakMap<Fields, number>();
+const shortBytes = 1000;
 
 const bytesOfJson = (value: unknown): number => borrowedUtf8Of(JSON.stringify(value)).length;
 
@@ -54,7 +56,7 @@ export function checkedSizeOf(before: Fields | undefined, edit: Edit, after: Fie
   if (isDeeperThan(writtenValuesOf(edit), limits.depth) && grows((fields) => +isDeeperThan(fields, limits.depth)))
     throw tooDeep();
   const bytes = bytesAfterElement(before, edit, after) ?? bytesOfJson(after);
-  measured.set(after, bytes);
+  if (bytes > shortBytes) measured.set(after, bytes);
   if (bytes > limits.itemBytes && grows(bytesOf)) throw tooLarge(bytes);
   return bytes;
 }

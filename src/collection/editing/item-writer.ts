@@ -87,6 +87,7 @@ export class ItemWriter {
 
   /** `siblings`: the values that the put replaces. `now`: wall time in ms. */
   write(siblings: readonly string[], edits: readonly Edit[], now: number): Written {
+    if (edits.length === 1) return this.#write(siblings, edits, now);
     // The item that an edit creates after a delete shares nothing with the deleted one, as on a device that never had that ([COLL-40]).
     const starts = [...edits.keys()].filter(
       (at) => at === 0 || (edits[at]?.initial && edits[at - 1]?.kind === 'delete'),
@@ -120,7 +121,7 @@ export class ItemWriter {
     if (!item.seen.has(stamp.editor)) forgetOldEditors(item);
     noteSeen(item, stamp);
 
-    const before = fieldsOf(item);
+    const before = item.fields.size > 0 ? fieldsOf(item) : undefined;
     const draft = { item, lastStamp, exists: found !== undefined, deletedWrites: this.#deletedWrites };
     const errors = new Map<number, unknown>();
     for (const [at, edit] of edits.entries()) {
@@ -136,12 +137,14 @@ export class ItemWriter {
     joinSets(item, stamp);
     // The writes of an undo, and those beside a wrong clock, are earlier than the ones that they replace.
     const mayBeEarlier = edits.some(({ isUndo }) => isUndo) || stamp.time < lastStamp.time;
-    if (mayBeEarlier || hasRemoval(before, fieldsOf(item))) item.removedAt = Math.max(item.removedAt, lastStamp.time);
+    if (mayBeEarlier || (before && hasRemoval(before, fieldsOf(item))))
+      item.removedAt = Math.max(item.removedAt, lastStamp.time);
     const checked = draft.exists
       ? edits.findLast((edit, at) => edit.checked && !tooLarge?.has(at))?.checked
       : undefined;
     const { text, isFull } = boundedTextOf(item, checked);
-    if (isFull && !tooLarge) return this.#write(siblings, edits, now, growingEditsOf(this.#id, found && before, edits));
+    if (isFull && !tooLarge)
+      return this.#write(siblings, edits, now, growingEditsOf(this.#id, found && (before ?? {}), edits));
     this.#last = stamp;
     this.#deleted = draft.exists ? undefined : text;
     this.#deletedWrites = draft.deletedWrites;

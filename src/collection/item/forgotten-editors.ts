@@ -17,9 +17,11 @@ export function advanceHorizon(horizons: Horizons, device: string, time: number)
 }
 
 /** The horizon of the editor's device; 0 if it has none. */
-export const horizonOf = (horizons: Horizons, editor: string): number => horizons.get(deviceOf(editor) ?? '') ?? 0;
+export const horizonOf = (horizons: Horizons, editor: string): number =>
+  horizons.size > 0 ? (horizons.get(deviceOf(editor) ?? '') ?? 0) : 0;
 
 export function forgetOldDevices(horizons: Horizons): void {
+  if (horizons.size <= limits.devices) return;
   const latestFirst = [...horizons].sort(([, one], [, other]) => other - one);
   for (const [device] of latestFirst.slice(limits.devices)) horizons.delete(device);
 }

@@ -42,6 +42,7 @@ import {
   mergeItems,
   noteSeen,
   noteShown,
+  seenStampsOf,
   sharedBaseOf,
   timeAfter,
   type Write,
@@ -90,7 +91,7 @@ export function textOf(item: Item, checked?: Fields): string {
   const fields = Object.entries(shown);
   const metadata: Metadata = {
     v: formatVersion,
-    seen: [...item.seen].map(([editor, time]) => stampText({ editor, time })),
+    seen: seenStampsOf(item).map(stampText),
     fields: fields.map(([name, value]) => [name, checksumText(value), storedWrites(item, name, value)]),
     ...storedCounters(item.counters),
   };
@@ -104,8 +105,9 @@ export function textOf(item: Item, checked?: Fields): string {
   const unchecked = checked ? changedFields(checked, shown) : [];
   if (checked && unchecked.length > 0)
     metadata.checked = unchecked.map((name) => (Object.hasOwn(checked, name) ? [name, checked[name]] : [name]));
-  const members = fields.map(([name, value]) => [escaped(name), value]);
-  return JSON.stringify(Object.fromEntries([...members, [metadataName, metadata]]));
+  const mayCollide = fields.some(([name]) => name.startsWith('$'));
+  const members = mayCollide ? Object.fromEntries(fields.map(([name, value]) => [escaped(name), value])) : shown;
+  return JSON.stringify({ ...members, [metadataName]: metadata });
 }
 
 /** Most fields have one write, whose value is the one at the top level. */
@@ -119,8 +121,9 @@ function storedWrites({ fields, counters }: Item, name: string, topValue: unknow
 }
 
 function storeTags(metadata: Metadata, item: Item, name: string, value: unknown): void {
-  const [tags, writes = []] = [item.tags.get(name), item.fields.get(name)];
+  const tags = item.tags.get(name);
   if (tags === undefined || !Array.isArray(value)) return;
+  const writes = item.fields.get(name) ?? [];
   const lists = textsOf(value).map((text) => tags.get(text) ?? []);
   const base = sharedBaseOf(writes);
   const further = writes.slice(1).map(({ stamp }) => stampText(stamp));

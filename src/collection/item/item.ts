@@ -80,10 +80,14 @@ export function noteSeen(item: Item, stamp: Stamp): void {
   if (!hasSeen(item, stamp)) item.seen.set(stamp.editor, stamp.time);
 }
 
-export const seenStampsOf = ({ seen }: Item): Stamp[] => Array.from(seen, ([editor, time]) => ({ editor, time }));
+export function seenStampsOf({ seen }: Item): Stamp[] {
+  const stamps: Stamp[] = [];
+  for (const [editor, time] of seen) stamps.push({ editor, time });
+  return stamps;
+}
 
-export const latestFirst = (writes: readonly Write[]): Write[] =>
-  writes.toSorted((one, other) => compareStamps(other.stamp, one.stamp));
+export const latestFirst = (writes: Write[]): Write[] =>
+  writes.length < 2 ? writes : writes.toSorted((one, other) => compareStamps(other.stamp, one.stamp));
 
 /** Whether the arrays among these writes of a field merge. */
 export const isSet = (writes: readonly Write[]): boolean => writes.some(({ stamp }) => isOfSet(stamp));
@@ -251,8 +255,9 @@ function isPreferred(write: Write, known: Write, compareSeeds: (one: Write, othe
 
 /** The values of a field, with the increments that each write has not replaced. The chosen one is first. */
 export function valuesOf(item: Item, name: string): unknown[] {
+  const writes = item.fields.get(name);
+  if (writes === undefined) return [];
   const total = totalOf(item.counters.get(name));
-  const writes = item.fields.get(name) ?? [];
   const elements = isSet(writes) ? elementsOf(writes, tagsOf(item, name)) : undefined;
   return writes.map(({ value, counted, shown }) => {
     if (typeof value === 'number') return shown?.total === total ? shown.number : value + (total - counted);
@@ -296,7 +301,12 @@ export function noteShown(item: Item, name: string, number: number): void {
  * Makes room for a new editor ([COLL-9]). Call it before that editor's first write: the item then still remembers the editors whose
  * values the write replaces.
  */
-export function forgetOldEditors({ seen, fields, tags, horizons }: Item): void {
+export function forgetOldEditors(item: Item): void {
+  if (item.seen.size > limits.editors) forgetSurplusEditors(item);
+  forgetOldDevices(item.horizons);
+}
+
+function forgetSurplusEditors({ seen, fields, tags, horizons }: Item): void {
   const holders = new Set([...fields.values()].flat().map(({ stamp }) => stamp.editor));
   for (const ofSet of tags.values()) for (const { editor } of stampsIn(ofSet.values())) holders.add(editor);
   // The first editor stays. By it, siblings know that they are the same item, however long they were apart (unrelated-items.ts).
@@ -312,12 +322,12 @@ export function forgetOldEditors({ seen, fields, tags, horizons }: Item): void {
     const device = deviceOf(editor);
     if (device !== undefined) advanceHorizon(horizons, device, time);
   }
-  forgetOldDevices(horizons);
 }
 
 /** Drops the oldest conflicts above `valuesMax` values of a field, and counters of fields that were removed ([COLL-9]). */
 export function trim({ fields, counters }: Item, valuesMax: number): void {
-  for (const [name, writes] of fields) fields.set(name, writes.slice(0, valuesMax));
+  for (const [name, writes] of fields) if (writes.length > valuesMax) fields.set(name, writes.slice(0, valuesMax));
+  if (counters.size <= limits.removedCounters) return;
   const removed = [...counters.keys()].filter((name) => !fields.has(name));
   for (const name of removed.slice(0, -limits.removedCounters)) counters.delete(name);
 }

@@ -11,7 +11,14 @@ export interface Stamp {
 export const compareStamps = (one: Stamp, other: Stamp): number =>
   one.time - other.time || compareTexts(one.editor, other.editor);
 
-export const stampText = ({ time, editor }: Stamp): string => `${time.toString(36)}.${editor}`;
+/** The fields of an item, and the items of a burst, mostly share a stamp. A time takes long to convert. */
+let lastText = { time: Number.NaN, editor: '', text: '' };
+
+export function stampText({ time, editor }: Stamp): string {
+  if (time !== lastText.time || editor !== lastText.editor)
+    lastText = { time, editor, text: `${time.toString(36)}.${editor}` };
+  return lastText.text;
+}
 
 /** Ten digits keep the time a safe integer. */
 export const stampPattern = /^[0-9a-z]{1,10}\..{1,64}$/;

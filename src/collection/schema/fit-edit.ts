@@ -32,7 +32,7 @@ export function* fitEdit(id: string, given: Edit, current: Fields | undefined, o
   const shown = isRecord(output) ? output : {};
   const edit = yield* aimed(given, current, output);
   const edited = editedFields(id, current, edit) ?? {};
-  const filled = yield* withDefaults(id, edited, omitted(shown, writtenBy(edit)));
+  const filled = yield* withDefaults(id, edited, isRecord(output) ? omitted(shown, writtenBy(edit)) : shown);
   const { item } = filled;
   let { fields } = filled;
   if (current && isRecord(output)) {
