@@ -10,6 +10,7 @@
  */
 import { OverloadedError, UnknownOutcomeError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
+import { appended } from '../../core/basics/appended.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { conflictsOf, emptyItem, seenStampsOf } from '../item/item.ts';
 import { isSeedText, readFields, readItem } from '../item/item-format.ts';
@@ -89,6 +90,8 @@ interface Editing<Ticket> {
   /** Puts without a receipt. More than one of them is unsaved only if the later one could not wait. */
   flights: Flight<Ticket>[];
 }
+
+const nothingStored: Omit<StoredItem, 'context'> = { texts: [], dots: [] };
 
 /** `Ticket` is what the driver knows an edit by. */
 export class CollectionModel<Ticket> {
@@ -209,7 +212,8 @@ export class CollectionModel<Ticket> {
     const after = frozen(this.preview(id, edit));
     this.#setShown(id, after, false);
     const editing = this.#editingOf(id);
-    editing.queue.push(edit.kind === 'delete' ? { edit, ticket, deletes: this.siblingsOf(id) } : { edit, ticket });
+    const queued = edit.kind === 'delete' ? { edit, ticket, deletes: this.siblingsOf(id) } : { edit, ticket };
+    editing.queue = appended(editing.queue, queued);
     this.#pending += 1;
     if (before === undefined) return { id, edit, saw: [...saw, ...editing.writer.remains], before, after };
     return { id, edit, saw, before: edit.implied ? patched(before, edit.implied) : before, after };
@@ -336,12 +340,9 @@ export class CollectionModel<Ticket> {
     const deletes = queue.at(-1)?.deletes;
     const isReplaced = deletes?.length ? this.#seenWith(id, deletes) : () => true;
     const { text, errors } = editing.writer.write(this.siblingsOf(id).filter(isReplaced), edits, now);
-    const tickets: Ticket[] = [];
-    const refused: { ticket: Ticket; error: unknown }[] = [];
-    for (const [at, { ticket }] of queue.entries()) {
-      if (errors.has(at)) refused.push({ ticket, error: errors.get(at) });
-      else tickets.push(ticket);
-    }
+    const all = queue.map(({ ticket }) => ticket);
+    const tickets = errors.size > 0 ? all.filter((_, at) => !errors.has(at)) : all;
+    const refused = errors.size > 0 ? refusedAmong(all, errors) : [];
     this.#pending -= errors.size;
     if (tickets.length === 0) this.#show(id);
     if (tickets.length === 0) return { puts: [], refused };
@@ -371,10 +372,10 @@ export class CollectionModel<Ticket> {
       stage: 'sent',
     };
     // The watch shows no delete that replaces nothing.
-    if (isSavedIn(stored ?? { texts: [], dots: [] }, flight)) flight.stage = 'saved';
+    if (isSavedIn(stored ?? nothingStored, flight)) flight.stage = 'saved';
     // The store reads the key before such a delete, which needs the network. Later puts do not wait for that, and the delete spares them ([DEL-13]).
     if (isBlindDelete(put)) flight.stage = 'saved';
-    editing.flights.push(flight);
+    editing.flights = appended(editing.flights, flight);
     if (errors.size > 0) this.#show(id);
     return { puts: [put], refused };
   }
@@ -417,7 +418,7 @@ export class CollectionModel<Ticket> {
 
   /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
   siblingsOf(id: string): readonly string[] {
-    const { texts = [], dots = [] } = this.#sparedPartOf(id) ?? {};
+    const { texts, dots } = this.#sparedPartOf(id) ?? nothingStored;
     const flight = unsavedOf(this.#editing.get(id)).at(-1);
     if (flight === undefined) return texts;
     const replaced = new Set<string | undefined>(flight.replaces);
@@ -428,8 +429,8 @@ export class CollectionModel<Ticket> {
   /** The stored state without the versions that a delete under way will find. An edit that merged one of them would keep its fields. */
   #sparedPartOf(id: string): StoredItem | undefined {
     const stored = this.#stored.get(id);
-    const spares = this.#editing.get(id)?.flights.findLast((flight) => flight.spares)?.spares;
-    return stored && spares ? partOfStored(this.#prefix + id, stored, spares) : stored;
+    const spares = stored && this.#editing.get(id)?.flights.findLast((flight) => flight.spares)?.spares;
+    return spares ? partOfStored(this.#prefix + id, stored, spares) : stored;
   }
 
   #show(id: string): void {
@@ -461,11 +462,9 @@ export class CollectionModel<Ticket> {
   }
 
   #editingOf(id: string): Editing<Ticket> {
-    const editing = this.#editing.get(id) ?? {
-      writer: new ItemWriter(id, this.#editor),
-      queue: [],
-      flights: [],
-    };
+    const known = this.#editing.get(id);
+    if (known) return known;
+    const editing = { writer: new ItemWriter(id, this.#editor), queue: [], flights: [] };
     this.#editing.set(id, editing);
     return editing;
   }
@@ -476,6 +475,9 @@ export class CollectionModel<Ticket> {
     return flight;
   }
 }
+
+const refusedAmong = <Ticket>(tickets: readonly Ticket[], errors: ReadonlyMap<number, unknown>) =>
+  tickets.flatMap((ticket, at) => (errors.has(at) ? [{ ticket, error: errors.get(at) }] : []));
 
 const isBlindDelete = ({ value, context }: ItemPut): boolean => value === undefined && context === undefined;
 

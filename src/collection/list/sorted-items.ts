@@ -16,7 +16,7 @@ export function lazyMap<T>(build: () => ReadonlyMap<string, T>): LazyMap<T> {
 }
 
 type Entry<T> = readonly [id: string, item: T];
-type Chunk<T> = readonly Entry<T>[];
+type Chunk<T> = Entry<T>[];
 
 const chunkMax = 128;
 
@@ -24,8 +24,8 @@ export class SortedItems<T> {
   /** None is empty. */
   readonly #chunks: Chunk<T>[] = [];
   #version: LazyMap<T> | undefined;
-  /** A chunk that no version has. A list that loads appends to it. */
-  #growing: Entry<T>[] | undefined;
+  /** The chunks that no version has. Only these may change. */
+  readonly #unshared = new Set<Chunk<T>>();
 
   get(id: string): T | undefined {
     const { chunk, at, isFound } = this.#find(id);
@@ -33,23 +33,26 @@ export class SortedItems<T> {
   }
 
   set(id: string, item: T): void {
-    const { index, chunk, at, isFound } = this.#find(id);
-    if (chunk === this.#growing && at === chunk.length && at < chunkMax) {
-      this.#growing.push([id, item]);
-      return;
-    }
-    this.#growing = isFound ? chunk.with(at, [id, item]) : chunk.toSpliced(at, 0, [id, item]);
-    this.#replace(index, this.#growing);
+    const { index, at, isFound } = this.#find(id);
+    const chunk = this.#changeable(index);
+    if (at === chunk.length) chunk.push([id, item]);
+    else chunk.splice(at, isFound ? 1 : 0, [id, item]);
+    if (chunk.length > chunkMax) this.#chunks.splice(index + 1, 0, chunk.splice(chunkMax / 2));
   }
 
   delete(id: string): void {
-    const { index, chunk, at, isFound } = this.#find(id);
-    if (isFound) this.#replace(index, chunk.toSpliced(at, 1));
+    const { index, at, isFound } = this.#find(id);
+    if (!isFound) return;
+    const chunk = this.#changeable(index);
+    chunk.splice(at, 1);
+    if (chunk.length > 0) return;
+    this.#chunks.splice(index, 1);
+    this.#unshared.delete(chunk);
   }
 
   /** The items as they are now. It is the same function until an item changes. */
   version(): LazyMap<T> {
-    this.#growing = undefined;
+    this.#unshared.clear();
     this.#version ??= versionOf([...this.#chunks]);
     return this.#version;
   }
@@ -63,11 +66,15 @@ export class SortedItems<T> {
     return { index, chunk, at, isFound: chunk[at]?.[0] === id };
   }
 
-  #replace(index: number, chunk: Chunk<T>): void {
+  /** Ends the present version, and copies the chunk if a version may have it. */
+  #changeable(index: number): Chunk<T> {
     this.#version = undefined;
-    if (chunk.length === 0) this.#chunks.splice(index, 1);
-    else if (chunk.length <= chunkMax) this.#chunks[index] = chunk;
-    else this.#chunks.splice(index, 1, chunk.slice(0, chunkMax / 2), chunk.slice(chunkMax / 2));
+    const chunk = this.#chunks[index] ?? [];
+    if (this.#unshared.has(chunk)) return chunk;
+    const copy = chunk.slice();
+    this.#chunks[index] = copy;
+    this.#unshared.add(copy);
+    return copy;
   }
 }
 

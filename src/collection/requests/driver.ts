@@ -196,18 +196,22 @@ export class CollectionDriver implements Editor {
     const { puts, refused } = this.model.putsOf(this.#idOf(key), calls, time);
     if (refused.length > 0) this.publish();
     for (const { ticket, error } of refused) this.#events.failed(ticket, error);
-    return puts.flatMap((put) => this.#requestOf(put));
+    return this.#requestsOf(puts);
   }
 
-  /** None for the delete of an item that the tab lacks, which begins with a read, like that of a plain key ([DEL-4]). */
-  #requestOf(put: ItemPut): EditPut[] {
+  #requestsOf(puts: readonly ItemPut[]): EditPut[] {
+    return puts.map((put) => this.#requestOf(put)).filter((put) => put !== undefined);
+  }
+
+  /** Undefined for the delete of an item that the tab lacks, which begins with a read, like that of a plain key ([DEL-4]). */
+  #requestOf(put: ItemPut): EditPut | undefined {
     const { key, value, context } = put;
     const number = this.model.ticketsOf(put).at(-1)?.number ?? 0;
     const stored = (receipt: Receipt): void => this.#stored(put, receipt);
     const failed = (error: unknown): void => void this.#failed(put, error);
-    if (value !== undefined || context !== undefined) return [{ key, value, context, number, stored, failed }];
+    if (value !== undefined || context !== undefined) return { key, value, context, number, stored, failed };
     this.#deleteUnknown(put, number).then(stored, failed);
-    return [];
+    return undefined;
   }
 
   async #deleteUnknown({ key, precedesWrite }: ItemPut, number: number): Promise<Receipt> {
@@ -231,7 +235,7 @@ export class CollectionDriver implements Editor {
 
   /** The queued edits were checked on top of the failed ones. If the item is invalid without those, they fail too ([COLL-4]). */
   async #failed(put: ItemPut, error: unknown): Promise<void> {
-    if (this.model.repeats(put, error)) return this.#writes.repeat(this.#requestOf(put));
+    if (this.model.repeats(put, error)) return this.#writes.repeat(this.#requestsOf([put]));
     const { failed, queued } = this.model.failed(put);
     for (const call of queued) this.#writes.show(call);
     let isInvalid = this.#events.isInvalid(put.id);

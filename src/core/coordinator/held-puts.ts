@@ -63,8 +63,11 @@ interface OpenKey {
   readonly underWay: Map<number, Group>;
 }
 
-const hasRoom = ({ underWay }: OpenKey): boolean =>
-  underWay.size < WINDOW.puts && sizeOf([...underWay.values()].flatMap(({ write }) => write.live)) < WINDOW.bytes;
+function hasRoom({ underWay }: OpenKey): boolean {
+  let bytes = 0;
+  for (const { write } of underWay.values()) bytes += sizeOf(write.live);
+  return underWay.size < WINDOW.puts && bytes < WINDOW.bytes;
+}
 
 export class HeldPuts {
   readonly #parts: Parts;

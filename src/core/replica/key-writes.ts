@@ -107,10 +107,10 @@ export class KeyWrites {
     const live = after?.live ?? [];
     const changed = changedDots(states.at(-1)?.entry?.live ?? [], live);
     // Only the versions that a write under way has changed can differ from the disk. A key may have a thousand others.
-    const unsure = [...states.slice(1).flatMap((state) => state.changed), ...changed];
+    const unsure = states.length > 1 ? [...states.slice(1).flatMap((state) => state.changed), ...changed] : changed;
     const values: [Dot, Uint8Array][] = [];
     const drop: Dot[] = [];
-    for (const dot of new Map(unsure.map((one) => [dotName(one), one])).values()) {
+    for (const dot of distinct(unsure)) {
       const version = versionAt(live, dot);
       if (version === undefined) drop.push(dot);
       else if (version.size > 0) values.push([dot, this.#valueToWrite(key, version, incoming)]);
@@ -204,6 +204,9 @@ const isGivenUp = (entry: Entry | undefined): boolean => entry === undefined || 
 /** Whether both are the same write. A faulty member can give one dot to two writes ([VER-8]). */
 const isCopy = (a: VersionMetadata | undefined, b: VersionMetadata): boolean =>
   a !== undefined && a.size === b.size && a.time === b.time;
+
+const distinct = (dots: readonly Dot[]): Iterable<Dot> =>
+  dots.length < 2 ? dots : new Map(dots.map((dot) => [dotName(dot), dot])).values();
 
 /** The dots of the versions that only one of the lists has. */
 function changedDots(before: readonly VersionMetadata[], after: readonly VersionMetadata[]): Dot[] {

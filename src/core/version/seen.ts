@@ -57,8 +57,11 @@ export const includes = (a: Seen, b: Seen): boolean =>
     return own === theirs || joinSpans(own, theirs) === own;
   });
 
+const areSameSpans = (a: readonly number[], b: readonly number[]): boolean =>
+  a.length === b.length && a.every((end, at) => end === b[at]);
+
 function joinSpans(a: readonly number[], b: readonly number[]): readonly number[] {
-  if (a === b) return a;
+  if (areSameSpans(a, b)) return a;
   const joined: number[] = [];
   for (let [i, j] = [0, 0]; i < a.length || j < b.length; ) {
     const isFromA = j >= b.length || (i < a.length && (a[i] ?? 0) <= (b[j] ?? 0));
@@ -69,7 +72,7 @@ function joinSpans(a: readonly number[], b: readonly number[]): readonly number[
     if (end === undefined || first > end + 1) joined.push(first, last);
     else if (last > end) joined[joined.length - 1] = last;
   }
-  return joined.length === a.length && joined.every((end, at) => end === a[at]) ? a : joined;
+  return areSameSpans(joined, a) ? a : joined;
 }
 
 function joinSightings(a: Sighting, b: Sighting): Sighting {

@@ -176,10 +176,12 @@ export function writeOf<T extends Dotted>(
 
 /** The dots of those versions of `a` that `b` has as well. */
 export const dotsInBoth = (a: readonly VersionMetadata[], b: readonly VersionMetadata[]): Dot[] =>
-  a.flatMap((version) => {
-    const other = versionAt(b, version.dot);
-    return other && other.size === version.size && other.time === version.time ? [version.dot] : [];
-  });
+  a
+    .filter((version) => {
+      const other = versionAt(b, version.dot);
+      return other && other.size === version.size && other.time === version.time;
+    })
+    .map(({ dot }) => dot);
 
 /** Bytes of all values together. */
 export const sizeOf = (versions: readonly VersionMetadata[]): number =>

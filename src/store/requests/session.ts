@@ -46,13 +46,13 @@ export class Session {
       const state = preview.state(key);
       if (state) this.saw(key, state);
     }
-    return contextOf(this.#recent(this.#seen.get(key) ?? nothing));
+    return contextOf(this.#recent(this.#seen.get(key) ?? nothing, this.#now()));
   }
 
   saw(key: string, { seen, live }: KeyContext): void {
     const time = this.#now();
     const news = { seen, live: live.map(({ dot }) => ({ dot, time, at: dateOf(seen, dot[0]) ?? 0 })) };
-    const state = this.#recent(merge<SeenVersion>(this.#seen.get(key) ?? nothing, news));
+    const state = this.#recent(merge<SeenVersion>(this.#seen.get(key) ?? nothing, news), time);
     this.#seen.delete(key);
     this.#seen.set(key, withLastWriters(state, limits.writersMax));
     // Many keys go at once: an iterator has to pass all deleted keys before it finds the oldest one.
@@ -79,8 +79,8 @@ export class Session {
   }
 
   /** Keeps only the newest versions. A session that only writes never hears which ones were replaced, and would grow without bound. */
-  #recent(state: KeyState<SeenVersion>): KeyState<SeenVersion> {
-    const oldest = this.#now() - this.#memory();
+  #recent(state: KeyState<SeenVersion>, now: number): KeyState<SeenVersion> {
+    const oldest = now - this.#memory();
     const late = state.live.filter(({ time }) => time > oldest);
     if (late.length === state.live.length && late.length <= limits.siblingsMax) return state;
     const newest = new Set(late.sort((a, b) => b.time - a.time).slice(0, limits.siblingsMax));

@@ -16,6 +16,8 @@
  * The invariants: no edit that shows waits for the network ([COLL-34]). No delete leaves before an earlier edit that shows ([COLL-33]).
  */
 
+import { appended } from '../../core/basics/appended.ts';
+
 /** Times are in ms. */
 export const orderLimits = {
   /** [COLL-3] The time between two puts of one item. Edits that are made meanwhile share the next put. */
@@ -259,7 +261,8 @@ export class WriteOrder<W extends Writer> {
     if (!this.#unsent.has(call)) call.place = this.nextNumber();
     this.#unsent.add(call);
     call.stage = 'shown';
-    line.shown.push(call);
+    call.start = undefined;
+    line.shown = appended(line.shown, call);
     if (stage === 'called') this.#endTurn(call);
   }
 

@@ -219,7 +219,8 @@ export class Writes {
   }
 
   #request(due: readonly DuePut<Editor>[], isBulk: boolean): void {
-    const puts = due.flatMap(({ writer, key, calls, time }) => writer.putsOf(key, calls, time));
+    const puts: EditPut[] = [];
+    for (const { writer, key, calls, time } of due) puts.push(...writer.putsOf(key, calls, time));
     if (puts.length > 0) this.#parts.send(puts, isBulk);
   }
 }
