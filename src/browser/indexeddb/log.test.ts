@@ -429,14 +429,15 @@ test('[STO-41] a disk that takes no longer log still takes deletes', async () =>
 });
 
 test('[ID-11] another tab reads all keys although the owner replaces their pages meanwhile', async () => {
-  const keys = keysOf('a/', 1000);
+  // Far more pages than a scan reads ahead.
+  const keys = keysOf('a/', 4000);
   await write([writeOf('own/list', 1), ...keys.map((key) => writeOf(key, 400))]);
   await rest();
   await peek(name, async ({ stored }) => {
     const found: string[] = [];
     for await (const part of stored.rest ?? []) {
       found.push(...part.map(([key]) => key));
-      await write(keys.map((key) => writeOf(key, 100 + Math.floor(found.length / 4))));
+      await write(keys.map((key) => writeOf(key, 100 + Math.floor(found.length / 16))));
       await rest();
     }
     expect(found).toEqual([...keys, 'own/list']);
