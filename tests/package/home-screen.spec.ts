@@ -2,11 +2,12 @@
 import { appendFile, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page, test, type WebSocketRoute } from '@playwright/test';
 import sirv from 'sirv';
 import { problemsOf } from '../../e2e/support/accessibility.ts';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { closeCodes } from '../../src/wire/signaling/protocol.ts';
 import { lastRelease } from '../releases/deployment.ts';
 import { recorded } from '../releases/other-builds.ts';
 import { Tabring } from '../servers/keeper.fixture.ts';
@@ -72,6 +73,31 @@ test('[APP-1] a page opens without an answer of its server, and takes a new vers
     await expect(itemsOf(page)).toHaveText(['tea', 'milk']);
   }
   await expect(badgeOf(page)).not.toContainText('new version');
+});
+
+test('[APP-1] [SIG-47] a page that a newer server refuses gets the new version with one reload', {
+  tag: '@ci',
+}, async ({ page }) => {
+  const folder = await copyTemplate('list');
+  await using server = await serveFolder(await build(folder));
+  const sockets: WebSocketRoute[] = [];
+  await page.routeWebSocket(/./, (socket) => {
+    sockets.push(socket);
+    socket.connectToServer();
+  });
+  await page.goto(server.url);
+  await add(page, 'tea');
+  await whenCached(page);
+
+  await appendFile(join(folder, 'src/main.js'), "document.title = 'Second';");
+  await build(folder);
+  await page.routeWebSocket(/./, (socket) => socket.onMessage(() => socket.close({ code: closeCodes.newerServer })));
+  for (const socket of sockets) await socket.close();
+  await expect(badgeOf(page)).toContainText('This page is out of date.');
+  await expect(badgeOf(page)).toContainText('A new version is ready.');
+  await page.getByRole('button', { name: 'Reload' }).first().click();
+  await expect(page).toHaveTitle('Second');
+  await expect(itemsOf(page)).toHaveText(['tea']);
 });
 
 test('a board of 1.8.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {

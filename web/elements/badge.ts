@@ -28,6 +28,7 @@ export class Badge extends RoomElement implements BadgeElement {
   readonly #newVersion = new PageUpdate(this);
   readonly #drafts = new Drafts();
   #isReloading = false;
+  #isServerNewer = false;
   #report: StoreReport | undefined;
   #underWay: readonly ShownTransfer[] = [];
   #error: unknown;
@@ -102,7 +103,15 @@ export class Badge extends RoomElement implements BadgeElement {
     if (changed.has('transfers')) this.listenAgain();
     this.#ownsOutput ||= Boolean(this.#report ?? this.#failure);
     if (this.#report?.state.movedTo) void this.#lookForOtherRooms();
+    this.#fetchPageOfNewerServer();
     this.#reloadIfCopied();
+  }
+
+  /** Until the service worker has the new build, a reload shows this page again. */
+  #fetchPageOfNewerServer(): void {
+    const isNewer = this.#report?.state.server === 'newer';
+    if (isNewer && !this.#isServerNewer) this.#newVersion.askServer();
+    this.#isServerNewer = isNewer;
   }
 
   /** A running node cannot change its id, so a copied profile needs a reload. That waits while it would lose the user's work ([ID-21]). */
