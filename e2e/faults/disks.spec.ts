@@ -53,6 +53,20 @@ test('[STO-2] [VER-3] the whole storage of a tab is wiped: it gets its replicas 
     await expectRead([...before, ...after]);
   }));
 
+test('[STO-14] a profile on a disk has its long values after a restart', async ({ cluster, startDevice }) => {
+  // Chromium keeps such a value in a file of its own, but not in the profile in memory that other tests have.
+  const photo = randomBytes(200_000).toString('base64');
+  const first = await startDevice();
+  const writer = await cluster.openIn(first.context);
+  await writer.put('photo', photo);
+  await cluster.closeTab(writer);
+  await first.context.close();
+
+  const reader = await cluster.openIn((await startDevice(first.profile)).context);
+  expect((await reader.get('photo')).values.map((value) => value === photo)).toEqual([true]);
+  expect((await reader.view()).alarms.map(({ code }) => code)).not.toContain('records-lost');
+});
+
 test('[STO-2] a quota is used up: the tab takes no more, the others do, and it goes on when there is space', ({
   cluster,
   server,

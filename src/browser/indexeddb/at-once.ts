@@ -8,7 +8,10 @@ interface Transaction {
   commit(): void;
 }
 
-/** `ask` makes all requests of the transaction. Resolves with their results when the transaction is complete. */
+/**
+ * `ask` makes all requests of the transaction. Resolves with their results when the transaction is complete. Records that may
+ * exceed 64 KiB need `readAtOnce`, since Chromium gives them later.
+ */
 export async function atOnce<T extends Transaction, R extends readonly unknown[] | []>(
   transaction: T,
   ask: (transaction: T) => R,

@@ -28,7 +28,16 @@ export async function readAtOnce(
   const requests = ask(transaction);
   transaction.commit();
   await endOf(transaction);
+  // Chromium keeps a large record in a file, and may still be reading it. The later requests then wait too.
+  await Promise.all(requests.filter(({ readyState }) => readyState === 'pending').map(answerTo));
   return requests.map(resultOf);
+}
+
+function answerTo(request: IDBRequest): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    request.addEventListener('success', resolve);
+    request.addEventListener('error', () => reject(request.error));
+  });
 }
 
 /** For a record that it cannot deserialize, Firefox throws, and Chromium gives null. */

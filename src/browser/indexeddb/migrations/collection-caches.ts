@@ -4,14 +4,14 @@
  *
  *   buckets   [prefix, number] → { rows, checksum }, where `rows` is the JSON of a list of [id, texts, dots, context]
  */
-import { deleteDB, openDB } from 'idb';
+import { deleteDB, openDB, unwrap } from 'idb';
 import { withTimeout } from '../../../async/timeout.ts';
 import { checksumOf, utf8Of } from '../../../core/basics/utf8.ts';
 import { dotName } from '../../../core/ids.ts';
 import type { PagedState } from '../../../core/message.ts';
 import type { Copies } from '../../../runtime/host.ts';
 import { decodeToken } from '../../../wire/token.ts';
-import { atOnce } from '../at-once.ts';
+import { readAtOnce } from '../reading.ts';
 
 /** In ms. A frozen tab that has the database open delays its deletion, which the browser then completes by itself. */
 const deletionMs = 1000;
@@ -63,10 +63,11 @@ async function read(name: string): Promise<(readonly [prefix: string, record: un
     },
   });
   try {
-    const [keys, records] = await atOnce(database.transaction('buckets'), ({ store }) => [
-      store.getAllKeys(),
-      store.getAll(),
-    ]);
+    const [keys, records] = (await readAtOnce(unwrap(database), ['buckets'], (transaction) => [
+      transaction.objectStore('buckets').getAllKeys(),
+      transaction.objectStore('buckets').getAll(),
+    ])) as [IDBValidKey[], unknown];
+    if (!Array.isArray(records)) throw new Error('the browser cannot read the copies');
     return keys.map((key, at) => [String(Object(key)[0]), records[at]]);
   } finally {
     database.close();
