@@ -318,6 +318,18 @@ test.each([
   expect(await changeAfterLogout(event)).toEqual({ isOpened: false, ...both });
 });
 
+test.each([
+  ['a login page has set it before the import', '', both],
+  ['the reload has brought it', links.sealed, nobody],
+])('[INV-7] who is told of the invitation of a logout if %s', async (_, reported, expected) => {
+  const { room, secret = '' } = visit(links.sealed);
+  markLoggedOut({ room, secret });
+  const { enter, told } = await load(links.sealed, { type: 'reload', reported });
+  address.hash = links.sealed;
+  expect(enter('board').secret).not.toBe(secret);
+  expect(told()).toEqual(expected);
+});
+
 test('[INV-6] a damaged invitation that a router has removed is refused until the page removes it', async () => {
   const { enter } = await load('#/r/~board?s=abc');
   for (const call of [1, 2]) expect(() => enter('board'), `call ${call}`).toThrow('cut short');

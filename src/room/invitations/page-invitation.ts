@@ -95,7 +95,7 @@ export function pageInvitation(
   };
   enter(found);
   if (routed && removed === undefined) reportSkipped(routed);
-  if (isBarred && hash !== loaded?.hash) reportBarred();
+  if (isBarred && hash !== loaded?.reportedHash) reportBarred();
   let current: RoomOfLink = found;
   const onSecret = (successor: string): void => {
     const ofTab = keyring.ofTab() ?? current;
@@ -175,7 +175,7 @@ function reportSkipped({ hash, reportedHash, isRead }: LoadedAddress): void {
 function reportBarred(): void {
   setInvitationSkipped(true);
   console.warn(
-    'tabring: pageInvitation has not opened the invitation in the address, since this browser has logged out of its room. To return to that room, pass the invitation to location.assign, and not to a router or to history.pushState.',
+    'tabring: pageInvitation has not opened the invitation in the address, since this browser has logged out of its room. To return to that room, import Tabring first, and pass the invitation to location.assign, not to a router or to history.pushState.',
   );
 }
 
