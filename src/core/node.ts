@@ -474,6 +474,10 @@ export class RingNode {
     return this.#parts.handOff.isCopiedElsewhere;
   }
 
+  get isAllKept(): boolean {
+    return !this.isReading && this.#parts.unsynced.isAllKept(this.#parts.writer.actor);
+  }
+
   outcomeOfStored(key: string, isDiskRefusing: boolean): PutOutcome {
     const isSynced = !this.isReading && !this.#parts.unsynced.keys.has(key);
     return outcomeOfStored(this.#parts, key, { isSynced, isDiskRefusing });

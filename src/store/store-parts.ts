@@ -122,6 +122,7 @@ export class StoreParts {
       {
         entries: () => this.node.entries,
         isCopiedElsewhere: () => this.node.isCopiedElsewhere,
+        isAllKept: () => this.node.isAllKept,
         stay: () => this.shutdown.stay(),
       },
       {

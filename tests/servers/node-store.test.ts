@@ -136,7 +136,7 @@ test('[HOST-32] a store that is alone ends silently by force, and with a warning
   await forced.close();
   expect([forced.closed.aborted, warned]).toEqual([true, []]);
   end.abort();
-  await expect.poll(() => warned).toEqual([[expect.stringContaining('no other node has taken over the key')]]);
+  await expect.poll(() => warned).toEqual([[expect.stringContaining('cannot confirm that other nodes have its key')]]);
   expect(aborted.closed.aborted).toBe(true);
 });
 

@@ -257,6 +257,49 @@ test('[HOST-32] a script that must not be alone opens a new kept room, and its e
   await expect(script.close()).rejects.toThrow(/are lost.*deleted on the server/);
 }, 120_000);
 
+test("[HOST-32] a room's first script closes without the server if the keeper has confirmed all its data", async ({
+  skip,
+}) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  await fetch(`${server.url}/gus`, { method: 'PUT', body: '{}' });
+  const signaling = `${server.url}/sync/?user=gus`;
+  const open = (room: string) => openStore({ room, signaling, codec: json(), keep: true, signalingTimeoutMs: 60_000 });
+  const [kept, late, host] = [await open('attic'), await open('cellar'), await open('hall')];
+  for (const store of [kept, late, host]) {
+    await store.put('tea', 'green');
+    await store.keep();
+    await openSync(store).whenSynced();
+  }
+  const guest = await open('hall');
+  await guest.put('milk', 'oat');
+  await guest.close();
+  await expect.poll(() => host.view().keys, { timeout: 60_000 }).toBe(2);
+  await server.stop('SIGTERM');
+  await late.put('milk', 'oat');
+
+  // A node tracks only its own writes, so the host cannot tell whether the keeper has the guest's.
+  const refused = { status: 'rejected', reason: { message: expect.stringContaining('cannot confirm') } };
+  const results = await Promise.allSettled([kept.close(), late.close(), host.close()]);
+  await Promise.all([late, host].map((store) => store.close({ force: true })));
+  expect(results).toMatchObject([{ status: 'fulfilled' }, refused, refused]);
+}, 180_000);
+
+test("[HOST-32] a room's first script does not rely on the confirmations of a keeper that has deleted the room", async ({
+  skip,
+}) => {
+  if (node === undefined) return skip(withoutNewerNode);
+  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  await fetch(`${server.url}/hal`, { method: 'PUT', body: '{}' });
+  const signaling = `${server.url}/sync/?user=hal`;
+  const script = await openStore({ room: 'loft', signaling, codec: json(), keep: true, signalingTimeoutMs: 60_000 });
+  await script.put('tea', 'green');
+  await openSync(script).whenSynced();
+  await fetch(`${server.url}/hal`, { method: 'DELETE' });
+  await expect.poll(() => openSync(script).snapshot().refusal, { timeout: 60_000 }).toBe('deleted');
+  await expect(script[Symbol.asyncDispose]()).rejects.toThrow(/are lost.*deleted on the server/);
+}, 120_000);
+
 test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the report of 1.3.0', async ({ skip }) => {
   if (node === undefined) return skip(withoutNewerNode);
   const report = { pid: 1, at: Date.now(), hasEnded: true, jumpedAt: 7, rooms: {} };

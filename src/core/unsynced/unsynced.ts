@@ -12,7 +12,7 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
-import type { NodeId } from '../ids.ts';
+import type { Actor, NodeId } from '../ids.ts';
 import type { SeenKey } from '../message.ts';
 import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../notes/sync-note.ts';
 import type { Serials } from '../replica/entrance.ts';
@@ -94,6 +94,15 @@ export class Unsynced implements Serials {
   /** Whether the note on disk has all confirmations so far. */
   get isNoted(): boolean {
     return !this.#isNoteDue && this.#noteWrite === undefined;
+  }
+
+  /** Whether the keeper has confirmed all that is here. Only this device's writes are tracked, so each must be of this node's `writer` ([HOST-32]). */
+  isAllKept(writer: Actor): boolean {
+    const { devices, replica } = this.#parts;
+    if (!this.isOn || devices.keeper === undefined || this.#keys.size > 0) return false;
+    const isOwn = ({ seen, live }: KeyState): boolean =>
+      seen.every(([actor]) => actor === writer) && live.every(({ dot: [actor] }) => actor === writer);
+    return [...replica.keys()].every(([, { entry }]) => isOwn(entry));
   }
 
   // The disk

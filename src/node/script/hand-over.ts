@@ -10,7 +10,7 @@ import { alarmText, isAlone, refusalIn } from './refusal.ts';
 /** In ms. A hand-over is given up when it has not advanced for this long. A request to another node takes less. */
 const stalledMs = 5000;
 
-/** The data that no other node has taken. */
+/** The data that may be on no other node. */
 export interface Rest {
   readonly keys: number;
   readonly cause: string | undefined;
@@ -42,7 +42,8 @@ export async function handOver(store: Store<unknown>, wish: KeepWish): Promise<R
   const earlierCause = refusalIn(store.view()) ?? (refusal || causeOfLoss(store));
   if (await leaveWhileAdvancing(store)) return undefined;
   // The leave also waits for absent owners, but no data is lost without them.
-  if (attachmentsOf(store).leaving().isCopiedElsewhere()) return undefined;
+  const leaving = attachmentsOf(store).leaving();
+  if (leaving.isCopiedElsewhere() || leaving.isAllKept()) return undefined;
   const keys = keysIn(store);
   return keys === 0 ? undefined : { keys, cause: earlierCause ?? causeOfLoss(store) };
 }

@@ -123,6 +123,7 @@ function guardClosing<T>(store: Store<T>, wish: KeepWish, isJob: boolean): Scrip
 
 function warnOfOpenStores(): void {
   for (const store of open) {
+    if (attachmentsOf(store).leaving().isAllKept()) continue;
     const view = store.view();
     const hasCopies = view.members.some((member) => member.id !== view.self.id && isUp(member));
     if (view.hints.held > 0 || (view.keys > 0 && !hasCopies))
@@ -131,13 +132,13 @@ function warnOfOpenStores(): void {
 }
 
 const untaken = ({ keys }: Rest): string =>
-  `no other node has taken over the ${keys === 1 ? 'key' : `${keys} keys`} in its memory`;
+  `it cannot confirm that other nodes have its ${keys === 1 ? 'key' : `${keys} keys`}`;
 
 const adviceFor = ({ cause }: Rest): string =>
   cause ? `Cause: ${cause}` : 'Pass "keep: true" or "folder" to openStore, or keep a tab or a kept node in the room';
 
 const refusalOf = (rest: Rest): string =>
-  `this store is still open, since ${untaken(rest)}. ${adviceFor(rest)}. To close it and lose that data, call close({ force: true })`;
+  `this store is still open, since ${untaken(rest)}. ${adviceFor(rest)}. To close it and risk that data, call close({ force: true })`;
 
 const lossOf = (event: string, rest: Rest): string =>
   `${event}, and ${untaken(rest)}: writes that only this node had are lost. ${adviceFor(rest)}`;

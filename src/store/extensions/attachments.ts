@@ -19,6 +19,8 @@ export interface Leaving {
   entries(): number;
   /** Whether a node that stays has all of this node's data by now. */
   isCopiedElsewhere(): boolean;
+  /** Whether the keeper has confirmed all of this node's data, even if it is away now. */
+  isAllKept(): boolean;
   /** Takes the call back, so that the node accepts writes again. The call rejects. */
   stay(): Promise<void>;
 }
