@@ -212,8 +212,9 @@ export interface StoragePort {
    * higher than that of each opening before, unless the disk was full then. A new database gets a new store id: 12 characters of `a-z2-7`, at
    * random; with another one `openStore` rejects with StorageError.
    * An opening during which `close`, or `open` again, is called rejects, or what it opened is closed.
+   * An opening fails after a minute without a call of `onProgress`.
    */
-  open(onLost: () => void): Promise<Stored>;
+  open(onLost: () => void, onProgress?: () => void): Promise<Stored>;
   /**
    * Resolves when the batch is complete (and synced, if strict); rejects with StorageFailure. All
    * batches of one turn are committed as one transaction, strict if any of them is ([STO-8]).

@@ -57,14 +57,14 @@ export class BorrowingStorage implements Storage {
     return this.#lapses;
   }
 
-  async open(onLost: () => void): Promise<Stored> {
+  async open(onLost: () => void, onProgress?: () => void): Promise<Stored> {
     if (this.#loans.size > 0) {
       this.#lapses += 1;
       // Writes that still wait fail, and must not reach the next database.
       await Promise.all([this.#own.close(), this.#turn]);
       this.#loans.clear();
     }
-    return this.#own.open(onLost);
+    return this.#own.open(onLost, onProgress);
   }
 
   write(batch: WriteBatch): Promise<void> {

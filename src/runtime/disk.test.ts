@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { StorageFailure } from '../api/ports.ts';
+import { StorageFailure, type StoragePort } from '../api/ports.ts';
 import type { Entry, Found, Opened, StoredEntries, WriteBatch } from '../core/storage.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
 import { DriverAlarms } from './alarms.ts';
@@ -266,6 +266,29 @@ test('[API-4] an opening without an answer fails after 60 s, with a named cause'
   const opening = disk.open().then(String, String);
   await vi.advanceTimersByTimeAsync(60_000);
   expect(await opening).toMatch(/does not open \(no answer for 60 s\): close other tabs/);
+});
+
+test.each([
+  ['succeeds', 3, /^opened$/],
+  ['fails if the disk then stops', Number.POSITIVE_INFINITY, /no answer for 60 s/],
+])('[API-4] an opening that makes progress for minutes %s', async (_, steps, result) => {
+  const memory = new MemoryStorage();
+  const open = memory.open.bind(memory);
+  const storage: StoragePort = memory;
+  storage.open = async (onLost, onProgress) => {
+    for (let step = 0; step < steps; step++) {
+      await new Promise((resolve) => setTimeout(resolve, step < 3 ? 50_000 : 1_000_000));
+      onProgress?.();
+    }
+    return open(onLost);
+  };
+  const nobody = (): void => undefined;
+  const deadlines = new Deadlines(timerClock());
+  const handlers = { opened: nobody, entries: nobody, ended: nobody, read: nobody, cleared: nobody };
+  const disk = new DriverDisk(storage, deadlines, new DriverAlarms(deadlines, nobody), handlers);
+  const opening = disk.open().then(() => 'opened', String);
+  await vi.advanceTimersByTimeAsync(210_000);
+  expect(await opening).toMatch(result);
 });
 
 test('[STO-2] [STO-6] an opening after a loss does not wait for ever either', async () => {

@@ -110,7 +110,7 @@ export class DriverDisk {
     return stored;
   }
 
-  /** Rejects after `diskTimeoutMs`. If the database opens later all the same, it is closed, unless another opening has begun. */
+  /** Rejects after `diskTimeoutMs` without progress. If the database opens later all the same, it is closed, unless another opening has begun. */
   #openStorage(): Promise<Stored> {
     const generation = ++this.#generation;
     return new Promise((resolve, reject) => {
@@ -123,8 +123,13 @@ export class DriverDisk {
         );
         opening.then(() => this.#closeLate(generation)).catch(() => undefined);
       };
-      this.#deadlines.set('open', this.#deadlines.now() + diskTimeoutMs, tooLate);
-      const opening = asPromise(() => this.#storage.open(() => this.#lose(generation, 'the database was closed')));
+      const restartWait = (): void => {
+        if (generation === this.#generation)
+          this.#deadlines.set('open', this.#deadlines.now() + diskTimeoutMs, tooLate);
+      };
+      restartWait();
+      const onLost = (): void => this.#lose(generation, 'the database was closed');
+      const opening = asPromise(() => this.#storage.open(onLost, restartWait));
       opening
         .then(resolve, (error: unknown) => reject(StorageFailure.of(error)))
         .finally(() => {

@@ -41,6 +41,8 @@ export class Log {
   /** The records that compaction should replace, by their names. */
   readonly damaged = new Map<string, IDBValidKey>();
   onDamaged = (): void => undefined;
+  /** Called for each page of earlier records. An opening reads all of them, however many there are. */
+  onProgress: (() => void) | undefined;
   /** Resolves when `spans` has the result of the owner's last transaction that replaces pages. */
   replacing: Promise<unknown> | undefined;
   #lastNumber = 0;
@@ -58,7 +60,8 @@ export class Log {
     const { database, damage } = this;
     for (let tries = 1; tries <= triesMax; tries++) {
       // In this order, a row that the owner moves meanwhile is found in one of its places.
-      if (hasEarlier(database)) this.earlier = await noted.then(() => readEarlier(database, damage, only));
+      if (hasEarlier(database))
+        this.earlier = await noted.then(() => readEarlier(database, damage, only, this.onProgress));
       const [{ keys, records }] = await Promise.all([this.#readLog(), noted]);
       const all = await Promise.all(keys.map((key, at) => this.#rowsOf(key, records[at])));
       if (all.includes(undefined) || (await this.earlier?.isFinished())) continue;

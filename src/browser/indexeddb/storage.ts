@@ -77,7 +77,7 @@ export class IdbStorage implements StoragePort {
     this.#beforeReopen = beforeReopen;
   }
 
-  async open(onLost: () => void): Promise<Stored> {
+  async open(onLost: () => void, onProgress?: () => void): Promise<Stored> {
     const closed = this.close();
     const controller = new AbortController();
     this.#opening = controller;
@@ -101,6 +101,7 @@ export class IdbStorage implements StoragePort {
       database = await this.#connect(controller);
       controller.signal.throwIfAborted();
       const log = new Log(database, this.damage);
+      log.onProgress = onProgress;
       this.#log = log;
       this.#onLost = onLost;
       this.#entries = new Entries(log);

@@ -55,7 +55,12 @@ export interface Earlier {
 export const hasEarlier = (database: IDBDatabase): boolean => entriesStoreOf(database) !== undefined;
 
 /** Undefined if nothing is left to move. `only`: no other key is wanted, and no compaction follows. */
-export async function readEarlier(database: IDBDatabase, damage: Damage, only?: string): Promise<Earlier | undefined> {
+export async function readEarlier(
+  database: IDBDatabase,
+  damage: Damage,
+  only?: string,
+  onPage?: () => void,
+): Promise<Earlier | undefined> {
   const store = entriesStoreOf(database);
   if (store === undefined) return undefined;
   // A frozen tab may hold up the notes, and still lends its files ([ID-13]).
@@ -65,7 +70,7 @@ export async function readEarlier(database: IDBDatabase, damage: Damage, only?: 
   ]);
   if (first[0]?.[0] === allMoved || first.length + copies.length === 0) return undefined;
   const pages = only === undefined ? pagesFrom(first, database, store) : [readEach(database, store, [only, [only]])];
-  const { rows, damaged } = await rowsOf(pages);
+  const { rows, damaged } = await rowsOf(pages, onPage);
   const findings = await Promise.all(damaged.map((each) => findingOf(database, each, copies)));
   for (const finding of [...copies.map(findingOfCopy), ...findings]) damage.found(finding);
   return {
@@ -90,11 +95,13 @@ const isMoved = ([first]: readonly Stored[]): boolean => first === undefined || 
 /** The pages are in the order of IndexedDB, in which arrays follow all texts. */
 async function rowsOf(
   pages: AsyncIterable<Stored[]> | Promise<Stored[]>[],
+  onPage?: () => void,
 ): Promise<{ rows: Row[]; damaged: Stored[] }> {
   const met = new Set<string>();
   const rows: Row[] = [];
   const damaged: Stored[] = [];
-  for await (const page of pages)
+  for await (const page of pages) {
+    onPage?.();
     for (const [place, record] of page) {
       const key = keyAt(place);
       if (record === undefined || met.has(key)) continue;
@@ -103,6 +110,7 @@ async function rowsOf(
       if (row) rows.push(row);
       else damaged.push([place, record]);
     }
+  }
   return { rows, damaged };
 }
 
