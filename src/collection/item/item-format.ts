@@ -165,6 +165,12 @@ function siblingsIn(texts: readonly string[]): Sibling[] {
 /** Whether the text is a seed that was never edited. */
 export const isSeedText = (text: string): boolean => siblingsIn([text]).map(describedPartOf).some(isSeed);
 
+/** Whether the item's id was ever seeded. It takes less time than `readItem`. */
+export function wasSeeded(text: string): boolean {
+  const { seen } = Object(siblingIn(text)?.metadata);
+  return Array.isArray(seen) && seen.includes(stampText(seededStamp));
+}
+
 /** Whether a collection has written the text. */
 export const hasMetadata = (text: string): boolean => isRecord(siblingIn(text)?.metadata);
 

@@ -9,8 +9,8 @@ import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
 import { isWithinLimits } from '../editing/item-limits.ts';
 import type { CollectionModel } from '../editing/model.ts';
 import { InvalidItemError, MissingItemError } from '../errors.ts';
-import { type Item, isSet } from '../item/item.ts';
-import { readFields, readItem } from '../item/item-format.ts';
+import { type Item, isSeeded, isSet } from '../item/item.ts';
+import { readFields, readItem, wasSeeded } from '../item/item-format.ts';
 import { differingFields, type Fields, fieldOf, frozen, isSameJson, picked } from '../json.ts';
 import { fitEdit } from './fit-edit.ts';
 import { fitCreation } from './initial-item.ts';
@@ -230,7 +230,10 @@ export class ItemLens<T> {
     if (this.#migrate === undefined) return { fields };
     try {
       const itemOf = () => readItem(this.#model.rehearse(id, ...planned));
-      const upgrade = new Upgrade(stored, this.#migrate, (name) => merges(itemOf(), name));
+      const upgrade = new Upgrade(stored, this.#migrate, {
+        merges: (name) => merges(itemOf(), name),
+        seeded: () => (this.#model.siblingsOf(id).some(wasSeeded) ? seededFieldsOf(itemOf()) : []),
+      });
       return { fields: upgrade.fields, upgrade };
     } catch (error) {
       return {
@@ -243,6 +246,9 @@ export class ItemLens<T> {
 
 const merges = (item: Item | undefined, name: string): boolean =>
   item !== undefined && (item.counters.has(name) || isSet(item.fields.get(name) ?? []));
+
+const seededFieldsOf = (item: Item | undefined): string[] =>
+  [...(item?.fields ?? [])].flatMap(([name, writes]) => (writes.every(isSeeded) && !merges(item, name) ? name : []));
 
 function checkKept(id: string, written: Fields, read: Fields): void {
   const message = 'migrate changes this value; it must leave an item of this version as it is';

@@ -4,7 +4,8 @@ import { z } from 'zod';
 import { attachmentsOf } from '../../store/internals.ts';
 import { ring, until, within } from '../../store/store.fixture.ts';
 import { jsonBytes, tea, todosOf } from '../collection.fixture.ts';
-import { add, increment, meet, patch, set, unset } from '../editing/model.fixture.ts';
+import { editedFields } from '../editing/edit.ts';
+import { add, id, increment, meet, patch, seed, set, unset } from '../editing/model.fixture.ts';
 import { OutdatedError } from '../errors.ts';
 import { openCollection } from '../open-collection.ts';
 import { Page } from './lens.fixture.ts';
@@ -175,5 +176,39 @@ describe('after both versions have edited renamed fields', () => {
     await within(Promise.all([1, -1].map((by) => old.increment('tea', 'likes', by))));
     expect(await reopened()).toMatchObject({ likes: 111 });
     expect(newer.get('tea')).toMatchObject({ likes: 111 });
+  });
+});
+
+describe('[COLL-14] [COLL-17] a new page seeds an item that it has not loaded yet', () => {
+  const defaults = { title: 'untitled', done: false, likes: 0 };
+
+  test.each([
+    ['set', [set({ name: 'tea', done: false })]],
+    ['seeded and edited', [seed({ name: 'untitled', done: false }), patch({ name: 'tea' })]],
+  ])('an edit behind the seed keeps the renamed field of an item that was %s', (_, edits) => {
+    for (const last of [patch({ done: true }), patch({ title: 'untitled' }), increment('likes')]) {
+      const old = new Page(1, first).call(...edits);
+      const page = new Page(2, second, rename).call(seed(defaults), increment('likes'));
+      meet(old, page);
+      expect([page.shown, page.conflicts]).toEqual([{ ...tea, likes: 1 }, {}]);
+      const edited = editedFields(id, page.shown, last);
+      expect([page.call(last).shown, page.conflicts]).toEqual([edited, {}]);
+      meet(old, page);
+      meet(old.call(patch({ name: 'gin' })), page);
+      expect(page.shown?.title).toBe('gin');
+    }
+  });
+
+  test('the seed of an old page keeps its renamed field', () => {
+    const page = new Page(2, second, rename).call(seed(defaults));
+    meet(new Page(1, first).call(seed({ name: 'tea', done: false })), page);
+    expect([page.shown, page.conflicts]).toEqual([tea, {}]);
+    expect(page.call(set({ ...page.shown, done: true })).shown).toEqual({ ...tea, done: true });
+  });
+
+  test('an edit of the renamed field conflicts with the old value', () => {
+    const page = new Page(2, second, rename).call(seed(defaults), patch({ title: 'rum' }));
+    meet(new Page(1, first).call(set({ name: 'tea', done: false })), page);
+    expect([page.shown?.title, page.conflicts]).toEqual(['rum', { title: ['tea'] }]);
   });
 });

@@ -47,24 +47,32 @@ const namesOnlyIn = (one: Fields, other: Fields): string[] =>
 
 const fieldsAfter = ({ shared, added }: UpgradeRecord): string[] => [...shared, ...added];
 
+/** What only the item's metadata can tell. */
+export interface Metadata {
+  /** Whether the field is a counter or a set. */
+  merges(name: string): boolean;
+  /** The fields that have nothing but a seed's value. */
+  seeded(): readonly string[];
+}
+
 /** One stored item as this version of the application reads it. */
 export class Upgrade {
   readonly fields: Fields;
-  /** Whether both versions have edited one field since its upgrade. Only then does `fields` depend on `merges`. */
+  /** Whether both versions have written one field. Only then does `fields` depend on the metadata. */
   readonly isEditedByBoth: boolean = false;
   readonly #migrate: Migrate;
   readonly #stored: Fields;
   /** The stored fields without those that are retired, and the result of `migrate` for them. */
   #input: Fields;
-  readonly #output: Fields;
+  #output: Fields;
   /** The records, with the present values of the retired fields. */
   readonly #records: UpgradeRecord[] = [];
   /** The values of the fields that an earlier `migrate` has failed to make. */
   #missed: Fields = {};
   readonly #overruled = new Map<string, unknown>();
 
-  /** `merges`: whether a field is a counter or a set. Throws what `migrate` throws. */
-  constructor(stored: Fields, migrate: Migrate, merges: (name: string) => boolean) {
+  /** Throws what `migrate` throws. */
+  constructor(stored: Fields, migrate: Migrate, metadata: Metadata) {
     this.#migrate = migrate;
     this.#stored = stored;
     this.#input = withoutRecords(stored);
@@ -72,13 +80,19 @@ export class Upgrade {
     const records = areRecords(found) ? found : [];
     const changes = records.flatMap((record, at) => this.#retire(record, records.slice(at + 1)));
     this.#output = { ...this.#run(this.#input), ...this.#missed };
+    const hiding = this.#hidingSeeds(metadata);
+    if (hiding.length > 0) {
+      this.isEditedByBoth = true;
+      this.#input = omitted(this.#input, hiding);
+      this.#output = { ...this.#run(this.#input), ...this.#missed };
+    }
     this.fields = this.#output;
     for (const { name, from, to } of changes) {
       const own = fieldOf(this.fields, name);
       const isEdited = !isSameJson(own, from);
       this.isEditedByBoth ||= isEdited;
       const areOfElements = () => [own, to].every((value) => from !== undefined && elementChangeOf(from, value));
-      const merged = isEdited && (areOfElements() || merges(name)) ? withChange(own, from, to) : undefined;
+      const merged = isEdited && (areOfElements() || metadata.merges(name)) ? withChange(own, from, to) : undefined;
       if (isEdited && merged === undefined) this.#overruled.set(name, own);
       this.fields = patched(this.fields, { [name]: merged ?? to });
     }
@@ -196,11 +210,17 @@ export class Upgrade {
   }
 
   /** The fields that are stored under their old and their new name without a record, as when an older page has edited a new item. */
-  #rivals(): [old: string, name: string][] {
-    const kept = Object.keys(picked(this.#input, Object.keys(this.#output)));
+  #rivals(among: readonly string[] = Object.keys(this.#input)): [old: string, name: string][] {
+    const kept = among.filter((name) => Object.hasOwn(this.#input, name) && Object.hasOwn(this.#output, name));
     return namesOnlyIn(this.#input, this.#output).flatMap((old) =>
       kept.filter((name) => this.#renames(old, name)).map((name): [string, string] => [old, name]),
     );
+  }
+
+  /** The seeded fields that would hide what the room has under their old names ([COLL-14]). */
+  #hidingSeeds({ seeded }: Metadata): string[] {
+    if (namesOnlyIn(this.#input, this.#output).length === 0) return [];
+    return this.#rivals(seeded()).map(([, name]) => name);
   }
 
   #renames(old: string, name: string): boolean {
