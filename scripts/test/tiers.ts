@@ -39,6 +39,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
       'src/keeper/cloudflare/',
     ],
     ...tests('src/room/revocation', 'rotating-transport'),
+    ...tests('web/room-parts', 'second-clicks'),
     ...tests('tests/repository', 'browsers', 'walls', 'workflow'),
     // Unit tests that take some seconds each.
     ...[

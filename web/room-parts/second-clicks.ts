@@ -29,6 +29,7 @@ function follow(first: Event): void {
   let isSecond = false;
 
   const touch = ({ pointerType, timeStamp }: PointerEvent): void => {
+    isSecond = false; // no mousedown follows if the page cancels this event
     isQuickTap = pointerType === 'touch' && timeStamp - clickedAt < doubleTapMs;
   };
   const press = ({ detail, clientX, clientY }: MouseEvent): void => {

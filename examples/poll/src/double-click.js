@@ -10,6 +10,7 @@ const listen = (type, listener) => addEventListener(type, listener, { capture: t
 
 // Safari on iOS does not count taps.
 listen('pointerdown', ({ pointerType, timeStamp }) => {
+  isSecond = false; // no mousedown follows if the page cancels this event
   isQuickTap = pointerType === 'touch' && timeStamp - clickedAt < 300;
 });
 
