@@ -295,7 +295,7 @@ export class App extends LitElement {
       </nav>
       <div class="choices">
         <button class="plain" lang=${other} aria-label="${short}, ${languages[other]}" title=${languages[other]} @click=${() => chooseLanguage(other)}>${short}</button>
-        <button class="plain" aria-label=${theme} title=${theme} @click=${this.#turnTheme}>${icon(themeIcon[this.theme])}</button>
+        <button class="plain" data-repeats aria-label=${theme} title=${theme} @click=${this.#turnTheme}>${icon(themeIcon[this.theme])}</button>
       </div>
     </header>`;
   }

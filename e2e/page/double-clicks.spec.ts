@@ -48,6 +48,12 @@ test('[APP-30] a double click removes one line, and cuts or heals once; on + and
   await expect(page.getByTestId('cut-banner')).toBeHidden();
 });
 
+test('[APP-30] two quick clicks turn the theme twice', async ({ page, server }) => {
+  await page.goto(`${server.url}/#/states/three-tabs`);
+  await button(page, 'Theme: auto').dblclick();
+  await expect(button(page, 'Theme: dark')).toBeVisible();
+});
+
 test('[APP-30] a double tap removes one line, also if the browser does not count taps', async ({ cluster }) => {
   const [{ page }] = await cluster.open(1);
   for (const name of ['Add Eggs', 'Add Honey', 'Add Milk']) await button(page, name).click();

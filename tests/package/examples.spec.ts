@@ -466,6 +466,13 @@ for (const template of ['list', 'board'])
     await expect(field).toHaveValue('tea');
   });
 
+test('[APP-30] bot: each quick click on Roll counts', async ({ init, ring }) => {
+  using server = await start(await init('bot'));
+  const [{ page }] = await ring.open(1, { url: `${server.url}/` });
+  await page.getByRole('button', { name: 'Roll', exact: true }).dblclick();
+  await expect(page.locator('li:has-text("2d6")')).toHaveCount(2);
+});
+
 test('[INIT-6] the list edits the text of an item, while another device checks it', async ({ init, ring }) => {
   using server = await start(await init('list'));
   const { complaints, prepare } = listen();

@@ -281,6 +281,8 @@ test('a table of 20,000 items renders few rows, sorts, searches, and works by ke
   await launcher(page).press('Enter');
   const [count, rows, focused] = [page.getByTestId('row-count'), tableRows(page), page.locator('tr:focus-within')];
   await expect(count).toHaveText('20,000 items');
+  await button(page, 'title').dblclick();
+  await expect(page.locator('th[aria-sort=descending]')).toContainText('title');
   await button(page, 'title').press('Enter');
   await expect(rows.nth(2)).toHaveText(/Cup 2\s*$/);
   expect(await rows.count()).toBeLessThan(40);

@@ -159,7 +159,7 @@ export class DataTable extends LitElement {
     const detail: Order = { sortBy, isDescending: isSorted && !isDescending };
     const [direction, arrow] = isDescending ? ['descending', '↓'] : ['ascending', '↑'];
     return html`<th scope="col" aria-sort=${isSorted ? direction : nothing} .style=${`width: ${width}px`}>
-      <button @click=${() => this.dispatchEvent(new CustomEvent('sort', { detail }))}>
+      <button data-repeats @click=${() => this.dispatchEvent(new CustomEvent('sort', { detail }))}>
         <bdi>${name || '""'}</bdi><span aria-hidden="true">${isSorted ? arrow : ''}</span>
       </button>
     </th>`;
