@@ -330,6 +330,15 @@ test.each([
   expect(told()).toEqual(expected);
 });
 
+test('[INV-7] the user is told if a router removes the invitation of a logout before the import, and puts it back', async () => {
+  const { room, secret = '' } = visit(links.sealed);
+  markLoggedOut({ room, secret });
+  const { enter, told } = await load('', { reported: links.sealed });
+  address.hash = links.sealed;
+  expect(enter('board').secret).not.toBe(secret);
+  expect(told()).toEqual(both);
+});
+
 test('[INV-6] a damaged invitation that a router has removed is refused until the page removes it', async () => {
   const { enter } = await load('#/r/~board?s=abc');
   for (const call of [1, 2]) expect(() => enter('board'), `call ${call}`).toThrow('cut short');

@@ -95,7 +95,8 @@ export function pageInvitation(
   };
   enter(found);
   if (routed && removed === undefined) reportSkipped(routed);
-  if (isBarred && hash !== loaded?.reportedHash) reportBarred();
+  // Only a reload or the Back button leaves a barred invitation in the address from the page's start.
+  if (isBarred && (hash !== loaded?.reportedHash || hash !== loaded.hash)) reportBarred();
   let current: RoomOfLink = found;
   const onSecret = (successor: string): void => {
     const ofTab = keyring.ofTab() ?? current;
