@@ -212,3 +212,12 @@ describe('[COLL-14] [COLL-17] a new page seeds an item that it has not loaded ye
     expect([page.shown?.title, page.conflicts]).toEqual(['rum', { title: ['tea'] }]);
   });
 });
+
+test('[COLL-14] [COLL-17] a seeded field keeps its value if migrate moves it, and gives its name to another', () => {
+  const shift = (item: Record<string, unknown>) =>
+    'label' in item ? { handle: item.name, name: item.label, done: item.done } : item;
+  const page = new Page(2, undefined, shift);
+  meet(new Page(1).call(seed({ name: 'ada', label: 'Ada L.', done: false })), page);
+  expect(page.shown).toEqual({ handle: 'ada', name: 'Ada L.', done: false });
+  expect(page.call(patch({ name: 'Ada K.' })).shown).toEqual({ handle: 'ada', name: 'Ada K.', done: false });
+});

@@ -220,7 +220,10 @@ export class Upgrade {
   /** The seeded fields that would hide what the room has under their old names ([COLL-14]). */
   #hidingSeeds({ seeded }: Metadata): string[] {
     if (namesOnlyIn(this.#input, this.#output).length === 0) return [];
-    return this.#rivals(seeded()).map(([, name]) => name);
+    // A seeded field that `migrate` renames too is one of the old version.
+    const isRenamed = (name: string): boolean =>
+      Object.keys(this.#output).some((other) => other !== name && this.#renames(name, other));
+    return this.#rivals(seeded()).flatMap(([, name]) => (isRenamed(name) ? [] : name));
   }
 
   #renames(old: string, name: string): boolean {
