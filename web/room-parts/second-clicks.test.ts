@@ -26,3 +26,27 @@ test('[APP-30] after a double click on an element, a button of the application t
   click(bold, 1);
   expect(pressed).toEqual(['element', 'bold']);
 });
+
+test('[APP-30] each quick click on a checkbox or on its label counts', () => {
+  const label = document.body.appendChild(document.createElement('label'));
+  const box = label.appendChild(Object.assign(document.createElement('input'), { type: 'checkbox' }));
+  const text = label.appendChild(document.createElement('span'));
+  let changes = 0;
+  box.addEventListener('change', () => changes++);
+  ignoreSecondClicks(label);
+
+  for (const [at, target] of [box, box, text, text].entries()) click(target, at + 1);
+  expect(changes).toBe(4);
+});
+
+test('[APP-30] a second click does not press what the first one has uncovered', () => {
+  const backdrop = document.body.appendChild(document.createElement('div'));
+  const box = document.body.appendChild(Object.assign(document.createElement('input'), { type: 'checkbox' }));
+  let clicks = 0;
+  box.addEventListener('click', () => clicks++);
+  ignoreSecondClicks(backdrop);
+
+  click(backdrop, 1);
+  click(box, 2);
+  expect(clicks).toBe(0);
+});

@@ -1,6 +1,7 @@
 /**
  * The second click of a double click does nothing else ([APP-30]). Most buttons change their meaning, or put something else under the
  * pointer. A button with the attribute `data-repeats`, such as +, gets the second click, even if the first one has moved it.
+ * What is no button, such as a checkbox, gets the second click if it is still under the pointer.
  *
  * The templates have the same rule in src/double-click.js.
  */
@@ -18,12 +19,19 @@ export function ignoreSecondClicks(surface: EventTarget): void {
   surface.addEventListener('click', follow, { capture: true });
 }
 
+/** A click on a label is one on its control. */
+function controlOf(event: Event): EventTarget | undefined {
+  const path = event.composedPath();
+  return path.find((part) => part instanceof HTMLLabelElement)?.control ?? path[0];
+}
+
 function follow(first: Event): void {
   // A click by the keyboard or by a script has the count 0.
   if (!(first instanceof MouseEvent) || first.detail === 0) return;
   const button = first
     .composedPath()
     .find((part): part is HTMLElement => part instanceof HTMLElement && part.matches('button, a, summary'));
+  const control = controlOf(first);
   let clickedAt = first.timeStamp;
   let isQuickTap = false;
   let isSecond = false;
@@ -37,8 +45,9 @@ function follow(first: Event): void {
     if (!isSecond) following?.abort();
   };
   const ignore = (event: MouseEvent): void => {
+    if (!isSecond || event.detail === 0) return;
     // A double click on text still selects a word.
-    if (!isSecond || event.detail === 0 || (!button && event.type !== 'click')) return;
+    if (!button && (event.type !== 'click' || controlOf(event) === control)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     if (event.type !== 'click') return;

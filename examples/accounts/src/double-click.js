@@ -1,7 +1,9 @@
 // Most buttons put something else under the pointer, which the second click of a double click must not press.
 // A button with the attribute data-repeats gets the second click, even if the first one has moved it.
+// What is no button, such as a checkbox, gets the second click if it is still under the pointer.
 let first;
 let button;
+let control;
 let clickedAt;
 let isQuickTap = false;
 let isSecond = false;
@@ -28,14 +30,21 @@ for (const type of ['mousedown', 'mouseup', 'dblclick']) {
 listen('click', (event) => {
   if (event.detail === 0) return; // by the keyboard, or by a script
   clickedAt = event.timeStamp;
-  if (isSecond) {
+  if (isSecond && (button || controlOf(event) !== control)) {
     ignore(event);
     if (button?.hasAttribute('data-repeats') && button.checkVisibility()) button.click();
   } else {
     first = event;
     button = event.composedPath().find((part) => part.matches?.('button, a, summary'));
+    control = controlOf(event);
   }
 });
+
+/** A click on a label is one on its control. */
+function controlOf(event) {
+  const path = event.composedPath();
+  return path.find((part) => part instanceof HTMLLabelElement)?.control ?? path[0];
+}
 
 function ignore(event) {
   event.preventDefault();
