@@ -34,7 +34,7 @@ test('[EDGE-1] the board runs on workerd', ({ ring }) =>
       await ring.agreed();
       await add(first.page, 'milk');
       await expect.poll(() => titlesOf(second.page)).toEqual(['milk']);
-      await expect(first.store.evaluate((store) => store.keep())).rejects.toThrow('have no keeper');
+      await expect(first.store.evaluate((store) => store.keep())).rejects.toThrow('has no keeper');
 
       await workerd.hibernate();
       const [late] = await ring.open(1, { url });
