@@ -262,10 +262,10 @@ test("[HOST-32] a room's first script closes without the server if the keeper ha
 }) => {
   if (node === undefined) return skip(withoutNewerNode);
   await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
-  await fetch(`${server.url}/gus`, { method: 'PUT', body: '{}' });
-  const signaling = `${server.url}/sync/?user=gus`;
+  await fetch(`${server.url}/jon`, { method: 'PUT', body: '{}' });
+  const signaling = `${server.url}/sync/?user=jon`;
   const open = (room: string) => openStore({ room, signaling, codec: json(), keep: true, signalingTimeoutMs: 60_000 });
-  const [kept, late, host] = [await open('attic'), await open('cellar'), await open('hall')];
+  const [kept, late, host] = [await open('pantry'), await open('porch'), await open('hall')];
   for (const store of [kept, late, host]) {
     await store.put('tea', 'green');
     await store.keep();
@@ -290,12 +290,12 @@ test("[HOST-32] a room's first script does not rely on the confirmations of a ke
 }) => {
   if (node === undefined) return skip(withoutNewerNode);
   await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
-  await fetch(`${server.url}/hal`, { method: 'PUT', body: '{}' });
-  const signaling = `${server.url}/sync/?user=hal`;
+  await fetch(`${server.url}/kim`, { method: 'PUT', body: '{}' });
+  const signaling = `${server.url}/sync/?user=kim`;
   const script = await openStore({ room: 'loft', signaling, codec: json(), keep: true, signalingTimeoutMs: 60_000 });
   await script.put('tea', 'green');
   await openSync(script).whenSynced();
-  await fetch(`${server.url}/hal`, { method: 'DELETE' });
+  await fetch(`${server.url}/kim`, { method: 'DELETE' });
   await expect.poll(() => openSync(script).snapshot().refusal, { timeout: 60_000 }).toBe('deleted');
   await expect(script[Symbol.asyncDispose]()).rejects.toThrow(/are lost.*deleted on the server/);
 }, 120_000);
