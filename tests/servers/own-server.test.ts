@@ -265,7 +265,7 @@ test("[HOST-32] a room's first script closes without the server if the keeper ha
   await fetch(`${server.url}/jon`, { method: 'PUT', body: '{}' });
   const signaling = `${server.url}/sync/?user=jon`;
   const open = (room: string) => openStore({ room, signaling, codec: json(), keep: true, signalingTimeoutMs: 60_000 });
-  const [kept, late, host] = [await open('pantry'), await open('porch'), await open('hall')];
+  const [kept, late, host] = [await open('pantry'), await open('scullery'), await open('hall')];
   for (const store of [kept, late, host]) {
     await store.put('tea', 'green');
     await store.keep();
