@@ -101,14 +101,15 @@ test('[FILE-10] an incomplete or empty export leaves the last backup as it is', 
   await writeFile(join(folder, 'attic.jsonl'), 'the last backup');
   await using attic = await openRoom('attic');
   const warned = { said: expect.stringContaining('Warning: the export is empty'), code: 0 };
-  expect([await exportTo('attic.jsonl'), await exportTo('empty.jsonl')]).toMatchObject([refused, warned]);
+  expect(await Promise.all(['attic.jsonl', 'empty.jsonl'].map(exportTo))).toMatchObject([refused, warned]);
   expect(await tabring(['export', linkTo('attic'), 'attic.jsonl', '--prefix', 'cart/'])).toMatchObject(refused);
 
   const away = await Promise.all([1, 2, 3].map(() => openNode(linkTo('attic'), { join: 'now' })));
   await expect.poll(() => attic.view().members.length, { timeout: 60_000 }).toBe(4);
-  await Promise.all(Array.from({ length: 40 }, (_, at) => attic.put(`box/${at}`, at)));
   await Promise.all(away.map((store) => store.close()));
-  expect([await exportTo('attic.jsonl'), await exportTo('new.jsonl')]).toMatchObject([refused, { code: 1 }]);
+  // The three own all partitions. So the attic has these keys only because they are away.
+  await Promise.all(Array.from({ length: 40 }, (_, at) => attic.put(`box/${at}`, at)));
+  expect(await Promise.all(['attic.jsonl', 'new.jsonl'].map(exportTo))).toMatchObject([refused, { code: 1 }]);
   expect(await read('attic.jsonl')).toBe('the last backup');
   for (const name of ['attic.jsonl.incomplete', 'new.jsonl']) expect(await read(name)).toMatch(/"incomplete":true}\n$/);
 }, 120_000);
