@@ -1,6 +1,6 @@
 // Most buttons put something else under the pointer, which the second click of a double click must not press.
 // A button with the attribute data-repeats gets the second click, even if the first one has moved it.
-// What is no button, such as a checkbox, gets the second click if it is still under the pointer.
+// If a checkbox, or any other element that is not a button, is still under the pointer, it gets the second click.
 let first;
 let button;
 let control;

@@ -47,7 +47,7 @@ const namesOnlyIn = (one: Fields, other: Fields): string[] =>
 
 const fieldsAfter = ({ shared, added }: UpgradeRecord): string[] => [...shared, ...added];
 
-/** What only the item's metadata can tell. */
+/** If both versions have written a field, the upgrade asks the item's metadata how to merge it. */
 export interface Metadata {
   /** Whether the field is a counter or a set. */
   merges(name: string): boolean;
