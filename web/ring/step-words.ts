@@ -27,13 +27,13 @@ export function textOf(step: Step, write: SeenWrite, { names, isOwner }: Surroun
   const { kind, name, from } = event;
   const key = shortened(write.key);
   if (kind === 'asked') return write.isDelete ? msg(str`This tab deletes ${key}`) : msg(str`This tab saves ${key}`);
-  if (kind === 'answered') return outcomeOf(event, write);
+  if (kind === 'answered') return outcomeOf(event, write, isOwner);
   if (kind === 'received') return receivedText(event, write, who);
   if (kind === 'sent') return sentText(step, who);
   if (name === delivered) return msg(str`${who(from)} is back and has it on disk`);
   const stored = name === elsewhere ? onDiskOf(who(from), write) : onOwnDisk(write);
   if (event.hintFor.length > 0) return msg(str`${stored}, as a hint for ${listed(event.hintFor.map(who))}`);
-  return kind === 'committed' && !isOwner && !counts(from, write) ? msg(str`${stored}, as an extra copy`) : stored;
+  return kind === 'committed' && isExtraCopy(event, write, isOwner) ? msg(str`${stored}, as an extra copy`) : stored;
 }
 
 const onOwnDisk = ({ isDelete }: SeenWrite): string =>
@@ -42,9 +42,11 @@ const onOwnDisk = ({ isDelete }: SeenWrite): string =>
 const onDiskOf = (node: string, { isDelete }: SeenWrite): string =>
   isDelete ? msg(str`The delete is on the disk of ${node}`) : msg(str`It is on the disk of ${node}`);
 
-/** Whether this tab's copy counts for the quorum. The owners may have changed since the write. */
-const counts = (self: NodeId, { events }: SeenWrite): boolean =>
-  events.some(({ kind, name, receipt }) => receipt?.acks.includes(self) || (kind === 'received' && name === 'store'));
+/** Whether this tab's commit counts for no quorum. The owners may have changed since the write. */
+const isExtraCopy = ({ from, hintFor }: TraceEvent, { events }: SeenWrite, isOwner: boolean): boolean =>
+  !isOwner &&
+  hintFor.length === 0 &&
+  !events.some(({ kind, name, receipt }) => receipt?.acks.includes(from) || (kind === 'received' && name === 'store'));
 
 function receivedText({ name, reason, from, via }: TraceEvent, { isDelete, writer }: SeenWrite, who: Who): string {
   const sender = through(who(from), via, who);
@@ -88,8 +90,14 @@ const failures: Readonly<Record<string, () => string>> = {
   closed: () => msg('Failed: this tab is closing or leaving the ring'),
 };
 
-function outcomeOf({ receipt, error = '' }: TraceEvent, { isDelete }: SeenWrite): string {
+function outcomeOf({ seq, receipt, error = '' }: TraceEvent, write: SeenWrite, isOwner: boolean): string {
   if (!receipt) return failures[error]?.() ?? msg('Failed');
-  const copies = count(receipt.acks.length, 'copy');
-  return isDelete ? msg(str`Done: ${copies} deleted`) : msg(str`Done: ${copies} saved`);
+  const isConfirmation = (event: TraceEvent): boolean =>
+    event.kind === 'committed'
+      ? !isExtraCopy(event, write, isOwner)
+      : event.kind === 'received' && event.name === 'stored';
+  // The receipt names the acks that have met the quorum. More can come while it waits for this tab's disk.
+  const confirmed = write.events.filter((event) => event.seq < seq && isConfirmation(event)).map(({ from }) => from);
+  const copies = count(new Set([...receipt.acks, ...confirmed]).size, 'copy');
+  return write.isDelete ? msg(str`Done: ${copies} deleted`) : msg(str`Done: ${copies} saved`);
 }

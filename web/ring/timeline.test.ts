@@ -17,11 +17,14 @@ const put = traceOfPut(self, 'k', 1, { acks: [self, a], hinted: [{ for: away, by
 const dots = put[1]?.dots ?? [];
 const commit = (node: string, at: number): Commit => ({ node, key: 'k', dots, at });
 
-function shown(events: readonly TraceEvent[], ...commits: Commit[]) {
+function writeOf(events: readonly TraceEvent[]) {
   const [write] = writesIn(events, { writerOf: () => undefined, isTombstone: () => false });
   if (!write) throw new Error('the events have no write');
-  return timelineOf(write, { names, isOwner: true }, commits);
+  return write;
 }
+
+const shown = (events: readonly TraceEvent[], ...commits: Commit[]) =>
+  timelineOf(writeOf(events), { names, isOwner: true }, commits);
 
 test('the steps of a put are those of its node, with the stand-in and the moment of the receipt', () => {
   const { steps } = shown(put);
@@ -36,6 +39,25 @@ test('the steps of a put are those of its node, with the stand-in and the moment
   expect(steps.findIndex(({ isOutcome }) => isOutcome)).toBe(4);
   expect(steps[3]?.ms).toBeCloseTo(2.1);
 });
+
+test.each([
+  { isOwner: true, others: [a, b], own: 'It is on the disk of this tab' },
+  { isOwner: false, others: [a, b, away], own: 'It is on the disk of this tab, as an extra copy' },
+])(
+  'copies count that come while the receipt waits for a slow own disk; isOwner: $isOwner',
+  ({ isOwner, others, own }) => {
+    const trace = traceOfPut(self, 'k', 1, { acks: [self, ...others], hinted: [] }, pace);
+    const isLate = ({ kind }: TraceEvent): boolean => kind === 'committed' || kind === 'answered';
+    const events = [...trace.filter((event) => !isLate(event)), ...trace.filter(isLate)].map((event, seq) => ({
+      ...event,
+      seq,
+      at: seq,
+      receipt: event.receipt && { acks: [a, b], hinted: [] },
+    }));
+    const { steps } = timelineOf(writeOf(events), { names, isOwner });
+    expect(steps.slice(-2).map(({ text }) => text)).toEqual([own, 'Done: 3 copies saved']);
+  },
+);
 
 test('messages leave and answers come at their steps; arrivals lie half way between', () => {
   const { flights } = shown(put);
