@@ -131,6 +131,42 @@ test('[SEC-3] a browser that is killed right after its room got another secret f
   }
 });
 
+for (const end of ['reloaded', 'closed'] as const) {
+  test(`[STO-44] a tab that is ${end} keeps a long edit at pagehide, which waits behind another transaction`, async ({
+    server,
+    startDevice,
+  }) => {
+    const { context } = await startDevice();
+    let page = await context.newPage();
+    await page.goto(server.url);
+    await (await Tab.of(page)).put('before', 1);
+    await page.evaluate(async () => {
+      const { name = '' } =
+        (await indexedDB.databases()).find(({ name }) => name?.endsWith(tabring.view().self.id)) ?? {};
+      const opening = indexedDB.open(name);
+      await new Promise((resolve) => opening.addEventListener('success', resolve));
+      await tabring.get('last words');
+      addEventListener('pagehide', () => {
+        // This transaction lasts as long as its page.
+        const entries = opening.result.transaction('entries', 'readwrite').objectStore('entries');
+        const ask = (): void => entries.count().addEventListener('success', ask);
+        ask();
+        void tabring.put('last words', 'x'.repeat(200_000));
+      });
+    });
+    if (end === 'reloaded') await page.reload();
+    else {
+      const url = page.url();
+      await Promise.all([page.waitForEvent('close'), page.close({ runBeforeUnload: true })]);
+      page = await context.newPage();
+      await page.goto(url);
+    }
+    const { values } = await (await Tab.of(page)).get('last words');
+    expect(values.map((value) => String(value).length)).toEqual([200_000]);
+    expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('commits')))).toEqual([]);
+  });
+}
+
 test('[STO-1] [ID-1] a browser is killed with both of its tabs, and is started again on its profile', ({
   cluster,
   startDevice,

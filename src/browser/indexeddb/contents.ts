@@ -10,6 +10,7 @@ import { soundAlive } from '../../wire/stored.ts';
 import { atOnce } from './at-once.ts';
 import { BlockedError, unlessBeingDeleted } from './blocked.ts';
 import { isIntact } from './checksums.ts';
+import { forgetLastCommits } from './last-commits.ts';
 import { notesStoreOf } from './migrations/earlier-records.ts';
 import { readRecords } from './reading.ts';
 import { databaseVersion } from './version.ts';
@@ -97,7 +98,10 @@ async function readContents(name: string): Promise<Contents | 'blocked'> {
   }
 }
 
-export const removeDatabase = (name: string): Promise<void> => deleteDB(name);
+export function removeDatabase(name: string): Promise<void> {
+  forgetLastCommits(name);
+  return deleteDB(name);
+}
 
 /** Empties a database of any version, if it is there. */
 export async function clearDatabase(name: string): Promise<void> {

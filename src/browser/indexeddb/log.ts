@@ -65,11 +65,16 @@ export class Log {
       const [{ keys, records }] = await Promise.all([this.#readLog(), noted]);
       const all = await Promise.all(keys.map((key, at) => this.#rowsOf(key, records[at])));
       if (all.includes(undefined) || (await this.earlier?.isFinished())) continue;
-      this.#apply(this.earlier?.rows ?? []);
+      this.apply(this.earlier?.rows ?? []);
       for (const [at, key] of keys.entries()) this.appended(key, all[at] ?? []);
       return this;
     }
     return gone();
+  }
+
+  /** The highest number of a record or a page. */
+  get lastNumber(): number {
+    return this.#lastNumber;
   }
 
   nextNumber(): number {
@@ -79,10 +84,11 @@ export class Log {
   /** The log on the disk has this record. */
   appended(key: IDBValidKey, rows: readonly Row[]): void {
     this.records.push({ key, bytes: bytesIn(rows) });
-    this.#apply(rows);
+    this.apply(rows);
   }
 
-  #apply(rows: readonly Row[]): void {
+  /** These rows are newer than all others. */
+  apply(rows: readonly Row[]): void {
     for (const row of rows) this.tail.set(row.key, over(row, this.tail.get(row.key)));
   }
 
@@ -95,6 +101,11 @@ export class Log {
     ]).catch(() => readAtOnce(this.database, ['entries', 'spares'], askForKeys));
     const keys = this.#learn(own, spared);
     return { keys, records: hasAll(all, keys) ? all : await readEach(this.database, 'entries', keys) };
+  }
+
+  /** Learns which pages and numbers the database has, and reads no record. */
+  async readKeys(): Promise<void> {
+    this.#learn(...(await readAtOnce(this.database, ['entries', 'spares'], askForKeys)));
   }
 
   /** Takes the keys of all records and of their spares. Returns those of the log, in order. */
@@ -147,8 +158,7 @@ export class Log {
     for (let tries = 1; tries <= triesMax; tries++) {
       const found = await read();
       if (found !== undefined) return found;
-      await (this.replacing ??
-        readAtOnce(this.database, ['entries', 'spares'], askForKeys).then((keys) => this.#learn(...keys)));
+      await (this.replacing ?? this.readKeys());
     }
     return gone();
   }

@@ -18,6 +18,7 @@ import { type Change, changeOf, commit } from './commit.ts';
 import { Compactor } from './compactor.ts';
 import { Damage } from './damage.ts';
 import { Entries, readKey } from './keys.ts';
+import { commitDropped, forgetLastCommits, LastCommits } from './last-commits.ts';
 import { Log } from './log.ts';
 import { refuseBeforeUpgrade, upgrade } from './migrations/upgrade.ts';
 import { readAll } from './opening.ts';
@@ -56,7 +57,8 @@ export class IdbStorage implements StoragePort {
   #log: Log | undefined;
   #entries: Entries | undefined;
   #compactor: Compactor | undefined;
-  /** Set from `pagehide` on. The page may get no further event, so a commit cannot wait for the one before. */
+  #lastCommits: LastCommits | undefined;
+  /** Set from `pagehide` on. The page may get no further event, so a commit cannot wait for the one before, and gets a copy. */
   #isEnding = false;
   #hasOpened = false;
   #wasAway = false;
@@ -90,6 +92,7 @@ export class IdbStorage implements StoragePort {
     };
     const end = (): void => {
       this.#isEnding = true;
+      this.#lastCommits?.update();
       this.#nextGroup?.hurry();
     };
     globalThis.addEventListener?.('pageshow', comeBack, { signal: controller.signal });
@@ -105,12 +108,13 @@ export class IdbStorage implements StoragePort {
       this.#log = log;
       this.#onLost = onLost;
       this.#entries = new Entries(log);
-      const reading = readAll(log, this.#entries, true);
+      const reading = readAsOwner(log, this.#entries);
       // `close` waits for it, as for a write.
       this.#settled = reading.catch(() => undefined);
       const opened = await reading;
       if (this.#log !== log) throw notOpen();
       this.#hasOpened = true;
+      this.#lastCommits = new LastCommits(this.#name, opened, () => this.#isEnding);
       // A database with an heir is about to be deleted.
       if (this.#heir === undefined && hasLog(database)) this.#compactor = new Compactor(log);
       return opened;
@@ -233,10 +237,12 @@ export class IdbStorage implements StoragePort {
       if (!hasLog(log.database)) await refuseBeforeUpgrade(log.database);
       const change = changeOf(log, batches);
       const hasKeys = change.rows.length > 0;
-      await commit(log, change, (transaction) => {
+      const done = commit(log, change, (transaction) => {
         this.#transaction = transaction;
         if (hasKeys) this.keyCommits += 1;
       }).catch((error: unknown) => this.#commitToPages(log, change, error));
+      this.#lastCommits?.add({ batches, number: log.lastNumber }, done);
+      await done;
       if (hasKeys) this.#compactor?.committed(change.rows.some(deletes));
     } catch (error) {
       this.#compactor?.refused(error);
@@ -273,11 +279,20 @@ export class IdbStorage implements StoragePort {
     if (database === undefined || this.#log?.database !== database) return false;
     this.#log = undefined;
     this.#entries = undefined;
+    this.#lastCommits = undefined;
     this.#compactor?.stop();
     this.#nextGroup = undefined;
     this.#settled = Promise.resolve();
     return true;
   }
+}
+
+async function readAsOwner(log: Log, entries: Entries): Promise<Stored> {
+  // Nobody was told that these commits are complete, so a disk that refuses them must still open.
+  await commitDropped(log.database).catch(() => undefined);
+  const opened = await readAll(log, entries, true);
+  forgetLastCommits(log.database.name);
+  return opened;
 }
 
 /** A transaction that does not end holds up all later ones, even those of the next connection. */

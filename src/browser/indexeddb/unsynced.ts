@@ -4,6 +4,7 @@ import { isUnsynced } from '../../core/notes/sync-note.ts';
 import { soundAlive } from '../../wire/stored.ts';
 import { BlockedError } from './blocked.ts';
 import { Damage } from './damage.ts';
+import { droppedRowsOf } from './last-commits.ts';
 import { Log } from './log.ts';
 import { readNotes } from './opening.ts';
 import { withDatabase } from './peek.ts';
@@ -35,10 +36,13 @@ async function readUnsynced(database: IDBDatabase): Promise<Unsynced> {
   const found = nothing();
   if (database.objectStoreNames.length === 0) return found;
   const log = new Log(database, new Damage());
+  // In this order, rows that the owner commits meanwhile are found in one of their places.
+  const dropped = await droppedRowsOf(database);
   // The note is older than the rows, so it confirms no write that came after it.
   const notes = await readNotes(log, false);
   const { synced: note, secondHand: doubted = [] } = soundAlive(notes.alive) ?? {};
   await log.open(Promise.resolve());
+  log.apply(dropped);
   for await (const rows of log.scan({ from: '' }))
     for (const row of rows.filter(hasEntry)) {
       const { key, kind, serial } = row;
