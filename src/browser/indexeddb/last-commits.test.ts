@@ -192,3 +192,17 @@ test('[STO-44] only the open commits of an ending page have a copy, with a write
   expect(await isCopied(writeOf('largest', 1, 2 ** 20))).toBe(true);
   expect(await isCopied(writeOf('a', 1, 2 ** 20), writeOf('b', 1, 2 ** 20))).toBe(false);
 });
+
+test('[STO-44] the copies of all rooms together leave the application most of localStorage', async () => {
+  await endWith(writeOf('largest', 1, 2 ** 20));
+  const endOtherRoom = async (room: string, ...writes: Write[]): Promise<void> => {
+    name = `${prefix}${room}/nodenodenode`;
+    await nextPage((name) => new IdbStorage(name));
+    await endWith(...writes);
+  };
+  await endOtherRoom('long value', writeOf('photo', 1, 200_000));
+  await endOtherRoom('many keys', ...Array.from({ length: 2000 }, (_, at) => writeOf(`${at}`, 1, 1)));
+  expect(texts.size).toBe(1);
+  await endOtherRoom('one edit', writeOf('note', 1));
+  expect(texts.size).toBe(2);
+});

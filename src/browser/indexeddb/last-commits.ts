@@ -15,8 +15,10 @@ import { Log } from './log.ts';
 import { readRecords } from './reading.ts';
 import type { Row } from './rows.ts';
 
-/** The most bytes of values in a copy. The largest value fits, and the application keeps over half of `localStorage`. */
-const bytesMax = 1.25 * 1024 * 1024;
+const folder = 'tabring/last-commits/';
+
+/** The most characters in the copies of all rooms. The largest value fits, and the application keeps two thirds of `localStorage`. */
+const lengthMax = 1_500_000;
 
 type Opening = Pick<Opened, 'storeId' | 'epoch'>;
 
@@ -60,13 +62,23 @@ export class LastCommits {
     forgetLastCommits(this.#database);
     const batches = [...this.#commits].flatMap((each) => each.batches);
     const writes = batches.flatMap((batch) => batch.writes).filter((write) => write.kind === 'key');
-    const bytes = writes.flatMap(({ values }) => values).reduce((sum, [, { length }]) => sum + length, 0);
-    if (bytes > bytesMax || writes.every(({ entry }) => entry?.serial === undefined)) return;
+    const values = writes.flatMap((write) => write.values.map(([, value]) => value));
+    if (lengthOf(values) > lengthMax || writes.every(({ entry }) => entry?.serial === undefined)) return;
     const number = Math.max(...[...this.#commits].map((each) => each.number));
     const text = textOf({ ...this.#opening, number, batches });
-    withStorage((storage) => storage.setItem(nameOf(this.#database), text));
+    withStorage((storage) => {
+      if (lengthOf([text, ...copiesIn(storage)]) <= lengthMax) storage.setItem(nameOf(this.#database), text);
+    });
   }
 }
+
+const lengthOf = (parts: readonly (string | Uint8Array)[]): number =>
+  parts.reduce((sum, { length }) => sum + length, 0);
+
+const copiesIn = (storage: Storage): string[] =>
+  Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? '')
+    .filter((name) => name.startsWith(folder))
+    .map((name) => storage.getItem(name) ?? '');
 
 export const forgetLastCommits = (database: string): void =>
   withStorage((storage) => storage.removeItem(nameOf(database)));
@@ -98,7 +110,7 @@ async function droppedIn(database: IDBDatabase) {
 }
 
 /** It ends in the room's prefix, by which `eraseRoom` finds it. */
-const nameOf = (database: string): string => `tabring/last-commits/${database.replace(/^(.*\/)(.*)$/s, '$2/$1')}`;
+const nameOf = (database: string): string => folder + database.replace(/^(.*\/)(.*)$/s, '$2/$1');
 
 /** A checksum, a space, and JSON with the values in base64. */
 function textOf(copy: Copy): string {
