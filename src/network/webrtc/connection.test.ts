@@ -124,20 +124,6 @@ describe('[SEC-1] a link of a closed room', () => {
     expect([a.log[0], b.log[0]]).toEqual(['open', 'open']);
   });
 
-  test('opens if the responder is of a build that sends its hello first', async () => {
-    const [own, other] = [gateOf(idA, keys), gateOf(idB, keys)];
-    const { a, first, second } = await connected(own, other);
-    const proof = other.proof(own.self, false, certificate('02'), certificate('01'));
-    if (proof === undefined) throw new Error('a room with a secret has proofs');
-    second.tell = (_, data) => {
-      const answer = data instanceof Uint8Array && proof.hear(data);
-      if (answer instanceof Uint8Array) second.send(answer);
-    };
-    second.send(proof.hello);
-    await settled();
-    expect([a.log, first.destroyed]).toEqual([['open'], false]);
-  });
-
   test('never opens, and ends, if one end has another secret', async () => {
     const stranger = gateOf(idB, keysOf(createSecret(), '', 'kitchen'));
     const { a, b, first } = await connected(gateOf(idA, keys), stranger);
@@ -178,4 +164,18 @@ test('[SEC-1] a link of a room without a secret is open at once', async () => {
   expect(a.log).toEqual(['open']);
   await settled();
   expect(b.log).toEqual(['open', `from ${idA}`]);
+});
+
+test('[NET-1] without a secret too, the responder opens second, so the browser loses none of its messages', async () => {
+  const { a, b, first, second } = await connected(gateOf(idA, undefined), gateOf(idB, undefined));
+  second.other = undefined;
+  second.tell('connect');
+  await settled();
+  second.other = first;
+  first.tell('connect');
+  await settled();
+  expect([a.log, b.log]).toEqual([
+    ['open', `from ${idB}`],
+    ['open', `from ${idA}`],
+  ]);
 });

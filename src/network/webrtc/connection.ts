@@ -4,6 +4,8 @@
  *   connecting ──(channel open)──► proving ──(the peer's proof is right)──► open        any state ──► closed
  *
  * In a room with a secret, both ends first prove that they have it ([SEC-1]). Other rooms skip `proving`.
+ * The initiator sends first: its hello, or a mark. The responder waits for that, since Chromium can lose what it sends as soon as the
+ * channel appears, and since the initiator may have given up by then.
  * The invariant: `open` and `closed` are each reported at most once, `closed` last, and nothing after `close()` was called.
  */
 import type { KnownLink, Lane } from '../../api/ports.ts';
@@ -117,7 +119,7 @@ class WebRtcConnection implements Connection {
     peer.on('signal', (step) => {
       if (this.#state !== 'closed') this.#events.signal(step);
     });
-    peer.on('connect', () => this.#connected());
+    if (this.#side.initiator) peer.on('connect', () => this.#connected());
     peer.on('iceStateChange', (state) => {
       if (this.#state === 'open') this.#events.interrupted(state === 'disconnected');
     });
@@ -162,7 +164,7 @@ class WebRtcConnection implements Connection {
   }
 
   #receive(data: Uint8Array | string): void {
-    // The other side may be ready first: its data proves that the channel is open.
+    // Data proves that the channel is open.
     this.#connected();
     if (this.#state === 'proving' && this.#proof) return this.#receiveProof(this.#proof, data);
     this.#stream?.receive(data);
@@ -191,7 +193,6 @@ class WebRtcConnection implements Connection {
       this.#events.rejected('proof');
       return this.#fail('malformed');
     }
-    // The responder sends its hello second, since Chromium can lose one that leaves as soon as the channel appears.
     if (!this.#side.initiator) this.#sendUnframed(proof.hello);
     this.#sendUnframed(answer);
   }
