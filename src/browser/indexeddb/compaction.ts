@@ -22,10 +22,15 @@ interface Budget {
 
 const budgets = {
   usual: { spans: 16, rows: 2000 },
+  /** Requests wait for the thread and the disk, and all owners of a key have the same work at the same time. */
+  busy: { spans: 2, rows: 400 },
   /** A browser may need space for all that a transaction writes, whatever it deletes. */
   tight: { spans: 1, rows: 200 },
   none: { spans: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY },
 };
+
+/** Resolves when the next step may begin, with the name of its budget. */
+export type Turn = () => Promise<'usual' | 'busy' | 'tight'>;
 
 /** Rows of the log, and the span that gets them. A database without pages has none. */
 interface Share {
@@ -36,8 +41,8 @@ interface Share {
 /** The last step of a compaction commits this change together with its pages. */
 type Finish = Pick<Change, 'stores' | 'fill'>;
 
-/** Rejects if the disk refuses a step. `isTight`: it has refused a write for want of space. `change`: the last step commits it too. */
-export async function compact(log: Log, isTight: boolean, change?: Change): Promise<void> {
+/** Rejects if the disk refuses a step. `change`: the last step commits it too. */
+export async function compact(log: Log, turn: Turn, change?: Change): Promise<void> {
   const { records, earlier } = log;
   const merged = records.map(({ key }) => key);
   const rows = [...log.tail.values()].sort(byKey);
@@ -50,14 +55,18 @@ export async function compact(log: Log, isTight: boolean, change?: Change): Prom
     change?.fill(transaction);
   };
   const refused: Row[] = [];
-  let shares = sharesOf(log.spans, rows, isTight ? budgets.tight : budgets.usual);
+  const nextShares = async (done: number): Promise<Share[]> => {
+    const budget = budgets[await turn()];
+    return sharesOf(log.spans, rows.slice(done, done + budget.rows), budget);
+  };
+  let shares = await nextShares(0);
   for (let done = rowsOf(shares).length; done < rows.length; done += rowsOf(shares).length) {
     await step(log, shares).catch((error: unknown) => {
       // Later steps may free space, and so does the deletion of the log.
       if (!isFull(error)) throw error;
       refused.push(...rowsOf(shares));
     });
-    shares = sharesOf(log.spans, rows.slice(done), isTight ? budgets.tight : budgets.usual);
+    shares = await nextShares(done);
   }
   const lastRows = merge(change?.rows.toSorted(byKey) ?? [], refused.concat(rowsOf(shares)));
   await step(log, sharesOf(log.spans, lastRows, budgets.none), { stores: change?.stores ?? [], fill });

@@ -1,7 +1,7 @@
 /** Decides when a tab compacts its log ([STO-41]). The invariant: one compaction runs at a time, and none after `stop`. */
 import { backoff } from '../../core/basics/backoff.ts';
 import type { Change } from './commit.ts';
-import { compact, mend } from './compaction.ts';
+import { compact, mend, type Turn } from './compaction.ts';
 import type { Log } from './log.ts';
 import { recordBytes } from './records.ts';
 import { deletes } from './rows.ts';
@@ -32,6 +32,10 @@ export class Compactor {
   #failures = 0;
   /** Never rejects. */
   #lastRun: Promise<unknown> = Promise.resolve();
+  /** Runs from a commit until the commits have paused. */
+  #busyTimer: ReturnType<typeof setTimeout> | undefined;
+  /** Lets the step begin that waits for its turn. */
+  #wake = (): void => undefined;
 
   constructor(log: Log) {
     this.#log = log;
@@ -40,8 +44,13 @@ export class Compactor {
   }
 
   /** `hasDeletes`: the commit may free space, so it ends the wait after a failure. */
-  committed(hasDeletes = false): void {
+  committed(hasDeletes: boolean): void {
+    this.#setBusy(this.#state !== 'stopped');
     if (hasDeletes && this.#failures > 0 && this.#state === 'waiting') this.#state = 'idle';
+    this.#plan();
+  }
+
+  #plan(): void {
     if (this.#state !== 'idle' || !this.#isDue()) return;
     const pages = this.#log.spans.length;
     const isOverdue = this.#exceeds({
@@ -69,14 +78,28 @@ export class Compactor {
    */
   commit(change: Change): Promise<void> {
     this.#isTight = true;
-    return this.#run(() => compact(this.#log, true, change));
+    return this.#run(() => compact(this.#log, this.#turn, change));
   }
 
   /** A step that is under way ends with the connection. */
   stop(): void {
     this.#state = 'stopped';
     clearTimeout(this.#timer);
+    this.#setBusy(false);
   }
+
+  #setBusy(isBusy: boolean): void {
+    clearTimeout(this.#busyTimer);
+    this.#busyTimer = isBusy ? setTimeout(() => this.#setBusy(false), pauseMs.commit) : undefined;
+    this.#wake();
+  }
+
+  /** A busy tab takes one short step after each commit. Steps in a row would make its requests late. */
+  readonly #turn: Turn = async () => {
+    if (this.#isTight) return 'tight';
+    if (this.#busyTimer !== undefined) await new Promise<void>((resolve) => (this.#wake = resolve));
+    return this.#busyTimer === undefined ? 'usual' : 'busy';
+  };
 
   #isDue(): boolean {
     // A deleted value would stay readable for as long as the log stays short.
@@ -103,7 +126,7 @@ export class Compactor {
   #runIn(ms: number): void {
     clearTimeout(this.#timer);
     const work = async (): Promise<void> => {
-      await compact(this.#log, this.#isTight);
+      await compact(this.#log, this.#turn);
       await mend(this.#log);
     };
     // A failure loses nothing, and the next commit tells the user if the disk is full or broken.
@@ -127,6 +150,6 @@ export class Compactor {
     if (this.#state === 'stopped') return;
     this.#state = 'idle';
     if (failures > 0 && this.#isDue()) this.#wait(backoff(againMs, failures - 1));
-    else this.committed();
+    else this.#plan();
   }
 }

@@ -7,7 +7,8 @@ import type { Dot } from '../../core/ids.ts';
 import type { Entry, Write } from '../../core/storage.ts';
 import type { NodeData } from '../../runtime/host.ts';
 import * as compaction from './compaction.ts';
-import { peek } from './peek.ts';
+import { Log } from './log.ts';
+import { peek, peekKey } from './peek.ts';
 import { isPageKey, nameOf } from './schema.ts';
 import { IdbStorage } from './storage.ts';
 import { unsyncedIn } from './unsynced.ts';
@@ -337,6 +338,27 @@ test('[STO-41] many edits of a list leave a short log, and take no more space', 
   expect(await diskBytes()).toBeLessThan(1.5 * fresh);
 });
 
+test('[STO-41] a tab that never pauses takes one short step after each commit', async () => {
+  const keys = keysOf('a/', 3000);
+  await write(keys.map((key) => writeOf(key, 400)));
+  const adds = vi.spyOn(IDBObjectStore.prototype, 'add');
+  const pagesPerCommit: number[] = [];
+  for (let at = 0; at < 12; at++) {
+    adds.mockClear();
+    vi.advanceTimersByTime(50);
+    await write([writeOf('b', 1)]);
+    // Each reading waits for the transactions before it, so steps in a row would run meanwhile.
+    for (let readings = 0; readings < 10; readings++) await recordsIn('values');
+    const pages = adds.mock.calls.filter(
+      ([, key], call) => Array.isArray(key) && Object(adds.mock.contexts[call]).name === 'entries',
+    );
+    pagesPerCommit.push(pages.length);
+  }
+  expect(Math.max(...pagesPerCommit)).toBeLessThan(16);
+  expect((await recordsIn('entries')).filter(([key]) => !isPageKey(key))).toHaveLength(12);
+  expect([...(await entriesOf(await reopen())).keys()]).toEqual([...keys, 'b']);
+});
+
 test('[STO-41] visits that each end after one step finish a compaction', async () => {
   const keys = keysOf('a/', 5000);
   await write(keys.map((key) => writeOf(key, 10)));
@@ -442,6 +464,24 @@ test('[ID-11] another tab reads all keys although the owner replaces their pages
     }
     expect(found).toEqual([...keys, 'own/list']);
   });
+});
+
+test('[ID-11] another tab reads a key whose page the owner replaces before each of many tries', async () => {
+  const replacePage = async (): Promise<void> => {
+    await write([writeOf('a/deleted')]);
+    await rest();
+  };
+  const put = writeOf('a/tea', 1);
+  await write([put]);
+  await replacePage();
+  const { rowsIn } = Log.prototype;
+  let tries = 0;
+  vi.spyOn(Log.prototype, 'rowsIn').mockImplementation(async function (this: Log, spans, only) {
+    if (only !== undefined && ++tries < 30) await replacePage();
+    return rowsIn.call(this, spans, only);
+  });
+  const { entry } = await peekKey(name, { id: 0, key: 'a/tea', dots: [], withEntry: true });
+  expect([entry, tries]).toEqual([put.entry, 30]);
 });
 
 /** Writes the key twice, and damages the second record in these stores. */

@@ -23,7 +23,7 @@ export interface Range {
 /** A scan reads this many pages in one transaction. */
 const pagesAtOnce = 32;
 
-/** A page that is gone has been replaced, so each further try needs another step of the owner's compaction. */
+/** A record that is gone has been replaced, so each further try needs another step of the owner's compaction. */
 const triesMax = 20;
 
 /** Only damage gives a record a higher number. */
@@ -153,12 +153,14 @@ export class Log {
     return keys.length === spans.length ? pages.flat() : pages.flat().sort(byKey);
   }
 
-  /** Calls `read` again, with the new spans, for as long as it finds pages gone. */
+  /** Calls `read` again, with the new spans, for as long as it finds pages gone. One compaction may replace a page many times. */
   async #untilFound<T>(read: () => Promise<T | undefined>): Promise<T> {
-    for (let tries = 1; tries <= triesMax; tries++) {
+    for (let vain = 0; vain < triesMax; ) {
+      const before = this.#lastNumber;
       const found = await read();
       if (found !== undefined) return found;
       await (this.replacing ?? this.readKeys());
+      if (this.#lastNumber === before) vain += 1;
     }
     return gone();
   }
