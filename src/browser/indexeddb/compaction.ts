@@ -22,7 +22,7 @@ interface Budget {
 
 const budgets = {
   usual: { spans: 16, rows: 2000 },
-  /** Requests wait for the thread and the disk, and all owners of a key have the same work at the same time. */
+  /** For each record that commits have appended since the last step. So steps are as short as commits, and the log cannot outrun them. */
   busy: { spans: 2, rows: 400 },
   /** A browser may need space for all that a transaction writes, whatever it deletes. */
   tight: { spans: 1, rows: 200 },
@@ -55,8 +55,12 @@ export async function compact(log: Log, turn: Turn, change?: Change): Promise<vo
     change?.fill(transaction);
   };
   const refused: Row[] = [];
+  let recordsBefore = records.length;
   const nextShares = async (done: number): Promise<Share[]> => {
-    const budget = budgets[await turn()];
+    const name = await turn();
+    const times = name === 'busy' ? Math.max(1, log.records.length - recordsBefore) : 1;
+    const budget = { spans: times * budgets[name].spans, rows: times * budgets[name].rows };
+    recordsBefore = log.records.length;
     return sharesOf(log.spans, rows.slice(done, done + budget.rows), budget);
   };
   let shares = await nextShares(0);

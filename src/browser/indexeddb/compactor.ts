@@ -94,7 +94,7 @@ export class Compactor {
     this.#wake();
   }
 
-  /** A busy tab takes one short step after each commit. Steps in a row would make its requests late. */
+  /** A busy tab takes one step after each commit. Steps in a row would make its requests late. */
   readonly #turn: Turn = async () => {
     if (this.#isTight) return 'tight';
     if (this.#busyTimer !== undefined) await new Promise<void>((resolve) => (this.#wake = resolve));

@@ -359,6 +359,20 @@ test('[STO-41] a tab that never pauses takes one short step after each commit', 
   expect([...(await entriesOf(await reopen())).keys()]).toEqual([...keys, 'b']);
 });
 
+test('[STO-41] large commits without a pause do not outrun the compaction', async () => {
+  const keys = keysOf('a/', 4000);
+  await write(keys.map((key) => writeOf(key, 400)));
+  await rest();
+  for (let at = 0; at < 60; at++) {
+    await write(keys.filter((_, place) => place % 20 === at % 20).map((key) => writeOf(key, 400)));
+    vi.advanceTimersByTime(1);
+    const records = await recordsIn('entries');
+    const pages = records.filter(([key]) => isPageKey(key)).length;
+    // A compaction begins when the log is as large as the pages.
+    expect(records.length - pages).toBeLessThan(2 * pages);
+  }
+});
+
 test('[STO-41] visits that each end after one step finish a compaction', async () => {
   const keys = keysOf('a/', 5000);
   await write(keys.map((key) => writeOf(key, 10)));
