@@ -57,7 +57,7 @@ export class Compactor {
       records: Math.max(overdue.records, 4 * pages),
       bytes: Math.max(overdue.bytes, pages * recordBytes),
     });
-    if (isOverdue) this.#wait(0);
+    if (isOverdue) this.#wait(0, this.#afterCommit);
     else this.#runIn(this.#needsWork() ? pauseMs.commit : pauseMs.delete);
   }
 
@@ -78,7 +78,7 @@ export class Compactor {
    */
   commit(change: Change): Promise<void> {
     this.#isTight = true;
-    return this.#run(() => compact(this.#log, this.#turn, change));
+    return this.#run(() => compact(this.#log, this.#atOnce, change));
   }
 
   /** A step that is under way ends with the connection. */
@@ -94,11 +94,13 @@ export class Compactor {
     this.#wake();
   }
 
-  /** A busy tab takes one step after each commit. Steps in a row would make its requests late. */
-  readonly #turn: Turn = async () => {
-    if (this.#isTight) return 'tight';
+  /** Steps in a row, so that even a short visit ends the compaction. */
+  readonly #atOnce: Turn = async () => (this.#isTight ? 'tight' : 'usual');
+
+  /** For a tab that never pauses. Steps in a row would make its requests late. */
+  readonly #afterCommit: Turn = async () => {
     if (this.#busyTimer !== undefined) await new Promise<void>((resolve) => (this.#wake = resolve));
-    return this.#busyTimer === undefined ? 'usual' : 'busy';
+    return this.#busyTimer === undefined || this.#isTight ? this.#atOnce() : 'busy';
   };
 
   #isDue(): boolean {
@@ -117,16 +119,16 @@ export class Compactor {
     return records.length >= most.records || records.reduce((sum, { bytes }) => sum + bytes, 0) >= most.bytes;
   }
 
-  #wait(ms: number): void {
+  #wait(ms: number, turn?: Turn): void {
     if (this.#state !== 'idle') return;
     this.#state = 'waiting';
-    this.#runIn(ms);
+    this.#runIn(ms, turn);
   }
 
-  #runIn(ms: number): void {
+  #runIn(ms: number, turn = this.#atOnce): void {
     clearTimeout(this.#timer);
     const work = async (): Promise<void> => {
-      await compact(this.#log, this.#turn);
+      await compact(this.#log, turn);
       await mend(this.#log);
     };
     // A failure loses nothing, and the next commit tells the user if the disk is full or broken.

@@ -373,6 +373,17 @@ test('[STO-41] large commits without a pause do not outrun the compaction', asyn
   }
 });
 
+test('[STO-41] a short visit compacts the log that it finds, although it never pauses', async () => {
+  await write(keysOf('a/', 3000).map((key) => writeOf(key, 400)));
+  await reopen();
+  for (let at = 0; at < 12; at++) {
+    await write([writeOf('b', 1)]);
+    vi.advanceTimersByTime(100);
+    for (let readings = 0; readings < 10; readings++) await recordsIn('values');
+  }
+  expect((await recordsIn('entries')).filter(([key]) => !isPageKey(key))).toHaveLength(2);
+});
+
 test('[STO-41] visits that each end after one step finish a compaction', async () => {
   const keys = keysOf('a/', 5000);
   await write(keys.map((key) => writeOf(key, 10)));
