@@ -18,7 +18,7 @@ const project = ({ name, isolate, include }: (typeof unitProjects)[number]) => (
     include,
     isolate,
     // Keeps compiled modules in node_modules, under a hash of their source and of this configuration.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     // Most objects of a test are short-lived. With more room for them, V8 collects garbage less often.
     execArgv: isolate ? [] : ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     testTimeout,

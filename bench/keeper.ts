@@ -17,7 +17,6 @@ import { parseArgs } from 'node:util';
 import { type Browser, chromium } from '@playwright/test';
 import { launchOptions } from '../e2e/support/launch.ts';
 import { buildCli } from '../scripts/build-cli.mjs';
-import { findNewerNode, withoutNewerNode } from '../scripts/newer-node.mjs';
 import { json, type Store } from '../src/index.ts';
 import { KeeperFolder } from '../src/keeper/node/folder.ts';
 import { newRoomId } from '../src/keeper/record.ts';
@@ -43,8 +42,6 @@ const seconds = Number(values.seconds);
 const wakes = Number(values.wakes);
 if (!(wakes >= 0 && open >= wakes && rooms >= open + wakes && keys > 0 && seconds > 0))
   throw new RangeError(`--open must be at least ${wakes}, and --rooms at least ${wakes} more`);
-const node = findNewerNode();
-if (node === undefined) throw new Error(withoutNewerNode);
 
 /** A folder in which the command finds its packages. */
 const built = fileURLToPath(new URL('../node_modules/.cache/tabring-cli-bench', import.meta.url));
@@ -110,7 +107,7 @@ async function measureWakes(server: Served): Promise<void> {
 
 await withFolder(600_000, async (folder) => {
   buildCli(built);
-  const command = new Tabring(node, join(built, 'main.js'));
+  const command = new Tabring(join(built, 'main.js'));
   const page = join(folder, 'page');
   const kept = join(folder, 'kept');
   await buildAlone(page);

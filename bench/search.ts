@@ -55,8 +55,7 @@ const server = await startServer({ dist: pageFolder() });
 const browser = await chromium.launch(launchOptions);
 try {
   const ring = new TabRing(browser, tabOf);
-  // tsx names functions by a helper, which the scripts of the fixture then call.
-  const page = { url: `${server.url}/merging.html`, scripts: [{ content: 'globalThis.__name = (named) => named' }] };
+  const page = { url: `${server.url}/merging.html` };
   let browserMs = 0;
   const { wallMs, cpuMs } = await measure(async () => {
     for (let seed = 1; seed <= realRuns; seed++) {

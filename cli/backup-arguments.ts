@@ -3,7 +3,6 @@ import { realpathSync } from 'node:fs';
 import type { WorkerClient } from '../src/keeper/node/backups/worker-client.ts';
 import { KeeperFolder } from '../src/keeper/node/folder.ts';
 import { UsageError } from '../src/node/commands/usage-error.ts';
-import { sqliteOfNode } from '../src/node/sqlite/sqlite.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { keeperAt } from './keeper-argument.ts';
 import { isUrl } from './kept-status.ts';
@@ -32,6 +31,5 @@ export function backupArguments(args: readonly string[]): BackupArguments {
     realpathSync(keeper.path) === realpathSync(backup.path)
   )
     throw new UsageError(`${path} is the keeper's own folder: name the folder of the backup`);
-  sqliteOfNode();
   return { keeper, backup, room: values.room };
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /** The command `tabring`: loads only the command that the user asks for. */
-import { version } from '../package.json';
+import manifest from '../package.json' with { type: 'json' };
 import { messageOf, printable } from '../src/node/commands/output.ts';
 import { UsageError } from '../src/node/commands/usage-error.ts';
 import { unusedArgument } from './arguments.ts';
@@ -48,6 +48,9 @@ const isAsked = (args: readonly string[], ...names: readonly string[]): boolean 
   args.slice(0, args.includes('--') ? args.indexOf('--') : undefined).some((arg) => names.includes(arg));
 
 async function load(name: string): Promise<Command> {
+  const [oldest, present] = [Number(/\d+/.exec(manifest.engines.node)), process.versions.node];
+  if (Number.parseInt(present, 10) < oldest)
+    throw new Error(`it needs Node.js ${oldest} or newer, and this is ${present}: get it from https://nodejs.org`);
   const found = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (found === undefined) throw new Error(`there is no command "${name}"\n\n${help}`);
   return found.load();
@@ -61,7 +64,7 @@ async function main([name = '--help', ...args]: readonly string[]): Promise<void
   }
   if (['--version', '-v'].includes(name)) {
     if (first !== undefined) throw unusedArgument(first, `${name} takes none`);
-    return console.log(version);
+    return console.log(manifest.version);
   }
   const command = await load(name);
   return isAsked(args, '--help', '-h') ? console.log(command.help) : command.run(args);

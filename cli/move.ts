@@ -6,7 +6,6 @@ import { adviceOn, moveLabels, unfinishedMove } from '../src/keeper/node/labels/
 import { Share } from '../src/keeper/node/labels/share.ts';
 import { counted, fileError, formatted, messageOf, printable, progress } from '../src/node/commands/output.ts';
 import { UsageError } from '../src/node/commands/usage-error.ts';
-import { sqliteOfNode } from '../src/node/sqlite/sqlite.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { dataFolder } from './kept-status.ts';
 
@@ -51,6 +50,5 @@ function moveArguments(args: readonly string[]): { labels: Labels; from: KeeperF
   if (!from.exists) throw new Error(`no server has kept rooms in ${from.path}: name the right folder with --data`);
   if (to.exists && realpathSync(from.path) === realpathSync(to.path))
     throw new UsageError('--data and --to name the same folder: each keeper needs its own');
-  sqliteOfNode();
   return { labels, from, to };
 }

@@ -21,7 +21,7 @@ Runs the signaling server, which lets tabs find each other. Without --keep, it n
   --origin ORIGIN  also allow pages from this origin, such as http://localhost:5173. Repeatable
   --https          serve over HTTPS with a self-signed certificate
   --keep DIR       run a keeper, which stores a room in DIR if its page sets the keep option or calls
-                   store.keep(). The server can read rooms that are not sealed. Requires Node.js 22.13
+                   store.keep(). The server can read rooms that are not sealed.
   --keep-days N    with --keep, store daily snapshots for N days, which members can restore.
                    Deleted data stays on disk for that long
 

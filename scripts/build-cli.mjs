@@ -29,7 +29,7 @@ export function buildCli(outdir) {
     splitting: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     external: [...Object.keys(dependencies), ...Object.keys(peerDependencies)],
     logLevel: 'warning',
   });

@@ -1,8 +1,8 @@
 /**
  * `npm run build:lib`: compiles the package's modules into lib/, with types and maps. Browsers cannot import
  * simple-peer, since it is no ES module. So the package contains it as one (simple-peer/build.mjs), and its only user
- * imports it by a relative path: an import map needs no entry for it. The same goes for X25519 of @noble/curves and base64
- * of @scure/base, which existing import maps do not name.
+ * imports it by a relative path: an import map needs no entry for it. The same goes for X25519 of @noble/curves, base64
+ * of @scure/base and the generator of pure-rand, which existing import maps do not name.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,6 +28,9 @@ bundleParts(curves, 'x25519', 'lib/src/room/secret/x25519.js');
 importBundled('lib/src/room/secret/key-pair.js', curves, './x25519.js');
 bundleParts('@scure/base', 'base64, base64url', 'lib/src/wire/scure-base.js');
 for (const name of ['base64', 'base64-url']) importBundled(`lib/src/wire/${name}.js`, '@scure/base', './scure-base.js');
+const generator = 'pure-rand/generator/xoroshiro128plus';
+bundleParts(generator, 'xoroshiro128plus', 'lib/src/core/step/xoroshiro.js');
+importBundled('lib/src/core/step/random.js', generator, './xoroshiro.js');
 await buildOneFile('lib/tabring.min.js');
 
 // Of the server's modules, those stay that the Worker or `tabring/node` imports.

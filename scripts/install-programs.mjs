@@ -1,13 +1,9 @@
 /** The programs that only the long suite needs. They are listed first, and installed only with the user's consent. */
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { actionlintFolder, findActionlint } from './actionlint.mjs';
-import { findNewerNode, newerNodeFolder } from './newer-node.mjs';
 import { canInstallPackages, installPackages, isOnPath, run } from './programs.mjs';
 
-const condaPackages = [
-  { name: 'nodejs=24', folder: newerNodeFolder, find: findNewerNode },
-  { name: 'actionlint=1.7', folder: actionlintFolder, find: findActionlint },
-];
+const condaPackages = [{ name: 'actionlint=1.7', folder: actionlintFolder, find: findActionlint }];
 
 /** Debian's packages, with the programs that the helpers in e2e/support call. */
 const systemPackages = {

@@ -22,7 +22,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04, macos-15, windows-2022]
-        node: ['20']
+        node: ['26']
         include:
           - os: ubuntu-24.04
             node: current
@@ -55,14 +55,14 @@ jobs:
     # On the runner itself the tests are not root, and would skip networks, power cuts, proxies, Firefox and WebKit.
     # They install these programs by Debian's package names, and Ubuntu has no firefox-esr.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # --privileged: network namespaces and disk images. --init: ends orphans. --shm-size: Chromium needs more than 64 MB.
       options: --privileged --init --shm-size 2g
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      # With it, the tests install a Node.js that has SQLite, and actionlint.
+      # With it, the tests install actionlint.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

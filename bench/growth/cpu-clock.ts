@@ -5,11 +5,8 @@
 import { setImmediate as realTask } from 'node:timers/promises';
 import { placeIn } from '../../src/core/basics/sorted.ts';
 
-const ofThread: typeof process.cpuUsage | undefined = Reflect.get(process, 'threadCpuUsage');
-
-/** In ms. Before Node.js 24, it includes the threads of the compiler and of the garbage collector. */
 export function cpuMs(): number {
-  const { user, system } = (ofThread ?? process.cpuUsage).call(process);
+  const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;
 }
 

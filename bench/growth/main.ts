@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- growth`: the CPU time of each feature at a usual size and at ten times that size, with stores in memory. It prints a
- * Markdown table, and exits with code 1 if a row grows more than 15 times. Node.js 24 gives the steadiest figures.
+ * Markdown table, and exits with code 1 if a row grows more than 15 times.
  *
  *   --only A,B      these workloads, or these groups: lists, components, keys, files, texts, backups, searches
  *   --list          names the workloads

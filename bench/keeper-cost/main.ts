@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- keeper-cost`: what a server pays for each room, beside Hocuspocus. Each room has a list and one returning phone.
  * An *edit* follows a pause. A *visit* opens the list and edits it. A *catch-up* is the visit of a phone that has missed two edits.
- * It needs Linux, and Node.js 24.
+ * It needs Linux.
  *
  *   --rooms N,…   a run for each number of rooms (50,500)
  *   --items N,…   and for each length of the lists (200)

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { createInvitation, keeperSecretOf } from '../../src/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { newRoomId } from '../../src/keeper/record.ts';
-import { sqliteOfNode } from '../../src/node/sqlite/sqlite.ts';
+import { openSqlite } from '../../src/node/sqlite/sqlite.ts';
 import { withNextEpoch } from '../../src/room/secret/sealed-secret.ts';
 import { type Served, Tabring } from '../../tests/servers/keeper.fixture.ts';
 import { itemAt, type Server, until, upTo } from './contender.ts';
@@ -25,13 +25,13 @@ export async function tabring(checkout: string, folder: string, rooms: number, i
   const built = resolve(checkout, 'node_modules/.cache/tabring-cli-cost');
   buildCli(built);
   const kept = new KeeperFolder(join(folder, 'kept'));
-  const serve = () => new Tabring(process.execPath, join(built, 'main.js')).serve(['--keep', kept.path], environment);
+  const serve = () => new Tabring(join(built, 'main.js')).serve(['--keep', kept.path], environment);
   const invitation = createInvitation('list');
   const secrets = upTo(rooms).map(() => withNextEpoch(invitation.secret ?? ''));
   const fileOf = (room: number): string => join(folder, `phone-${room}.sqlite`);
 
   async function open({ url }: Served, room: number) {
-    const storage = new SqliteStorage(fileOf(room), sqliteOfNode());
+    const storage = new SqliteStorage(fileOf(room), openSqlite);
     const options = { storage, token: () => storage.token, signaling: url, keep: 'auto' } as const;
     const store = await openNode(`${url}/#/r/${invitation.room}?s=${secrets[room]}`, options);
     return { store, sync: openSync(store), list: await openCollection(store, 'list/') };
@@ -40,7 +40,7 @@ export async function tabring(checkout: string, folder: string, rooms: number, i
   {
     await using first = await serve();
     const { store, sync, list } = await open(first, 0);
-    for (const left = upTo(items); left.length > 0; ) {
+    for (const left = upTo(items); left.length > 0;) {
       await Promise.all(left.splice(0, 500).map((at) => list.set(`item-${at}`, itemAt(at))));
       await until(() => sync.snapshot().saved === 'server');
     }

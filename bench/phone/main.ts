@@ -29,7 +29,6 @@ import { Namespaces } from '../../e2e/support/faults/namespaces.ts';
 import { Internet, serverAddress } from '../../e2e/support/internet.ts';
 import { launchOptionsWithout } from '../../e2e/support/launch.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { withTimeout } from '../../src/async/timeout.ts';
 import { createSealedSecret, formatInvitation } from '../../src/index.ts';
 import { Connection } from './connection.ts';
@@ -64,8 +63,7 @@ for (const name of chosen)
   if (!(name in works || name in groups)) throw new Error(`there is no work "${name}": see --help`);
 for (const [name, value] of Object.entries(options))
   if (!(Number(value) >= 0)) throw new Error(`--${name} must be a number`);
-const node = findNewerNode() ?? '';
-const lack = node === '' ? withoutNewerNode : await Namespaces.unavailable();
+const lack = await Namespaces.unavailable();
 if (lack !== undefined) throw new Error(lack);
 
 const beside = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -145,7 +143,7 @@ function print(work: string, rows: Record<string, Record<string, number>>): void
 }
 
 function tabring(...args: readonly string[]): Promise<void> {
-  return internet.start(internet.server, [node, join(cli, 'main.js'), ...args], /\n/);
+  return internet.start(internet.server, [process.execPath, join(cli, 'main.js'), ...args], /\n/);
 }
 
 async function startServers(): Promise<void> {
@@ -165,7 +163,7 @@ async function startServers(): Promise<void> {
   buildCli(cli);
   await writeFile(join(cli, 'package.json'), '{ "type": "module" }');
   await tabring('serve', '--static', site, '--host', '0.0.0.0', '--keep', join(internet.folder, 'rooms'));
-  await internet.start(internet.server, [node, '--import', 'tsx', beside('peer-server.ts')], /served/, {
+  await internet.start(internet.server, [process.execPath, beside('peer-server.ts')], /served/, {
     PORT: '7421',
     TOPICS_PORT: '7422',
   });

@@ -1,6 +1,5 @@
 /** 1.2.0 and the last build of protocol 9 in a real browser: their profiles, keepers' folders and exported files. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type TabRing, test } from '../../src/testing/playwright.ts';
 import { type Deployment, prepareDeployment } from '../../tests/releases/deployment.ts';
 import { restored } from '../../tests/releases/devices.ts';
@@ -17,13 +16,10 @@ import {
 } from '../../tests/releases/household-page.ts';
 import { addressOf } from '../../tests/releases/served.ts';
 import type { Served } from '../../tests/servers/keeper.fixture.ts';
-import { skip } from '../support/fixtures.ts';
 
 let deployment: Deployment;
 test.beforeAll(async () => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
-  deployment = await prepareDeployment(node);
+  deployment = await prepareDeployment();
 });
 test.afterAll(() => deployment?.[Symbol.asyncDispose]());
 

@@ -1,6 +1,5 @@
 /** A kept room in a real WebKit, which has no WebRTC, beside a Chromium. */
 import { expect, test } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { prepareDeployment } from '../../tests/releases/deployment.ts';
 import {
   attach,
@@ -19,10 +18,9 @@ import { WebKitDevice } from '../support/webkit-device.ts';
 test('[LINK-8] WebKit shares items, photos and a note in a kept room, and has them after an offline restart', async ({
   page: laptop,
 }) => {
-  const [node, lacking] = [findNewerNode(), lackingPrograms()];
-  if (node === undefined) return skip(withoutNewerNode);
+  const lacking = lackingPrograms();
   if (lacking.length > 0) return skip(`needs ${lacking.join(' and ')}`);
-  await using deployment = await prepareDeployment(node);
+  await using deployment = await prepareDeployment();
   const rooms = await deployment.newFolder();
   await using server = await deployment.serve('this', { rooms });
   await using phone = new WebKitDevice(server.url, await deployment.newFolder());

@@ -3,7 +3,6 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { builtCommand } from '../support/built-command.ts';
 import { settingsInManual } from '../support/documented-configs.ts';
 import { Namespaces } from '../support/faults/namespaces.ts';
@@ -13,12 +12,11 @@ import { type Host, Internet, serverAddress } from '../support/internet.ts';
 const port = 7420;
 const stunPort = 3478;
 const udpPort = 50_000;
-const node = findNewerNode() ?? '';
 
 const test = base.extend<{ internet: Internet; cloud: Host; phone: Host }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
   internet: async ({}, use) => {
-    const reason = node === '' ? withoutNewerNode : await Namespaces.unavailable();
+    const reason = await Namespaces.unavailable();
     if (reason !== undefined) return skip(reason);
     await using internet = await Internet.create();
     await mkdir(join(internet.folder, 'page'));
@@ -31,25 +29,25 @@ const test = base.extend<{ internet: Internet; cloud: Host; phone: Host }>({
 });
 
 function serve(internet: Internet, namespace: string, args: readonly string[], environment = {}): Promise<void> {
-  const command = [node, builtCommand(), 'serve', '--static', join(internet.folder, 'page'), ...args];
+  const command = [process.execPath, builtCommand(), 'serve', '--static', join(internet.folder, 'page'), ...args];
   return internet.start(namespace, command, /Tabring is at/, { HOST: '0.0.0.0', PORT: `${port}`, ...environment });
 }
 
 const check = (internet: Internet, from: Host, address: string): Promise<string> =>
-  internet.output(from.namespace, [node, builtCommand(), 'check', `http://${address}:${port}`]);
+  internet.output(from.namespace, [process.execPath, builtCommand(), 'check', `http://${address}:${port}`]);
 
 const inCloud = ({ router }: Host) => settingsInManual('in a cloud', { '203.0.113.7': router.address });
 
 const linkAt = (address: string): string => `http://${address}:${port}/#/r/kitchen`;
 
 const visit = (internet: Internet, from: Host, ...args: string[]): Promise<string> =>
-  internet.output(from.namespace, [node, '--import', 'tsx', 'e2e/support/keeper-visit.ts', ...args]);
+  internet.output(from.namespace, [process.execPath, 'e2e/support/keeper-visit.ts', ...args]);
 
 /** Runs `tabring keep` for the room at the server, with one open UDP port. */
 async function keepIn(internet: Internet, { namespace }: Host, environment = {}): Promise<void> {
   await internet.allowUdpPortsIn(namespace, udpPort);
   const options = ['--data', join(internet.folder, 'node'), '--udp-port', `${udpPort}`];
-  const command = [node, builtCommand(), 'keep', linkAt(serverAddress), ...options];
+  const command = [process.execPath, builtCommand(), 'keep', linkAt(serverAddress), ...options];
   await internet.start(namespace, command, /members? up/, environment);
 }
 

@@ -1,7 +1,6 @@
 /** Browsers behind real NATs and firewalls, with `tabring serve`, `tabring keep` and coturn as docs/OPERATION.md sets them up. */
 
 import { test as base, expect } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { builtCommand } from '../support/built-command.ts';
 import { Cluster, nth } from '../support/cluster.ts';
 import { startCoturn } from '../support/coturn.ts';
@@ -15,7 +14,7 @@ import { Turn } from '../support/turn.ts';
 
 const port = 7420;
 const url = `http://${serverAddress}:${port}`;
-const tabring = (node: string, ...args: string[]) => [node, builtCommand(), ...args];
+const tabring = (...args: string[]) => [process.execPath, builtCommand(), ...args];
 
 const test = base.extend<{ internet: Internet; cluster: Cluster }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
@@ -48,10 +47,8 @@ function serve(internet: Internet, environment = {}): Promise<void> {
 
 /** A kept node on the server, behind a firewall that passes only STUN and the node's one port. */
 async function keep(internet: Internet, cluster: Cluster): Promise<void> {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   await internet.allowUdpPorts(port, 50_000);
-  const command = tabring(node, 'keep', cluster.shop, '--data', internet.folder, '--udp-port', '50000');
+  const command = tabring('keep', cluster.shop, '--data', internet.folder, '--udp-port', '50000');
   await internet.start(internet.server, command, /members? up/);
 }
 
@@ -116,7 +113,7 @@ async function shop(cluster: Cluster, members: number, meanwhile?: (carts: Carts
 }
 
 const check = (internet: Internet, { namespace }: Host): Promise<string> =>
-  internet.output(namespace, tabring(process.execPath, 'check', url));
+  internet.output(namespace, tabring('check', url));
 
 test('[SIG-14] [SIG-16] two homes behind ordinary NATs link with tabring serve alone', { tag: '@ci' }, async ({
   internet,

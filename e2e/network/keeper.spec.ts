@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { builtCommand } from '../support/built-command.ts';
 import { Cluster } from '../support/cluster.ts';
 import { Namespaces } from '../support/faults/namespaces.ts';
@@ -22,9 +21,7 @@ const test = base.extend<{ internet: Internet }>({
 });
 
 async function serve(internet: Internet): Promise<void> {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
-  const command = [node, builtCommand(), 'serve', '--https', '--static', pageFolder()];
+  const command = [process.execPath, builtCommand(), 'serve', '--https', '--static', pageFolder()];
   const settings = { HOST: '0.0.0.0', PORT: `${port}`, TABRING_KEEPER_IDLE_MS: '0' };
   return internet.start(internet.server, [...command, '--keep', join(internet.folder, 'rooms')], /It keeps/, settings);
 }

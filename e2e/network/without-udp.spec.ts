@@ -3,12 +3,10 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
 import { chromium, expect, test } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret } from '../../src/index.ts';
 import { prepareDeployment } from '../../tests/releases/deployment.ts';
 import { itemsIn, itemsOf, openList, setAll } from '../../tests/releases/list-page.ts';
 import { addressOf } from '../../tests/releases/served.ts';
-import { skip } from '../support/fixtures.ts';
 import { launchOptions } from '../support/launch.ts';
 
 /** A proxy that drops the subprotocols of each upgrade. A browser sends that as the first request of a connection. */
@@ -25,9 +23,7 @@ async function startProxy(to: string) {
 }
 
 test('[LINK-6] devices without UDP sync through the keeper, also behind a proxy that drops subprotocols, through a rotation and a restart', async () => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
-  await using deployment = await prepareDeployment(node);
+  await using deployment = await prepareDeployment();
   const rooms = await deployment.newFolder();
   const environment = { TABRING_HOSTS: 'home.test' };
   await using server = await deployment.serve('this', { rooms, environment });

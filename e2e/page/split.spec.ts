@@ -1,6 +1,6 @@
 /** The demo's cut, while tabs reload, close, open and stall. `SEED` chooses another order. */
 import { expect } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { commandKey, isCutCommand, sideIn } from '../../web/state/network-partition.ts';
 import { newestOf } from '../../web/state/room-commands.ts';
 import { nth } from '../support/cluster.ts';
@@ -42,7 +42,7 @@ test(`[CUT-1] eight tabs: nothing crosses a cut, and nothing is missing after it
   cluster,
 }) => {
   test.setTimeout(600_000);
-  const draws = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 100 });
+  const draws = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 100 });
   const draw = (below: number): number => (draws.pop() ?? 0) % below;
   const anyOf = (tabs: readonly Tab[]): Tab => nth(tabs, draw(tabs.length));
   const unsold = [...products];

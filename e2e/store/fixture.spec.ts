@@ -169,7 +169,8 @@ test.describe('without a keeper', () => {
     await add(ben, 'milk');
     await ring.closeTab(ben);
     await ring.resume(ada);
-    await expect(expect.poll(() => itemsOf(ada), { timeout: 6000 }).toContain('milk')).rejects.toThrow();
+    const getsMilk = () => expect.poll(() => itemsOf(ada), { timeout: 6000 }).toContain('milk');
+    await expect(getsMilk()).rejects.toThrow();
 
     const report = new Map<string, string>();
     await ring.attachReport({ attach: async (name, options) => void report.set(name, String(options?.body)) });

@@ -7,16 +7,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { builtCommand } from '../support/built-command.ts';
-import { figure, skip, test } from '../support/fixtures.ts';
+import { figure, test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 import type { Tab } from '../support/tab.ts';
 
 /** Starts the command, and resolves when its node is a member. The link is not among its arguments. */
-async function keep(node: string, link: string, data: string): Promise<ChildProcess> {
+async function keep(link: string, data: string): Promise<ChildProcess> {
   const parameters = [builtCommand(), 'keep', '--data', data];
-  const child = spawn(node, parameters, {
+  const child = spawn(process.execPath, parameters, {
     env: { ...process.env, TABRING_LINK: link },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -40,8 +39,6 @@ const copied = (tab: Tab, keys: readonly string[]): Promise<void> =>
   }).toPass();
 
 test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', async ({ cluster }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const data = await mkdtemp(join(tmpdir(), 'tabring-'));
   const values = async (tab: Tab, keys: readonly string[]) => (await tab.getAll(keys)).map(({ values }) => values);
   const write = (tab: Tab, keys: readonly string[]) => tab.putAll(keys.map((key) => [key, key]));
@@ -51,7 +48,7 @@ test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', as
 
   const [first] = await cluster.open(1, { url: cluster.shop });
   await write(first, before);
-  let kept = await keep(node, cluster.shop, data);
+  let kept = await keep(cluster.shop, data);
   try {
     await copied(first, before);
     // The page does not take the kept node for a tab, and lists it once.
@@ -62,7 +59,7 @@ test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', as
     await cluster.crash(first);
     await kill(kept);
     const from = performance.now();
-    kept = await keep(node, cluster.shop, data);
+    kept = await keep(cluster.shop, data);
     figure(`a kept node was back ${Math.round(performance.now() - from)} ms after it was started`);
 
     // Another browser, with nothing stored.
@@ -71,7 +68,7 @@ test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', as
     await write(second, after);
     await kill(kept);
     expect(await values(second, [...before, ...after])).toEqual([...before, ...after].map((key) => [key]));
-    kept = await keep(node, cluster.shop, data);
+    kept = await keep(cluster.shop, data);
     await copied(second, after);
     await cluster.crash(second);
 

@@ -4,12 +4,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createInvitation, formatInvitation } from '../../src/room/invitations/invitation.ts';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import type {} from '../support/bare-page/invited.ts';
 import { builtCommand } from '../support/built-command.ts';
-import { pageFolder, skip, test } from '../support/fixtures.ts';
+import { pageFolder, test } from '../support/fixtures.ts';
 
 async function visit(device: BrowserContext, url: string): Promise<Page> {
   const page = await device.newPage();
@@ -163,11 +162,9 @@ test('[SEC-20] without a keeper, a member tells a device which link it has left 
 test('[KEEP-20] [SEC-20] [XFER-11] an old bookmark says so, and its writes come along to the new link', async ({
   cluster,
 }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const folder = await mkdtemp(join(tmpdir(), 'tabring-'));
   try {
-    const command = new Tabring(node, builtCommand());
+    const command = new Tabring(builtCommand());
     const options = ['--static', pageFolder(), '--keep', folder];
     await using server = await command.serve(options);
     const [anns, bens] = [await cluster.newContext(), await cluster.newContext()];

@@ -6,14 +6,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 import { createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import { builtCommand } from '../support/built-command.ts';
 import type {} from '../support/editors-page/main.ts';
-import { skip } from '../support/fixtures.ts';
 
 const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const fields = ['.cm-content', '.ProseMirror'];
@@ -64,10 +62,8 @@ test('[YJS-1] [YJS-8] two editors work through a partition, an offline reload, a
   ring,
 }) => {
   test.setTimeout(300_000);
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const options = ['--static', join(folder, 'dist'), '--keep', await mkdtemp(join(folder, 'rooms-'))];
-  const serve = (port: string) => new Tabring(node, builtCommand()).serve(options, { PORT: port });
+  const serve = (port: string) => new Tabring(builtCommand()).serve(options, { PORT: port });
   await using first = await serve('0');
   const secret = createSealedSecret();
   const errors: string[] = [];

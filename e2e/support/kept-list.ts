@@ -1,17 +1,14 @@
 /** A test whose `url` is that of a page with a list, on its own server with a keeper. */
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test as base } from '../../src/testing/playwright.ts';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import { builtCommand } from './built-command.ts';
-import { pageFolder, skip } from './fixtures.ts';
+import { pageFolder } from './fixtures.ts';
 
 export const test = base.extend<{ isKept: boolean; url: string }>({
   isKept: [true, { option: true }],
   url: async ({ isKept }, use, info) => {
-    const node = isKept ? findNewerNode() : process.execPath;
-    if (node === undefined) return skip(withoutNewerNode);
     const options = ['--static', pageFolder(), ...(isKept ? ['--keep', info.outputPath('rooms')] : [])];
-    await using server = await new Tabring(node, builtCommand()).serve(options, {
+    await using server = await new Tabring(builtCommand()).serve(options, {
       PORT: '0',
       TABRING_KEEPER_IDLE_MS: '1000',
     });

@@ -5,8 +5,7 @@
 import { execSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
-import { findNewerNode, withoutNewerNode } from '../newer-node.mjs';
+import { join } from 'node:path';
 import { installsIn, packagesIn } from './checks.ts';
 
 type Pages = ReadonlyMap<string, string>;
@@ -44,10 +43,9 @@ function testsOfGuide(pages: Pages): string {
 }
 
 function run(cwd: string, command: string): void {
-  // `npm run` passes its own settings on. One of the guide's tests needs a keeper, and so a Node.js with SQLite.
+  // `npm run` passes its own settings on.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('npm_')));
-  const PATH = dirname(findNewerNode() ?? process.execPath) + delimiter + process.env.PATH;
-  execSync(command, { cwd, env: { ...env, PATH }, stdio: 'inherit' });
+  execSync(command, { cwd, env, stdio: 'inherit' });
 }
 
 function tryExample({ template, packages, tests }: Example, pages: Pages, folder: string): void {
@@ -63,7 +61,6 @@ function tryExample({ template, packages, tests }: Example, pages: Pages, folder
 
 /** Packs the package in the current folder, and returns the problems. */
 export function checkExamples(pages: Pages): string[] {
-  if (findNewerNode() === undefined) return [`There is ${withoutNewerNode}.`];
   const folder = mkdtempSync(join(tmpdir(), 'tabring-release-'));
   try {
     run('.', `npm pack --silent --pack-destination "${folder}"`);

@@ -1,7 +1,6 @@
 /** The parts of each tier, in their order. tiers.ts says which test files a tier has. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { findNewerNode, withoutNewerNode } from '../newer-node.mjs';
 import {
   countBrowserTests,
   countPlantedBugs,
@@ -10,7 +9,7 @@ import {
   timesOfBrowserTests,
   timesOfUnitTests,
 } from './reports.mjs';
-import { quickScript, script } from './tools.mjs';
+import { script } from './tools.mjs';
 
 /**
  * `count` is absent for the static checks, which have no tests to count.
@@ -19,6 +18,9 @@ import { quickScript, script } from './tools.mjs';
  * @typedef {import('./schedule.mjs').Place & { run: (shell: Shell) => Promise<Result>, needsBrowser?: boolean }} Part
  * @typedef {import('./tools.mjs').Tool} Tool
  */
+
+const sim = script('sim');
+const vitest = script('test:unit');
 
 /** @param {string} text */
 function reportIn(text) {
@@ -40,12 +42,11 @@ async function withReport(file, shell, command) {
 }
 
 /**
- * @param {Tool} vitest
  * @param {string} name of the report
  * @param {string[]} options
  * @returns {Part}
  */
-const unitTests = (vitest, name, ...options) => ({
+const unitTests = (name, ...options) => ({
   async run(shell) {
     const file = `test-results/${name}.json`;
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
@@ -69,21 +70,15 @@ const browserTests = (playwright, name, ...options) => ({
 });
 
 /**
- * @param {Tool} sim
  * @param {string[]} options
  * @returns {Part}
  */
-const simulation = (sim, ...options) => ({
+const simulation = (...options) => ({
   async run(shell) {
     const { ok, lastLine } = await shell(sim(...options, '--json'));
     return { ok, count: countSeeds(reportIn(lastLine)) };
   },
 });
-
-// These are for parts whose subject is not Node.js. All others stay on the version that runs the tests, the oldest in CI.
-const quickSim = quickScript('sim', 'scripts/commands/sim.ts');
-const quickVitest = quickScript('test:unit', 'node_modules/vitest/vitest.mjs', 'run');
-const quickE2e = quickScript('test:e2e', 'scripts/test/newer-playwright.mjs', 'test', '-c', 'e2e');
 
 /**
  * @param {string[]} options
@@ -91,20 +86,9 @@ const quickE2e = quickScript('test:e2e', 'scripts/test/newer-playwright.mjs', 't
  */
 const plantedBugs = (...options) => ({
   async run(shell) {
-    const { ok, lastLine } = await shell(quickSim('mutants', ...options));
+    const { ok, lastLine } = await shell(sim('mutants', ...options));
     return { ok, count: countPlantedBugs(reportIn(lastLine)) };
   },
-});
-
-/**
- * @param {string[]} options of a simulation of the whole product, which needs SQLite
- * @returns {Part}
- */
-const wholeProduct = (...options) => ({
-  run: async (shell) =>
-    findNewerNode()
-      ? simulation(quickSim, ...options).run(shell)
-      : { ok: true, count: { passed: 0, failed: [], skipped: [withoutNewerNode] } },
 });
 
 /** Each commit gets seeds of its own, unless `SEEDS_FROM` names the first one. */
@@ -116,7 +100,7 @@ function firstFreshSeed() {
 const fresh = `--from=${firstFreshSeed()}`;
 
 /** @param {string[]} options */
-const freshSeeds = (...options) => simulation(quickSim, fresh, '--seeds=100', ...options);
+const freshSeeds = (...options) => simulation(fresh, '--seeds=100', ...options);
 
 /** @param {Part} part */
 const inBackground = (part) => ({ ...part, inBackground: true });
@@ -126,42 +110,42 @@ const onAllCores = (part) => ({ ...part, needsAllCores: true });
 
 /** It needs only npm's packages and a Chromium. */
 const short = {
-  'short-seeds': inBackground(simulation(script('sim'), '--workers=1', '--seeds=3', '--events=2000')),
-  'short-history': inBackground(wholeProduct('histories', '--seeds=1')),
-  'short-unit': unitTests(script('test:unit'), 'short-unit', '--project=short-*'),
+  'short-seeds': inBackground(simulation('--workers=1', '--seeds=3', '--events=2000')),
+  'short-history': inBackground(simulation('histories', '--seeds=1')),
+  'short-unit': unitTests('short-unit', '--project=short-*'),
   'short-tabs': onAllCores(browserTests(script('test:e2e'), 'e2e', '--project=short')),
 };
 
 /** @type {Readonly<Record<string, Part>>} */
 const ci = {
-  'ci-histories': inBackground(wholeProduct('histories', '--workers=1', '--mixed', '--seeds=30')),
+  'ci-histories': inBackground(simulation('histories', '--workers=1', '--mixed', '--seeds=30')),
   'ci-static': { run: (shell) => shell(script('check')()) },
-  'ci-seeds': inBackground(simulation(quickSim, '--workers=1', '--seeds=16', '--events=2000')),
+  'ci-seeds': inBackground(simulation('--workers=1', '--seeds=16', '--events=2000')),
   'ci-collections': inBackground(
-    simulation(quickSim, '--workers=1', '--collections', '--churn', '--seeds=8', '--nodes=5', '--events=2000'),
+    simulation('--workers=1', '--collections', '--churn', '--seeds=8', '--nodes=5', '--events=2000'),
   ),
   'ci-planted-bugs': inBackground(plantedBugs('--quick', '--workers=1')),
-  'ci-unit': inBackground(unitTests(quickVitest, 'ci-unit', '--project=ci-shared')),
-  'ci-processes': unitTests(script('test:unit'), 'ci-processes', '--project=ci-isolated'),
+  'ci-unit': inBackground(unitTests('ci-unit', '--project=ci-shared')),
+  'ci-processes': unitTests('ci-processes', '--project=ci-isolated'),
   'ci-package': browserTests(script('test:consumers'), 'consumers', '--project=ci-*'),
-  'ci-compare': onAllCores(wholeProduct('compare')),
-  'ci-alone': onAllCores(browserTests(quickE2e, 'e2e', '--project=ci-alone')),
-  'ci-tabs': onAllCores(browserTests(quickE2e, 'e2e', '--project=ci-tabs*')),
+  'ci-compare': onAllCores(simulation('compare')),
+  'ci-alone': onAllCores(browserTests(script('test:e2e'), 'e2e', '--project=ci-alone')),
+  'ci-tabs': onAllCores(browserTests(script('test:e2e'), 'e2e', '--project=ci-tabs*')),
 };
 
 const all = {
-  'all-unit': unitTests(quickVitest, 'all-unit', '--project=all-*'),
+  'all-unit': unitTests('all-unit', '--project=all-*'),
   'all-package': browserTests(script('test:consumers'), 'consumers', '--project=all-*'),
-  'all-alone': onAllCores(browserTests(quickE2e, 'e2e', '--project=all-alone')),
-  'all-tabs': onAllCores(browserTests(quickE2e, 'e2e', '--project=all-tabs*')),
+  'all-alone': onAllCores(browserTests(script('test:e2e'), 'e2e', '--project=all-alone')),
+  'all-tabs': onAllCores(browserTests(script('test:e2e'), 'e2e', '--project=all-tabs*')),
   'all-planted-bugs': plantedBugs(),
-  'all-seeds-long': simulation(quickSim, '--seeds=16', '--events=10000'),
+  'all-seeds-long': simulation('--seeds=16', '--events=10000'),
   'all-seeds-faults': freshSeeds(),
   'all-seeds-collections': freshSeeds('--collections', '--churn', '--events=2000'),
   'all-seeds-crowd': freshSeeds('--crowd', '--events=2000'),
   'all-seeds-mesh': freshSeeds('--mesh', '--events=2000'),
-  'all-seeds-histories': wholeProduct('histories', fresh, '--mixed', '--seeds=100'),
-  'all-compare': wholeProduct('compare', '--from=151', '--seeds=200'),
+  'all-seeds-histories': simulation('histories', fresh, '--mixed', '--seeds=100'),
+  'all-compare': simulation('compare', '--from=151', '--seeds=200'),
 };
 
 /** By the command: `npm test`, `test:long` and `test:all`. @type {Readonly<Record<string, Readonly<Record<string, Part>>>>} */

@@ -14,10 +14,10 @@ const { waitFor, waitUntil } = vi;
 vi.waitFor = (check, bound) => waitFor(check, patient(bound));
 vi.waitUntil = (check, bound) => waitUntil(check, patient(bound));
 
-// From version 21 on, Node.js reports the system's locale here, and the page formats numbers and times by it.
-if (globalThis.navigator) Object.defineProperty(navigator, 'languages', { value: ['en-US'], configurable: true });
+// Node.js reports the system's locale here, and the page formats numbers and times by it.
+Object.defineProperty(navigator, 'languages', { value: ['en-US'], configurable: true });
 
-// Newer versions have web storage, which all tests of a process would share.
+// Node.js has web storage, which all tests of a process would share.
 if (!globalThis.document)
   for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
 

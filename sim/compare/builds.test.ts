@@ -1,6 +1,5 @@
 /** The comparison on real builds: this checkout beside a changed copy of it. */
 import { expect, test } from 'vitest';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { root, startBuild } from './builds.ts';
 import { compare } from './comparison.ts';
 import { type Difference, kindOf } from './differences.ts';
@@ -27,13 +26,11 @@ async function kindsAfter(file: string, text: string, by: string, programs: numb
 
 const options = { timeout: 600_000 };
 
-test('a harmless change of timing is no difference', options, async ({ skip }) => {
-  if (!findNewerNode()) return skip(withoutNewerNode);
+test('a harmless change of timing is no difference', options, async () => {
   expect(await kindsAfter('src/core/config.ts', 'gossip: 1000,', 'gossip: 1100,', 12)).toEqual([]);
 });
 
-test('a changed default is a difference', options, async ({ skip }) => {
-  if (!findNewerNode()) return skip(withoutNewerNode);
+test('a changed default is a difference', options, async () => {
   const kinds = await kindsAfter(
     'src/core/config.ts',
     "underQuorum: 'accept',",

@@ -1,6 +1,6 @@
 /**
  * Plays generated programs on this build and on the last release, and prints where a user would see a difference: the smallest
- * program of each kind, with "release → build". It needs a Node.js with SQLite.
+ * program of each kind, with "release → build".
  *
  *   npm run sim -- compare
  *

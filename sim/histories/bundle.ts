@@ -65,7 +65,7 @@ export async function bundle(
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node22',
+    target: 'node26',
     // package.json says that no module has side effects, but those of the platform do.
     ignoreAnnotations: true,
     // The product of another checkout uses this one's libraries, some of which the platform changes.

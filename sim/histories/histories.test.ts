@@ -1,20 +1,18 @@
 import { afterAll, expect, test } from 'vitest';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { Runner } from './runner.ts';
 
-const runner = findNewerNode() ? await Runner.start() : undefined;
-afterAll(() => runner?.close());
+const runner = await Runner.start();
+afterAll(() => runner.close());
 
-test('a history is the same when it is replayed after another one', async ({ skip }) => {
-  if (runner === undefined) return skip(withoutNewerNode);
+test('a history is the same when it is replayed after another one', async () => {
   const hashOf = async (seed: number) => (await runner.play({ seed })).hash;
   const first = await hashOf(1);
   expect(await hashOf(2)).not.toBe(first);
   expect(await hashOf(1)).toBe(first);
 });
 
-for (const story of (await runner?.titles()) ?? [])
+for (const story of (await runner.titles()) ?? [])
   test(story, async () => {
-    const outcome = await runner?.play({ seed: 1, story });
+    const outcome = await runner.play({ seed: 1, story });
     expect(outcome?.violations, `npm run sim -- histories --story "${story}" --trace`).toEqual([]);
   });

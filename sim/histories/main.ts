@@ -1,5 +1,5 @@
 /**
- * Seeded histories of the whole product: real stores, transport, server and keeper on a virtual clock. They need a Node.js with SQLite.
+ * Seeded histories of the whole product: real stores, transport, server and keeper on a virtual clock.
  *
  *   npm run sim -- histories --seeds 200          run the seeds 1 to 200
  *   npm run sim -- histories --seed 7 --trace     replay one, and print its events

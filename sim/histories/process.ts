@@ -1,10 +1,9 @@
-/** A bundle that runs in a process of its own: the platform needs a Node.js with SQLite, and replaces its real clock. */
+/** A bundle that runs in a process of its own: the platform replaces its real clock. */
 import { type ChildProcess, fork, type Serializable } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 
 /** In memory, the keeper's flushes take no time. */
 const temporary = realpathSync(existsSync('/dev/shm') ? '/dev/shm' : tmpdir());
@@ -20,12 +19,10 @@ export class BundledProcess<Request extends Serializable, Answer> {
   static async start<Request extends Serializable, Answer>(
     bundleInto: (folder: string) => Promise<string>,
   ): Promise<BundledProcess<Request, Answer>> {
-    const execPath = findNewerNode();
-    if (execPath === undefined) throw new Error(withoutNewerNode);
     const folder = mkdtempSync(join(temporary, 'tabring-histories-'));
     const cleanUp = (): void => rmSync(folder, { recursive: true, force: true });
     process.once('exit', cleanUp);
-    return new BundledProcess(fork(await bundleInto(folder), { execPath, execArgv: nodeOptions }), cleanUp);
+    return new BundledProcess(fork(await bundleInto(folder), { execArgv: nodeOptions }), cleanUp);
   }
 
   private constructor(worker: ChildProcess, cleanUp: () => void) {

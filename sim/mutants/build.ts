@@ -31,7 +31,7 @@ export async function changedCore(...changes: readonly Change[]): Promise<Create
     logLevel: 'silent',
     plugins: [planting(changes)],
     ssr: { noExternal: true },
-    build: { ssr: `${corePath}node.ts`, write: false, minify: false, target: 'node20' },
+    build: { ssr: `${corePath}node.ts`, write: false, minify: false, target: 'node26' },
   });
   const [output] = Array.isArray(result) ? result : [result];
   if (output === undefined || !('output' in output)) throw new Error('nothing was built');

@@ -15,7 +15,6 @@
  * The last line is JSON. Exits with 1 if a bug was not found.
  */
 import { parseArgs } from 'node:util';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { UsageError, whole } from '../run/replay.ts';
 import { recordFirstTest } from './first-tests.ts';
 import type { Hunt, HuntResult } from './hunt.ts';
@@ -44,9 +43,7 @@ function options() {
 
 async function main(): Promise<void> {
   const { only, quick, record, workers, about } = options();
-  const hasSqlite = findNewerNode() !== undefined;
-  if (!hasSqlite) say(`The bugs of histories are left out: ${withoutNewerNode}`);
-  const named = mutants.filter(({ name, inHistories }) => name.includes(only) && (hasSqlite || !inHistories));
+  const named = mutants.filter(({ name }) => name.includes(only));
   const byTest = named.filter(({ test }) => test);
   const bySeeds = named.filter(({ test }) => !test);
   const some = [...bySeeds.filter((_, at) => at % 10 === 0), ...byTest.filter((_, at) => at % 20 === 0)];

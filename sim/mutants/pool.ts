@@ -26,7 +26,7 @@ async function huntSome(
   about: Hunt,
   ended: (mutant: Mutant, finding: HuntResult) => void,
 ): Promise<void> {
-  for (let mutant = left.shift(); mutant !== undefined; ) {
+  for (let mutant = left.shift(); mutant !== undefined;) {
     const child = fork(fileURLToPath(new URL('./worker.ts', import.meta.url)));
     try {
       while (mutant !== undefined) {

@@ -45,7 +45,7 @@ async function bundle(bug: Change, file: string, folder: string): Promise<string
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     ignoreAnnotations: true,
     logLevel: 'error',

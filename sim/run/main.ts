@@ -30,7 +30,6 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { playEveryday } from '../histories/everyday/seeds.ts';
 import { cleanUpOnInterrupt } from '../histories/runner.ts';
 import { type Work, work } from './pool.ts';
@@ -138,7 +137,6 @@ function one(seed: number, settings: RunSettings, { trace, twice }: Values): Tot
 }
 
 function workEveryday(workers: number, about: Work, trace?: 'events'): Promise<void> {
-  if (findNewerNode() === undefined) throw new UsageError(withoutNewerNode);
   cleanUpOnInterrupt();
   return playEveryday(workers, { ...about, trace, devicesOf: (seed) => nodesOf(seed, about.settings) });
 }

@@ -31,7 +31,7 @@ export async function work(workers: number, about: Work): Promise<void> {
 }
 
 async function runSeeds(about: Work): Promise<void> {
-  for (let seed = about.next(); seed !== undefined; ) {
+  for (let seed = about.next(); seed !== undefined;) {
     const child = fork(fileURLToPath(new URL('./worker.ts', import.meta.url)), {
       execArgv: [...process.execArgv, ...youngSpace],
     });

@@ -61,7 +61,7 @@ export class Shrinker {
       onlyFaults: this.#settings.onlyFaults ?? upTo(faults),
       onlyOperations: this.#settings.onlyOperations ?? upTo(operations),
     };
-    for (let before = -1; before !== this.#size; ) {
+    for (let before = -1; before !== this.#size;) {
       before = this.#size;
       this.#fewer('onlyFaults');
       this.#fewer('onlyOperations');
@@ -103,11 +103,11 @@ export class Shrinker {
   /** Leaves out one part of the list at a time. If no part can go, the parts get smaller. */
   #fewer(part: Part): void {
     if (this.#try({ [part]: [] })) return;
-    for (let parts = 2; ; ) {
+    for (let parts = 2; ;) {
       const list = this.#settings[part] ?? [];
       const length = Math.ceil(list.length / parts);
       let left = false;
-      for (let from = 0; from < (this.#settings[part] ?? []).length; ) {
+      for (let from = 0; from < (this.#settings[part] ?? []).length;) {
         const now = this.#settings[part] ?? [];
         if (this.#try({ [part]: [...now.slice(0, from), ...now.slice(from + length)] })) left = true;
         else from += length;

@@ -7,7 +7,7 @@ const keys = Array.from({ length: 12 }, (_, i) => `key${i}`);
 /** The verdicts of some hosts about others, as they change over time. */
 function watched(cluster: Cluster, some: readonly Host[], others: readonly Host[], ms: number): Set<string> {
   const seen = new Set<string>();
-  for (const end = cluster.world.now + ms; cluster.world.now < end; ) {
+  for (const end = cluster.world.now + ms; cluster.world.now < end;) {
     cluster.wait(100);
     for (const of of some) for (const about of others) if (of !== about) seen.add(cluster.status(of, about));
   }

@@ -4,10 +4,10 @@ import { type Past, WriteRanges } from './causal-past.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });
 
-test('runs hold exactly the writes that went into them', () => {
+test('runs hold exactly the writes that went into them', async () => {
   const order = Array.from({ length: 30 }, (_, place) => ({ index: 3 * place + 1 }));
   const indices = fc.uniqueArray(fc.constantFrom(...order.map(({ index }) => index)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(indices), indices, (sets, writes) => {
       const pasts: Past[] = sets.map((some, at) => (at % 2 ? new Set(some) : WriteRanges.of(order, [], some)));
       const expected = new Set([...sets.flat(), ...writes]);

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isDeepEqual } from './deep-equal.ts';
 
@@ -15,9 +15,9 @@ const data = fc.letrec((again) => ({
   ),
 })).any;
 
-test('isDeepEqual agrees with isDeepStrictEqual', () => {
+test('isDeepEqual agrees with isDeepStrictEqual', async () => {
   const told = { alike: 0, different: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(data, data, (a, b) => {
       const expected = isDeepStrictEqual(a, b);
       told[expected ? 'alike' : 'different'] += 1;

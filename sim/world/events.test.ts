@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EventHeap } from './events.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });
 
-test('events run in the order of time, then in the order of scheduling', () => {
-  fc.assert(
+test('events run in the order of time, then in the order of scheduling', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: 20 }), { maxLength: 200 }), (times) => {
       const heap = new EventHeap();
       const ran: [number, number][] = [];

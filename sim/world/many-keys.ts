@@ -83,7 +83,7 @@ export function manyKeys(many: ManyKeys, around: (step: () => Ready, parts: Retu
   };
   /** Lets time pass until the condition holds. */
   const until = (isSo: () => boolean): void => {
-    for (const end = now + 3_600_000; !isSo(); ) {
+    for (const end = now + 3_600_000; !isSo();) {
       if (now > end) throw new Error('it does not come to an end');
       now = Math.max(now, ready?.wakeAt ?? 0);
       step({ type: 'wake' });

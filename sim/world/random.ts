@@ -2,25 +2,26 @@
  * The only source of chance in a simulation. Invariant: one seeded generator gives all random values of a run, in the
  * order of events. So a seed always stands for the same run.
  */
-import { type RandomGenerator, unsafeUniformIntDistribution, xoroshiro128plus } from 'pure-rand';
+import { uniformInt } from 'pure-rand/distribution/uniformInt';
+import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 
 export class SeededRandom {
-  readonly #generator: RandomGenerator;
+  readonly #generator;
 
   constructor(seed: number) {
     this.#generator = xoroshiro128plus(scattered(seed));
     // Its first numbers are similar for all seeds.
-    for (let skipped = 0; skipped < 16; skipped++) this.#generator.unsafeNext();
+    for (let skipped = 0; skipped < 16; skipped++) this.#generator.next();
   }
 
   /** A whole number from `min` to `max`, both included. */
   int(min: number, max: number): number {
-    return unsafeUniformIntDistribution(min, max, this.#generator);
+    return uniformInt(this.#generator, min, max);
   }
 
   /** At least 0, and less than 1. */
   fraction(): number {
-    return (this.#generator.unsafeNext() >>> 0) / 0x1_0000_0000;
+    return (this.#generator.next() >>> 0) / 0x1_0000_0000;
   }
 
   chance(probability: number): boolean {

@@ -28,7 +28,7 @@ const waysOfFrameworks: [string, (plain: object) => object][] = [
   ['an object without a prototype', (plain) => (Array.isArray(plain) ? plain : Object.setPrototypeOf(plain, null))],
 ];
 
-test.each(waysOfFrameworks)('json stores state of %s as the plain object that it looks like', (_, kept) => {
+test.each(waysOfFrameworks)('json stores state of %s as the plain object that it looks like', async (_, kept) => {
   /** Applies the framework to each object and array of the value. */
   const deep = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
@@ -36,7 +36,7 @@ test.each(waysOfFrameworks)('json stores state of %s as the plain object that it
       Array.isArray(value) ? value.map(deep) : Object.fromEntries(Object.entries(value).map(([k, v]) => [k, deep(v)])),
     );
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const codec = json<unknown>();
       const plain: unknown = JSON.parse(JSON.stringify(value));
@@ -45,7 +45,7 @@ test.each(waysOfFrameworks)('json stores state of %s as the plain object that it
   );
 });
 
-test('json takes a value only if the same value comes back', () => {
+test('json takes a value only if the same value comes back', async () => {
   let taken = 0;
   const anything = fc.anything({
     values: [
@@ -71,7 +71,7 @@ test('json takes a value only if the same value comes back', () => {
       return undefined;
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(anything, (value) => {
       const bytes = encoded(value);
       if (bytes === undefined) return;

@@ -1,5 +1,5 @@
 /** Random calls on one key, most of them not awaited, against a Map. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { within } from '../store/store.fixture.ts';
@@ -132,7 +132,7 @@ test.each([
 ])('[API-31] calls that follow the rule of the guide have the effect of their order, %s', async (_, hasSchema) => {
   const { map, newId, edit, awaitAnswers, outcomeOf } = await setUp(hasSchema);
   const programs = fc.oneof(anyCalls, callsOf('update', 'drop'), callsOf('set', 'patch', 'increment', 'delete'));
-  const property = fc.asyncProperty(programs, fc.boolean(), async (program, exists) => {
+  const property = fc.property(programs, fc.boolean(), async (program, exists) => {
     const id = await newId(exists);
     const made: { kind: Kind; outcome: Promise<string>; expected: string }[] = [];
     for (const [at, { kind, gap }] of program.entries()) {
@@ -159,7 +159,7 @@ test.each([
     fc.tuple(callsOf('put', 'update', 'drop'), callOf('drop')),
   );
   const writing = callOf('put', 'set', 'update');
-  const property = fc.asyncProperty(deleting, writing, fc.boolean(), async ([earlier, remove], write, exists) => {
+  const property = fc.property(deleting, writing, fc.boolean(), async ([earlier, remove], write, exists) => {
     const id = await newId(exists);
     const made: Promise<unknown>[] = [];
     for (const { kind, gap } of [...earlier, remove, write]) {
@@ -187,7 +187,7 @@ test.each([
     // A set that comes first reads nothing, so it is concurrent with the item that is on its way.
     const first = editOf('delete', 'delete', 'patch', 'increment', 'seed');
     const rest = fc.array(editOf('set', 'set', 'patch', 'increment', 'delete', 'seed'), { minLength: 1, maxLength: 4 });
-    const property = fc.asyncProperty(first, rest, fc.nat(3), async (head, tail, luck) => {
+    const property = fc.property(first, rest, fc.nat(3), async (head, tail, luck) => {
       const id = await (luck > 0 ? arrivingId() : newId(false));
       const made: { outcome: Promise<string>; expected: string }[] = [];
       for (const { kind, gap } of [head, ...tail]) {

@@ -1,5 +1,5 @@
 /** A store that closes while writes are under way. Its wait follows the fake clock here. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ClosedError } from '../api/errors.ts';
 import { SharedCollection } from '../bindings/shared-collection.ts';
@@ -36,33 +36,28 @@ test('[API-33] [SYNC-2] [SYNC-15] each called write counts as not saved, outlast
   });
   const programs = fc.array(step, { minLength: 1, maxLength: 8 });
   const connections = fc.constantFrom('offline', 'silent');
-  const property = fc.asyncProperty(
-    programs,
-    connections,
-    fc.constantFrom(0, 30, 500),
-    async (program, connection, ms) => {
-      const device = await troubledDevice(connection, { 'stock/tea': { count: 0 } });
-      const { app } = device;
-      app.storage.commitMs = ms;
-      const counts = new Map<string, number>();
-      const pending = new Set<Promise<unknown>>();
-      for (const [n, { kind, pauseMs }] of program.entries()) {
-        const [key, written] = calls[kind](app, n);
-        counts.set(key, (counts.get(key) ?? 0) + 1);
-        pending.add(written);
-        void written.catch(() => undefined).then(() => pending.delete(written));
-        if (pauseMs !== undefined) await vi.advanceTimersByTimeAsync(pauseMs);
-        expect(openSync(app.store).snapshot().saving).toBe(pending.size > 0);
-      }
-      await within(app.store.close());
-      expect(pending.size).toBe(0);
-      const { store } = await device.reloadOffline();
-      const keys = [...counts.keys()];
-      expect(keys.map((key) => device.onDisk([key])[key]?.count)).toEqual([...counts.values()]);
-      expect(openSync(store).keys()).toEqual(new Set(keys));
-      await device.end();
-    },
-  );
+  const property = fc.property(programs, connections, fc.constantFrom(0, 30, 500), async (program, connection, ms) => {
+    const device = await troubledDevice(connection, { 'stock/tea': { count: 0 } });
+    const { app } = device;
+    app.storage.commitMs = ms;
+    const counts = new Map<string, number>();
+    const pending = new Set<Promise<unknown>>();
+    for (const [n, { kind, pauseMs }] of program.entries()) {
+      const [key, written] = calls[kind](app, n);
+      counts.set(key, (counts.get(key) ?? 0) + 1);
+      pending.add(written);
+      void written.catch(() => undefined).then(() => pending.delete(written));
+      if (pauseMs !== undefined) await vi.advanceTimersByTimeAsync(pauseMs);
+      expect(openSync(app.store).snapshot().saving).toBe(pending.size > 0);
+    }
+    await within(app.store.close());
+    expect(pending.size).toBe(0);
+    const { store } = await device.reloadOffline();
+    const keys = [...counts.keys()];
+    expect(keys.map((key) => device.onDisk([key])[key]?.count)).toEqual([...counts.values()]);
+    expect(openSync(store).keys()).toEqual(new Set(keys));
+    await device.end();
+  });
   await fc.assert(property, { seed: Number(process.env.SEEDS_FROM ?? 1), numRuns: Number(process.env.SEEDS ?? 20) });
 }, 300_000);
 

@@ -2,7 +2,7 @@
  * The rules by which items merge, for random histories of four devices. The model knows nothing of stamps: a version of the item is the
  * set of the calls that have led to it, and the item follows from the calls of all live versions. `SEEDS` plays more histories.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import type { Edit } from './editing/edit.ts';
@@ -204,12 +204,12 @@ function play(start: Start, steps: readonly Step[]): number {
 test.each(starts)(
   '[COLL-5] [COLL-7] [COLL-15] [COLL-40] [COLL-41] an item that begins with %s has what each device has done to it',
   { timeout: 0 },
-  (start) => {
+  async (start) => {
     let invalidMerges = 0;
     const law = fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
       invalidMerges += play(start, steps);
     });
-    fc.assert(law, { seed: Number(process.env.SEEDS_FROM ?? 166), numRuns: Number(process.env.SEEDS ?? 60) });
+    await fc.assert(law, { seed: Number(process.env.SEEDS_FROM ?? 166), numRuns: Number(process.env.SEEDS ?? 60) });
     expect(invalidMerges).toBeGreaterThan(0);
   },
 );

@@ -3,7 +3,7 @@
  * without an `await` between them. call-order.property.test.ts mixes edits with the plain calls of the same key.
  * For more programs: `SEEDS_FROM=2 SEEDS=1000 npm run test:unit -- write-rules`.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { until, within } from '../store/store.fixture.ts';
 import { openSync } from '../store/sync/open-sync.ts';
@@ -114,7 +114,7 @@ async function play(app: App, model: Model, program: readonly Burst[], afterCall
 
 test('[COLL-34] a set, a seed and the edits after them show at once, and outlast a crash, without the network', async () => {
   const all = [...keys, unloaded];
-  const property = fc.asyncProperty(programsOf(all), connections('silent', 'offline'), async (program, connection) => {
+  const property = fc.property(programsOf(all), connections('silent', 'offline'), async (program, connection) => {
     const device = await troubledDevice(connection, loaded, { [unloaded]: { theirs: 1 } });
     const model = new Model();
     await play(device.app, model, program, () => {
@@ -143,7 +143,7 @@ test.each(['patch', 'increment'] as const)(
 
 test('[API-31] on both devices, the edits of each item end as if they had run in order', async () => {
   const commitMs = fc.constantFrom(0, 30, 400);
-  const property = fc.asyncProperty(programsOf(keys), anyConnection, commitMs, async (program, connection, ms) => {
+  const property = fc.property(programsOf(keys), anyConnection, commitMs, async (program, connection, ms) => {
     const device = await troubledDevice(connection, loaded);
     const model = new Model();
     device.app.storage.commitMs = ms;
@@ -177,7 +177,7 @@ function allowedStates(program: readonly Burst[], { changes }: Model, of: readon
 
 test('[COLL-33] [COLL-45] each commit has whole bursts, and no delete without the writes before it', async () => {
   const commitMs = fc.constantFrom(0, 30, 400, 5000);
-  const property = fc.asyncProperty(programsOf(keys), anyConnection, commitMs, async (program, connection, ms) => {
+  const property = fc.property(programsOf(keys), anyConnection, commitMs, async (program, connection, ms) => {
     const device = await troubledDevice(connection, loaded);
     const [model, states] = [new Model(), [] as Items[]];
     const alwaysCertain = new Set(keys);

@@ -111,7 +111,7 @@ export class RoomSnapshots {
 
   /** SQLite's log needs more space than a transaction frees. So on a nearly full disk, the steps begin small. */
   #freeValues(isChecked: boolean): void {
-    for (let most = valuesAtOnce, hasMore = true; hasMore; ) {
+    for (let most = valuesAtOnce, hasMore = true; hasMore;) {
       try {
         hasMore = this.#disk.change(isChecked, (sqlite) => freeSnapshotValues(sqlite, this.#host.days, most)) === true;
         most = Math.min(2 * most, valuesAtOnce);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   type AddWinsMap,
@@ -130,8 +130,8 @@ const anyVersions = fc.array(anyAction, { minLength: 1, maxLength: 40, size: 'ma
 const runs = { numRuns: 500 };
 
 describe('an add-wins map', () => {
-  test('[MAP-1] [MAP-2] keeps each unit that no subtraction has seen, and each subtraction takes a unit if it can', () => {
-    fc.assert(
+  test('[MAP-1] [MAP-2] keeps each unit that no subtraction has seen, and each subtraction takes a unit if it can', async () => {
+    await fc.assert(
       fc.property(anyVersions, (versions) => {
         const merged = versions.slice(1).map((version, index) => mergePairs(version, versions[index] ?? nothing));
         for (const { map, model } of [...versions, ...merged, versions.reduce(mergePairs, nothing)])
@@ -145,8 +145,8 @@ describe('an add-wins map', () => {
     );
   });
 
-  test('[MAP-2] after any merge, an edit changes the quantity by exactly its amount', () => {
-    fc.assert(
+  test('[MAP-2] after any merge, an edit changes the quantity by exactly its amount', async () => {
+    await fc.assert(
       fc.property(anyVersions, (versions) => {
         let map = emptyMap();
         for (const version of versions) {
@@ -160,8 +160,8 @@ describe('an add-wins map', () => {
     );
   });
 
-  test('[MAP-1] merges commutatively, associatively and idempotently', () => {
-    fc.assert(
+  test('[MAP-1] merges commutatively, associatively and idempotently', async () => {
+    await fc.assert(
       fc.property(anyVersions, fc.nat(), fc.nat(), fc.nat(), (versions, i, j, k) => {
         const pick = (n: number) => versions[n % versions.length]?.map ?? emptyMap();
         const [a, b, c] = [pick(i), pick(j), pick(k)];
@@ -174,8 +174,8 @@ describe('an add-wins map', () => {
     );
   });
 
-  test('is JSON, in one form that is recognised', () => {
-    fc.assert(
+  test('is JSON, in one form that is recognised', async () => {
+    await fc.assert(
       fc.property(anyVersions, (versions) => {
         for (const { map } of versions) {
           const copy: unknown = JSON.parse(JSON.stringify(map));
@@ -187,8 +187,8 @@ describe('an add-wins map', () => {
     );
   });
 
-  test('[MAP-1] [API-1] two maps merge into one, even if their editors had the same names', () => {
-    fc.assert(
+  test('[MAP-1] [API-1] two maps merge into one, even if their editors had the same names', async () => {
+    await fc.assert(
       fc.property(anyVersions, anyVersions, fc.nat(), fc.nat(), (some, others, i, j) => {
         const [a, b] = [some[i % some.length]?.map ?? emptyMap(), others[j % others.length]?.map ?? emptyMap()];
         expect(isAddWinsMap(merge(a, b))).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lastWriteWins, type Timed, written } from './last-write-wins.ts';
 
@@ -7,8 +7,8 @@ fc.configureGlobal({ seed: 20_071_014 });
 const anyTimed: fc.Arbitrary<Timed<string>> = fc.record({ at: fc.nat({ max: 3 }), value: fc.string({ maxLength: 2 }) });
 
 describe('last write wins', () => {
-  test('takes the latest, whatever the order of the siblings', () => {
-    fc.assert(
+  test('takes the latest, whatever the order of the siblings', async () => {
+    await fc.assert(
       fc.property(fc.array(anyTimed, { minLength: 1 }), (siblings) => {
         const last = lastWriteWins(siblings);
         expect(lastWriteWins(siblings.toReversed())).toEqual(last);

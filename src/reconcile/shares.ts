@@ -32,9 +32,7 @@ export interface Typed {
  * their quantity. A plain number is an addition of 0.1.0, and never grows.
  */
 type EarlierShare =
-  | number
-  | readonly [upTo: number, sum: number, goneUpTo: number, gone: number]
-  | { readonly typed: number };
+  number | readonly [upTo: number, sum: number, goneUpTo: number, gone: number] | { readonly typed: number };
 
 export type Share = Count | Typed | EarlierShare;
 

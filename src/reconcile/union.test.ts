@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { union, withItem, withoutItem } from './union.ts';
 
@@ -13,8 +13,8 @@ const item = fc.oneof(
 const anySet = fc.array(item).map((items) => union([items]));
 
 describe('union', () => {
-  test('is commutative, associative and idempotent, and loses nothing', () => {
-    fc.assert(
+  test('is commutative, associative and idempotent, and loses nothing', async () => {
+    await fc.assert(
       fc.property(anySet, anySet, anySet, (a, b, c) => {
         expect(union([a, b])).toEqual(union([b, a]));
         expect(union([union([a, b]), c])).toEqual(union([a, union([b, c])]));
@@ -32,9 +32,9 @@ describe('union', () => {
     expect(withoutItem([Number.NaN, 1], Number.NaN)).toEqual([1]);
   });
 
-  test('does not depend on the order of its items', () => {
+  test('does not depend on the order of its items', async () => {
     expect(union([[1, '1']])).toEqual(union([['1', 1]]));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(item), (items) => {
         expect(union([items])).toEqual(union([items.toReversed()]));
       }),

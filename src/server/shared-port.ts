@@ -11,7 +11,7 @@ import type { Service } from './service.ts';
 import { answerWithoutUpgrade } from './upgrades.ts';
 
 interface Server extends EventEmitter {
-  /** Missing in earlier versions of Node.js. */
+  /** A server for HTTP/2 alone has none. */
   shouldUpgradeCallback?: (request: IncomingMessage) => boolean;
 }
 

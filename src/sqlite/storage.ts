@@ -363,7 +363,7 @@ export class SqlStorage implements StoragePort {
     // No UTF-8 has this byte.
     const end = Uint8Array.of(...utf8Of(prefix), 0xff);
     // SQLite sorts any text before all bytes.
-    for (let from = prefix && utf8Of(prefix); ; ) {
+    for (let from = prefix && utf8Of(prefix); ;) {
       if (this.#connection !== connection) throw notOpen();
       const rows = this.#try(() => page.all(from, end, keysAtOnce)).map((row) => Object(row));
       this.loadedKeys += rows.length;

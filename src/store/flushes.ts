@@ -52,7 +52,7 @@ export class Flushes {
   }
 
   async #whileAdvancing(flushed: Promise<boolean>): Promise<void> {
-    for (let periods = 0; periods < (this.#disk.isCommitting ? periodsOfCommit : 1); ) {
+    for (let periods = 0; periods < (this.#disk.isCommitting ? periodsOfCommit : 1);) {
       this.#progress ??= new AbortController();
       const progress = this.#progress.signal;
       // Unlike a timer, this signal also aborts while a test's fake clock stands still.

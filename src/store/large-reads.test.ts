@@ -45,7 +45,7 @@ class NarrowLinks {
     const [writer, reader] = [new FrameWriter(), new FrameReader()];
     let room = 0;
     const drain = (): void => {
-      for (room = Math.min(room, 0) + tickMs * this.#bytesPerMs; room > 0; ) {
+      for (room = Math.min(room, 0) + tickMs * this.#bytesPerMs; room > 0;) {
         const frame = writer.next();
         if (frame === undefined) break;
         room -= frame.length;

@@ -3,7 +3,7 @@
  * simulator has a driver of its own, so it cannot find faults of this one.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Store } from '../api/api.ts';
 import type { StoragePort, Stored } from '../api/ports.ts';
@@ -113,5 +113,5 @@ async function run({ edits, losses, diskMs, hasPeer, isHeld }: Plan): Promise<vo
 }
 
 test('[STO-2] a node keeps each write that it has acknowledged, whenever its database goes and returns', async () => {
-  await fc.assert(fc.asyncProperty(plans, run), { seed: 1, numRuns: 60 });
+  await fc.assert(fc.property(plans, run), { seed: 1, numRuns: 60 });
 });

@@ -1,13 +1,11 @@
 /** The keeper in Vite's development server. tests/package/examples.spec.ts runs it with real tabs. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLogger, createServer, resolveConfig } from 'vite';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { TestClient } from '../server/test-client.ts';
 import { tabring } from './vite.ts';
-
-const hasSqlite = process.getBuiltinModule('node:sqlite') !== undefined;
 
 function project(...files: string[]): string {
   const root = mkdtempSync(join(tmpdir(), 'tabring (vite) '));
@@ -55,26 +53,13 @@ test.for([
   expect(server.config.server.fs.deny).toEqual(expect.arrayContaining(usual.server.fs.deny));
 });
 
-test.runIf(hasSqlite)('the keeper outlasts a restart, and git ignores its folder', { timeout: 60_000 }, async () => {
+test('the keeper outlasts a restart, and git ignores its folder', { timeout: 60_000 }, async () => {
   const root = project('rooms/.gitignore');
   const { server, lines, welcome } = await serve(root, 'rooms');
   expect(await welcome()).toHaveProperty('keeper');
   await server.restart();
   expect(await welcome()).toHaveProperty('keeper');
   expect([lines, readFileSync(join(root, 'rooms/.gitignore'), 'utf8')]).toEqual([[], '{}\n*\n']);
-});
-
-test('without SQLite, the server says so in one line and introduces tabs', async () => {
-  const { getBuiltinModule } = process;
-  const spy = vi
-    .spyOn(process, 'getBuiltinModule')
-    .mockImplementation((id: string) => (id === 'node:sqlite' ? undefined : getBuiltinModule(id)));
-  onTestFinished(() => spy.mockRestore());
-  const root = project();
-  const { lines, welcome } = await serve(root, 'rooms');
-  expect(await welcome()).not.toHaveProperty('keeper');
-  expect(lines).toEqual([expect.stringMatching(/^.*without a keeper.*22\.13.*$/)]);
-  expect(existsSync(join(root, 'rooms'))).toBe(false);
 });
 
 test.for(['public/rooms', 'dist', '.', 'src'])('the folder %s is refused', async (keep) => {

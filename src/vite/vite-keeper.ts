@@ -4,7 +4,6 @@ import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { Keeper } from '../keeper/node/keeper.ts';
 import { openKeeper } from '../keeper/node/open-keeper.ts';
 import { messageOf } from '../node/commands/output.ts';
-import { sqliteOfNode } from '../node/sqlite/sqlite.ts';
 import { Service, type ServiceOptions } from '../server/service.ts';
 import type { GivenConfig, KeeperConfig } from './vite-types.ts';
 
@@ -51,20 +50,12 @@ function hideFromGit(folder: string): void {
 /** Undefined if the server runs without a keeper. Throws if the folder is not the keeper's alone. */
 export function keeperFolder(keep: true | string, config: KeeperConfig): string | undefined {
   if (process.env.TABRING_KEEPER === 'off') return undefined;
-  const { root = '', cacheDir = 'node_modules/.vite', publicDir, build, logger } = config;
+  const { root = '', cacheDir = 'node_modules/.vite', publicDir, build } = config;
   const folder = resolve(root, keep === true ? join(cacheDir, defaultName) : keep);
   const isPublished = [publicDir, build?.outDir].some((files) => files && isWithin(resolve(root, files), folder));
   if (isPublished || isWithin(folder, resolve(root)) || hasOtherFiles(folder))
     throw new Error(`[tabring] The folder ${folder} is public, or has other files: give \`keep\` a folder of its own`);
-  try {
-    sqliteOfNode();
-    return folder;
-  } catch {
-    logger?.info?.(
-      `[tabring] Running without a keeper: it needs Node.js 22.13 or newer, and this is ${process.versions.node}.`,
-    );
-    return undefined;
-  }
+  return folder;
 }
 
 /** When Vite restarts, the new server waits until the old one has released its folder. */

@@ -16,7 +16,7 @@ export { type PrecacheOptions, type PrecachePlugin, precache, type TabringPlugin
 export interface TabringOptions {
   /**
    * Runs the keeper, as `tabring serve --keep` does. With `true`, its rooms are in Vite's `cacheDir`. A string names another folder,
-   * relative to Vite's root. Before Node.js 22.13, or with `TABRING_KEEPER=off`, the server runs without it. Default: false.
+   * relative to Vite's root. With `TABRING_KEEPER=off`, the server runs without it. Default: false.
    */
   readonly keep?: boolean | string | undefined;
 }

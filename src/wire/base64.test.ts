@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fromBase64, toBase64 } from './base64.ts';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 
-test('bytes are written as Node.js writes them, and read again', () => {
-  fc.assert(
+test('bytes are written as Node.js writes them, and read again', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       const [plain, forUrls] = [Buffer.from(bytes).toString('base64'), Buffer.from(bytes).toString('base64url')];
       expect([toBase64(bytes), toBase64Url(bytes)]).toEqual([plain, forUrls]);
@@ -13,8 +13,8 @@ test('bytes are written as Node.js writes them, and read again', () => {
   );
 });
 
-test('a secret with any last letter has the bytes that Node.js reads', () => {
-  fc.assert(
+test('a secret with any last letter has the bytes that Node.js reads', async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^[\w-]{22,44}$/), (text) => {
       fc.pre(text.length % 4 !== 1);
       expect(fromBase64Url(text)).toEqual(new Uint8Array(Buffer.from(text, 'base64url')));

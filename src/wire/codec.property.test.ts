@@ -1,5 +1,5 @@
 /** Properties of the codec over arbitrary messages (one generator for each type) and arbitrary bytes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decode, encode } from './codec.ts';
 import { anyMessage, messages } from './messages.fixture.ts';
@@ -14,9 +14,9 @@ const reasonOf = (bytes: Uint8Array): string | undefined => {
 };
 
 describe('round trip', () => {
-  test('[NET-3] every message comes back as it was', () => {
+  test('[NET-3] every message comes back as it was', async () => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(anyMessage, (message) => {
         seen.add(message.type);
         expect(decode(encode(message))).toEqual(message);
@@ -29,8 +29,8 @@ describe('round trip', () => {
 });
 
 describe('[NET-3] hostile bytes are a rejection, never an exception', () => {
-  test('random bytes', () => {
-    fc.assert(
+  test('random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         expect(reasonOf(bytes)).toBeDefined();
       }),
@@ -38,10 +38,10 @@ describe('[NET-3] hostile bytes are a rejection, never an exception', () => {
     );
   });
 
-  test('messages with bytes changed, cut, put in and repeated', () => {
-    const samples = fc.sample(anyMessage, 400).map(encode);
+  test('messages with bytes changed, cut, put in and repeated', async () => {
+    const samples = (await fc.sample(anyMessage, { numRuns: 400 })).map(encode);
     const outcomes = { passed: 0, rejected: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(mutated(samples), (bytes) => {
         outcomes[reasonOf(bytes) === undefined ? 'passed' : 'rejected']++;
       }),

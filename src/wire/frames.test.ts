@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { limits } from '../core/limits.ts';
 import { type FrameKind, FrameReader, FrameWriter, type Received } from './frames.ts';
@@ -65,7 +65,7 @@ describe('[NET-1] frames', () => {
     expect(frames(writer).map((frame) => read(reader, frame).length)).toEqual([1, 1, 1, 1, 1, 1]);
   });
 
-  test('all messages arrive whole and, lane by lane, in order, whenever frames leave', () => {
+  test('all messages arrive whole and, lane by lane, in order, whenever frames leave', async () => {
     const step = fc.oneof(
       { weight: 2, arbitrary: fc.constant('next' as const) },
       {
@@ -77,7 +77,7 @@ describe('[NET-1] frames', () => {
         }),
       },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const writer = new FrameWriter();
         const reader = new FrameReader();
@@ -203,13 +203,13 @@ describe('[NET-3] the reader', () => {
     expect(at(300_003, 12, 0, 0, 1, 7)).toBe('1 came');
   });
 
-  test('arbitrary bytes are a rejection or messages, never an exception', () => {
+  test('arbitrary bytes are a rejection or messages, never an exception', async () => {
     const reader = new FrameReader();
     const seen = new Set<string>();
     const header = fc.tuple(fc.nat(15), fc.nat(2), fc.constant(0), fc.nat(6));
     const record = fc.tuple(header, fc.uint8Array({ minLength: 0, maxLength: 6 })).map(([h, p]) => [...h, ...p]);
     const rows = fc.array(record, { maxLength: 3 }).map((records) => Uint8Array.from(records.flat()));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(rows, fc.uint8Array({ maxLength: 40 })), (frame) => {
         const result = reader.accept(frame, 0);
         seen.add(Array.isArray(result) ? 'accepted' : result.reason);

@@ -153,7 +153,7 @@ export class FrameReader {
     if (frame.length === 0) return rejected('bad-frame');
     const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
     const received: Received[] = [];
-    for (let at = 0; at < frame.length; ) {
+    for (let at = 0; at < frame.length;) {
       if (frame.length - at < headerBytes) return rejected('bad-frame');
       const flags = view.getUint8(at);
       const part = view.getUint8(at + 1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decode } from './codec.ts';
 import { decodeGreeting, encodeGreeting } from './greeting.ts';
@@ -42,8 +42,8 @@ test.each([
   expect(decodeGreeting(bytesOf(text))).toBeUndefined();
 });
 
-test('[NET-5] no greeting is a message of the core', () => {
-  fc.assert(
+test('[NET-5] no greeting is a message of the core', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 0xffff }), fc.boolean(), (protocol, heard) => {
       const bytes = encodeGreeting({ protocol, heard });
       expect(decode(bytes)).toEqual({ type: 'rejected', reason: 'malformed' });

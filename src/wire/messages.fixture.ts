@@ -1,5 +1,5 @@
 /** Generators of sound messages, one for each type, for properties and for fuzzing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareDots, type Dot } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { Message, MessageOf, MessageType, Relayed, Told } from '../core/message.ts';

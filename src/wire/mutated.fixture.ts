@@ -1,5 +1,5 @@
 /** Sound bytes with faults: some are changed, cut off, inserted or repeated. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const spot = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 const mutation = fc.tuple(fc.integer({ min: 0, max: 3 }), spot, fc.integer({ min: 0, max: 255 }));

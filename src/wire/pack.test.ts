@@ -1,6 +1,6 @@
 /** Tabring's codec and the usual MessagePack library read each other's data. */
 import { decode, encode } from '@msgpack/msgpack';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pack } from './pack.ts';
 import { unpack } from './unpack.ts';
@@ -23,8 +23,8 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-test('[NET-3] packed data is MessagePack, and MessagePack of another library is read', () => {
-  fc.assert(
+test('[NET-3] packed data is MessagePack, and MessagePack of another library is read', async () => {
+  await fc.assert(
     fc.property(value, (data) => {
       expect(decode(pack(data))).toEqual(data);
       expect(unpack(encode(data))).toEqual(data);

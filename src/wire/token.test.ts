@@ -1,5 +1,5 @@
 import { encode as pack } from '@msgpack/msgpack';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { limits } from '../core/limits.ts';
 import { type KeyContext, nothing, writeOf } from '../core/version/state.ts';
@@ -22,8 +22,8 @@ const sample: KeyContext = {
 
 const url = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64url');
 
-test('a token returns what was put in, in characters that need no escaping', () => {
-  fc.assert(
+test('a token returns what was put in, in characters that need no escaping', async () => {
+  await fc.assert(
     fc.property(fc.string({ minLength: 1 }), fc.nat(20), fc.nat(), (key, length, seq) => {
       const seen = Array.from({ length }, (_, i) => [`aaaaaaaa${words[i]}`, i, [1, seq + 1]] as const);
       const context = { seen, live: seen.map(([actor]) => dot(actor, seq + 1)) };
@@ -90,7 +90,7 @@ test.each([
   expect(after.map(([, at]) => at)).toEqual(['aaaaaaaaaa', ...seen].map(() => 7));
 });
 
-test('an invalid text is undefined, never an exception', () => {
+test('an invalid text is undefined, never an exception', async () => {
   const token = encodeToken('k', sample);
   const bad = [
     '',
@@ -105,14 +105,14 @@ test('an invalid text is undefined, never an exception', () => {
     'A'.repeat(10 ** 6),
   ];
   for (const text of bad) expect(decodeToken(text, 'k')).toBeUndefined();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), fc.base64String(), fc.uint8Array().map(url)), (text) => {
       expect(decodeToken(text, 'k')).toBeUndefined();
     }),
     { numRuns: 20_000 },
   );
   const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(token.length - 1), fc.nat(63), (at, char) => {
       decodeToken(token.slice(0, at) + alphabet[char] + token.slice(at + 1), 'k');
     }),

@@ -1,5 +1,5 @@
 import { encode as pack } from '@msgpack/msgpack';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { limits } from '../core/limits.ts';
 import { foldHistory } from '../core/ring/fold.ts';
@@ -102,9 +102,9 @@ test('[RING-2] a checkpoint that cannot be mended is left out', () => {
   }
 });
 
-test('[RING-2] any mended history is one that each peer takes', () => {
+test('[RING-2] any mended history is one that each peer takes', async () => {
   const junk = fc.oneof(fc.anything(), fc.constantFrom(...unsound.map(([, event]) => event)));
-  fc.assert(
+  await fc.assert(
     fc.property(history, fc.array(fc.tuple(fc.nat(9), junk), { maxLength: 3 }), (events, more) => {
       const given: unknown[] = [...events];
       for (const [at, event] of more) given.splice(at, 0, event);

@@ -1,5 +1,5 @@
 /** Seeded histories of three devices. Each run is checked against a document that got every stored edit directly. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { applyUpdate, applyUpdateV2, Doc, encodeStateAsUpdate, equalSnapshots, snapshot } from 'yjs';
 import type { ByteStore } from '../index.ts';
@@ -43,7 +43,7 @@ class Device {
 test('[YJS-3] [YJS-4] no stored edit is lost through partitions, long updates and tabs that close while they compact', async () => {
   let halfways = 0;
   const drawClient = clientIds(78);
-  const law = fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 20 }), async (steps) => {
+  const law = fc.property(fc.array(step, { minLength: 12, maxLength: 20 }), async (steps) => {
     const { hub, opened, disks } = await ring(3);
     const devices: Device[] = [];
     for (const store of opened) devices.push(await new Device().start(store, drawClient()));
@@ -95,47 +95,52 @@ test('[YJS-3] a node keeps the text that it had, whichever later writes reach it
   });
   const edits = fc.array(edit, { minLength: 30, maxLength: 40 });
   let replacements = 0;
-  const law = fc.asyncProperty(edits, edits, fc.infiniteStream(fc.nat()), async (early, late, choices) => {
-    const { a } = await ring(1);
-    /** By key, its values after each write. The first ones are those that the node has. */
-    const states = new Map<string, Uint8Array[][]>();
-    void (async () => {
-      for await (const { changes } of a.bytes.watchPrefix('yjs/', { hold: true }))
-        for (const [key, { values }] of changes) states.set(key, [...(states.get(key) ?? [[]]), values]);
-    })();
-    const visit = async (edits: typeof early): Promise<Doc> => {
-      const { doc, text, provider } = await editorOf(a);
-      for (const { place, erased, added } of edits) {
-        const at = Math.floor((text.length * place) / 100);
-        text.delete(at, Math.min(erased, text.length - at));
-        text.insert(at, longText(added));
-        await vi.advanceTimersByTimeAsync(200);
-      }
-      await within(provider.destroy());
-      return doc;
-    };
-    const had = await visit(early);
-    for (const history of states.values()) history.splice(0, history.length - 1);
-    const last = await visit(late);
-    for (const history of states.values())
-      replacements += history.filter(({ length }, at) => length <= (history[at - 1]?.length ?? -1)).length;
-
-    for (let node = 0; node < 20; node++) {
-      const doc = new Doc();
+  const law = fc.property(
+    edits,
+    edits,
+    fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
+    async (early, late, choices) => {
+      const { a } = await ring(1);
+      /** By key, its values after each write. The first ones are those that the node has. */
+      const states = new Map<string, Uint8Array[][]>();
+      void (async () => {
+        for await (const { changes } of a.bytes.watchPrefix('yjs/', { hold: true }))
+          for (const [key, { values }] of changes) states.set(key, [...(states.get(key) ?? [[]]), values]);
+      })();
+      const visit = async (edits: typeof early): Promise<Doc> => {
+        const { doc, text, provider } = await editorOf(a);
+        for (const { place, erased, added } of edits) {
+          const at = Math.floor((text.length * place) / 100);
+          text.delete(at, Math.min(erased, text.length - at));
+          text.insert(at, longText(added));
+          await vi.advanceTimersByTimeAsync(200);
+        }
+        await within(provider.destroy());
+        return doc;
+      };
+      const had = await visit(early);
+      for (const history of states.values()) history.splice(0, history.length - 1);
+      const last = await visit(late);
       for (const history of states.values())
-        for (const update of history[choices.next().value % history.length] ?? []) applyUpdateV2(doc, update);
-      const shown = doc.getText().toString();
-      applyUpdate(doc, encodeStateAsUpdate(had));
-      expect(doc.getText().toString() === shown, 'no earlier edit is missing').toBe(true);
-      applyUpdate(doc, encodeStateAsUpdate(last));
-      expect(doc.getText().toString() === last.getText().toString(), 'only deleted text is freed').toBe(true);
-    }
-  });
+        replacements += history.filter(({ length }, at) => length <= (history[at - 1]?.length ?? -1)).length;
+
+      for (let node = 0; node < 20; node++) {
+        const doc = new Doc();
+        for (const history of states.values())
+          for (const update of history[Number(choices.next().value) % history.length] ?? []) applyUpdateV2(doc, update);
+        const shown = doc.getText().toString();
+        applyUpdate(doc, encodeStateAsUpdate(had));
+        expect(doc.getText().toString() === shown, 'no earlier edit is missing').toBe(true);
+        applyUpdate(doc, encodeStateAsUpdate(last));
+        expect(doc.getText().toString() === last.getText().toString(), 'only deleted text is freed').toBe(true);
+      }
+    },
+  );
   await fc.assert(law, { seed: 88, numRuns: 6, endOnFailure: true });
   expect(replacements).toBeGreaterThan(10);
 });
 
-test('[YJS-3] an extent contains another exactly if its updates have all changes of the other', () => {
+test('[YJS-3] an extent contains another exactly if its updates have all changes of the other', async () => {
   const edits = fc.array(fc.tuple(fc.nat(20), fc.integer({ min: -3, max: 3 }), fc.boolean()), { maxLength: 40 });
   const law = fc.property(edits, (edits) => {
     const doc = newDoc();
@@ -158,5 +163,5 @@ test('[YJS-3] an extent contains another exactly if its updates have all changes
     applyUpdateV2(copy, merged([merged(kept), merged(others)]));
     expect(copy.getText().toString()).toBe(text.toString());
   });
-  fc.assert(law, { seed: 78, numRuns: 200 });
+  await fc.assert(law, { seed: 78, numRuns: 200 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyUpdateV2, Doc, encodeStateAsUpdateV2, equalSnapshots, snapshot, Text } from 'yjs';
 import { excerptOf } from './excerpt.ts';
@@ -26,7 +26,7 @@ const contentOf = (doc: Doc): unknown[] => [
   ...[doc.getText('end'), doc.getArray('list'), doc.getMap('pages'), doc.getMap('bytes')].map((type) => type.toJSON()),
 ];
 
-test('[YJS-3] [YJS-5] an excerpt can take the place of any set of updates', () => {
+test('[YJS-3] [YJS-5] an excerpt can take the place of any set of updates', async () => {
   const step = fc.record({
     edit: fc.constantFrom(...edits),
     at: fc.nat(20),
@@ -58,5 +58,5 @@ test('[YJS-3] [YJS-5] an excerpt can take the place of any set of updates', () =
     expect(equalSnapshots(snapshot(copy), snapshot(whole))).toBe(true);
     expect(contentOf(copy)).toEqual(contentOf(whole));
   });
-  fc.assert(law, { seed: 88, numRuns: 200 });
+  await fc.assert(law, { seed: 88, numRuns: 200 });
 });

@@ -13,7 +13,7 @@ const endsWithMark = (value: Uint8Array): boolean => mark.every((byte, at) => va
 /** Cuts an update into parts of up to this length. No part looks like a remnant, whatever bytes the document has. */
 export function partsOf(update: Uint8Array, length: number): Uint8Array[] {
   const parts: Uint8Array[] = [];
-  for (let at = 0; at < update.length; ) {
+  for (let at = 0; at < update.length;) {
     const longest = update.subarray(at, at + length);
     const part = endsWithMark(longest) ? longest.subarray(0, -1) : longest;
     parts.push(part);

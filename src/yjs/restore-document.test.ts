@@ -1,5 +1,5 @@
 /** Restores of documents, on a store that is only a map. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import type { DocumentValues } from '../store/extensions/document-tools.ts';
@@ -114,7 +114,7 @@ const wordsFrom = (...units: string[]) => fc.string({ unit: fc.constantFrom(...u
 
 test('[BACK-4] no edit that follows a restore undoes it', async () => {
   const steps = fc.array(fc.tuple(wordsFrom('1', '2', ' '), fc.nat(4)), { minLength: 6, maxLength: 6 });
-  const property = fc.asyncProperty(steps, async (steps) => {
+  const property = fc.property(steps, async (steps) => {
     const [room, backups] = [new Room(), [] as DocumentValues[]];
     for (const [words, pick] of steps) {
       backups.push(room.edit(rewrite(`a${words}`)));
@@ -199,7 +199,7 @@ function shownBy(keys: DocumentValues | undefined) {
 const hasText = (backup: DocumentValues): boolean => new Room(backup).text() !== '';
 
 test('[BACK-4] after any edits and restores, a restore gives exactly the backup, and a second one writes nothing', async () => {
-  const property = fc.asyncProperty(editsOf([...ofText, ...ofMap]), fc.nat(), async (edits, pick) => {
+  const property = fc.property(editsOf([...ofText, ...ofMap]), fc.nat(), async (edits, pick) => {
     const room = new Room();
     const backups = [new Room().edit((text) => text.insert(0, 'of another room'))];
     for (const [at, edit] of edits.entries()) {
@@ -215,7 +215,7 @@ test('[BACK-4] after any edits and restores, a restore gives exactly the backup,
 });
 
 test('[BACK-7] two devices that restore any two backups apart end with one of them', async () => {
-  const property = fc.asyncProperty(editsOf(ofText), fc.nat(), fc.nat(), async (edits, ...picks) => {
+  const property = fc.property(editsOf(ofText), fc.tuple(fc.nat(), fc.nat()), async (edits, picks) => {
     const room = new Room();
     const backups = [room.edit((text) => text.insert(0, 'Take 5 mg.')), ...edits.map((edit) => edit(room))].filter(
       hasText,

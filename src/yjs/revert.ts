@@ -35,7 +35,7 @@ export function revert(transaction: Transaction, backup: Doc, valueClient: numbe
   /** The document's items with the ids of a backup's item, each with a copy of the content that it had. */
   function* piecesOf({ id, lastId, content }: Item): Generator<[Item, Item['content']]> {
     getItemCleanEnd(transaction, doc.store, lastId);
-    for (let { clock } = id, rest = content.copy(); clock <= lastId.clock; ) {
+    for (let { clock } = id, rest = content.copy(); clock <= lastId.clock;) {
       const [piece, own] = [getItemCleanStart(transaction, createID(id.client, clock)), rest];
       // Yjs does not split the remains of a deleted type, so they may begin earlier.
       const length = piece.id.clock + piece.length - clock;

@@ -4,14 +4,11 @@ import { cp, rm } from 'node:fs/promises';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { type Browser, expect, type Page, test } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { invitationIdOf } from '../../src/keeper/invitation-id.ts';
 import { build, copyTemplate } from './builds.ts';
 import { run } from './empty.ts';
 import { serving } from './serving.ts';
 
-const node = findNewerNode();
 const tabringCommand = '../node_modules/tabring/lib/cli/main.js';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name });
@@ -41,15 +38,14 @@ async function newDevice(browser: Browser, url: string): Promise<Page> {
   return page;
 }
 
-async function buildExample(node: string) {
+async function buildExample() {
   const folder = await copyTemplate('accounts');
   await build(folder);
-  return { folder, start: (port: string) => serving(folder, 'env', `PORT=${port}`, node, 'server.js') };
+  return { folder, start: (port: string) => serving(folder, 'env', `PORT=${port}`, process.execPath, 'server.js') };
 }
 
 test('accounts keep their lists apart in one browser, lose no unsynced edit, and share', async ({ browser }) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  const { folder, start } = await buildExample(node);
+  const { folder, start } = await buildExample();
   let laptop: Page;
   {
     using first = await start('0');
@@ -113,7 +109,8 @@ test('accounts keep their lists apart in one browser, lose no unsynced edit, and
   });
 
   await test.step('Ada starts anew after the operator has deleted her list', async () => {
-    const tabring = (...words: string[]) => run(folder, node, tabringCommand, ...words, '--data', '.data/rooms');
+    const tabring = (...words: string[]) =>
+      run(folder, process.execPath, tabringCommand, ...words, '--data', '.data/rooms');
     const [id = ''] = /\b[\da-f]{16}\b/.exec(await tabring('status', '--owner', 'ada')) ?? [];
     await tabring('forget', id);
     await Promise.all([laptop.waitForEvent('load'), button(laptop, 'start over').click()]);
@@ -123,8 +120,7 @@ test('accounts keep their lists apart in one browser, lose no unsynced edit, and
 });
 
 test('a shared list syncs off screen, and outlasts a removed guest and a deleted one', async ({ browser }) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  using server = await (await buildExample(node)).start('0');
+  using server = await (await buildExample()).start('0');
   const { origin } = new URL(server.url);
   await using ada = await browser.newPage();
   await using ben = await browser.newPage();
@@ -195,8 +191,7 @@ test('a shared list syncs off screen, and outlasts a removed guest and a deleted
 test('[SEC-25] [SEC-27] a list outlasts a restore from before an unshare, and the removed guest stays out', async ({
   browser,
 }) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  const { folder, start } = await buildExample(node);
+  const { folder, start } = await buildExample();
   const [data, backup] = [join(folder, '.data'), join(folder, 'backup')];
   let server = await start('0');
   using _server = { [Symbol.dispose]: () => server[Symbol.dispose]() };
@@ -263,8 +258,7 @@ test('[SEC-25] [SEC-27] a list outlasts a restore from before an unshare, and th
 test('[KEEP-60] an account ends with its list and no other, although the database is older than the rooms', async ({
   playwright,
 }) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  const { folder, start } = await buildExample(node);
+  const { folder, start } = await buildExample();
   const [database, backup] = [join(folder, '.data/accounts.sqlite'), join(folder, 'backup.sqlite')];
   let server = await start('0');
   using _server = { [Symbol.dispose]: () => server[Symbol.dispose]() };
@@ -277,7 +271,7 @@ test('[KEEP-60] an account ends with its list and no other, although the databas
     server = await start('0');
   }
   const owners = async () => {
-    const status = await run(folder, node, tabringCommand, 'status', '--data', '.data/rooms');
+    const status = await run(folder, process.execPath, tabringCommand, 'status', '--data', '.data/rooms');
     return [...(status.match(/(?<=owner )\w+/g) ?? [])].sort();
   };
 
@@ -299,10 +293,9 @@ test('[KEEP-60] an account ends with its list and no other, although the databas
 });
 
 test('the server stops although a client keeps its connection busy', async () => {
-  if (node === undefined) return skip(withoutNewerNode);
   let hasEnded = false;
   {
-    using server = await (await buildExample(node)).start('0');
+    using server = await (await buildExample()).start('0');
     const headers = { 'Content-Type': 'application/json', Expect: '100-continue' };
     const unfinished = request(`${server.url}/api/login`, { method: 'POST', headers });
     await once(unfinished, 'continue');

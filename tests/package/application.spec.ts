@@ -5,8 +5,6 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createInvitation, formatInvitation } from '../../src/index.ts';
 import { type TabRing, test as withRing } from '../../src/testing/playwright.ts';
 import { emptyFolder, environment, run } from './empty.ts';
@@ -108,12 +106,13 @@ test('[HOST-30] a script of ten lines adds an item that a tab shows, and sees th
 test('a kept node has the list while every browser is closed, and a file takes it to another room', {
   tag: '@ci',
 }, async ({ application, ring }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   await installWebRtc(application);
   const tabring = join(application, 'node_modules/tabring/lib/cli/main.js');
   const keep = async (link: string): Promise<ChildProcess> => {
-    const child = spawn(node, [tabring, 'keep', '--data', 'kept', link], { cwd: application, env: environment });
+    const child = spawn(process.execPath, [tabring, 'keep', '--data', 'kept', link], {
+      cwd: application,
+      env: environment,
+    });
     for await (const line of createInterface(child.stdout)) if (/members up/.test(line)) return child;
     throw new Error('the kept node has ended');
   };
@@ -123,7 +122,7 @@ test('a kept node has the list while every browser is closed, and a file takes i
   await expectSharedList(ring, url);
   const kept = [await keep(kitchen)];
   try {
-    const status = () => run(application, node, tabring, 'status', '--data', 'kept');
+    const status = () => run(application, process.execPath, tabring, 'status', '--data', 'kept');
     await expect.poll(status, { timeout: 30_000 }).toMatch(/: 2 keys/);
     await ring.close();
     // It exits with 1, since the closed tabs may have more data.

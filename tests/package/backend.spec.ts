@@ -6,16 +6,11 @@ import { expect, test } from '@playwright/test';
 import { build as esbuild } from 'esbuild';
 import { build as vite } from 'vite';
 import webpack from 'webpack';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { run } from './empty.ts';
 import { project } from './pack.ts';
 import { serving } from './serving.ts';
 
-const node = findNewerNode() ?? '';
-test.beforeEach(() => {
-  if (node === '') skip(withoutNewerNode);
-});
+test.beforeEach(() => {});
 
 async function folderWith(server: string): Promise<string> {
   const folder = await mkdtemp(join(project(), 'backend-'));
@@ -63,7 +58,7 @@ const bundlers: Record<string, (folder: string, entry: string) => Promise<string
 for (const [name, bundle] of Object.entries(bundlers))
   test(`a backend without node-datachannel runs as a bundle of ${name}`, async () => {
     const folder = await folderWith(writesAndReads);
-    expect(await run(folder, node, await bundle(folder, join(folder, 'server.js')))).toContain('read tea');
+    expect(await run(folder, process.execPath, await bundle(folder, join(folder, 'server.js')))).toContain('read tea');
   });
 
 /** The page has one port, and the keeper another. */
@@ -98,7 +93,7 @@ const keeper = await attachKeeper(server, {
 console.log(page);`;
 
 test('[SIG-40] a backend at another origin asks for a login when the session ends', async ({ page, context }) => {
-  using server = await serving(await folderWith(twoOrigins), node, 'server.js');
+  using server = await serving(await folderWith(twoOrigins), process.execPath, 'server.js');
   await context.addCookies([{ name: 'user', value: 'ada', url: server.url }]);
   await page.goto(server.url);
   await page.evaluate("import('./store.js').then(() => sync.whenSynced())");
@@ -108,7 +103,7 @@ test('[SIG-40] a backend at another origin asks for a login when the session end
 });
 
 test('[LINK-8] workers open a kept room, and their edits reach another device', { tag: '@ci' }, async ({ browser }) => {
-  using server = await serving(await folderWith(twoOrigins), node, 'server.js');
+  using server = await serving(await folderWith(twoOrigins), process.execPath, 'server.js');
   await using writer = await browser.newPage();
   await using reader = await browser.newPage();
   for (const page of [writer, reader]) {

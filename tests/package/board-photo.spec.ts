@@ -2,8 +2,6 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
 import { add, cardsOf, packedCommand } from './board.ts';
@@ -25,10 +23,8 @@ test('[BLOB-8] a photo on a card reaches another device in a sealed room, and su
   ring,
 }) => {
   test.setTimeout(300_000);
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const folder = await mkdtemp(join(project(), 'photo-'));
-  const command = packedCommand(node);
+  const command = packedCommand();
   await using served = await command.serve(['--static', await buildBoard(), '--keep', join(folder, 'rooms')]);
   const newRoom = (): string => `${served.url}/#/r/~board?s=${createSealedSecret()}`;
   const visit = async (url: string) => ring.openIn(await ring.newContext(), { url });

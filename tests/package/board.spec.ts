@@ -2,8 +2,6 @@
 import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
 import { add, cardsOf, packedCommand } from './board.ts';
@@ -168,11 +166,9 @@ for (const fate of ['deleted', 'restored from a backup'])
   test(`[HOLD-3] [KEEP-4] a keeper whose folder was ${fate} is whole after one visit of one tab`, {
     tag: '@ci',
   }, async ({ ring }) => {
-    const node = findNewerNode();
-    if (node === undefined) return skip(withoutNewerNode);
     const folder = await mkdtemp(join(project(), 'keeper-'));
     const [rooms, backup] = [join(folder, 'rooms'), join(folder, 'backup')];
-    const command = packedCommand(node);
+    const command = packedCommand();
     const options = ['--static', board, '--keep', rooms];
     await using first = await command.serve(options);
     // A browser finds its databases only at the same port.

@@ -5,8 +5,7 @@ import type { RingTab } from '../../src/testing/playwright.ts';
 import { Tabring } from '../servers/keeper.fixture.ts';
 import { project } from './pack.ts';
 
-export const packedCommand = (node: string): Tabring =>
-  new Tabring(node, join(project(), 'node_modules/tabring/lib/cli/main.js'));
+export const packedCommand = (): Tabring => new Tabring(join(project(), 'node_modules/tabring/lib/cli/main.js'));
 
 export const cardsOf = (page: Page): Locator => page.getByRole('list', { name: 'Cards' });
 

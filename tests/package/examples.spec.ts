@@ -1,12 +1,11 @@
 /** Each template as `tabring init` of the packed package makes it: its own test, its development server, and its build. */
 import { existsSync } from 'node:fs';
 import { appendFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { delimiter, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { applyUpdateV2, Doc, encodeStateAsUpdate } from 'yjs';
 import { templates } from '../../cli/init/templates.ts';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test as base } from '../../src/testing/playwright.ts';
 import { unpackRelease } from './builds.ts';
 import { emptyFolder, run, runWith } from './empty.ts';
@@ -164,13 +163,9 @@ for (const template of Object.keys(templates))
     });
   });
 
-/** `npm test` with a Node.js that can run the keeper. */
 function testProject(folder: string, ...options: string[]) {
-  const node = findNewerNode();
-  test.info().skip(node === undefined, withoutNewerNode);
   const machine = {
     CHROMIUM: lightLaunchOptions.executablePath,
-    PATH: dirname(node ?? '') + delimiter + process.env.PATH,
   };
   return runWith(machine, folder, 'npm', 'test', '--', ...options);
 }

@@ -5,8 +5,6 @@ import { join } from 'node:path';
 import { expect, type Page, test, type WebSocketRoute } from '@playwright/test';
 import sirv from 'sirv';
 import { problemsOf } from '../../e2e/support/accessibility.ts';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { closeCodes } from '../../src/wire/signaling/protocol.ts';
 import { lastRelease } from '../releases/deployment.ts';
 import { recorded } from '../releases/other-builds.ts';
@@ -111,8 +109,6 @@ test('a board of 1.8.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {
 test('[APP-1] [NET-5] an installed app of 1.8.0 saves on its device, asks for a reload, and then merges its edits', {
   tag: '@ci',
 }, async ({ page, context, browser }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const folder = await mkdtemp(join(project(), 'installed-'));
   const [oldPage, oldCommand] = [join(folder, 'page'), join(folder, 'command.js')];
   await unpackRelease('page', oldPage);
@@ -121,7 +117,7 @@ test('[APP-1] [NET-5] an installed app of 1.8.0 saves on its device, asks for a 
   const keep = ['--keep', join(folder, 'rooms')];
   const savedIn = (tab: Page) => () => tab.evaluate("tabring['~internals'].sync().snapshot().saved");
 
-  await using before = await new Tabring(node, oldCommand).serve(['--static', oldPage, ...keep]);
+  await using before = await new Tabring(oldCommand).serve(['--static', oldPage, ...keep]);
   await page.goto(before.url);
   await add(page, 'tea');
   await expect.poll(savedIn(page)).toBe('server');
@@ -130,7 +126,7 @@ test('[APP-1] [NET-5] an installed app of 1.8.0 saves on its device, asks for a 
   await page.close();
   await before.stop('SIGTERM');
 
-  await using after = await packedCommand(node).serve(['--static', newPage, ...keep], { PORT: new URL(link).port });
+  await using after = await packedCommand().serve(['--static', newPage, ...keep], { PORT: new URL(link).port });
   await using laptop = await browser.newPage();
   await laptop.goto(link);
   await add(laptop, 'rum');

@@ -6,7 +6,6 @@ import { fileInManual, withChanges } from '../../e2e/support/documented-configs.
 import { skip } from '../../e2e/support/fixtures.ts';
 import { lackOf, startProxy } from '../../e2e/support/proxies.ts';
 import { Workerd } from '../../e2e/support/workerd.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret, formatInvitation } from '../../src/index.ts';
 import { test } from '../../src/testing/playwright.ts';
 import { type Served, Tabring } from '../servers/keeper.fixture.ts';
@@ -19,7 +18,6 @@ import { expectSaved, twoPhones } from './two-phones.ts';
 
 test.use({ ignoreHTTPSErrors: true });
 
-const node = findNewerNode();
 const hostOf = ({ url }: Served): string => new URL(url).host;
 
 let running: AsyncDisposable[] = [];
@@ -36,8 +34,8 @@ async function untilTheEnd<Program extends AsyncDisposable>(starting: Promise<Pr
 
 test('[KEEP-55] two phones share the board behind nginx, while one keeper becomes two', async ({ ring }) => {
   const lack = lackOf('nginx');
-  if (node === undefined || lack !== undefined) return skip(lack ?? withoutNewerNode);
-  const command = packedCommand(node);
+  if (lack !== undefined) return skip(lack);
+  const command = packedCommand();
   const [board, folder] = [await buildBoard(), await mkdtemp(join(project(), 'keepers-'))];
   const [one, two] = [join(folder, 'one'), join(folder, 'two')];
   const serve = (rooms: string) =>
@@ -81,7 +79,6 @@ console.log('http://127.0.0.1:' + server.address().port);`;
 test('[KEEP-50] [KEEP-51] two phones share the board inside Express, until an account ends', { tag: '@ci' }, async ({
   ring,
 }) => {
-  if (node === undefined) return skip(withoutNewerNode);
   const folder = await mkdtemp(join(project(), 'express-'));
   const [main, rooms] = [join(folder, 'server.js'), join(folder, 'rooms')];
   const changes = {
@@ -91,7 +88,7 @@ test('[KEEP-50] [KEEP-51] two phones share the board inside Express, until an ac
   };
   await writeFile(main, withChanges(fileInManual('server.js, with Express'), changes) + furtherRoutes);
   await writeFile(join(folder, 'accounts.js'), accounts);
-  const start = (port: string) => untilTheEnd(new Tabring(node, main).serve([], { PORT: port }));
+  const start = (port: string) => untilTheEnd(new Tabring(main).serve([], { PORT: port }));
   const first = await start('0');
   const { url } = first;
 
@@ -104,7 +101,7 @@ test('[KEEP-50] [KEEP-51] two phones share the board inside Express, until an ac
     },
   });
 
-  expect(await packedCommand(node).run('status', '--data', rooms)).toMatch(/: 1 room,.*owner ada\n.*exit 0$/s);
+  expect(await packedCommand().run('status', '--data', rooms)).toMatch(/: 1 room,.*owner ada\n.*exit 0$/s);
   await fetch(`${url}/users/ada`, { method: 'DELETE' });
   await add(ada, 'gin');
   await expect(badgeOf(ada.page)).toContainText(/log in/i, { timeout: 60_000 });
@@ -116,7 +113,7 @@ test('[INIT-3] two phones share the board on workerd, across a deployment and hi
   const folder = await mkdtemp(join(project(), 'worker-'));
   // With this entry, the command need not pack Tabring. The project finds it in the folder above.
   await writeFile(join(folder, 'package.json'), JSON.stringify({ dependencies: { tabring: `file:${tarball()}` } }));
-  const command = packedCommand(process.execPath);
+  const command = packedCommand();
   expect(await command.run('init', folder, '-t', 'board', '--cloudflare')).toMatch(/exit 0$/);
   const settings = await readFile(join(folder, 'wrangler.toml'), 'utf8');
   // `Workerd` stands for Wrangler, and has the settings of the manual.

@@ -3,8 +3,6 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { problemsOf } from '../../e2e/support/accessibility.ts';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type Collection, createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
 import { packedCommand } from './board.ts';
@@ -308,10 +306,8 @@ test('a table of 20,000 items renders few rows, sorts, searches, and works by ke
 });
 
 test('in a kept room, the inspector explains an offline edit, its conflict, a photo and a path', async ({ ring }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const rooms = await mkdtemp(join(project(), 'rooms-'));
-  await using served = await packedCommand(node).serve([
+  await using served = await packedCommand().serve([
     '--static',
     await bundled('inspector-of-kept-room.js'),
     '--keep',

@@ -1,10 +1,9 @@
 /** The package as npm installs it in an empty project: from a repository, and from the packed file. */
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
-import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { basename, delimiter, join, resolve } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { emptyFolder, run, runWith } from './empty.ts';
 import { project, root, tarball } from './pack.ts';
 
@@ -74,19 +73,17 @@ const sources = {
   },
 };
 
-/** 10 comes with Node 20 and 22, 11 with Node 24. 12 does not run on Node 20. */
-for (const version of ['10', '11', '12'])
+/** Node.js 26 comes with npm 11. */
+for (const version of ['11', '12'])
   for (const [source, commandsOf] of Object.entries(sources)) {
     test(`npm ${version} installs the package from ${source}, and a new project names that`, async ({ empty }) => {
       // For a repository, npm installs all that the build needs, which takes minutes on busy cores.
       test.setTimeout(560_000);
-      const node = version === '12' ? findNewerNode() : process.execPath;
-      if (node === undefined) return skip(withoutNewerNode);
       const npm = await npmOf(version);
       if (npm === undefined) return skip(`npm ${version} is not to be had here`);
       const guide = await readFile(join(root, 'docs/guide/install.md'), 'utf8');
       const { spec, commands } = await commandsOf(guide.match(/(?<=```sh\n)[^`]+/g) ?? []);
-      const PATH = [npm, dirname(node), process.env.PATH].join(delimiter);
+      const PATH = [npm, process.env.PATH].join(delimiter);
       const shell = (cwd: string, script: string) =>
         runWith({ PATH, npm_config_prefer_offline: 'true' }, cwd, 'sh', '-ec', script);
       expect((await shell(empty, 'npm --version')).stdout).toMatch(new RegExp(`^${version}\\.`));

@@ -2,9 +2,7 @@
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Browser, expect, type Page, test } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
 import '../../e2e/support/tab.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { Tabring } from '../servers/keeper.fixture.ts';
 import { emptyFolder, run } from './empty.ts';
 import { root, tarball } from './pack.ts';
@@ -42,15 +40,13 @@ async function readNotes(): Promise<{ notes: unknown[]; coverage: number }> {
 test('[KEEP-4] two users make a room each, and fresh browsers find both in the keeper of the packed package', async ({
   browser,
 }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   await emptyFolder(async (folder) => {
     const packages = [tarball(), await pinned('vite')];
     await run(folder, 'npm', 'install', '--prefer-offline', ...packages);
     await cp(join(root, 'tests/package/app/kept.js'), join(folder, 'main.js'));
     await writeFile(join(folder, 'index.html'), '<!doctype html><script type="module" src="./main.js"></script>');
     await run(folder, 'npx', 'vite', 'build');
-    const command = new Tabring(node, join(folder, 'node_modules/tabring/lib/cli/main.js'));
+    const command = new Tabring(join(folder, 'node_modules/tabring/lib/cli/main.js'));
     const options = ['--static', join(folder, 'dist'), '--keep', join(folder, 'rooms')];
 
     await using server = await command.serve(options);

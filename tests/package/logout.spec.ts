@@ -2,8 +2,6 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test as base, expect, type Page } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { add, packedCommand } from './board.ts';
 import { buildBoard, buildList } from './builds.ts';
 import { project } from './pack.ts';
@@ -15,9 +13,7 @@ base.beforeAll(async () => {
 });
 
 async function serveKept(site: string) {
-  const node = findNewerNode() ?? '';
-  if (node === '') skip(withoutNewerNode);
-  return packedCommand(node).serve(['--static', site, '--keep', await mkdtemp(join(project(), 'rooms-'))]);
+  return packedCommand().serve(['--static', site, '--keep', await mkdtemp(join(project(), 'rooms-'))]);
 }
 
 /** `link`: the invitation of the room in `page`, which has one card on the server. */

@@ -2,8 +2,6 @@
 import { appendFile, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test } from '../../src/testing/playwright.ts';
 import { add, cardsOf, packedCommand } from './board.ts';
 import { build, copyTemplate } from './builds.ts';
@@ -63,11 +61,9 @@ test('[BACK-6] [BACK-8] [BACK-9] [BLOB-16] one phone wipes a board and frees its
   ring,
 }) => {
   test.setTimeout(300_000);
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   built ??= buildBoard();
   const rooms = await mkdtemp(join(project(), 'rooms-'));
-  await using served = await packedCommand(node).serve(['--static', await built, '--keep', rooms]);
+  await using served = await packedCommand().serve(['--static', await built, '--keep', rooms]);
   const visit = async (url: string) => {
     const tab = await ring.openIn(await ring.newContext(), { url });
     await asPhone(tab.page);
@@ -153,14 +149,12 @@ Date.now = () => now() - (existsSync(${JSON.stringify(today)}) ? 0 : 86_400_000)
 
 test('[DAY-4] one phone wipes a sealed board, another one gets yesterday back, and it stays', async ({ ring }) => {
   test.setTimeout(300_000);
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   built ??= buildBoard();
   const folder = await mkdtemp(join(project(), 'days-'));
   const [clock, today] = [join(folder, 'clock.cjs'), join(folder, 'today')];
   await writeFile(clock, clockUntil(today));
   const options = ['--static', await built, '--keep', join(folder, 'rooms'), '--keep-days', '14'];
-  await using served = await packedCommand(node).serve(options, { NODE_OPTIONS: `--require ${JSON.stringify(clock)}` });
+  await using served = await packedCommand().serve(options, { NODE_OPTIONS: `--require ${JSON.stringify(clock)}` });
   const visit = async (url: string): Promise<Page> => {
     const { page } = await ring.openIn(await ring.newContext(), { url });
     await asPhone(page);

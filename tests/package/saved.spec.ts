@@ -2,8 +2,6 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BrowserContext, expect } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test as base, type RingTab } from '../../src/testing/playwright.ts';
 import type { Served } from '../servers/keeper.fixture.ts';
 import { add, cardsOf, packedCommand } from './board.ts';
@@ -26,10 +24,8 @@ const test = base.extend<{
   visit: ({ ring }, use) => use(async (url, device) => ring.openIn(device ?? (await ring.newContext()), { url })),
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
   startKeeper: async ({}, use) => {
-    const node = findNewerNode();
-    if (node === undefined) return skip(withoutNewerNode);
     const folder = await mkdtemp(join(project(), 'keeper-'));
-    const command = packedCommand(node);
+    const command = packedCommand();
     let port = '0';
     await use(async () => {
       const served = await command.serve(['--static', board, '--keep', join(folder, 'rooms')], { PORT: port });

@@ -5,8 +5,6 @@ import { mkdir, readFile, rename, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { test as base, expect } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { startServer } from '../../signaling-server/server.ts';
 import { emptyFolder, environment, run } from './empty.ts';
 import { root, tarball } from './pack.ts';
@@ -41,8 +39,12 @@ const argumentsFor = (script: string): string[] => [
 ];
 
 /** Returns what the script prints. Rejects if it fails, or does not end. */
-const evaluate = (folder: string, script: string, node = process.execPath) =>
-  execute(node, argumentsFor(script), { cwd: folder, env: { ...environment, FORCE_COLOR: '0' }, timeout: 90_000 });
+const evaluate = (folder: string, script: string) =>
+  execute(process.execPath, argumentsFor(script), {
+    cwd: folder,
+    env: { ...environment, FORCE_COLOR: '0' },
+    timeout: 90_000,
+  });
 
 const printError = '.catch((error) => console.log(error.name, error.message))';
 
@@ -77,8 +79,6 @@ test('[HOST-31] a folder is one member, which only one store has at a time', { t
   folder,
   server,
 }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   await mkdir(join(folder, 'data'));
   await symlink('data', join(folder, 'same-data'));
   const open = (data: string) => `openStore('${server}/#/r/kitchen', { codec, folder: '${data}' })`;
@@ -86,14 +86,14 @@ test('[HOST-31] a folder is one member, which only one store has at a time', { t
     await store.put('list', ['tea']);
     const refusal = await ${open('same-data')}.catch((error) => error.message);
     console.log(JSON.stringify({ self: store.view().self, refusal }));`;
-  const holder = spawn(node, argumentsFor(holds), { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
+  const holder = spawn(process.execPath, argumentsFor(holds), { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
   const ended = once(holder, 'exit');
   let self: { id: string };
   try {
     const said = JSON.parse(String(await once(holder.stdout, 'data')));
     expect(said).toMatchObject({ self: { visits: false }, refusal: expect.stringContaining('of this process') });
     self = said.self;
-    const second = await evaluate(folder, `await ${open('data')}${printError}`, node);
+    const second = await evaluate(folder, `await ${open('data')}${printError}`);
     expect(second.stdout).toMatch(/^StorageError .*another process has .* open/);
   } finally {
     holder.kill('SIGKILL');
@@ -105,15 +105,13 @@ test('[HOST-31] a folder is one member, which only one store has at a time', { t
       console.log(store.view().self.id, (await store.get('list')).values.join());
       await store[Symbol.asyncDispose]();
     }`;
-  expect(await evaluate(folder, returns, node)).toEqual({ stdout: `${self.id} tea\n`.repeat(2), stderr: '' });
+  expect(await evaluate(folder, returns)).toEqual({ stdout: `${self.id} tea\n`.repeat(2), stderr: '' });
 });
 
 test('[HOST-31] a returning member has its links when it opens, so a short script reaches the room', async ({
   folder,
   server,
 }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const script = `const open = (folder) => openStore('${server}/#/r/short', { codec, folder });
     const stays = await open('stays');
     await stays.configure({ requestTimeoutMs: 60000 });
@@ -121,15 +119,13 @@ test('[HOST-31] a returning member has its links when it opens, so a short scrip
     const returned = await open('returns');
     console.log(returned.view().links.map(({ state }) => state).join());
     await Promise.all([stays.close(), returned.close()]);`;
-  expect((await evaluate(folder, script, node)).stdout).toBe('open\n');
+  expect((await evaluate(folder, script)).stdout).toBe('open\n');
 });
 
 test('[HOST-31] [SEC-3] a folder follows a replaced secret, and tells the script', { tag: '@ci' }, async ({
   folder,
   server,
 }) => {
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const script = `const told = [];
     const options = { room: 'closed', signaling: '${server}', secret: createSecret(), folder: 'secret', codec };
     const open = () => openStore({ ...options, onSecret: (secret) => told.push(secret) });
@@ -140,13 +136,11 @@ test('[HOST-31] [SEC-3] a folder follows a replaced secret, and tells the script
     const again = await open();
     console.log((await again.get('list')).values.join(), told.map((each) => each === secret).join());
     await again.close();`;
-  expect((await evaluate(folder, script, node)).stdout).toBe('tea true,true\n');
+  expect((await evaluate(folder, script)).stdout).toBe('tea true,true\n');
 });
 
-test('[HOST-30] without SQLite or node-datachannel, the error says what to install', async ({ folder, server }) => {
+test('[HOST-30] without node-datachannel, the error says what to install', async ({ folder, server }) => {
   const link = `'${server}/#/r/kitchen'`;
-  const withoutSqlite = `process.getBuiltinModule = () => undefined; await openStore(${link}, { folder: 'none' })`;
-  expect((await evaluate(folder, withoutSqlite + printError)).stdout).toMatch(/^UnsupportedError .*22\.13/);
   const installed = join(folder, 'node_modules/node-datachannel');
   await rename(installed, `${installed}-away`);
   try {

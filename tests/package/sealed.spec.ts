@@ -3,15 +3,12 @@ import { hkdfSync } from 'node:crypto';
 import { mkdtemp, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BrowserContext, expect } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret, createSecret, keeperSecretOf } from '../../src/index.ts';
 import { type RingTab, type TabRing, test } from '../../src/testing/playwright.ts';
 import { add, cardsOf, packedCommand } from './board.ts';
 import { buildBoard, buildUnsealedBoard } from './builds.ts';
 import { project } from './pack.ts';
 
-const node = findNewerNode();
 const titles = ['a surprise party', 'the key is under the mat', 'a ring for Alex'] as const;
 const name = 'Ada Lovelace';
 
@@ -49,10 +46,10 @@ async function expectTitles({ page }: RingTab, expected: readonly string[]): Pro
  * Two devices use a kept board through a rotation and a restart of the server. Then a third one finds all cards at the keeper alone.
  * Returns both secrets, and all that the server's machine has got or written.
  */
-async function workOnBoard(ring: TabRing, node: string, board: string, secret: string) {
+async function workOnBoard(ring: TabRing, board: string, secret: string) {
   const seen = { WebSocket: '', links: '', requests: '', files: '', log: '' };
   const folder = await mkdtemp(join(project(), 'sealed-'));
-  const command = packedCommand(node);
+  const command = packedCommand();
   const options = ['--static', board, '--keep', join(folder, 'rooms')];
   const recording = {
     NODE_OPTIONS: `--import ${new URL('record-links.mjs', import.meta.url)}`,
@@ -128,9 +125,8 @@ const placesOf = (seen: Readonly<Record<string, string>>, text: string): string[
 test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data key, through a rotation and a restart', {
   tag: '@ci',
 }, async ({ ring }) => {
-  if (node === undefined) return skip(withoutNewerNode);
   const secret = createSealedSecret();
-  const { next, seen } = await workOnBoard(ring, node, await buildBoard(), secret);
+  const { next, seen } = await workOnBoard(ring, await buildBoard(), secret);
   for (const text of [...titles, name, ...dataKeysOf(secret), ...dataKeysOf(next)])
     expect(placesOf(seen, text), text).toEqual([]);
   // Only the first request to keep the room has a secret as plain text ([SEC-24]).
@@ -139,8 +135,7 @@ test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data ke
 });
 
 test('[SEAL-2] the keeper of an ordinary board gets all text, and the secret', async ({ ring }) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  const { next, seen } = await workOnBoard(ring, node, await buildUnsealedBoard(), createSecret());
+  const { next, seen } = await workOnBoard(ring, await buildUnsealedBoard(), createSecret());
   for (const title of titles) expect(placesOf(seen, title), title).toEqual(['links', 'files']);
   expect(placesOf(seen, name)).toContain('links');
   expect(placesOf(seen, next)).toEqual(['links', 'files']);

@@ -2,8 +2,6 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BrowserContext, expect } from '@playwright/test';
-import { skip } from '../../e2e/support/fixtures.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test } from '../../src/testing/playwright.ts';
 import { add, packedCommand } from './board.ts';
 import { build, copyTemplate } from './builds.ts';
@@ -16,8 +14,6 @@ test('[SEC-21] [SEC-22] [SEC-29] the menu shows an unknown outcome, and offers d
   ring,
 }) => {
   test.setTimeout(300_000);
-  const node = findNewerNode();
-  if (node === undefined) return skip(withoutNewerNode);
   const site = await build(await copyTemplate('board'));
   const visit = async (url: string, device?: BrowserContext) => {
     const tab = await ring.openIn(device ?? (await ring.newContext()), { url });
@@ -26,7 +22,7 @@ test('[SEC-21] [SEC-22] [SEC-29] the menu shows an unknown outcome, and offers d
   };
 
   await test.step('the answer is lost', async () => {
-    await using served = await packedCommand(node).serve([
+    await using served = await packedCommand().serve([
       '--static',
       site,
       '--keep',
@@ -55,7 +51,7 @@ test('[SEC-21] [SEC-22] [SEC-29] the menu shows an unknown outcome, and offers d
   });
 
   await test.step('a member meets another one under the old invitation', async () => {
-    await using served = await packedCommand(node).serve(['--static', site]);
+    await using served = await packedCommand().serve(['--static', site]);
     const ada = await visit(served.url);
     const old = ada.page.url();
     await choose(ada.page, 'Shut out a lost device', 'Shut them out');

@@ -29,7 +29,7 @@ export interface Deployment extends AsyncDisposable {
 }
 
 /** `node`: a Node.js with SQLite. `addressOf` in served.ts gives the address of a `Build`. */
-export async function prepareDeployment(node: string): Promise<Deployment> {
+export async function prepareDeployment(): Promise<Deployment> {
   // Here the commands find the packages that they import.
   const cache = join(root, 'node_modules/.cache');
   await mkdir(cache, { recursive: true });
@@ -46,12 +46,12 @@ export async function prepareDeployment(node: string): Promise<Deployment> {
   buildCli(join(folder, 'cli'));
   return {
     site,
-    run: (build, ...args) => new Tabring(node, commandOf(build)).run(...args),
+    run: (build, ...args) => new Tabring(commandOf(build)).run(...args),
     newFolder: () => mkdtemp(join(folder, 'rooms-')),
     async serve(build, { rooms, after, environment } = {}) {
       await after?.stop('SIGTERM');
       const options = ['--static', site, ...(rooms === undefined ? [] : ['--keep', rooms])];
-      return new Tabring(node, commandOf(build)).serve(options, {
+      return new Tabring(commandOf(build)).serve(options, {
         ...environment,
         PORT: after ? new URL(after.url).port : '0',
       });

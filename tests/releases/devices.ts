@@ -7,11 +7,8 @@ import { savedIn, shownIn, unsyncedCardsIn } from './household-page.ts';
 
 export const expect = impatient.configure({ timeout: 60_000 });
 
-export async function newDevice(browser: Browser): Promise<Page> {
-  const page = await browser.newPage({ permissions: ['microphone'] });
-  // tsx wraps the functions that it sends to a page in `__name`.
-  await page.addInitScript('self.__name = (named) => named');
-  return page;
+export function newDevice(browser: Browser): Promise<Page> {
+  return browser.newPage({ permissions: ['microphone'] });
 }
 
 /** Leaves the page as a user does, without `close`. */

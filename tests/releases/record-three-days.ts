@@ -1,14 +1,13 @@
 /**
  * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 1.8.0:
  *
- *   npx tsx tests/releases/record-three-days.ts <checkout of 1.8.0, with lib/ built>
+ *   node tests/releases/record-three-days.ts <checkout of 1.8.0, with lib/ built>
  */
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { withSqlite } from '../../src/node/sqlite/sqlite.ts';
 import { readDatabases } from './databases.ts';
 import { lastRelease, prepareDeployment } from './deployment.ts';
@@ -24,9 +23,7 @@ import { versionedText, visitVersionedText } from './versioned-text.ts';
 const [, , checkout] = process.argv;
 if (checkout === undefined) throw new Error('Name a checkout of 1.8.0.');
 const worker = resolve(checkout, 'lib/src/keeper/cloudflare/index.js');
-const node = findNewerNode();
-if (node === undefined) throw new Error(withoutNewerNode);
-await using deployment = await prepareDeployment(node);
+await using deployment = await prepareDeployment();
 await using browser = await chromium.launch(lightLaunchOptions);
 
 const noonOf = (day: number): number => Date.UTC(2025, 5, day, 12);

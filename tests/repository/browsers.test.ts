@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import bcd, { type CompatStatement, type Identifier, type SimpleSupportStatement } from '@mdn/browser-compat-data';
-import { type Node, SyntaxKind } from 'typescript/unstable/ast';
-import { API } from 'typescript/unstable/sync';
+import { type Node, SyntaxKind } from 'typescript/ast';
+import { API } from 'typescript/sync';
 import { beforeAll, expect, test } from 'vitest';
 import { oldestBrowsers, supportedBrowsers } from '../../src/api/browsers.ts';
 import { recent } from '../../src/store/required-features.ts';
@@ -70,7 +70,7 @@ const notMissed = {
 
 beforeAll(() => {
   const types = new API({ cwd: root });
-  const [project] = types.updateSnapshot({ openProjects: [`${root}tsconfig.browser.json`] }).getProjects();
+  const [project] = types.createSnapshot({ openProjects: [`${root}tsconfig.browser.json`] }).getProjects();
   if (project === undefined) throw new Error('no project');
   const own = project.program
     .getSourceFileNames()

@@ -1,6 +1,6 @@
 /** The editor of the template "notes", with a string in place of its Y.Text. */
 import { EditorState, type Extension } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ySyncAnnotation } from 'y-codemirror.next';
 
@@ -15,7 +15,7 @@ const edits = fc.record({
   inserts: fc.tuple(words, words),
 });
 
-test('the editor shows the lines that are stored, after any typed and received edits', () => {
+test('the editor shows the lines that are stored, after any typed and received edits', async () => {
   const property = fc.property(words, fc.array(edits, { maxLength: 10 }), (first, steps) => {
     let stored = first;
     const { doc, extension } = anyLineEnds({ toString: () => stored });
@@ -38,5 +38,5 @@ test('the editor shows the lines that are stored, after any typed and received e
       expect(state.doc.toString().split(/\r?\n/)).toEqual(stored.split(/\r\n?|\n/));
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: 1000 });
 });

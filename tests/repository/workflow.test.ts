@@ -14,7 +14,7 @@ test('the workflow runs two tiers for each commit, and all on a schedule', () =>
 });
 
 test('the workflow runs `npm test` on the oldest Node.js, and on the current one', () => {
-  expect(workflow).toMatch(/node: \['20'\]\n +include:\n.*\n +node: current$/m);
+  expect(workflow).toMatch(/node: \['26'\]\n +include:\n.*\n +node: current$/m);
   expect(workflow).toMatch(/node-version: \$\{\{ matrix\.node \}\}\n +- run: npm test$/m);
 });
 

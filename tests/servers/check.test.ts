@@ -42,7 +42,7 @@ async function linesOf(page: string, signaling?: string): Promise<string[]> {
 const command = (args: string[], environment = {}) =>
   new Promise<{ code: unknown; text: string }>((resolve) => {
     const options = { env: { ...process.env, ...environment } };
-    execFile(process.execPath, ['--import', 'tsx', 'cli/main.ts', 'check', ...args], options, (error, stdout, stderr) =>
+    execFile(process.execPath, ['cli/main.ts', 'check', ...args], options, (error, stdout, stderr) =>
       resolve({ code: error?.code ?? 0, text: stdout + stderr }),
     );
   });

@@ -9,7 +9,6 @@ import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
 import { createSealedSecret, createSecret, json, openSync, revokeInvitation } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
@@ -17,7 +16,6 @@ import { openNode } from '../../src/node/open-node.ts';
 /** A folder in which the command finds the package for WebRTC. */
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-keep', import.meta.url));
 const main = join(built, 'main.js');
-const node = findNewerNode() ?? '';
 const patience = { timeout: 60_000, interval: 200 };
 
 let server: RunningServer;
@@ -32,9 +30,8 @@ afterAll(async () => {
   await server.close();
   await rm(built, { recursive: true });
 });
-beforeEach(async ({ skip }) => {
+beforeEach(async () => {
   data = await mkdtemp(join(tmpdir(), 'tabring-'));
-  if (node === '') skip(withoutNewerNode);
 });
 afterEach(async () => {
   for (const child of children.splice(0)) child.kill('SIGKILL');
@@ -46,7 +43,7 @@ const openTab = (link: string) => openNode<unknown>(link, { codec: json(), join:
 
 /** Resolves when the node is open. */
 async function keep(link: string) {
-  const child = spawn(node, [main, 'keep', link, '--data', data], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [main, 'keep', link, '--data', data], { stdio: ['ignore', 'pipe', 'inherit'] });
   children.push(child);
   const ended = once(child, 'exit');
   let log = '';
@@ -63,7 +60,7 @@ async function keep(link: string) {
 }
 
 async function tabring(...args: readonly string[]): Promise<string> {
-  const child = spawn(node, [main, ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = spawn(process.execPath, [main, ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
   const [said, [code]] = await Promise.all([text(child.stdout), once(child, 'close')]);
   return `${said}exit ${code}`;
 }
@@ -89,7 +86,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
   test('[HOST-9] outlives the npm script that has started it in the background', async () => {
     const log = join(data, 'log');
     const link = `${server.url}/#/r/deployed`;
-    const script = `"${node}" "${main}" keep '${link}' --data "${data}" > "${log}" 2>&1 & echo $!; read line`;
+    const script = `"${process.execPath}" "${main}" keep '${link}' --data "${data}" > "${log}" 2>&1 & echo $!; read line`;
     const env = { ...process.env, npm_lifecycle_event: 'deploy', npm_lifecycle_script: script };
     const shell = spawn('sh', ['-c', script], { env, stdio: ['pipe', 'pipe', 'ignore'] });
     const pid = Number(await once(shell.stdout, 'data'));

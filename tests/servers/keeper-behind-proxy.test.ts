@@ -7,12 +7,10 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { lackOf, type ProxyName, startProxy } from '../../e2e/support/proxies.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret, formatInvitation, json } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { Tabring } from './keeper.fixture.ts';
 
-const node = findNewerNode();
 let folder: string;
 
 beforeAll(async () => {
@@ -34,10 +32,9 @@ for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
   test(`[LINK-6] [SIG-16] behind ${name}, check, import and export reach the keeper without WebRTC`, async ({
     skip,
   }) => {
-    if (node === undefined) return skip(withoutNewerNode);
     const lack = lackOf(name);
     if (lack !== undefined) return skip(lack);
-    const tabring = new Tabring(node, join(folder, 'cli/main.js'));
+    const tabring = new Tabring(join(folder, 'cli/main.js'));
     const options = ['--static', join(folder, 'page'), '--keep', join(folder, name)];
     await using server = await tabring.serve(options, { TABRING_PROXIES: '127.0.0.1' });
     await using proxy = await startProxy(name, [new URL(server.url).host]);

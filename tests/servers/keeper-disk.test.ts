@@ -8,7 +8,6 @@ import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import {
   createSealedSecret,
   createSecret,
@@ -26,9 +25,8 @@ import { type Served, Tabring } from './keeper.fixture.ts';
 import { killAt } from './kill-at.fixture.ts';
 
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-keeper-disk', import.meta.url));
-const node = findNewerNode() ?? '';
 const main = join(built, 'main.js');
-const tabring = new Tabring(node, main);
+const tabring = new Tabring(main);
 const patience = { timeout: 60_000, interval: 100 };
 
 let root: string;
@@ -37,10 +35,9 @@ let backup: string;
 
 beforeAll(() => buildCli(built));
 afterAll(() => fs.rmSync(built, { recursive: true }));
-beforeEach(({ skip }) => {
+beforeEach(() => {
   root = fs.mkdtempSync(join(tmpdir(), 'tabring-'));
   [data, backup] = [join(root, 'data'), join(root, "Ada's backup")];
-  if (node === '') skip(withoutNewerNode);
 });
 afterEach(() => fs.rmSync(root, { recursive: true, force: true }));
 
@@ -82,7 +79,10 @@ function keysIn(folder: string): string[] {
     sqlite.exec('pragma busy_timeout = 5000');
     JSON.stringify(sqlite.prepare('select cast(key as text) as key from entries join bytes using (key) order by 1').all().map(({ key }) => key))`;
   return JSON.parse(
-    execFileSync(node, ['--no-warnings', '-p', program, databaseIn(folder)], { encoding: 'utf8', stdio: 'pipe' }),
+    execFileSync(process.execPath, ['--no-warnings', '-p', program, databaseIn(folder)], {
+      encoding: 'utf8',
+      stdio: 'pipe',
+    }),
   );
 }
 
@@ -294,7 +294,7 @@ describe('backups', { timeout: 180_000 }, () => {
     await server.stop('SIGKILL');
     const [old, present, trial] = [['early'], ['early', 'late'], join(root, 'trial')];
     const isKilled = (step: number, ...args: string[]) =>
-      spawnSync(node, ['--import', killAt(step), main, ...args]).signal !== null;
+      spawnSync(process.execPath, ['--import', killAt(step), main, ...args]).signal !== null;
 
     let step = 1;
     for (; step < 30; step++) {
@@ -344,7 +344,7 @@ describe('backups', { timeout: 180_000 }, () => {
   });
 });
 
-describe.runIf(node === process.execPath)('the folders of a script', { timeout: 180_000 }, () => {
+describe('the folders of a script', { timeout: 180_000 }, () => {
   test('[HOST-12] writes carry over to a new secret while another folder has the same room open', async () => {
     await using server = await serve();
     const open = (name: string, secret: string) =>

@@ -5,15 +5,12 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe } from 'vitest';
 import { Workerd } from '../../e2e/support/workerd.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode } from '../../scripts/newer-node.mjs';
 import { keeperContract } from './keeper.contract.ts';
 import { Tabring } from './keeper.fixture.ts';
 
-const node = findNewerNode();
-
-describe.skipIf(node === undefined)('[EDGE-6] on Node.js', () => {
+describe('[EDGE-6] on Node.js', () => {
   const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-hosts', import.meta.url));
-  const tabring = new Tabring(node ?? '', join(built, 'main.js'));
+  const tabring = new Tabring(join(built, 'main.js'));
   beforeAll(() => buildCli(built));
   afterAll(() => rm(built, { recursive: true }));
 

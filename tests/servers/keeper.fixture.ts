@@ -18,17 +18,15 @@ export interface Served extends AsyncDisposable {
 
 /** The command `tabring`. `node`: a Node.js with SQLite. `main`: the built command. */
 export class Tabring {
-  readonly #node: string;
   readonly #main: string;
 
-  constructor(node: string, main: string) {
-    this.#node = node;
+  constructor(main: string) {
     this.#main = main;
   }
 
   /** Resolves with all that the command has printed, and its exit code. */
   async run(...args: readonly string[]): Promise<string> {
-    const child = spawn(this.#node, [this.#main, ...args]);
+    const child = spawn(process.execPath, [this.#main, ...args]);
     const [said, warned, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
     return `${said}${warned}exit ${code}`;
   }
@@ -36,7 +34,7 @@ export class Tabring {
   /** Resolves when the server listens, on a free port unless `environment` names one. */
   async serve(args: readonly string[], environment: Environment = {}): Promise<Served> {
     const env = { ...process.env, PORT: '0', ...environment };
-    const child: ChildProcess = spawn(this.#node, [this.#main, 'serve', ...args], { env });
+    const child: ChildProcess = spawn(process.execPath, [this.#main, 'serve', ...args], { env });
     const ended = once(child, 'close');
     let log = '';
     const url = await new Promise<string>((resolve, reject) => {

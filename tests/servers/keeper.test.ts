@@ -9,7 +9,6 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { startServer } from '../../signaling-server/server.ts';
 import {
   createSealedSecret,
@@ -29,17 +28,15 @@ import { type Served, Tabring } from './keeper.fixture.ts';
 
 /** A folder in which the command finds its packages. */
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-keeper', import.meta.url));
-const node = findNewerNode() ?? '';
-const tabring = new Tabring(node, join(built, 'main.js'));
+const tabring = new Tabring(join(built, 'main.js'));
 const patience = { timeout: 60_000, interval: 100 };
 
 let data: string;
 
 beforeAll(() => buildCli(built));
 afterAll(() => rm(built, { recursive: true }));
-beforeEach(async ({ skip }) => {
+beforeEach(async () => {
   data = await mkdtemp(join(tmpdir(), 'tabring-'));
-  if (node === '') skip(withoutNewerNode);
 });
 afterEach(() => rm(data, { recursive: true, force: true }));
 

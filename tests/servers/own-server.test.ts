@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSecret, json, openSync, roomSpace } from '../../src/index.ts';
 import { keeperOf } from '../../src/keeper/cloudflare/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
@@ -19,7 +18,6 @@ import { expectHookForEachRoom } from './room-hook.contract.ts';
 
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-own-server', import.meta.url));
 const folder = join(built, 'rooms');
-const node = findNewerNode();
 
 const manual = fs.readFileSync(new URL('../../docs/operation/own-server.md', import.meta.url), 'utf8');
 const recipe = /^async function deleteRooms.*?^}$/ms.exec(manual);
@@ -76,14 +74,12 @@ beforeAll(() => {
 });
 afterAll(() => fs.rmSync(built, { recursive: true }));
 
-test("[KEEP-52] [KEEP-51] rooms have their owners' quotas, and an ended account loses its links", async ({ skip }) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  const tabring = new Tabring(node, join(built, 'main.js'));
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+test("[KEEP-52] [KEEP-51] rooms have their owners' quotas, and an ended account loses its links", async () => {
+  const tabring = new Tabring(join(built, 'main.js'));
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   const addressOf = (user: string): string => `${server.url}/sync/?user=${user}`;
-  // As Java's client does, it offers an upgrade. The application must still get the body, if its Node.js allows that.
-  const canDecline = node !== process.execPath || 'shouldUpgradeCallback' in createServer();
-  const asJava = { method: 'PUT', headers: canDecline ? { Connection: 'Upgrade', Upgrade: 'h2c' } : {}, agent: false };
+  // As Java's client does, it offers an upgrade. The application must still get the body.
+  const asJava = { method: 'PUT', headers: { Connection: 'Upgrade', Upgrade: 'h2c' }, agent: false };
   const setQuota = (user: string, quota: object | null) =>
     once(request(`${server.url}/${user}`, asJava).end(JSON.stringify(quota)), 'response');
   const openTab = (user: string, room: string) =>
@@ -122,17 +118,15 @@ test("[KEEP-52] [KEEP-51] rooms have their owners' quotas, and an ended account 
   );
 });
 
-test('[KEEP-52] [KEEP-83] the hook decides for each room who enters and who owns it', async ({ skip }) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+test('[KEEP-52] [KEEP-83] the hook decides for each room who enters and who owns it', async () => {
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await expectHookForEachRoom(server.url, '/sync/', async (owner) =>
     (await fetch(`${server.url}/${owner}`, { method: 'POST' })).json(),
   );
 }, 120_000);
 
-test("[KEEP-60] a backend deletes an account's room, whose place no device takes again", async ({ skip }) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+test("[KEEP-60] a backend deletes an account's room, whose place no device takes again", async () => {
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/dora`, { method: 'PUT', body: '{"rooms":1}' });
   const options = { codec: json(), signaling: `${server.url}/sync/?user=dora`, keep: true };
   await using first = await openNode<unknown>({ page: new URL(server.url), room: 'cellar' }, options);
@@ -152,11 +146,8 @@ test("[KEEP-60] a backend deletes an account's room, whose place no device takes
   expect((await first.get('tea')).values).toEqual(['green']);
 });
 
-test("[KEEP-60] the manual's recipe deletes what an account owns now, although no tab has come since a transfer", async ({
-  skip,
-}) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+test("[KEEP-60] the manual's recipe deletes what an account owns now, although no tab has come since a transfer", async () => {
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   const as = (owner: string) => ({ url: `${server.url}/sync/?user=${owner}&roomOwner=${owner}` });
   const roomsOf = async (owner: string) => (await fetch(`${server.url}/${owner}`, { method: 'POST' })).json();
   const placeOf = (room: string): Place => ({ room, secret: createSecret() });
@@ -186,10 +177,9 @@ test("[KEEP-60] the manual's recipe deletes what an account owns now, although n
   expect(await valuesIn(as('hana'), given)).toEqual(['tea']);
 });
 
-test('[KEEP-50] [KEEP-81] a second process takes over when the HTTP server of the first closes', async ({ skip }) => {
-  if (node === undefined) return skip(withoutNewerNode);
+test('[KEEP-50] [KEEP-81] a second process takes over when the HTTP server of the first closes', async () => {
   const start = async () => {
-    const server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+    const server = await new Tabring(join(built, 'application.mjs')).serve([]);
     await fetch(`${server.url}/cleo`, { method: 'PUT', body: '{}' });
     return server;
   };
@@ -212,12 +202,9 @@ test('[KEEP-50] [KEEP-81] a second process takes over when the HTTP server of th
   await expect.poll(async () => (await later.get('tea')).values).toEqual(['green']);
 });
 
-test('[HOST-32] a script with `keep` fills a new room, and does not take a deleted room for an empty one', async ({
-  skip,
-}) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  const tabring = new Tabring(node, join(built, 'main.js'));
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+test('[HOST-32] a script with `keep` fills a new room, and does not take a deleted room for an empty one', async () => {
+  const tabring = new Tabring(join(built, 'main.js'));
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/dora`, { method: 'PUT', body: '{}' });
   const signaling = `${server.url}/sync/?user=dora`;
   const open = (keep: true | 'auto') => openStore({ room: 'porch', signaling, keep, signalingTimeoutMs: 60_000 });
@@ -234,11 +221,8 @@ test('[HOST-32] a script with `keep` fills a new room, and does not take a delet
   await expect(open(true)).rejects.toThrow('deleted on the server');
 });
 
-test('[HOST-32] a script that must not be alone opens a new kept room, and its errors name their cause', async ({
-  skip,
-}) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+test('[HOST-32] a script that must not be alone opens a new kept room, and its errors name their cause', async () => {
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/finn`, { method: 'PUT', body: '{"rooms":1}' });
   const signaling = `${server.url}/sync/?user=finn`;
   const open = (room: string) =>
@@ -257,11 +241,8 @@ test('[HOST-32] a script that must not be alone opens a new kept room, and its e
   await expect(script.close()).rejects.toThrow(/are lost.*deleted on the server/);
 }, 120_000);
 
-test("[HOST-32] a room's first script closes without the server if the keeper has confirmed all its data", async ({
-  skip,
-}) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+test("[HOST-32] a room's first script closes without the server if the keeper has confirmed all its data", async () => {
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/jon`, { method: 'PUT', body: '{}' });
   const signaling = `${server.url}/sync/?user=jon`;
   const open = (room: string) => openStore({ room, signaling, codec: json(), keep: true, signalingTimeoutMs: 60_000 });
@@ -285,11 +266,8 @@ test("[HOST-32] a room's first script closes without the server if the keeper ha
   expect(results).toMatchObject([{ status: 'fulfilled' }, refused, refused]);
 }, 180_000);
 
-test("[HOST-32] a room's first script does not rely on the confirmations of a keeper that has deleted the room", async ({
-  skip,
-}) => {
-  if (node === undefined) return skip(withoutNewerNode);
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+test("[HOST-32] a room's first script does not rely on the confirmations of a keeper that has deleted the room", async () => {
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/kim`, { method: 'PUT', body: '{}' });
   const signaling = `${server.url}/sync/?user=kim`;
   const script = await openStore({ room: 'loft', signaling, codec: json(), keep: true, signalingTimeoutMs: 60_000 });
@@ -300,14 +278,13 @@ test("[HOST-32] a room's first script does not rely on the confirmations of a ke
   await expect(script[Symbol.asyncDispose]()).rejects.toThrow(/are lost.*deleted on the server/);
 }, 120_000);
 
-test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the report of 1.3.0', async ({ skip }) => {
-  if (node === undefined) return skip(withoutNewerNode);
+test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the report of 1.3.0', async () => {
   const report = { pid: 1, at: Date.now(), hasEnded: true, jumpedAt: 7, rooms: {} };
   fs.mkdirSync(folder, { recursive: true });
   fs.rmSync(join(folder, 'keeper.report'), { force: true });
   fs.writeFileSync(join(folder, 'keeper.json'), JSON.stringify(report));
   fs.writeFileSync(join(folder, 'keeper.lock'), '');
-  await using server = await new Tabring(node, join(built, 'application.mjs')).serve([]);
+  await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   expect(new KeeperFolder(folder).report).toMatchObject({ pid: server.pid, jumpedAt: 7 });
   expect(fs.readdirSync(folder, { recursive: true }).filter((name) => /\.([cm]?js|json)$/.test(`${name}`))).toEqual([]);
 });

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { json, listDays, openSync, revokeInvitation } from '../../src/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { Share } from '../../src/keeper/node/labels/share.ts';
@@ -19,9 +18,8 @@ import { killAt } from './kill-at.fixture.ts';
 import { roomWithin } from './labels.fixture.ts';
 
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-several-keepers', import.meta.url));
-const node = findNewerNode() ?? '';
 const main = join(built, 'main.js');
-const tabring = new Tabring(node, main);
+const tabring = new Tabring(main);
 const [lower, upper] = ['000-7ff', '800-fff'];
 const succeeds = /exit 0$/;
 
@@ -33,10 +31,9 @@ let two: string;
 
 beforeAll(() => buildCli(built));
 afterAll(() => fs.rmSync(built, { recursive: true }));
-beforeEach(({ skip }) => {
+beforeEach(() => {
   root = fs.mkdtempSync(join(tmpdir(), 'tabring-'));
   [one, two] = [join(root, 'one'), join(root, 'two')];
-  if (node === '') skip(withoutNewerNode);
 });
 afterEach(() => fs.rmSync(root, { recursive: true, force: true }));
 
@@ -133,7 +130,7 @@ test('[KEEP-55] a room that two keepers have begun is merged by a move, also aft
     await tab.put(key, 1);
     await tab.keep();
   }
-  spawnSync(node, ['--import', killAt(7), main, ...moving(one, two)]);
+  spawnSync(process.execPath, ['--import', killAt(7), main, ...moving(one, two)]);
   expect(await tabring.run('status', '--data', two)).toMatch(/repeat "tabring move 800-fff --data .*exit 1$/s);
   for (const server of [first, second]) expect(await (await joinAt(server, kitchen)).closed()).toBe(1013);
   expect(await tabring.run(...moving(one, two))).toMatch(succeeds);

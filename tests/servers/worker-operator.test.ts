@@ -6,7 +6,6 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Workerd, type WorkerdOptions } from '../../e2e/support/workerd.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
-import { findNewerNode } from '../../scripts/newer-node.mjs';
 import { ann, bob } from '../../signaling-server/pair.fixture.ts';
 import { openFiles } from '../../src/files/index.ts';
 import {
@@ -26,9 +25,8 @@ import { TestClient } from '../../src/server/test-client.ts';
 import { Tabring } from './keeper.fixture.ts';
 import { keepKeys, openTab, type Place, valuesIn } from './kept-tabs.fixture.ts';
 
-const node = findNewerNode();
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-operator', import.meta.url));
-const tabring = new Tabring(node ?? '', join(built, 'main.js'));
+const tabring = new Tabring(join(built, 'main.js'));
 const token = 'the-token-of-the-operator';
 
 async function start({ variables, ...options }: WorkerdOptions = {}): Promise<Workerd> {
@@ -69,7 +67,7 @@ const call = ({ url }: Workerd, method: string, argument: unknown, bearer = toke
     body: JSON.stringify(argument),
   });
 
-describe.skipIf(node === undefined)('against a Worker', () => {
+describe('against a Worker', () => {
   beforeAll(() => buildCli(built));
   beforeEach(() => void vi.stubEnv('TABRING_OPERATOR_TOKEN', token));
   afterAll(async () => {

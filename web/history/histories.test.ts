@@ -1,4 +1,5 @@
-import { unsafeUniformIntDistribution, xoroshiro128plus } from 'pure-rand';
+import { uniformInt } from 'pure-rand/distribution/uniformInt';
+import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { expect, test, vi } from 'vitest';
 import { type Dot, dotName } from '../../src/core/ids.ts';
 import { covers, type Seen } from '../../src/core/version/seen.ts';
@@ -323,7 +324,7 @@ interface Write {
 /** Random puts and deletes, with fresh, stale and no contexts. Returns them with the contexts that were passed. */
 async function randomWrites(seed: number, opened: readonly Store<string[]>[], hasCuts: boolean): Promise<Write[]> {
   const random = xoroshiro128plus(seed);
-  const below = (end: number) => unsafeUniformIntDistribution(0, end - 1, random);
+  const below = (end: number) => uniformInt(random, 0, end - 1);
   const contexts = new Map<Store<string[]>, string>();
   const writes: Write[] = [];
   for (let step = 0; step < 40; step++) {
@@ -408,7 +409,7 @@ test.each(seeds)(
 /** Each write adds a new element, and may remove one. Its merge keeps all siblings or one. Cuts change in stages, so tabs miss versions. */
 async function randomEdits(seed: number, opened: readonly Store<string[]>[]): Promise<Write[]> {
   const random = xoroshiro128plus(seed);
-  const below = (end: number) => unsafeUniformIntDistribution(0, end - 1, random);
+  const below = (end: number) => uniformInt(random, 0, end - 1);
   const writes: Write[] = [];
   for (let step = 0; step < 40; step++) {
     if (below(3) === 0) {

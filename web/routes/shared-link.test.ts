@@ -1,5 +1,5 @@
 /** Links as people, mail programs and social networks change them: each leads into the room of the original link. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { tidied } from '../../src/room/invitations/room-names.ts';
 import { cutShort, formatRoute, parseRoute } from './router.ts';
@@ -89,7 +89,7 @@ describe('[HOST-6] a link leads into its room', () => {
     expect(parseRoute(sentOn(address).replace(/^[^#]*/, ''))).toEqual(room);
   });
 
-  test('whatever its room is called, and however it was passed on', () => {
+  test('whatever its room is called, and however it was passed on', async () => {
     const names = fc.oneof(
       fc.string({ unit: 'binary', minLength: 1, maxLength: 120 }),
       fc.string({ unit: 'grapheme', minLength: 1, maxLength: 60 }).filter(({ length }) => length < 127),
@@ -102,10 +102,10 @@ describe('[HOST-6] a link leads into its room', () => {
       expect(parseRoute(formatRoute(route))).toEqual(route);
       expect(parseRoute(decorate(copied))).toMatchObject(route);
     };
-    fc.assert(fc.property(names, names, decorations, check), { seed: 42, numRuns: 1500 });
+    await fc.assert(fc.property(names, names, decorations, check), { seed: 42, numRuns: 1500 });
   });
 
-  test('also if it has no secret', () => {
+  test('also if it has no secret', async () => {
     const names = fc.string({ unit: 'binary', minLength: 1, maxLength: 120 }).filter((name) => !name.startsWith('~'));
     const check = (name: string): void => {
       const route = { page: 'cart', room: name, cart: 'main' } as const;
@@ -113,7 +113,7 @@ describe('[HOST-6] a link leads into its room', () => {
       for (const end of ['.', ')', '%20', '\u200B', '?fbclid=1', '&utm_source=x'])
         expect(parseRoute(page + formatRoute(route) + end)).toEqual(route);
     };
-    fc.assert(fc.property(names, check), { seed: 42, numRuns: 500 });
+    await fc.assert(fc.property(names, check), { seed: 42, numRuns: 500 });
   });
 
   test('but says so if it was cut short, wherever that was', () => {
@@ -150,10 +150,10 @@ describe('[HOST-3] names that look the same are one name', () => {
     },
   );
 
-  test('a tidy name stays as it is', () => {
+  test('a tidy name stays as it is', async () => {
     const twice = (name: string): void => {
       expect(tidied(tidied(name))).toBe(tidied(name));
     };
-    fc.assert(fc.property(fc.string({ unit: 'binary' }), twice), { seed: 42, numRuns: 1500 });
+    await fc.assert(fc.property(fc.string({ unit: 'binary' }), twice), { seed: 42, numRuns: 1500 });
   });
 });

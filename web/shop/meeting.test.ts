@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type AddWinsMap, addWinsMap, createEditor } from '../../src/index.ts';
 import { includes } from './added-by.ts';
@@ -96,7 +96,7 @@ test('a change that the cut has kept from the other side is not shown as removed
   expect(hear([last, theirs])).toMatchObject({ sides: [last, theirs], before, isFromCut: false });
 });
 
-test('in any order of arrival, each side has a cart of its own, and their merge lacks nothing', () => {
+test('in any order of arrival, each side has a cart of its own, and their merge lacks nothing', async () => {
   const edits = fc.array(fc.tuple(fc.constantFrom('lemon', 'honey', 'milk'), fc.integer({ min: -2, max: 3 })), {
     minLength: 1,
     maxLength: 5,
@@ -112,7 +112,7 @@ test('in any order of arrival, each side has a cart of its own, and their merge 
     return carts;
   };
   const arrivals = fc.array(fc.tuple(fc.nat(4), fc.boolean()), { maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(edits, edits, arrivals, (here, there, early) => {
       const [near, far] = [cartsOf('a', here), cartsOf('c', there)];
       const [own = before, other = before] = [near.at(-1), far.at(-1)];

@@ -30,8 +30,8 @@ export const translate: (english: string) => string = msg;
 
 const isLanguage = (text: string | null): text is Language => text !== null && Object.hasOwn(languages, text);
 
-/** The languages that the browser prefers, the most preferred first; Node 20 has no `navigator`. */
-const wished = (): readonly string[] => globalThis.navigator?.languages ?? [];
+/** The languages that the browser prefers, the most preferred first. */
+const wished = (): readonly string[] => navigator.languages;
 
 export const shownLanguage = (): Language => (getLocale() === 'de' ? 'de' : 'en');
 

@@ -159,7 +159,7 @@ export class Namespaces implements AsyncDisposable {
 
   async #serve(dist: string): Promise<void> {
     const script = fileURLToPath(new URL('../serve.ts', import.meta.url));
-    const parameters = ['netns', 'exec', this.#hub, process.execPath, '--import', 'tsx', script];
+    const parameters = ['netns', 'exec', this.#hub, process.execPath, script];
     const server = spawn(ip, [...parameters, dist, hubAddress, String(port)], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });

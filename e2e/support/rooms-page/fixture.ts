@@ -3,12 +3,10 @@ import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
-import { findNewerNode, withoutNewerNode } from '../../../scripts/newer-node.mjs';
 import { test as base } from '../../../src/testing/playwright.ts';
 import { Tabring } from '../../../tests/servers/keeper.fixture.ts';
 import { builtCommand } from '../built-command.ts';
 import { bundleOf } from '../bundle.ts';
-import { skip } from '../fixtures.ts';
 
 /** 'stalled': new WebSockets get no answer. */
 export const networks = ['online', 'stalled', 'offline'] as const;
@@ -63,11 +61,9 @@ async function writePage(folder: string): Promise<void> {
 export const test = base.extend<{ site: Awaited<ReturnType<typeof proxyTo>> }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
   site: async ({}, use, info) => {
-    const node = findNewerNode();
-    if (node === undefined) return skip(withoutNewerNode);
     await writePage(info.outputPath('page'));
     const options = ['--static', info.outputPath('page'), '--keep', info.outputPath('rooms')];
-    await using server = await new Tabring(node, builtCommand()).serve(options, { PORT: '0' });
+    await using server = await new Tabring(builtCommand()).serve(options, { PORT: '0' });
     const proxy = await proxyTo(Number(new URL(server.url).port));
     await use(proxy);
     proxy.close();

@@ -73,7 +73,7 @@ async function keepAccountFresh() {
     forgetAccount();
     return leave(() => location.reload());
   }
-  for (let tries = 0; session !== 'ended'; ) {
+  for (let tries = 0; session !== 'ended';) {
     const isUrgent = await new Promise((resolve) => {
       askNow = () => resolve(true);
       setTimeout(resolve, Math.min(500 * 2 ** tries, 15_000));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../world/random.ts';
 import { equalShares, namesOf, type Partitioning, randomTokens, tokensOverPartitions } from './strategies.ts';
@@ -18,8 +18,8 @@ const strategies: Record<string, (random: SeededRandom, names: string[], n: numb
   };
 
 describe.each(Object.entries(strategies))('%s', (_, strategy) => {
-  test('gives every key to N distinct nodes, or to all if there are fewer', () => {
-    fc.assert(
+  test('gives every key to N distinct nodes, or to all if there are fewer', async () => {
+    await fc.assert(
       fc.property(rings, ({ seed, nodes, n, perNode }) => {
         const random = new SeededRandom(seed);
         const names = namesOf(random, nodes);
@@ -34,8 +34,8 @@ describe.each(Object.entries(strategies))('%s', (_, strategy) => {
     );
   });
 
-  test('leaves no position without an arc', () => {
-    fc.assert(
+  test('leaves no position without an arc', async () => {
+    await fc.assert(
       fc.property(rings, ({ seed, nodes, n, perNode }) => {
         const random = new SeededRandom(seed);
         const { arcs } = strategy(random, namesOf(random, nodes), n, perNode);

@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest';
-import { findNewerNode, withoutNewerNode } from '../../../scripts/newer-node.mjs';
 import { commandOf, nodesOf, parseSettings } from '../../run/replay.ts';
 import { type Played, playEveryday } from './seeds.ts';
 
-test('--everyday plays a history, which is the same when it is replayed', async ({ skip }) => {
-  if (findNewerNode() === undefined) return skip(withoutNewerNode);
+test('--everyday plays a history, which is the same when it is replayed', async () => {
   const settings = parseSettings({ nodes: '2', events: '1', without: '', everyday: true });
   const seeds = [8];
   const runs: Played[] = [];

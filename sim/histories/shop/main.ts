@@ -1,6 +1,6 @@
 /**
  * Simulates days in the room of a corner shop, with and without the mechanisms that keep such a room alive.
- * The days are a history of the whole product, so they need a Node.js with SQLite.
+ * The days are a history of the whole product.
  *
  *   npm run sim -- week                            seed 1, one day, and prints
  *   npm run sim -- week --seed 3 --days 30         another seed, other days; 0.25 is six hours

@@ -1,15 +1,10 @@
 import { expect, test } from 'vitest';
-import { findNewerNode, withoutNewerNode } from '../../../scripts/newer-node.mjs';
 import { Runner } from '../runner.ts';
 import { nodeOptionsOf, type WeekSetup } from './setup.ts';
 
 const shop: WeekSetup = { seed: 3, days: 1 / 32, without: [], slower: 1 };
 
-test('the first 45 minutes of the shop depend only on the seed, and pass all checks', async ({
-  skip,
-  onTestFinished,
-}) => {
-  if (findNewerNode() === undefined) return skip(withoutNewerNode);
+test('the first 45 minutes of the shop depend only on the seed, and pass all checks', async ({ onTestFinished }) => {
   const runner = await Runner.start();
   onTestFinished(() => runner.close());
   const { violations, counts, figures, hash } = await runner.play({ seed: shop.seed, shop });

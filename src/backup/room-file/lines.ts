@@ -5,11 +5,7 @@
 
 /** A file that `importRoom` can read: text or bytes, whole or in pieces. */
 export type FileSource =
-  | string
-  | Blob
-  | ReadableStream<Uint8Array>
-  | Iterable<string | Uint8Array>
-  | AsyncIterable<string | Uint8Array>;
+  string | Blob | ReadableStream<Uint8Array> | Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>;
 
 /** Characters: more than a key with all of its siblings can take. */
 export const lineMax = 134_217_728;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { warningOfIgnored } from './ignored-fields.ts';
 import { parseFile } from './parse.ts';
@@ -18,12 +18,14 @@ async function contentsOf(file: string): Promise<unknown[]> {
 
 test('[FILE-4] an array is read with any white space between its tokens', async () => {
   const value = fc.oneof(fc.jsonValue({ maxDepth: 3 }), fc.constantFrom('"}],{\\', [{ key: 'inner', value: 1 }]));
-  const spaces = fc.infiniteStream(fc.constantFrom('', '', ' ', '\n', '\r\n\t', '\n\n  '));
-  const property = fc.asyncProperty(fc.array(value, { maxLength: 4 }), spaces, async (values, space) => {
+  const spaces = fc.iterator(fc.constantFrom('', '', ' ', '\n', '\r\n\t', '\n\n  '), {
+    minLength: Number.POSITIVE_INFINITY,
+  });
+  const property = fc.property(fc.array(value, { maxLength: 4 }), spaces, async (values, space) => {
     const records = values.map((value, at) => ({ key: `k${at}`, value }));
     const file = JSON.stringify(records).replace(
       /"(?:[^"\\]|\\.)*"|[[\]{},:]/gs,
-      (token) => space.next().value + token + space.next().value,
+      (token) => `${space.next().value}${token}${space.next().value}`,
     );
     expect(await read(file)).toEqual(records.map(({ key }) => key));
     expect(await contentsOf(file)).toEqual(await contentsOf(records.map((each) => JSON.stringify(each)).join('\n')));

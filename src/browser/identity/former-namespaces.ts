@@ -64,7 +64,7 @@ export async function findNamespace(
   databases: Promise<readonly string[]> = Promise.resolve([]),
 ): Promise<RoomNow> {
   const seen = new Set<string>();
-  for (let { secret = '' } = given; ; ) {
+  for (let { secret = '' } = given; ;) {
     seen.add(secret);
     const { prefix } = namespaceOf({ ...given, secret });
     const records = await reading;

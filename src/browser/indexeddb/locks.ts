@@ -138,7 +138,7 @@ export class DatabaseLocks {
    * data are cleared. Then the lock is taken again at once, if possible. A released lock leaves nothing.
    */
   async #rejectWhenLost(name: string, first: IDBPDatabase, released: AbortSignal): Promise<never> {
-    for (let database: IDBPDatabase | undefined = first; database; ) {
+    for (let database: IDBPDatabase | undefined = first; database;) {
       if (!(await isClosed(database, released))) {
         database.close();
         this.#delete(name);

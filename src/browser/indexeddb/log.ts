@@ -155,7 +155,7 @@ export class Log {
 
   /** Calls `read` again, with the new spans, for as long as it finds pages gone. One compaction may replace a page many times. */
   async #untilFound<T>(read: () => Promise<T | undefined>): Promise<T> {
-    for (let vain = 0; vain < triesMax; ) {
+    for (let vain = 0; vain < triesMax;) {
       const before = this.#lastNumber;
       const found = await read();
       if (found !== undefined) return found;
@@ -195,7 +195,7 @@ export class Log {
       reading.catch(() => undefined);
       return reading;
     };
-    for (let next: ReturnType<typeof readFrom> | undefined = readFrom(from); next; ) {
+    for (let next: ReturnType<typeof readFrom> | undefined = readFrom(from); next;) {
       const { rows, last }: Awaited<typeof next> = await next;
       // The browser reads the next part while the caller works on this one.
       next = last === undefined ? undefined : readFrom(`${last}\0`);

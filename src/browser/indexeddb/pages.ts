@@ -19,6 +19,7 @@ export function spansOf(pages: readonly PageKey[]): Span[] {
     else
       spans[spans.length - 1] = {
         first: before.first,
+        // biome-ignore lint/complexity/useMathMinMax: keys are text.
         last: before.last < last ? last : before.last,
         pages: [...before.pages, page],
       };

@@ -93,7 +93,7 @@ function parse(key: IDBValidKey, stored: unknown): Parsed {
   const view = viewOf(record);
   const end = record.length - sealBytes;
   const rows: Row[] = [];
-  for (let start = sealBytes; start < end; ) {
+  for (let start = sealBytes; start < end;) {
     const row = rowAt(record, view, start);
     if (row) rows.push(row);
     // The length of a damaged row may be wrong too.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { StorageError } from '../../api/errors.ts';
 import { ring, within } from '../../store/store.fixture.ts';
@@ -18,7 +18,7 @@ const change = fc.oneof(
   fc.nat(3).map(remove),
 );
 
-test('[COLL-16] undo goes back through all states of an item, and redo goes forth through them', () => {
+test('[COLL-16] undo goes back through all states of an item, and redo goes forth through them', async () => {
   const anyEdit = fc.oneof(change, fc.constantFrom(deletion, set({ likes: 3 }), patch({ likes: 7, tags: [2] })));
   const law = fc.property(fc.array(anyEdit), (edits) => {
     const [, tab] = tabsWith(start);
@@ -37,10 +37,10 @@ test('[COLL-16] undo goes back through all states of an item, and redo goes fort
       expect(tab.item).toEqual(state);
     }
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
-test('[COLL-16] undo leaves the edits of another tab alone, whether or not the tabs have heard of each other', () => {
+test('[COLL-16] undo leaves the edits of another tab alone, whether or not the tabs have heard of each other', async () => {
   const law = fc.property(fc.array(change), name, fc.boolean(), fc.boolean(), (edits, field, isLater, isHeard) => {
     const [other, tab] = tabsWith(start);
     tab.now += 1000;
@@ -53,17 +53,17 @@ test('[COLL-16] undo leaves the edits of another tab alone, whether or not the t
     const item = { ...tab.item, tags: [tab.item?.tags].flat().sort() };
     expect([item, tab.conflicts]).toEqual([{ ...start, [field]: 'theirs', likes: 110, tags: [0, 1, 3] }, {}]);
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
-test('[COLL-16] after an undone delete, concurrent edits merge as if there had been no delete', () => {
+test('[COLL-16] after an undone delete, concurrent edits merge as if there had been no delete', async () => {
   const law = fc.property(fc.array(change), (edits) => {
     const [other, tab] = tabsWith(start);
     tab.edit(deletion).undo();
     for (const edit of edits) other.edit(edit);
     expect([tab.hear(other).item, tab.conflicts]).toEqual([other.item, {}]);
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
 test('[COLL-16] an undone delete keeps the likes, and a concurrent edit', () => {

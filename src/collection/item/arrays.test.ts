@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import type { Edit } from '../editing/edit.ts';
@@ -103,7 +103,7 @@ test('[COLL-35] the upgrade of another version of the item brings no removed ele
   expect(a.shown?.tags).toEqual(['b', 'c']);
 });
 
-test('[COLL-35] an array has the elements with an addition that no removal has seen, also if edits wait for their put', () => {
+test('[COLL-35] an array has the elements with an addition that no removal has seen, also if edits wait for their put', async () => {
   const tabIndex = fc.constantFrom(0, 1, 2);
   const kind = fc.constantFrom('toggle', 'element', 'title');
   const step = fc.record({
@@ -136,7 +136,7 @@ test('[COLL-35] an array has the elements with an addition that no removal has s
     expect([tagsOf(tabs[0]).toSorted(), tabs[0].conflicts.tags]).toEqual([expected, undefined]);
     for (const tab of tabs) expect(tab.item).toEqual(tabs[0].item);
   });
-  fc.assert(law, { seed: 35, numRuns: 60 });
+  await fc.assert(law, { seed: 35, numRuns: 60 });
 });
 
 test('[COLL-35] [COLL-3] an append that waits for its put shows the elements that arrive meanwhile', () => {

@@ -1,5 +1,5 @@
 /** The laws of merging, for random histories of four tabs with clocks that are far apart. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Edit, editedFields, needsItem } from '../editing/edit.ts';
 import { deletion, id, increment, meet, patch, set, Tab, unset } from '../editing/model.fixture.ts';
@@ -55,8 +55,8 @@ function play(history: History, check?: (tab: Tab, edit: Edit) => () => void) {
   return { tabs, first, texts };
 }
 
-test('[COLL-5] merging items is commutative, associative and idempotent, and the format keeps the result', () => {
-  const law = fc.property(historyOf(anyEdit), fc.nat(), fc.nat(), fc.nat(), (history, ...picks) => {
+test('[COLL-5] merging items is commutative, associative and idempotent, and the format keeps the result', async () => {
+  const law = fc.property(historyOf(anyEdit), fc.tuple(fc.nat(), fc.nat(), fc.nat()), (history, picks) => {
     const { texts } = play(history);
     const [a = emptyItem(), b = a, c = a] = picks.map((pick) => readItem([texts[pick % texts.length] ?? '']));
     const merge = (...items: Item[]) => mergeItems(items);
@@ -66,10 +66,10 @@ test('[COLL-5] merging items is commutative, associative and idempotent, and the
     expect(readItem([textOf(merge(a, b, c))])).toEqual(merge(a, b, c));
     expect(readFields([textOf(merge(a, b, c))])).toEqual(fieldsOf(merge(a, b, c)));
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
-test('[COLL-3] an edit has the effect that it shows, and all tabs end equal', () => {
+test('[COLL-3] an edit has the effect that it shows, and all tabs end equal', async () => {
   const law = fc.property(historyOf(anyEdit), (history) => {
     const { tabs, first } = play(history, (tab, edit) => {
       const expected = editedFields(id, tab.item, edit);
@@ -78,10 +78,10 @@ test('[COLL-3] an edit has the effect that it shows, and all tabs end equal', ()
     for (const tab of tabs)
       expect(JSON.stringify([tab.item, tab.conflicts])).toBe(JSON.stringify([first.item, first.conflicts]));
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
-test('[COLL-7] each stored increment counts once', () => {
+test('[COLL-7] each stored increment counts once', async () => {
   const edits = fc.oneof(
     amount.map((by) => increment('likes', by)),
     fields.map(patch),
@@ -90,10 +90,10 @@ test('[COLL-7] each stored increment counts once', () => {
     const sum = history.reduce((total, { edit }) => total + (edit.kind === 'increment' ? edit.by : 0), 0);
     expect(play(history).first.item?.likes).toBe(sum);
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
-test('[COLL-6] a field has exactly the values that no later write has seen', () => {
+test('[COLL-6] a field has exactly the values that no later write has seen', async () => {
   const law = fc.property(historyOf(name.map((field) => patch({ [field]: 0 }))), (steps) => {
     const history = steps.map((step, at) => {
       const [field = ''] = step.edit.kind === 'patch' ? Object.keys(step.edit.fields) : [];
@@ -111,5 +111,5 @@ test('[COLL-6] a field has exactly the values that no later write has seen', () 
     const values = [...Object.values(written), ...Object.values(conflicts).flat()];
     expect(new Set(values)).toEqual(new Set([...history.keys()].filter((at) => !replaced.has(at))));
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });

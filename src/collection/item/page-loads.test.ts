@@ -1,6 +1,6 @@
 /** Items that a few devices edit through hundreds of page loads, with copied disks and with tabs of 1.0.0. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Edit } from '../editing/edit.ts';
 import { increment, meet, patch, Tab, tabsWith, unset } from '../editing/model.fixture.ts';
@@ -20,7 +20,7 @@ function afterLoads(first: Tab, loads: number, ms?: number): Tab {
   return tab;
 }
 
-test('[COLL-31] [COLL-9] [COLL-5] increments count once in a bounded item, whenever devices meet and whatever their clocks say', () => {
+test('[COLL-31] [COLL-9] [COLL-5] increments count once in a bounded item, whenever devices meet and whatever their clocks say', async () => {
   const turn = fc.record({
     by: fc.nat(2),
     hears: fc.nat(2),
@@ -39,7 +39,7 @@ test('[COLL-31] [COLL-9] [COLL-5] increments count once in a bounded item, whene
     meet(...tabs);
     expect(tabs[0].item?.likes).toBe(turns.reduce((sum, { loads }) => sum + loads + 1, 0));
   });
-  fc.assert(law, { seed: 73, numRuns: 12 });
+  await fc.assert(law, { seed: 73, numRuns: 12 });
 });
 
 test('[COLL-9] an item has the same size after 100 and 200 page loads', () => {
@@ -47,17 +47,17 @@ test('[COLL-9] an item has the same size after 100 and 200 page loads', () => {
   expect(afterLoads(after100, 100, 1000).texts.join().length).toBeLessThan(after100.texts.join().length + 5);
 });
 
-test('[COLL-31] the increments of two copies of a disk count, also those of the same millisecond', () => {
+test('[COLL-31] the increments of two copies of a disk count, also those of the same millisecond', async () => {
   const loads = fc.integer({ min: 1, max: limits.stepsOfShare });
   const disk = afterLoads(tabsWith(tea)[0], 70);
   const law = fc.property(loads, loads, (here, there) => {
     const united = afterLoads(disk, here).hear(afterLoads(disk, there));
     expect(afterLoads(united, 2).item?.likes).toBe(70 + here + there + 2);
   });
-  fc.assert(law, { seed: 73, numRuns: 10 });
+  await fc.assert(law, { seed: 73, numRuns: 10 });
 });
 
-test('[COLL-31] the increments between a backup and its restoration count, however late the restored disk hears of them', () => {
+test('[COLL-31] the increments between a backup and its restoration count, however late the restored disk hears of them', async () => {
   const law = fc.property(fc.integer({ min: 1, max: limits.stepsOfShare }), fc.nat(200), (lost, later) => {
     const backup = afterLoads(tabsWith(tea)[0], 70);
     const replaced = afterLoads(backup, lost);
@@ -69,7 +69,7 @@ test('[COLL-31] the increments between a backup and its restoration count, howev
     for (const loads of [0, 1, 70])
       expect(readFields([...afterLoads(united, loads).texts, ...replaced.texts])?.likes).toBe(total + loads);
   });
-  fc.assert(law, { seed: 73, numRuns: 10 });
+  await fc.assert(law, { seed: 73, numRuns: 10 });
 });
 
 test('[COLL-31] a step in a gap counts in any order of the siblings, and leaves steps that add up for tabs of 1.1.0', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { add, meet, patch, remove, type Tab, tabsWith } from '../editing/model.fixture.ts';
 import { emptyItem, fieldsOf, type Item, mergeItems } from './item.ts';
@@ -19,7 +19,7 @@ const edits = { add, remove, patch: (title: number) => patch({ title }) };
 const dropTags = (tab: Tab): Tab =>
   tab.putText(JSON.stringify(JSON.parse(tab.texts.join()), (name, value) => (name === 'sets' ? undefined : value)));
 
-test('[COLL-15] a set has exactly the elements with an addition that no removal has seen', () => {
+test('[COLL-15] a set has exactly the elements with an addition that no removal has seen', async () => {
   const law = fc.property(histories, (history) => {
     const tabs = tabsWith({ tags: [0] });
     const first = { value: 0 };
@@ -38,11 +38,11 @@ test('[COLL-15] a set has exactly the elements with an addition that no removal 
     expect([[tabs[0].item?.tags].flat().sort(), tabs[0].conflicts.tags]).toEqual([expected, undefined]);
     for (const tab of tabs) expect(tab.item).toEqual(tabs[0].item);
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
-test('[COLL-15] merging sets is commutative, associative and idempotent, and the format keeps the result', () => {
-  const law = fc.property(histories, fc.nat(), fc.nat(), fc.nat(), (history, ...picks) => {
+test('[COLL-15] merging sets is commutative, associative and idempotent, and the format keeps the result', async () => {
+  const law = fc.property(histories, fc.tuple(fc.nat(), fc.nat(), fc.nat()), (history, picks) => {
     const tabs = tabsWith({ tags: [0] });
     const states = history.map(({ by, hears, value, kind }) =>
       readItem(tabs[by].hear(tabs[hears]).edit(edits[kind](value)).texts),
@@ -54,7 +54,7 @@ test('[COLL-15] merging sets is commutative, associative and idempotent, and the
     expect(merge(a, a)).toEqual(a);
     expect(fieldsOf(readItem([textOf(merge(a, b, c))]) ?? emptyItem())).toEqual(fieldsOf(merge(a, b, c)));
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
 test('[COLL-15] a set is a plain array, and merges with a patch of it', () => {

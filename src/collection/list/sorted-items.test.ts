@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ring, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
 import { SortedItems } from './sorted-items.ts';
 
-test('[COLL-1] each version has the items of its moment in order, however late it is read', () => {
+test('[COLL-1] each version has the items of its moment in order, however late it is read', async () => {
   const run = fc.record({ from: fc.nat(600), length: fc.nat(400), isDelete: fc.boolean() });
   const property = fc.property(fc.array(run, { maxLength: 8 }), (runs) => {
     const [items, model] = [new SortedItems<number>(), new Map<string, number>()];
@@ -17,7 +17,7 @@ test('[COLL-1] each version has the items of its moment in order, however late i
     });
     for (const { read, expected } of versions) expect([...read()]).toEqual(expected);
   });
-  fc.assert(property, { seed: 1, numRuns: 20 });
+  await fc.assert(property, { seed: 1, numRuns: 20 });
 });
 
 test('[COLL-1] a snapshot has a real Map, which later edits leave as it is', async () => {

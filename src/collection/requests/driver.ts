@@ -63,7 +63,7 @@ export class CollectionDriver implements Editor {
     signal.throwIfAborted();
     const firstResult = this.#news().then(() => true);
     void this.#follow(signal);
-    for (let isOver = false; !isOver; ) isOver = await withTimeout(limits.diskMs, firstResult, isDiskFailing);
+    for (let isOver = false; !isOver;) isOver = await withTimeout(limits.diskMs, firstResult, isDiskFailing);
     signal.throwIfAborted();
   }
 
@@ -118,7 +118,7 @@ export class CollectionDriver implements Editor {
 
   /** The item is on its way through the replica, or has just been deleted. While further items come, it may be among them. */
   async #whileOnItsWay(isLacking: () => boolean): Promise<void> {
-    for (let size = -1; isLacking() && this.model.items.size > size; ) {
+    for (let size = -1; isLacking() && this.model.items.size > size;) {
       let isLate = false;
       size = this.model.items.size;
       await withTimeout(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seenOf } from '../../core/version/seen.ts';
 import { heal, isolate, open, ring, until, within } from '../../store/store.fixture.ts';
@@ -20,7 +20,7 @@ const change = fc.oneof(
   name.map((field) => increment(field)),
 );
 
-test('[COLL-14] no seed changes an item that was edited or deleted, also after the store has forgotten that', () => {
+test('[COLL-14] no seed changes an item that was edited or deleted, also after the store has forgotten that', async () => {
   const law = fc.property(
     fields,
     fc.array(change, { minLength: 1 }),
@@ -42,10 +42,10 @@ test('[COLL-14] no seed changes an item that was edited or deleted, also after t
       for (const tab of tabs) expect([tab.item, tab.conflicts, tab.model.unreadable.size]).toEqual([item, {}, 0]);
     },
   );
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
-test('[COLL-14] tabs that seed apart and edit end as if they had shared one seed', () => {
+test('[COLL-14] tabs that seed apart and edit end as if they had shared one seed', async () => {
   const law = fc.property(
     fields,
     fc.array(fc.array(change, { maxLength: 3 }), { maxLength: 3 }),
@@ -62,7 +62,7 @@ test('[COLL-14] tabs that seed apart and edit end as if they had shared one seed
       expect(apart).toEqual(shared);
     },
   );
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
 test.each([

@@ -1,6 +1,6 @@
 /** The laws of edits under a schema, for Zod, Valibot and ArkType. */
 import { type } from 'arktype';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
@@ -78,7 +78,7 @@ const anyEdit = fc.oneof(
 
 test.each(schemas)(
   '[COLL-19] with %s, an accepted edit leaves a valid item, which all tabs read alike',
-  (_, schema) => {
+  async (_, schema) => {
     let accepted = 0;
     const law = fc.property(fc.array(anyEdit), (edits) => {
       const [page, other] = [new Page(1, schema).call(set(least)), new Page(2, schema)];
@@ -96,18 +96,18 @@ test.each(schemas)(
         expect([page.shown, other.hear(page).shown]).toEqual([expected, page.shown]);
       }
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
     expect(accepted).toBeGreaterThan(runs.numRuns);
   },
 );
 
-test.each(schemas)('[COLL-19] with %s, an edit of a field that the schema ignores is refused', (_, schema) => {
+test.each(schemas)('[COLL-19] with %s, an edit of a field that the schema ignores is refused', async (_, schema) => {
   const page = new Page(1, schema).call(set(least));
   const law = fc.property(fc.stringMatching(/^x\w*$/), fc.nat(), (field, value) => {
     for (const edit of [patch({ [field]: value }), increment(field), { ...add(value), field }])
       expect(() => page.call(edit)).toThrow('would have no effect');
   });
-  fc.assert(law, runs);
+  await fc.assert(law, runs);
 });
 
 test('[COLL-19] a value that differs each time and cannot be stored is refused', () => {

@@ -1,5 +1,5 @@
 /** An edit that a tab has accepted leaves the item valid there, whatever its put makes of it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { StorageError } from '../../api/errors.ts';
@@ -18,7 +18,7 @@ const purse = z
 const empty = { title: 'purse', sum: 0, limit: 100, tags: [] };
 const amount = fc.tuple(fc.nat(99), fc.constantFrom(1, 3, 10, 100)).map(([count, parts]) => count / parts);
 
-test('[COLL-19] a tab can take out the amount that it shows, and all tabs then show 0', () => {
+test('[COLL-19] a tab can take out the amount that it shows, and all tabs then show 0', async () => {
   const law = fc.property(amount, fc.array(amount, { minLength: 1 }), (sum, amounts) => {
     const [page, other] = [new Page(1, purse).call(set({ ...empty, sum, limit: 1e6 })), new Page(2, purse)];
     for (const [at, by] of amounts.entries()) (at % 2 ? other.hear(page) : page.hear(other)).call(increment('sum', by));
@@ -30,7 +30,7 @@ test('[COLL-19] a tab can take out the amount that it shows, and all tabs then s
     expect(other.call(patch({ title: 'later' })).shown?.sum).toBe(0);
     expect(page.call(increment('sum', 0.1)).shown?.sum).toBe(0.1);
   });
-  fc.assert(law, { seed: 19, numRuns: 40, examples: [[0.7, [2.3]]] });
+  await fc.assert(law, { seed: 19, numRuns: 40, examples: [[0.7, [2.3]]] });
 });
 
 const tag = fc.constantFrom('a', 'b', 'c', 'd');
@@ -66,7 +66,7 @@ function accepts(page: Page, given: Edit): boolean {
   }
 }
 
-test('[COLL-19] after any history, accepted edits leave the item valid, and their put stores what the tab has shown', () => {
+test('[COLL-19] after any history, accepted edits leave the item valid, and their put stores what the tab has shown', async () => {
   const turn = fc.tuple(fc.constantFrom(0, 1), fc.array(action, { maxLength: 4 }), fc.boolean());
   let puts = 0;
   const law = fc.property(fc.array(turn, { minLength: 8, maxLength: 16 }), (turns) => {
@@ -86,7 +86,7 @@ test('[COLL-19] after any history, accepted edits leave the item valid, and thei
       if (isMeeting) meet(...pages);
     }
   });
-  fc.assert(law, { seed: 19, numRuns: 100 });
+  await fc.assert(law, { seed: 19, numRuns: 100 });
   expect(puts).toBeGreaterThan(300);
 });
 

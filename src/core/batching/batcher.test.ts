@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Message } from '../message.ts';
 import type { Input, Send } from '../ready.ts';
@@ -135,7 +135,7 @@ const steps = fc.array(
   { maxLength: 40, size: 'max' },
 );
 
-test('[BATCH-2] everything leaves once, in order and in time', () => {
+test('[BATCH-2] everything leaves once, in order and in time', async () => {
   const property = fc.property(steps, (all) => {
     const batcher = new Batcher();
     const takenAt: number[] = [];
@@ -170,5 +170,5 @@ test('[BATCH-2] everything leaves once, in order and in time', () => {
     expect(left.disk).toEqual(ids.filter((id) => all[id]?.commitMs !== undefined));
     for (const to of ['a', 'b', 'c']) expect(left[to]).toEqual(ids.filter((id) => all[id]?.to === to));
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });

@@ -31,7 +31,7 @@ function watched(...peers: string[]) {
     /** Lets time pass, with a wake every 50 ms. The peers in `answering` answer their pings after `after` ms. */
     pass(ms: number, answering: readonly string[], after = 10) {
       const sent: string[] = [];
-      for (const end = now + ms; now < end; ) {
+      for (const end = now + ms; now < end;) {
         now = Math.floor(now / 50 + 1) * 50;
         const sends = step({ type: 'wake' });
         sent.push(...sends.map(({ to, message }) => `${message.type} ${to}`));

@@ -45,9 +45,7 @@ interface Peer {
 
 /** Whether the history is on disk. The next tick writes a refused one again. */
 type Disk =
-  | { readonly kind: 'stored' }
-  | { readonly kind: 'writing'; readonly write: number }
-  | { readonly kind: 'refused' };
+  { readonly kind: 'stored' } | { readonly kind: 'writing'; readonly write: number } | { readonly kind: 'refused' };
 
 /** With more linked peers than this, a change is told to `FAN_OUT` of them. */
 const TOLD_AT_ONCE = 32;

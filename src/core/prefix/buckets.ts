@@ -67,7 +67,7 @@ class Sums {
 
   of([from, to]: BucketRange): number {
     let sum = 0;
-    for (let bucket = from; bucket < to; ) {
+    for (let bucket = from; bucket < to;) {
       const isWholeGroup = bucket % GROUP === 0 && bucket + GROUP <= to;
       sum = add(sum, (isWholeGroup ? this.#ofGroup[bucket / GROUP] : this.#ofBucket[bucket]) ?? 0);
       bucket += isWholeGroup ? GROUP : 1;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { leafOf, positionOf } from '../ring/position.ts';
 import { MerkleForest } from './merkle.ts';
@@ -19,7 +19,7 @@ const differing = (a: readonly unknown[], b: readonly unknown[]) =>
   a.flatMap((hash, i) => (JSON.stringify(hash) === JSON.stringify(b[i]) ? [] : [i]));
 
 describe('the Merkle trees', () => {
-  test('[AE-1] equal contents have equal roots, whatever came and went before', () => {
+  test('[AE-1] equal contents have equal roots, whatever came and went before', async () => {
     const anyCase = anyContent.chain((content) =>
       fc.tuple(
         fc.constant(content),
@@ -28,7 +28,7 @@ describe('the Merkle trees', () => {
         fc.boolean(),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anyCase, ([content, shuffled, before, look]) => {
         const forest = of(before);
         if (look) forest.root(7);
@@ -46,9 +46,9 @@ describe('the Merkle trees', () => {
     );
   });
 
-  test('[AE-1] a difference shows in the root, and in exactly its branch and leaf', () => {
+  test('[AE-1] a difference shows in the root, and in exactly its branch and leaf', async () => {
     const anyCase = fc.tuple(anyContent, fc.string({ minLength: 1, maxLength: 3 }), fc.string({ maxLength: 3 }));
-    fc.assert(
+    await fc.assert(
       fc.property(anyCase, ([content, key, canonical]) => {
         fc.pre(content.get(key) !== canonical);
         const forest = of(content);

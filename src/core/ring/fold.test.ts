@@ -1,6 +1,6 @@
 import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { defaultTimes, ringTimesOf } from '../config.ts';
 import type { NodeId } from '../ids.ts';
@@ -122,13 +122,13 @@ describe('growing and shrinking the ring', () => {
     }
   });
 
-  test('[RING-14] partitions follow weight within one, whatever joins, leaves and changes', () => {
+  test('[RING-14] partitions follow weight within one, whatever joins, leaves and changes', async () => {
     const anyChange = fc.tuple(
       fc.constantFrom('join' as const, 'leave' as const, 'weight' as const),
       fc.integer({ min: 0, max: 9 }).map(named),
       fc.integer({ min: 1, max: 1000 }).map((tenths) => tenths / 10),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyChange, { maxLength: 30 }), (changes) => {
         let history = found(64);
         for (const [kind, node, weight] of changes) {
@@ -186,7 +186,7 @@ describe('growing and shrinking the ring', () => {
 });
 
 describe('equal histories', () => {
-  test('[RING-2] that grew apart and were united give identical tables, in any order of arrival', () => {
+  test('[RING-2] that grew apart and were united give identical tables, in any order of arrival', async () => {
     const common = grown(256, 12);
     const left = ['x', 'y', 'z'].map(named).reduce((history, node) => join(history, node), common);
     const right = leave(
@@ -197,7 +197,7 @@ describe('equal histories', () => {
     expect(foldHistory(unite(right, left))).toEqual(ring);
     expect([...ring.members.keys()]).toHaveLength(17);
     expect(tangles(ring)).toBe(0);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray([...left, ...right], { minLength: left.length + right.length }), (arrived) => {
         const history = arrived.reduce<MembershipHistory>((all, event) => unite(all, [event]), []);
         expect(JSON.stringify(foldHistory(history))).toBe(JSON.stringify(ring));
@@ -213,7 +213,7 @@ describe('equal histories', () => {
       fc.integer({ min: 1, max: 4 }),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 15 }), fc.nat(15), async (changes, founding) => {
+      fc.property(fc.array(change, { minLength: 1, maxLength: 15 }), fc.nat(15), async (changes, founding) => {
         let history: MembershipHistory = [];
         changes.forEach(([kind, node, weight], at) => {
           if (at === founding) history = say(history, node, { kind: 'found', partitions: 32, n: 3, r: 2, w: 2 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { limits } from '../limits.ts';
 import {
@@ -32,8 +32,8 @@ const anyHistory = fc.array(anyEvent, { maxLength: 8 }).map((events) => {
 const leave = (stamp: Stamp): RingEvent => ({ stamp, kind: 'leave', node: 'x' });
 
 describe('the membership history', () => {
-  test('[RING-5] uniting is commutative, associative and idempotent, and keeps stamp order', () => {
-    fc.assert(
+  test('[RING-5] uniting is commutative, associative and idempotent, and keeps stamp order', async () => {
+    await fc.assert(
       fc.property(anyHistory, anyHistory, anyHistory, (a, b, c) => {
         expect(unite(a, b)).toEqual(unite(b, a));
         expect(unite(unite(a, b), c)).toEqual(unite(a, unite(b, c)));
@@ -50,8 +50,8 @@ describe('the membership history', () => {
     );
   });
 
-  test('[RING-2] digests are equal exactly for equal histories', () => {
-    fc.assert(
+  test('[RING-2] digests are equal exactly for equal histories', async () => {
+    await fc.assert(
       fc.property(anyHistory, anyHistory, (a, b) => {
         expect(digestOf(a) === digestOf(b)).toBe(JSON.stringify(a) === JSON.stringify(b));
       }),

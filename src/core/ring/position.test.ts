@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { leafOf, partitionOf, positionOf } from './position.ts';
 
@@ -20,8 +20,8 @@ describe('the position of a key', () => {
     expect(leafOf(position)).toBe(0x72);
   });
 
-  test('[RING-1] every key is in one of the partitions, and doubling them only splits each', () => {
-    fc.assert(
+  test('[RING-1] every key is in one of the partitions, and doubling them only splits each', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.nat({ max: 11 }), (key, bits) => {
         const coarse = partitionOf(positionOf(key), 2 ** bits);
         expect(coarse).toBeLessThan(2 ** bits);

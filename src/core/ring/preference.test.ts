@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../ids.ts';
 import { foldHistory, type Member, type Ring } from './fold.ts';
@@ -136,8 +136,8 @@ describe('any ring', () => {
       return foldHistory([{ stamp: [1, 'a'], kind: 'found', partitions: 64, n: 3, r: 2, w: 2 }, ...events]);
     });
 
-  test('[RING-3] every member is exactly once a primary or a fallback, and N entries are distinct', () => {
-    fc.assert(
+  test('[RING-3] every member is exactly once a primary or a fallback, and N entries are distinct', async () => {
+    await fc.assert(
       fc.property(anyRing, fc.nat({ max: 63 }), (ring, partition) => {
         const { primaries, fallbacks } = preferenceOf(ring, partition);
         expect([...primaries, ...fallbacks].sort()).toEqual([...ring.members.keys()]);
@@ -147,8 +147,8 @@ describe('any ring', () => {
     );
   });
 
-  test('[RING-3] the primaries are of as many zones as there are owners for', () => {
-    fc.assert(
+  test('[RING-3] the primaries are of as many zones as there are owners for', async () => {
+    await fc.assert(
       fc.property(anyRing, fc.nat({ max: 63 }), (ring, partition) => {
         const { primaries } = preferenceOf(ring, partition);
         const zones = new Set(primaries.map((node) => ring.members.get(node)?.zone));
@@ -158,10 +158,10 @@ describe('any ring', () => {
   });
 });
 
-test('[RING-3] partitions share a list only if their walks agree', () => {
+test('[RING-3] partitions share a list only if their walks agree', async () => {
   const zone = fc.constantFrom('x', 'y', 'z');
   const zones = fc.record({ a: zone, b: zone, c: zone, d: zone });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.stringMatching(/^[a-d]{1,24}$/), zones, fc.constantFrom('', 'e'), (owners, zones, idle) => {
       const ring = ringOf(owners, zones, idle);
       for (const partition of ring.owners.keys()) {

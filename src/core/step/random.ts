@@ -1,5 +1,5 @@
 /** The node's own seeded generator, so that a step depends only on its inputs. */
-import { xoroshiro128plus } from 'pure-rand/generator/XoroShiro';
+import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 
 export class Random {
   readonly #generator;
@@ -13,7 +13,7 @@ export class Random {
     // Rejection sampling: numbers from `end` on would make the small results likelier.
     const end = 2 ** 32 - (2 ** 32 % below);
     let drawn = end;
-    while (drawn >= end) drawn = this.#generator.unsafeNext() + 2 ** 31;
+    while (drawn >= end) drawn = this.#generator.next() + 2 ** 31;
     return drawn % below;
   }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Dot } from '../ids.ts';
 import { covers, includes, joinSeen, type Seen, seenOf, without } from './seen.ts';
@@ -11,8 +11,8 @@ const someDots = fc.subarray(allDots);
 const namesOf = (seen: Seen) => allDots.filter((dot) => covers(seen, dot)).map(String);
 
 describe('the set of writes that were seen', () => {
-  test('[VER-2] has exactly the writes that were put into it, as spans', () => {
-    fc.assert(
+  test('[VER-2] has exactly the writes that were put into it, as spans', async () => {
+    await fc.assert(
       fc.property(someDots, (dots) => {
         expect(namesOf(seenOf(dots, 0))).toEqual(dots.map(String));
       }),
@@ -33,8 +33,8 @@ describe('the set of writes that were seen', () => {
     ]);
   });
 
-  test('[VER-2] joins by union, and is the first argument itself if the second brings no news', () => {
-    fc.assert(
+  test('[VER-2] joins by union, and is the first argument itself if the second brings no news', async () => {
+    await fc.assert(
       fc.property(someDots, someDots, (one, other) => {
         const [a, b] = [seenOf(one, 1), seenOf(other, 1)];
         const joined = joinSeen(a, b);
@@ -46,8 +46,8 @@ describe('the set of writes that were seen', () => {
     );
   });
 
-  test('[VER-2] loses exactly the writes that are taken out', () => {
-    fc.assert(
+  test('[VER-2] loses exactly the writes that are taken out', async () => {
+    await fc.assert(
       fc.property(someDots, someDots, (all, gone) => {
         const left = all.filter((dot) => !gone.includes(dot));
         expect(without(seenOf(all, 0), gone)).toEqual(seenOf(left, 0));

@@ -63,7 +63,7 @@ const areSameSpans = (a: readonly number[], b: readonly number[]): boolean =>
 function joinSpans(a: readonly number[], b: readonly number[]): readonly number[] {
   if (areSameSpans(a, b)) return a;
   const joined: number[] = [];
-  for (let [i, j] = [0, 0]; i < a.length || j < b.length; ) {
+  for (let [i, j] = [0, 0]; i < a.length || j < b.length;) {
     const isFromA = j >= b.length || (i < a.length && (a[i] ?? 0) <= (b[j] ?? 0));
     const [first = 0, last = 0] = isFromA ? [a[i], a[i + 1]] : [b[j], b[j + 1]];
     if (isFromA) i += 2;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Dot, dotName } from '../ids.ts';
 import { covers } from './seen.ts';
@@ -84,8 +84,8 @@ class World {
 }
 
 describe('states of a key', () => {
-  test('[VER-2] have exactly the writes that no other has replaced, in whatever order they come', () => {
-    fc.assert(
+  test('[VER-2] have exactly the writes that no other has replaced, in whatever order they come', async () => {
+    await fc.assert(
       fc.property(anyActions, (actions) => {
         for (const { state, told, obsolete } of new World(actions).replicas)
           expect(names(state).toSorted()).toEqual([...told].filter((name) => !obsolete.has(name)).toSorted());
@@ -94,8 +94,8 @@ describe('states of a key', () => {
     );
   });
 
-  test('[VER-2] [AE-1] become equal when they are merged, in any order, and stay so', () => {
-    fc.assert(
+  test('[VER-2] [AE-1] become equal when they are merged, in any order, and stay so', async () => {
+    await fc.assert(
       fc.property(anyActions, (actions) => {
         const world = new World(actions);
         const [a, b, c] = world.replicas.map(({ state }) => state) as [KeyState, KeyState, KeyState];

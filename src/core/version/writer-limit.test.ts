@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dateOf, joinSeen, type Seen } from './seen.ts';
 import { type KeyContext, nothing, writeOf } from './state.ts';
@@ -38,10 +38,10 @@ describe('a key', () => {
     expect(isOutnumbered(4, kept, 500)).toBe(true);
   });
 
-  test('[VER-5] ends with the same writers, whether its replicas forget before they merge or after', () => {
+  test('[VER-5] ends with the same writers, whether its replicas forget before they merge or after', async () => {
     const some = fc.dictionary(fc.constantFrom(...'abcdefghij'), fc.nat(300)).map(dated);
     const trimmed = (seen: Seen) => remembered(seen, [], 3);
-    fc.assert(
+    await fc.assert(
       fc.property(some, some, (a, b) => {
         expect(trimmed(joinSeen(trimmed(a), trimmed(b)))).toEqual(trimmed(joinSeen(a, b)));
       }),
@@ -55,7 +55,7 @@ describe('the date of a write', () => {
     expect(dateAfter(writers(20, (index) => (index < 7 ? 9999 : 100)))).toBe(101);
   });
 
-  test('[VER-5] keeps a key under 80 writers that follow each other, whatever their clocks say', () => {
+  test('[VER-5] keeps a key under 80 writers that follow each other, whatever their clocks say', async () => {
     const clocks = fc.array(fc.oneof(fc.constant(0), fc.nat(100), fc.nat(1e6)), { minLength: 200, maxLength: 300 });
     const check = (seconds: number[]): void => {
       let state: KeyContext = nothing;
@@ -65,7 +65,7 @@ describe('the date of a write', () => {
         expect(state.seen.length).toBeLessThan(80);
       }
     };
-    fc.assert(fc.property(clocks, check), { numRuns: 20, examples: [[Array(300).fill(0)]] });
+    await fc.assert(fc.property(clocks, check), { numRuns: 20, examples: [[Array(300).fill(0)]] });
   });
 
   test('[VER-22] [VER-8] fits into a message, whatever dates a member has made up', () => {

@@ -70,7 +70,7 @@ export function keeperOf(environment: KeeperEnvironment): WorkerKeeper {
     async disconnect(owner) {
       if (typeof owner !== 'string')
         throw new TypeError('disconnect: pass the owner as the hook has returned it, as a string');
-      for (let after: number | undefined = 0; after !== undefined; )
+      for (let after: number | undefined = 0; after !== undefined;)
         after = await objects.of('account', owner).disconnect({ owner, after });
     },
   };

@@ -17,7 +17,7 @@ const roomsWithFigures = 400;
 
 export async function* listRooms(objects: Objects, owner: string | undefined): AsyncGenerator<KeptRoom> {
   let count = 0;
-  for (let after: string | undefined = ''; after !== undefined; ) {
+  for (let after: string | undefined = ''; after !== undefined;) {
     const rooms: KeptRoom[] = await objects.of('ledger').list({ owner, after });
     for (const room of rooms) {
       const found = count++ < roomsWithFigures && (await objects.of('room', room.id).describe().catch(logFailure));

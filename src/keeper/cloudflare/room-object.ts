@@ -245,7 +245,7 @@ export class RoomObject implements RoomCalls {
     const source = this.#objects.of('room', twin);
     if (!(await source.retire())) return;
     let [reading, transfer]: (string | undefined)[] = [];
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       const { format, page, transfer: next } = await source.read({ transfer: reading });
       if (page === undefined) throw new Error(`room ${twin} has sent no page`);
       transfer = await this.stage({ transfer, format, page });

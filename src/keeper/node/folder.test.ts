@@ -15,9 +15,6 @@ vi.mock('node:fs', async (original) => {
   return { ...fs, renameSync };
 });
 
-// Node.js 20 has no SQLite, which only holds the lock here.
-vi.mock('../../node/sqlite/sqlite.ts', () => ({ sqliteOfNode: () => () => ({ exec: vi.fn(), close: vi.fn() }) }));
-
 const report = { pid: 1, at: 1000, hasEnded: true, rooms: {} };
 let path: string;
 

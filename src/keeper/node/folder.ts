@@ -18,7 +18,7 @@
 
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sqliteOfNode, withSqlite } from '../../node/sqlite/sqlite.ts';
+import { openSqlite, withSqlite } from '../../node/sqlite/sqlite.ts';
 import { parseJson } from '../../wire/validation/parse.ts';
 import * as v from '../../wire/validation/valibot.ts';
 import { isRoomId, type RoomRecord, recordSchema } from '../record.ts';
@@ -76,7 +76,6 @@ export class KeeperFolder {
    * after `waitMs`. The lock is SQLite's, which the system releases when a process is killed.
    */
   lock(waitMs: number, name = 'keeper.lock'): (() => void) | undefined {
-    const openSqlite = sqliteOfNode();
     for (const folder of [this.#rooms, this.#forget]) makeFolder(folder);
     const path = join(this.path, name);
     if (!existsSync(path)) writeFileSync(path, '', { flag: 'a', mode: 0o600 });

@@ -14,7 +14,7 @@ import { ClockWatch } from './upkeep/clock-watch.ts';
 // The node fails to open, so it needs neither SQLite nor WebRTC.
 vi.mock('../../node/sqlite/sqlite.ts', async (original) => ({
   ...(await original()),
-  sqliteOfNode: () => () => {
+  openSqlite: () => {
     throw new Error('the disk is gone');
   },
 }));

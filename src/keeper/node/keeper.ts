@@ -5,7 +5,6 @@
 
 import { fileError, messageOf, printable } from '../../node/commands/output.ts';
 import { isProbeRoom } from '../../node/signaling/probe-server.ts';
-import { sqliteOfNode } from '../../node/sqlite/sqlite.ts';
 import type { Account } from '../../server/admit.ts';
 import type { KeeperPort, KeeperServer } from '../../server/keeper-port.ts';
 import { keepError, refusalError } from '../../store/keeper/keeper-errors.ts';
@@ -85,7 +84,6 @@ export class Keeper implements KeeperPort {
 
   /** As `open`, but returns undefined if another process still has the folder after `waitMs`. */
   static tryOpen(path: string, settings: KeeperSettings, waitMs: number): Keeper | undefined {
-    sqliteOfNode();
     const folder = new KeeperFolder(path);
     let unlock: (() => void) | undefined;
     try {

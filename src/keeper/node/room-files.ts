@@ -1,6 +1,6 @@
 /** One room in the keeper's folder. */
 
-import { sqliteOfNode, withSqlite } from '../../node/sqlite/sqlite.ts';
+import { openSqlite, withSqlite } from '../../node/sqlite/sqlite.ts';
 import { SqliteStorage } from '../../node/sqlite/sqlite-storage.ts';
 import { hasKnownTables, isBlankFile } from '../../node/sqlite/sqlite-tables.ts';
 import { rollBack, type Sqlite } from '../../sqlite/sqlite.ts';
@@ -38,7 +38,7 @@ export class RoomFiles implements RoomDisk {
   }
 
   storage(maxBytes: number, events: StorageEvents): SqliteStorage {
-    return new SqliteStorage(this.#path, sqliteOfNode(), maxBytes, events);
+    return new SqliteStorage(this.#path, openSqlite, maxBytes, events);
   }
 
   change<T>(isChecked: boolean, work: (sqlite: Sqlite) => T): T | undefined {
@@ -69,7 +69,7 @@ export class RoomFiles implements RoomDisk {
   }
 
   isBlank(): boolean {
-    return isBlankFile(this.#path, sqliteOfNode());
+    return isBlankFile(this.#path, openSqlite);
   }
 
   check(record: RoomRecord): Promise<void> {

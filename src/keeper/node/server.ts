@@ -1,5 +1,5 @@
 /**
- * Signaling and the keeper inside the HTTP server of an application, such as that of Express ([KEEP-50]). Needs Node.js 22.13.
+ * Signaling and the keeper inside the HTTP server of an application, such as that of Express ([KEEP-50]).
  *
  * ```js
  * const keeper = await attachKeeper(app.listen(3000), { folder: 'rooms' });

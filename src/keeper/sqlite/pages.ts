@@ -25,7 +25,7 @@ const isOfSnapshots = (table: string): boolean => table.startsWith('day');
 export function* rowsIn(sqlite: Sqlite, table: string, order: string): Generator<Record<string, unknown>> {
   const select = `select ${order} as position, * from ${table}`;
   const next = sqlite.prepare(`${select} where ${order} > ? order by 1 limit 1`);
-  for (let found = sqlite.prepare(`${select} order by 1 limit 1`).get(); found !== undefined; ) {
+  for (let found = sqlite.prepare(`${select} order by 1 limit 1`).get(); found !== undefined;) {
     const { position, ...row } = Object(found);
     yield row;
     found = next.get(position);

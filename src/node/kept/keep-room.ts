@@ -10,7 +10,7 @@ import { withAdmission } from '../../room/revocation/rotation.ts';
 import { admissionOf } from '../../room/secret/sealed-secret.ts';
 import { type Invitation, readInvitation } from '../invitation.ts';
 import { type OpenNodeOptions, openNode } from '../open-node.ts';
-import { sqliteOfNode } from '../sqlite/sqlite.ts';
+import { openSqlite } from '../sqlite/sqlite.ts';
 import { SqliteStorage } from '../sqlite/sqlite-storage.ts';
 import { isDoubtful, secretsIn } from './file-secrets.ts';
 import { addAlias, findFile, nameFor } from './kept-files.ts';
@@ -59,7 +59,7 @@ export async function keepRoom<T = Uint8Array>(
   const invitation = readInvitation(link);
   const { app = '' } = options;
   const file = fileOf(link, { folder, app });
-  const storage = new SqliteStorage(file, sqliteOfNode());
+  const storage = new SqliteStorage(file, openSqlite);
   let secret = newestSecret(invitation.secret, storage.note('secret'));
   let isSaved = true;
 
@@ -108,7 +108,7 @@ export async function keepRoom<T = Uint8Array>(
       return isSaved ? 'followed' : 'unsaved';
     },
     async takeOver(predecessor) {
-      const own = new SqliteStorage(predecessor.file, sqliteOfNode());
+      const own = new SqliteStorage(predecessor.file, openSqlite);
       const isSetAside = isDoubtful(own, storage);
       await own.close();
       if (isSetAside) {

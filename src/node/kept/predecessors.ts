@@ -6,7 +6,7 @@
 import { basename } from 'node:path';
 import type { NodeView } from '../../api/api.ts';
 import { nodeIdOf } from '../../runtime/random-id.ts';
-import { sqliteOfNode } from '../sqlite/sqlite.ts';
+import { openSqlite } from '../sqlite/sqlite.ts';
 import { SqliteStorage } from '../sqlite/sqlite-storage.ts';
 import { continues } from './file-secrets.ts';
 import { namesakesOf } from './kept-files.ts';
@@ -23,7 +23,7 @@ export function findPredecessors(file: string, filesInUse: readonly string[]): P
   return namesakesOf(file)
     .filter((other) => !filesInUse.some((used) => basename(used) === basename(other)))
     .flatMap((other) => {
-      const storage = new SqliteStorage(other, sqliteOfNode());
+      const storage = new SqliteStorage(other, openSqlite);
       try {
         const storeId = storage.note('storeId');
         return storeId === undefined ? [] : [{ file: other, node: nodeIdOf(storeId), key: storage.note('lineage') }];

@@ -6,7 +6,6 @@ import { StorageError } from '../../api/errors.ts';
 import { onAbort, throwIfAborted } from '../../async/on-abort.ts';
 import { storageErrorOf } from '../../store/shutdown.ts';
 import { fileOf, type KeptNode, keepRoom } from '../kept/keep-room.ts';
-import { sqliteOfNode } from '../sqlite/sqlite.ts';
 import type { Opening } from './read-arguments.ts';
 
 /**
@@ -16,8 +15,6 @@ import type { Opening } from './read-arguments.ts';
 const inUse = new Map<string, Store<unknown> | undefined>();
 
 export async function openInFolder<T>({ invitation, options }: Opening<T>, given: string): Promise<Store<T>> {
-  // Without SQLite, no folder is made.
-  sqliteOfNode();
   const folder = realFolder(given);
   const file = fileOf(invitation, { ...options, folder });
   // A store that is closing has its file for a moment longer.

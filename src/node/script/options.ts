@@ -11,7 +11,7 @@ export interface NodeStoreOptions<T> extends Omit<StoreOptions<T>, 'room' | 'sig
   signaling?: string | URL | SignalingFunction;
   /**
    * The folder for the node's data, with one SQLite file for each room. The next `openStore` with this folder is the same node
-   * ([HOST-31]). It needs Node.js 22.13 or newer. Without a folder, the data is in memory, and `close()` hands it over ([HOST-32]).
+   * ([HOST-31]). Without a folder, the data is in memory, and `close()` hands it over ([HOST-32]).
    */
   folder?: string | URL;
   /** When this node becomes a member, as in a page. Default: 'visit' in memory, and 'now' with a folder. */

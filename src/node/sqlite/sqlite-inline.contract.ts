@@ -1,18 +1,18 @@
 /** The tests of inline values, which sqlite-storage.test.ts runs with a Node.js that has SQLite. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { StorageFailure } from '../../api/ports.ts';
 import type { Dot } from '../../core/ids.ts';
 import { isInSnapshotSql, ofRoomSql } from '../../sqlite/snapshots.ts';
 import { numberOf, tables } from '../../sqlite/sqlite.ts';
 import { type Disk, SqlStorage } from '../../sqlite/storage.ts';
-import { sqliteOfNode } from './sqlite.ts';
+import { openSqlite } from './sqlite.ts';
 
 const actor = 'abcdefghij';
 
 /** A keeper's room in memory, with snapshots. */
 async function openRoom(billsRows: boolean) {
-  const sqlite = sqliteOfNode()(':memory:');
+  const sqlite = openSqlite(':memory:');
   for (const [name, columns] of tables) sqlite.exec(`create table ${name} (${columns})`);
   const disk: Disk = {
     name: 'the room',
@@ -86,7 +86,7 @@ export function inlineTests(): void {
       `select at, hex(key), dot, count, size, hex(ifnull(v.bytes, (select b.bytes ${ofRoomSql()})))
         from days join day_values v on ${isInSnapshotSql('number')} order by 1, 2, 3`,
     ];
-    const property = fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 20 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 20, maxLength: 20 }), async (steps) => {
       const run = async (billsRows: boolean): Promise<unknown[]> => {
         vi.setSystemTime(1e12);
         const [room, seen] = [await openRoom(billsRows), [] as unknown[]];

@@ -2,10 +2,11 @@
  * Checksums of a keeper's values, whose bytes SQLite's own check does not cover ([KEEP-33]). The sums are in an entry's JSON, by dot.
  * Values that only snapshots have use the table day_sums. A value without a sum counts as sound.
  */
+import { crc32 } from 'node:zlib';
 import { hasSnapshots } from '../../sqlite/snapshots.ts';
 import { isInSchema, type Sqlite } from '../../sqlite/sqlite.ts';
 
-export const sumOf = (value: Uint8Array | null): number => process.getBuiltinModule('node:zlib').crc32(value ?? '');
+export const sumOf = (value: Uint8Array | null): number => crc32(value ?? '');
 
 /** By the table with the sums: the keys and dots of the values that differ from them. All entries must be valid JSON. */
 export const alteredSql = {

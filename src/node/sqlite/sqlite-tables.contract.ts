@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { numberOf } from '../../sqlite/sqlite.ts';
-import { sqliteOfNode } from './sqlite.ts';
+import { openSqlite } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 import { batchOf } from './writes.fixture.ts';
 
@@ -24,14 +24,14 @@ export function tableTests(): void {
   const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
 
   async function opened(maxBytes?: number): Promise<SqliteStorage> {
-    const storage = new SqliteStorage(path, sqliteOfNode(), maxBytes);
+    const storage = new SqliteStorage(path, openSqlite, maxBytes);
     await storage.open(() => undefined);
     return storage;
   }
 
   /** Writes a file as 1.1.0 does, with values of 1,000 bytes. Returns their digest. */
   function writeEarlierFile(keys: number): string {
-    const sqlite = sqliteOfNode()(path);
+    const sqlite = openSqlite(path);
     sqlite.exec(`
     pragma journal_mode = wal;
     create table meta (name text primary key, value text) without rowid;
@@ -47,7 +47,7 @@ export function tableTests(): void {
   }
 
   function digest(): string {
-    const sqlite = sqliteOfNode()(path);
+    const sqlite = openSqlite(path);
     expect(sqlite.prepare('pragma integrity_check').get()).toEqual({ integrity_check: 'ok' });
     const sql =
       "select hex(key), entry, dot, hex(bytes), value from entries join bytes using (key), meta where name = 'storeId' order by key";
@@ -89,7 +89,7 @@ export function tableTests(): void {
 
   test('[RETRY-7] a full room writes no row for a new key, and takes no snapshot for a refused edit', async () => {
     const rules = { days: 5, roomBytes: 200_000, restoredAt: 0 };
-    const storage = new SqliteStorage(path, sqliteOfNode(), 200_000, { damaged: vi.fn(), snapshotRules: () => rules });
+    const storage = new SqliteStorage(path, openSqlite, 200_000, { damaged: vi.fn(), snapshotRules: () => rules });
     const count = (sql: string) => storage.query((sqlite) => numberOf(sqlite, `select ${sql}`));
     const write = (key: string, version: number, size: number) => {
       const dot = ['abcdefghij', version] as const;
@@ -118,10 +118,10 @@ export function tableTests(): void {
       const before = writeEarlierFile(5000);
       const size = sizeOf(path);
       const program = fileURLToPath(new URL('writes.fixture.ts', import.meta.url));
-      const child = spawn(process.execPath, ['--import', 'tsx', program, path], { stdio: 'ignore' });
+      const child = spawn(process.execPath, [program, path], { stdio: 'ignore' });
       const isInStep = () => (step === 'vacuum' ? sizeOf(`${path}-journal`) > size / 4 : sizeOf(path) > size * 1.05);
       // A timer could miss the step.
-      for (const until = Date.now() + 60_000; !isInStep() && Date.now() < until; );
+      for (const until = Date.now() + 60_000; !isInStep() && Date.now() < until;);
       child.kill('SIGKILL');
       await once(child, 'exit');
       expect(sizeOf(`${path}-journal`)).toBeGreaterThan(0);

@@ -1,7 +1,7 @@
-/** SQLite as Node.js has it. Without it, an error names the version of Node.js that is needed. */
+/** SQLite as Node.js has it. */
 
 import { createHash } from 'node:crypto';
-import { UnsupportedError } from '../../api/errors.ts';
+import { DatabaseSync } from 'node:sqlite';
 import type { Sqlite } from '../../sqlite/sqlite.ts';
 
 interface SqliteOptions {
@@ -10,19 +10,10 @@ interface SqliteOptions {
 
 export type OpenSqlite = (path: string, options?: SqliteOptions) => Sqlite;
 
-const lacking =
-  `a node with a folder has its data in SQLite, which Node.js has from version 22.13 on, and this is ${process.versions.node}: ` +
-  'install a newer one, as from https://nodejs.org';
-
-/** Throws an UnsupportedError that says which version of Node.js is needed. */
-export function sqliteOfNode(): OpenSqlite {
-  const Database: unknown = Reflect.get(Object(quietly(() => process.getBuiltinModule('node:sqlite'))), 'DatabaseSync');
-  if (typeof Database !== 'function') throw new UnsupportedError('node:sqlite', lacking);
-  return (path, options = {}) => Reflect.construct(Database, [path, options]);
-}
+export const openSqlite: OpenSqlite = (path, options = {}) => new DatabaseSync(path, options);
 
 export function withSqlite<T>(path: string, options: SqliteOptions, use: (sqlite: Sqlite) => T): T {
-  const sqlite = sqliteOfNode()(path, options);
+  const sqlite = openSqlite(path, options);
   try {
     return use(sqlite);
   } finally {
@@ -45,14 +36,3 @@ export const isDamage = (error: unknown): boolean => [11, 26].includes(codeOf(er
 
 /** SQLITE_FULL, or SQLITE_IOERR, which a quota and the index of the log give on a full disk. */
 export const mayLackSpace = (error: unknown): boolean => [10, 13].includes(codeOf(error));
-
-/** Some versions warn that SQLite is new there: users cannot do anything about that. */
-function quietly<T>(load: () => T): T {
-  const { emitWarning } = process;
-  process.emitWarning = () => undefined;
-  try {
-    return load();
-  } finally {
-    process.emitWarning = emitWarning;
-  }
-}

@@ -1,5 +1,5 @@
 /** A process that writes keys to the given file without end, and prints those that were acknowledged. */
-import { sqliteOfNode } from './sqlite.ts';
+import { openSqlite } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 
 /** The batch of one key. */
@@ -11,7 +11,7 @@ export const batchOf = (key: string) => ({
 
 const [, program, path] = process.argv;
 if (path !== undefined && program?.endsWith('writes.fixture.ts')) {
-  const storage = new SqliteStorage(path, sqliteOfNode());
+  const storage = new SqliteStorage(path, openSqlite);
   await storage.open(() => undefined);
   for (let at = 0; at < 100_000; at++) {
     const key = `key ${at}`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createSealedSecret, keeperSecretOf } from '../secret/sealed-secret.ts';
 import { createInvitation, formatInvitation, InvitationError, readInvitation } from './invitation.ts';
@@ -87,14 +87,14 @@ test.each([
   expect(() => readInvitation(text)).toThrow(expect.objectContaining({ name: 'InvitationError', reason }));
 });
 
-test('[INV-1] a link leads to the room for which it was written, whatever its name', () => {
+test('[INV-1] a link leads to the room for which it was written, whatever its name', async () => {
   const names = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 12 }).filter((name) => name !== '~');
   const isSame = (name: string, isOpen: boolean): void => {
     const { invited: _, ...made } = createInvitation(name, { sealed: false });
     const room = isOpen && !name.startsWith('~') ? { room: name } : made;
     expect(readInvitation(new URL(formatInvitation(room, 'https://a.example/')))).toEqual({ ...room, invited: true });
   };
-  fc.assert(fc.property(names, fc.boolean(), isSame), { seed: 1, numRuns: 300 });
+  await fc.assert(fc.property(names, fc.boolean(), isSame), { seed: 1, numRuns: 300 });
 });
 
 test('[INV-1] no link is written that could not be read', () => {

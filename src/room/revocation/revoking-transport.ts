@@ -139,7 +139,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
 
   /** Has the keeper write the present secret to its disk. It may hear of that secret only meanwhile. */
   async #confirmSecret(isKept: () => boolean): Promise<Result> {
-    for (const until = performance.now() + wait.server; performance.now() < until; ) {
+    for (const until = performance.now() + wait.server; performance.now() < until;) {
       if (this.isStopped) throw new ClosedError('the store was closed before the keeper confirmed a new secret');
       const outcome = await this.#life.inTurn(() => this.#atKeeper.tryDisk());
       if (outcome !== undefined && outcome !== 'unkept') return outcome;
@@ -153,7 +153,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
     const of = this.secret();
     if (hasKeeper) this.#secrets.noteKept();
     // A device gets its voucher only by a direct link: the lost one must not carry it ([SEC-22]).
-    for (const until = performance.now() + wait.links; !this.current.linkGroup() && performance.now() < until; )
+    for (const until = performance.now() + wait.links; !this.current.linkGroup() && performance.now() < until;)
       await sleep(wait.again);
     // If the outcome is still unknown when the call ends, the state's work goes on asking.
     const result = await this.#revokeInTime(of, proposed, hasKeeper).finally(() => this.#life.wake());
@@ -163,7 +163,7 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
 
   async #revokeInTime(of: string, proposed: string, hasKeeper: boolean): Promise<Result> {
     let result: Result;
-    for (const until = performance.now() + wait.server; result === undefined && performance.now() < until; ) {
+    for (const until = performance.now() + wait.server; result === undefined && performance.now() < until;) {
       if (this.isStopped) throw new ClosedError('the store was closed before the invitation was revoked');
       if (hasKeeper && this.keeper()?.state === 'none') throw new KeepError('no-keeper', withoutKeeper);
       result = await this.#life.inTurn(() => this.#tryRevoking(of, proposed));

@@ -1,5 +1,5 @@
 /** The samples are those of RFC 5769, "Test Vectors for Session Traversal Utilities for NAT (STUN)", sections 2.1 to 2.3. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { answerBinding } from './binding.ts';
 import {
@@ -80,7 +80,7 @@ test('a request with an attribute that the server must understand, and does not,
   expect(attributeOf(answer, attributeTypes.unknownAttributes)).toEqual(hex('0003'));
 });
 
-test('[SIG-14] no datagram makes the parser throw, and no answer is much longer than its request', () => {
+test('[SIG-14] no datagram makes the parser throw, and no answer is much longer than its request', async () => {
   const bytes = (maxLength: number) => fc.uint8Array({ maxLength }).map((array) => Buffer.from(array));
   const attribute = fc.record({
     type: fc.oneof(fc.constantFrom(...Object.values(attributeTypes)), fc.nat(0xffff)),
@@ -108,6 +108,6 @@ test('[SIG-14] no datagram makes the parser throw, and no answer is much longer 
     answered += 1;
     return parse(answer) !== undefined && answer.length <= datagram.length + 24;
   });
-  fc.assert(property, { seed: 5769, numRuns: 10_000 });
+  await fc.assert(property, { seed: 5769, numRuns: 10_000 });
   expect(answered).toBeGreaterThan(1000);
 });

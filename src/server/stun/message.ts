@@ -65,7 +65,7 @@ export function parse(bytes: Buffer): StunMessage | undefined {
   if (!isStun || bytes.readUInt16BE(2) !== bytes.length - headerBytes) return undefined;
 
   const attributes: Attribute[] = [];
-  for (let at = headerBytes; at < bytes.length; ) {
+  for (let at = headerBytes; at < bytes.length;) {
     const length = bytes.readUInt16BE(at + 2);
     const next = at + 4 + padded(length);
     if (next > bytes.length) return undefined;

@@ -149,7 +149,7 @@ export class SetAside {
     const keepers = keepersOf(this.#host.node.env.ring);
     let lacksKeeper = false;
     const states = new Map<string, KeyState>();
-    for (let after: string | undefined = ''; after !== undefined; ) {
+    for (let after: string | undefined = ''; after !== undefined;) {
       const reply = await this.#host.driver.request({ kind: 'keys', prefix: '', after });
       const { listed } = expectReply(reply, 'keys');
       lacksKeeper ||= keepers.length > 0 && !keepers.some((keeper) => listed.has(keeper));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type KeyState, merge, nothing, writeOf } from '../../core/version/state.ts';
 import { sifterOf } from './sifting.ts';
@@ -46,7 +46,7 @@ test('[SEC-22] the room keeps a key that both have deleted, which looks like a f
   expect(writersOf(merge(room, sift(byBoth).trusted))).toBe('ada');
 });
 
-test('[SEC-22] no foreign version enters unasked, none is lost, and only an own write drops one of the room', () => {
+test('[SEC-22] no foreign version enters unasked, none is lost, and only an own write drops one of the room', async () => {
   const step = fc.tuple(fc.constantFrom('ben', 'thief'), fc.constantFrom('replace', 'append', 'delete'));
   const property = fc.property(fc.array(step), (steps) => {
     const state = steps.reduce((before, [writer, kind]) => write(before, writer, kind), room);
@@ -56,5 +56,5 @@ test('[SEC-22] no foreign version enters unasked, none is lost, and only an own 
     expect(brought.live).toEqual(expect.arrayContaining([...state.live]));
     if (steps.some(([writer]) => writer === 'thief')) expect(writersOf(brought)).toContain('ada');
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

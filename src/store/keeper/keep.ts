@@ -111,7 +111,7 @@ class Keeping {
   async run(): Promise<void> {
     this.#overflowsBefore = (await this.#ask()).overflows ?? 0;
     await abortable(this.#host.inheritAll(), this.#signal, this.#host.driver.closed);
-    for (let after: string | undefined = ''; after !== undefined; ) after = await this.#awaitPage(after);
+    for (let after: string | undefined = ''; after !== undefined;) after = await this.#awaitPage(after);
   }
 
   /** Rejects if the server refuses, or does not answer. */
@@ -142,7 +142,7 @@ class Keeping {
   async #awaitPage(after: string): Promise<string | undefined> {
     const page = new AwaitedPage();
     this.#progressAt = this.#now;
-    for (let looks = 0; ; ) {
+    for (let looks = 0; ;) {
       const keeper = keepersIn(this.#host.view()).find(({ status }) => status === 'up');
       if (keeper !== undefined) {
         const before = page.missing;

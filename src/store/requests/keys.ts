@@ -29,7 +29,7 @@ export function keysOf(
     unreached = new Set();
     coverage = 1;
     let found = 0;
-    for (let after: string | undefined = ''; after !== undefined; ) {
+    for (let after: string | undefined = ''; after !== undefined;) {
       const outcome = await ask({ kind: 'keys', prefix: whole, after });
       const { states, last, left } = pageOf(outcome.listed, after);
       for (const node of outcome.unreached) unreached.add(node);

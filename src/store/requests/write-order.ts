@@ -466,7 +466,7 @@ export class WriteOrder<W extends Writer> {
       const isPaused = isPaced && lines.every((line) => this.#pauseEnd(line, now) > now);
       return isPaused || lines.some((line) => isBusy(line, unsavedMax)) ? [] : [lines];
     });
-    for (let count = never; free.length < count && free.some((lines) => lines.some(isDelete)); ) {
+    for (let count = never; free.length < count && free.some((lines) => lines.some(isDelete));) {
       count = free.length;
       const leaving = new Set(free.flat());
       const [ofAll, ofLocal] = [this.#firstUnsent(leaving), this.#firstUnsent(leaving, true)];

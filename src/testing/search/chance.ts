@@ -1,25 +1,26 @@
 /** Random numbers for one purpose within a history. Each purpose has its own, so removing a step changes no choice of another. */
-import { type RandomGenerator, unsafeUniformIntDistribution, xoroshiro128plus } from 'pure-rand';
+import { uniformInt } from 'pure-rand/distribution/uniformInt';
+import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { md5Of } from '../../core/basics/utf8.ts';
 
 export class Chance {
-  readonly #generator: RandomGenerator;
+  readonly #generator;
 
   constructor(seed: number, purpose: string) {
     // The generator's first numbers are similar for similar seeds.
     const hash = md5Of(`${seed} ${purpose}`).reduce((all, byte) => (all << 8) | byte, 0);
     this.#generator = xoroshiro128plus(hash);
-    this.#generator.unsafeJump?.();
+    this.#generator.jump();
   }
 
   /** A whole number of 32 bits. */
   next(): number {
-    return this.#generator.unsafeNext() >>> 0;
+    return this.#generator.next() >>> 0;
   }
 
   /** A whole number from `min` to `max`, both included. */
   between(min: number, max: number): number {
-    return unsafeUniformIntDistribution(min, max, this.#generator);
+    return uniformInt(this.#generator, min, max);
   }
 
   /** `choices` is not empty. */

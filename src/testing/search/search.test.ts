@@ -318,7 +318,7 @@ const echoing: Plain['open'] = (store) => {
 };
 
 function spin(): void {
-  for (const end = Date.now() + 10; Date.now() < end; );
+  for (const end = Date.now() + 10; Date.now() < end;);
 }
 
 test.each<[string, Partial<Plain>, RegExp]>([

@@ -233,7 +233,7 @@ class VirtualRing implements World {
   /** Resolves with false if the time runs out. */
   async #until(isSo: () => boolean, withinMs: number): Promise<boolean> {
     const end = this.time.now + withinMs;
-    for (let waited = 0; !isSo(); ) {
+    for (let waited = 0; !isSo();) {
       if (this.time.now >= end) return false;
       const ms = Math.min(times.longestPoll, 10 + Math.ceil(waited / 4));
       await this.time.sleep(ms);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { protocol } from '../version.ts';
 import { type ClientMessage, parseClientMessage } from './client-messages.ts';
@@ -72,8 +72,8 @@ describe('[SIG-1] the signaling protocol', () => {
     expect(parseClientMessage(`{"__proto__":${JSON.stringify(join)}}`)).toBeUndefined();
   });
 
-  it('never throws, whatever the text', () => {
-    fc.assert(
+  it('never throws, whatever the text', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

@@ -90,7 +90,7 @@ const isTyped = (item: Item): boolean => !item.deleted && textOf(item) !== '' &&
 /** The roots, and the items that build on them through other `items`. */
 function descendants(doc: Doc, items: readonly Item[], isRoot: (item: Item) => boolean): Item[] {
   const found = new Set<Item | undefined>(items.filter(isRoot));
-  for (let size = 0; size < found.size && found.size < items.length; ) {
+  for (let size = 0; size < found.size && found.size < items.length;) {
     size = found.size;
     const clients = new Set(Array.from(found, (item) => item?.id.client));
     const isFound = (id: ID | null): boolean => clients.has(id?.client) && found.has(itemAt(doc, id));

@@ -84,7 +84,7 @@ function completed(version: Doc, all: readonly Uint8Array[]): Doc {
   for (const group of groupedByStamps(all).sort((a, b) => knownTo(a).length - knownTo(b).length))
     applyReadable(whole, group);
   // Each iteration adds insertions of `whole`, so the loop ends.
-  for (let added = extentOf(version.store.pendingStructs.update); ; ) {
+  for (let added = extentOf(version.store.pendingStructs.update); ;) {
     const awaited = without(awaitedBy(version, whole), added);
     const update = isEmpty(awaited) ? undefined : excerptOf(whole, awaited);
     if (!update) return version;

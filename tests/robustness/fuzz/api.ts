@@ -4,7 +4,7 @@
  * accept it, too, and return the same value.
  */
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as tabring from '../../../src/index.ts';
 import { JunkError, junk, make, type Recipe } from './junk.ts';
 import { type Target, targetOf } from './property.ts';

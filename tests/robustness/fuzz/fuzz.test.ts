@@ -1,5 +1,5 @@
 /** A short run of the fuzzer, always with the same inputs. `npm run fuzz` tries many others. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { api } from './api.ts';
 import { hello } from './hello.ts';

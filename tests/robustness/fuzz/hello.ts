@@ -3,7 +3,7 @@
  * messages. An end admits only a peer that sends the exact messages of the other end, in their order ([SEC-1]).
  */
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { keysOf } from '../../../src/room/secret/keys.ts';
 import { LinkProof } from '../../../src/room/secret/link-proof.ts';
 import { type Target, targetOf } from './property.ts';

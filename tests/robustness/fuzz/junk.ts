@@ -2,7 +2,7 @@
  * Junk values and their recipes. A junk value may be impossible to print or to compare. Its recipe is plain data, so
  * the fuzzer can print it, and find a smaller one that fails.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Junk throws this error when a call reads it. The error belongs to the caller, so any call may pass it on. */
 export class JunkError extends Error {

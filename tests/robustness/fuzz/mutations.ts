@@ -1,5 +1,5 @@
 /** Sound inputs made wrong: one part of a value replaced, left out or repeated. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 type Change = readonly [path: readonly number[], kind: number, edge: number];
 

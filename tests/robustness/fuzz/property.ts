@@ -1,6 +1,6 @@
 /** A target of the fuzzer: its inputs, and a check of each. */
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface Target {
   readonly name: string;
@@ -29,7 +29,7 @@ export function targetOf<I>(
       const events = ['uncaughtException', 'unhandledRejection'] as const;
       for (const event of events) process.on(event, note);
       try {
-        const property = fc.asyncProperty(inputs, async (input) => {
+        const property = fc.property(inputs, async (input) => {
           try {
             await subject.check(input);
             if (uncaught.length > 0) throw new Error(`uncaught: ${uncaught.map(String).join('; ')}`);
@@ -40,13 +40,11 @@ export function targetOf<I>(
             throw error;
           }
         });
-        const details = await fc.check(property, { numRuns: count, seed });
-        if (!details.failed) {
-          await subject.end?.();
-          return undefined;
-        }
-        const why = inspect(details.errorInstance);
-        return `input ${details.numRuns} of seed ${seed} fails, made small: ${fc.stringify(details.counterexample)}\n${why}`;
+        // The error names the seed and the smallest input, and its cause is that input's error.
+        const failure = await fc.assert(property, { numRuns: count, seed }).catch((error: unknown) => inspect(error));
+        if (failure) return failure;
+        await subject.end?.();
+        return undefined;
       } finally {
         for (const event of events) process.off(event, note);
       }

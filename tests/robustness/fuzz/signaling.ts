@@ -5,7 +5,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Neighbour } from '../../../src/network/links/link-state.ts';
 import { SignalRouter } from '../../../src/network/signaling/signal-router.ts';
 import { gateOf } from '../../../src/room/secret/gate.fixture.ts';

@@ -2,7 +2,7 @@
  * Sends up to 20 messages to a member of a ring of three, while its clients wait for answers. No step throws, the peers
  * accept all messages of the node, and each client gets an answer ([VER-8], [NET-3]).
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ClientRequest } from '../../../src/core/client-requests.ts';
 import { defaultOptions } from '../../../src/core/config.ts';
 import type { Dot } from '../../../src/core/ids.ts';

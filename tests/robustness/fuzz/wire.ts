@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { encode as pack } from '@msgpack/msgpack';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { limits } from '../../../src/core/limits.ts';
 import { decode, encode, isSendable } from '../../../src/wire/codec.ts';
 import { FrameReader } from '../../../src/wire/frames.ts';
@@ -20,7 +20,7 @@ import { type Target, targetOf } from './property.ts';
 type Input = { readonly bytes: Uint8Array } | { readonly message: unknown } | { readonly stored: unknown };
 
 /** Sound messages to start from. There are fewer than inputs, since a message takes longer to make than to try. */
-export const samples = fc.sample(anyMessage, { numRuns: 400, seed: 1 });
+export const samples = await fc.sample(anyMessage, { numRuns: 400, seed: 1 });
 const encoded = samples.map(encode);
 
 /** Values at each bound, and just above it. */

@@ -95,7 +95,7 @@ async function idlers(): Promise<void> {
 function say(bytes: Buffer | string, said: (socket: Socket, data: Buffer) => void, ended: () => void): void {
   const socket = connect(Number(port), hostname, () => socket.write(bytes));
   socket.on('error', () => undefined);
-  socket.on('data', (data) => said(socket, data));
+  socket.on('data', (data: Buffer) => said(socket, data));
   socket.once('close', ended);
 }
 

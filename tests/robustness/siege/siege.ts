@@ -37,7 +37,7 @@ const givenBackMs = 30_000;
 function run(name: string, descriptors: number | undefined, ...options: string[]): ChildProcess {
   const file = fileURLToPath(new URL(name, import.meta.url));
   const limit = descriptors === undefined ? '' : `ulimit -n ${descriptors}; `;
-  return spawn('sh', ['-c', `${limit}exec "$0" "$@"`, process.execPath, '--import', 'tsx', file, ...options], {
+  return spawn('sh', ['-c', `${limit}exec "$0" "$@"`, process.execPath, file, ...options], {
     cwd: fileURLToPath(new URL('../../..', import.meta.url)),
     // The siege measures the server's memory, so the test runner's options for V8 must not apply.
     env: { ...process.env, NODE_OPTIONS: '' },

@@ -168,7 +168,7 @@ async function readCopies(database: IDBDatabase): Promise<Stored[]> {
 }
 
 async function* pagesFrom(first: Stored[], database: IDBDatabase, store: string): AsyncGenerator<Stored[], void> {
-  for (let page: Stored[] | undefined = first; page !== undefined; ) {
+  for (let page: Stored[] | undefined = first; page !== undefined;) {
     const last: Stored | undefined = page[pageLength - 1];
     // The browser reads the next page while the caller works on this one.
     const next: Promise<Stored[]> | undefined =

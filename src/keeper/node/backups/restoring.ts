@@ -88,7 +88,7 @@ export class Restoring implements Disposable {
   async untilMerged(): Promise<void> {
     const folder = this.#folder;
     const waiting = () => new Set(replacementsIn(folder, 'incoming').map(({ id }) => id));
-    for (let waitedMs = 0; waiting().size > 0; ) {
+    for (let waitedMs = 0; waiting().size > 0;) {
       if (waitedMs >= patienceMs)
         throw new Error(
           `the server has not taken the rooms that wait in ${join(folder.path, 'incoming')}: see its log, or stop it and restore again`,

@@ -1,7 +1,7 @@
 /** Copies a room of a Worker into a SQLite file, as a keeper's folder has it ([EDGE-20]). */
 import { writeFileSync } from 'node:fs';
 import { formatted, progress } from '../../../node/commands/output.ts';
-import { sqliteOfNode } from '../../../node/sqlite/sqlite.ts';
+import { openSqlite } from '../../../node/sqlite/sqlite.ts';
 import { addSums } from '../../../node/sqlite/sqlite-sums.ts';
 import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { moveInlineValues } from '../../../sqlite/inline-values.ts';
@@ -41,7 +41,7 @@ export async function backUpFromWorker(worker: WorkerClient, backup: KeeperFolde
 export async function download(worker: WorkerClient, id: string, first: ReadPage, path: string): Promise<RoomRecord> {
   if (first.format > fileVersion) throw new Error('the Worker has a newer version of Tabring: update this one');
   writeFileSync(path, '', { mode: 0o600 });
-  const [sqlite, show] = [sqliteOfNode()(path), progress()];
+  const [sqlite, show] = [openSqlite(path), progress()];
   try {
     prepareTables(sqlite, path);
     sqlite.exec('begin');

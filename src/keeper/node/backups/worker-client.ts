@@ -43,7 +43,7 @@ export class WorkerClient {
   async rooms(owner?: string, isWanted = (_: KeptRoom) => true): Promise<ListedRoom[]> {
     const rooms: ListedRoom[] = [];
     const show = progress();
-    for (let after: string | undefined = ''; after !== undefined; ) {
+    for (let after: string | undefined = ''; after !== undefined;) {
       const page: KeptRoom[] = await this.calls.list({ owner, after });
       // Ids become the names of files.
       const wanted = page.filter((room) => isRoomId(room.id) && isWanted(room));
@@ -65,7 +65,7 @@ export class WorkerClient {
 
   async tombstones(): Promise<string[]> {
     const all: string[] = [];
-    for (let after: string | undefined = ''; after !== undefined; ) {
+    for (let after: string | undefined = ''; after !== undefined;) {
       const page: string[] = await this.calls.tombstones(after);
       all.push(...page);
       after = page.at(-1);

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { counted, progress } from '../../../node/commands/output.ts';
-import { sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { openSqlite, withSqlite } from '../../../node/sqlite/sqlite.ts';
 import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { fileVersion } from '../../../sqlite/sqlite.ts';
 import { newRoomId, type RoomRecord } from '../../record.ts';
@@ -75,7 +75,7 @@ export class WorkerRestoring {
   }
 
   async #upload(id: string, path: string): Promise<string> {
-    const [sqlite, show] = [sqliteOfNode()(path), progress()];
+    const [sqlite, show] = [openSqlite(path), progress()];
     let transfer: string | undefined;
     let rows = 0;
     try {

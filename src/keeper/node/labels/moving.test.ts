@@ -31,7 +31,7 @@ vi.mock('node:fs', async (original) => {
   };
 });
 // Only the locks need SQLite.
-vi.mock('../../../node/sqlite/sqlite.ts', () => ({ sqliteOfNode: () => () => ({ exec() {}, close() {} }) }));
+vi.mock('../../../node/sqlite/sqlite.ts', () => ({ openSqlite: () => ({ exec() {}, close() {} }) }));
 
 const root = fs.mkdtempSync(join(tmpdir(), 'tabring-'));
 afterAll(() => fs.rmSync(root, { recursive: true }));

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Write } from '../../../core/storage.ts';
-import { sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { openSqlite, withSqlite } from '../../../node/sqlite/sqlite.ts';
 import { SqliteStorage } from '../../../node/sqlite/sqlite-storage.ts';
 import { damageOf, isSurelySound, sizeOf } from './sqlite-check.ts';
 import { salvage } from './sqlite-salvage.ts';
@@ -31,7 +31,7 @@ export function damageTests(): void {
   afterEach(() => rmSync(folder, { recursive: true }));
 
   async function written(from: number, length: number): Promise<SqliteStorage> {
-    const storage = new SqliteStorage(path, sqliteOfNode(), undefined, { damaged });
+    const storage = new SqliteStorage(path, openSqlite, undefined, { damaged });
     await storage.open(() => undefined);
     await storage.write({ id: 1, strict: false, writes: Array.from({ length }, (_, at) => writeOf(from + at)) });
     return storage;

@@ -1,6 +1,6 @@
 /** Merges the files of a keeper's room as replicas merge, each with the versions that it had at a given time ([SEC-26]). */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { openSqlite, withSqlite } from '../../../node/sqlite/sqlite.ts';
 import { addSums } from '../../../node/sqlite/sqlite-sums.ts';
 import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { lastUseIn } from '../../../sqlite/arrivals.ts';
@@ -23,7 +23,7 @@ const keysAtOnce = 100;
 
 /** Merges closed files into a new one. It is the node of the first source that counts whole, or else a new node. */
 export async function mergeFiles(sources: readonly Source[], target: string): Promise<void> {
-  const sqlite = sqliteOfNode()(target);
+  const sqlite = openSqlite(target);
   const node = sources.find(({ until }) => until === undefined);
   try {
     prepareTables(sqlite, target);

@@ -5,7 +5,7 @@
 import { copyFile, open, readFile, rm } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { dotName } from '../../../core/ids.ts';
-import { isDamage, sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { isDamage, openSqlite, withSqlite } from '../../../node/sqlite/sqlite.ts';
 import { addSums, alteredSql, provideCrc32 } from '../../../node/sqlite/sqlite-sums.ts';
 import { prepareTables } from '../../../node/sqlite/sqlite-tables.ts';
 import { salvagedEntry } from '../../../runtime/damaged-records.ts';
@@ -28,7 +28,7 @@ export async function salvage(damaged: string, target: string): Promise<void> {
   withSqlite(target, {}, (sqlite) => prepareTables(sqlite, target));
   const firstPage = (await readFile(target)).subarray(0, header.pageBytes);
   const copy = `${target}.damaged`;
-  const sqlite = sqliteOfNode()(target);
+  const sqlite = openSqlite(target);
   try {
     sqlite.exec(`pragma journal_mode = memory; begin; ${createSnapshotsSql}`);
     if (sizeOf(damaged) > 0) {
@@ -58,7 +58,7 @@ async function copyReadable(damaged: string, copy: string, firstPage: Buffer): P
 }
 
 async function copyRows(path: string, target: Sqlite): Promise<void> {
-  const source = sqliteOfNode()(path, { readOnly: true });
+  const source = openSqlite(path, { readOnly: true });
   try {
     for (const table of tables) {
       const names = target
@@ -104,7 +104,7 @@ function* readableRows(source: Sqlite, table: string): Generator<unknown> {
   const found = attempt(() => source.prepare('select 1 from pragma_table_list where name = ? and not wr').get(table));
   if (found === unreadable || found === undefined) return;
   const next = source.prepare(`select rowid, * from ${table} where rowid >= ? order by rowid limit 1`);
-  for (let from = 0, failures = 0; from < rowidMax; ) {
+  for (let from = 0, failures = 0; from < rowidMax;) {
     const row = attempt(() => next.get(from));
     if (row === undefined) return;
     if (row === unreadable || Object(row).rowid < from) {

@@ -2,10 +2,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Write } from '../../../core/storage.ts';
-import { sqliteOfNode, withSqlite } from '../../../node/sqlite/sqlite.ts';
+import { openSqlite, withSqlite } from '../../../node/sqlite/sqlite.ts';
 import { SqliteStorage } from '../../../node/sqlite/sqlite-storage.ts';
 import { beginSnapshot } from '../../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../../sqlite/sqlite.ts';
@@ -41,7 +41,7 @@ const sweep = (path: string, days?: number, jumpedAt?: number): void =>
   withSqlite(path, {}, (sqlite) => {
     sqlite.exec('pragma secure_delete = on');
     expireSnapshots(sqlite, days, Date.now(), jumpedAt);
-    for (let hasMore = true; hasMore; ) hasMore = freeSnapshotValues(sqlite, days, 3);
+    for (let hasMore = true; hasMore;) hasMore = freeSnapshotValues(sqlite, days, 3);
   });
 
 /** Resolves with the bytes that count for the room's limit. */
@@ -50,7 +50,7 @@ async function write(path: string, writes: Write[], days = 5, restoredAt = 0): P
     damaged: vi.fn(),
     snapshotRules: () => (days > 0 ? { days, roomBytes, restoredAt } : undefined),
   };
-  const storage = new SqliteStorage(path, sqliteOfNode(), roomBytes, guardian);
+  const storage = new SqliteStorage(path, openSqlite, roomBytes, guardian);
   try {
     await storage.open(vi.fn());
     await storage.write({ id: 1, strict: false, writes });
@@ -99,7 +99,7 @@ export function snapshotTests(): void {
       key: fc.constantFrom('a', 'a\0b', 'ä', '\x01'.repeat(1024)),
       length: fc.constantFrom(undefined, 0, 1, 5, 40_000),
     });
-    const property = fc.asyncProperty(fc.array(step, { minLength: 14, maxLength: 14 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 14, maxLength: 14 }), async (steps) => {
       const [file, room, counts] = [newPath(), new Map<string, string>(), new Map<string, number>()];
       const states = new Map<number, Record<string, string>>();
       for (const { laterMs, key, length } of steps) {
@@ -254,7 +254,7 @@ export function snapshotTests(): void {
     await write(path, [writeOf('a', 2)]);
     await write(path, [writeOf('b', 2), writeOf('c', 1, 'green tea')], 0);
     await write(path, [writeOf('c', 2)], 0);
-    await new SqliteStorage(path, sqliteOfNode(), roomBytes, { damaged: vi.fn() }).destroy();
+    await new SqliteStorage(path, openSqlite, roomBytes, { damaged: vi.fn() }).destroy();
     sweep(path);
     expect([snapshotsIn(path), readFileSync(path).includes('green tea')]).toEqual([[{ a: 'tea', b: 'rum' }], false]);
     setDay(today);
