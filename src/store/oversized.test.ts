@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { keyLineOf, lineOf } from '../backup/room-file/record.ts';
 import { openCollection } from '../collection/open-collection.ts';
 import { importRoom } from '../index.ts';
 import { openPresence } from '../presence/open-presence.ts';
@@ -50,4 +51,9 @@ test('[API-40] an import refuses each oversized line by the error of its limit, 
     ...[0, 1, 2].map((at) => ({ key: `k${at}`, status: 'rejected', reason: { name: 'ValueTooLargeError' } })),
     { key: 'k3', status: 'fulfilled' },
   ]);
+});
+
+test('[FILE-1] bytes that are JSON of 20,000 levels are exported, and read again as they were', () => {
+  const values = [new TextEncoder().encode('['.repeat(20_000) + ']'.repeat(20_000))];
+  expect(keyLineOf(JSON.parse(lineOf('deep', { values, context: '' }))).values).toEqual(values);
 });

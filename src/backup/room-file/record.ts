@@ -15,6 +15,7 @@
 
 import { json } from '../../api/codec.ts';
 import type { KeyCopy } from '../../api/request-options.ts';
+import { isDeeperThan } from '../../collection/json.ts';
 import { md5Of, utf8Of } from '../../core/basics/utf8.ts';
 import { isChunk } from '../../core/ring/file-keys.ts';
 import { type KeyContext, nothing } from '../../core/version/state.ts';
@@ -41,24 +42,22 @@ function entryOf(bytes: Uint8Array): Entry {
   }
 }
 
-/** Undefined if JSON would write the same value in another way. */
+/** Levels of objects and arrays. The checksum of a deeper value could overflow the stack. */
+const depthMax = 1000;
+
+/** Undefined if the value is too deep, or JSON would write it in another way. */
 function valueIn(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);
-    return JSON.stringify(value) === text ? value : undefined;
+    return !isDeeperThan(value, depthMax) && JSON.stringify(value) === text ? value : undefined;
   } catch {
     return undefined;
   }
 }
 
-function bytesOfValue(value: unknown): Uint8Array {
-  try {
-    return utf8Of(JSON.stringify(value));
-  } catch {
-    // The codec is slower, and says that the value is too deep.
-    return json().encode(value);
-  }
-}
+/** The codec is slower, and refuses a value that is too deep for a put. */
+const bytesOfValue = (value: unknown): Uint8Array =>
+  isDeeperThan(value, depthMax) ? json().encode(value) : utf8Of(JSON.stringify(value));
 
 function bytesIn(entry: Readonly<Record<string, unknown>>): Uint8Array {
   const { value, text, base64 } = entry;

@@ -1,7 +1,7 @@
 /** SQLite as Node.js has it. */
 
 import { createHash } from 'node:crypto';
-import { DatabaseSync } from 'node:sqlite';
+import builtIn from 'node:sqlite';
 import type { Sqlite } from '../../sqlite/sqlite.ts';
 
 interface SqliteOptions {
@@ -10,7 +10,8 @@ interface SqliteOptions {
 
 export type OpenSqlite = (path: string, options?: SqliteOptions) => Sqlite;
 
-export const openSqlite: OpenSqlite = (path, options = {}) => new DatabaseSync(path, options);
+/** The simulator replaces the class in its module, which a named import would not notice. */
+export const openSqlite: OpenSqlite = (path, options = {}) => new builtIn.DatabaseSync(path, options);
 
 export function withSqlite<T>(path: string, options: SqliteOptions, use: (sqlite: Sqlite) => T): T {
   const sqlite = openSqlite(path, options);

@@ -223,7 +223,7 @@ test('[INV-2] the new secret of a room that the tab has left does not bring the 
 /** A new page imports Tabring while its address has this hash. Its router then removes the hash. */
 async function load(hash: string, { type = 'navigate', reported = hash } = {}) {
   vi.stubGlobal(Symbol.for('tabring.loaded-address'), undefined);
-  vi.stubGlobal('performance', { getEntriesByType: () => [{ name: `https://a.example/${reported}`, type }] });
+  vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ name: `https://a.example/${reported}`, type } as never]);
   const window = new EventTarget();
   vi.stubGlobal('addEventListener', window.addEventListener.bind(window));
   address.hash = hash;
