@@ -70,7 +70,12 @@ export async function bundle(
     ignoreAnnotations: true,
     // The product of another checkout uses this one's libraries, some of which the platform changes.
     absWorkingDir: root,
-    alias: { ...Object.fromEntries(libraries.map((name) => [name, name])), 'simple-peer': simplePeer },
+    alias: {
+      ...Object.fromEntries(libraries.map((name) => [name, name])),
+      'simple-peer': simplePeer,
+      // The last release imports this path.
+      'pure-rand/generator/XoroShiro': 'pure-rand-7/generator/XoroShiro',
+    },
     tsconfig: join(root, 'tsconfig.json'),
     // The bundle does not find it, so the keeper links only by sockets, and opens no real port.
     external: ['node-datachannel'],

@@ -7,7 +7,7 @@ import sirv from 'sirv';
 import { problemsOf } from '../../e2e/support/accessibility.ts';
 import { closeCodes } from '../../src/wire/signaling/protocol.ts';
 import { lastRelease } from '../releases/deployment.ts';
-import { recorded } from '../releases/other-builds.ts';
+import { recordedCommand } from '../releases/other-builds.ts';
 import { Tabring } from '../servers/keeper.fixture.ts';
 import { packedCommand } from './board.ts';
 import { build, buildList, buildReleased, copyTemplate, unpackRelease } from './builds.ts';
@@ -112,7 +112,7 @@ test('[APP-1] [NET-5] an installed app of 1.8.0 saves on its device, asks for a 
   const folder = await mkdtemp(join(project(), 'installed-'));
   const [oldPage, oldCommand] = [join(folder, 'page'), join(folder, 'command.js')];
   await unpackRelease('page', oldPage);
-  await writeFile(oldCommand, await recorded(`${lastRelease}.cli`));
+  await writeFile(oldCommand, await recordedCommand(lastRelease));
   const newPage = await buildReleased('list');
   const keep = ['--keep', join(folder, 'rooms')];
   const savedIn = (tab: Page) => () => tab.evaluate("tabring['~internals'].sync().snapshot().saved");

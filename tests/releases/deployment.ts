@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { type Served, Tabring } from '../servers/keeper.fixture.ts';
 import { bundleLibrary, withFilesAndYjs } from './library.ts';
-import { recorded } from './other-builds.ts';
+import { recorded, recordedCommand } from './other-builds.ts';
 import { writeBuilds } from './served.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -28,7 +28,7 @@ export interface Deployment extends AsyncDisposable {
   ): Promise<Served>;
 }
 
-/** `node`: a Node.js with SQLite. `addressOf` in served.ts gives the address of a `Build`. */
+/** `addressOf` in served.ts gives the address of a `Build`. */
 export async function prepareDeployment(): Promise<Deployment> {
   // Here the commands find the packages that they import.
   const cache = join(root, 'node_modules/.cache');
@@ -42,7 +42,7 @@ export async function prepareDeployment(): Promise<Deployment> {
   await writeFile(join(site, 'index.html'), '<!doctype html><title>Builds</title>');
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
   const commandOf = (build: string): string => join(folder, build === 'this' ? 'cli/main.js' : `${build}.js`);
-  await writeFile(commandOf(lastRelease), await recorded(`${lastRelease}.cli`));
+  await writeFile(commandOf(lastRelease), await recordedCommand(lastRelease));
   buildCli(join(folder, 'cli'));
   return {
     site,

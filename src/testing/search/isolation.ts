@@ -1,5 +1,6 @@
 /** Gives a history the process to itself, and finds out what it has asked of the real world. */
 
+import { createHook } from 'node:async_hooks';
 import { MessageChannel } from 'node:worker_threads';
 import { realProcess } from './real-process.ts';
 
@@ -7,9 +8,9 @@ const errorEvents = ['uncaughtException', 'unhandledRejection'] as const;
 
 /** By the names of Node's resources. Standard output is no I/O here, so that a test can log. */
 const services = {
-  'the file system': /^FSReq/,
-  'the network': /^(Connect|GetAddrInfo|GetNameInfo|TCP|UDP)/,
-  'a child process': /^Process/,
+  'the file system': /^FSREQ/,
+  'the network': /^(PIPECONNECT|GETADDRINFO|GETNAMEINFO|TCP|UDP)/,
+  'a child process': /^PROCESS/,
 };
 
 export interface Traces {
@@ -34,21 +35,27 @@ export async function isolated(body: () => Promise<void>): Promise<Traces> {
   await messages[0];
   const uncaught: unknown[] = [];
   const restore = takeErrors((error) => uncaught.push(error));
-  const before = process.getActiveResourcesInfo();
+  // The list of active resources lacks some, such as the request of `readFile`.
+  const begun = new Set<string>();
+  const hook = createHook({ init: (_, name) => void begun.add(name), trackPromises: false }).enable();
+  const timersBefore = countTimers();
   try {
     await body();
-    const after = process.getActiveResourcesInfo();
-    const count = (names: string[], pattern: RegExp) => names.filter((name) => pattern.test(name)).length;
-    const hasGrown = (pattern: RegExp) => count(after, pattern) > count(before, pattern);
-    const io = Object.entries(services).flatMap(([service, pattern]) => (hasGrown(pattern) ? service : []));
-    return { uncaught, io, hasRealTimer: hasGrown(/^(Timeout|Immediate)$/) };
+    const io = Object.entries(services).flatMap(([service, pattern]) =>
+      [...begun].some((name) => pattern.test(name)) ? service : [],
+    );
+    return { uncaught, io, hasRealTimer: countTimers() > timersBefore };
   } finally {
+    hook.disable();
     // Node.js reports unhandled rejections between the two messages.
     await messages[1];
     restore();
     port1.close();
   }
 }
+
+const countTimers = (): number =>
+  process.getActiveResourcesInfo().filter((name) => name === 'Timeout' || name === 'Immediate').length;
 
 /** Returns the function that gives the events back to the test runner. */
 function takeErrors(take: (error: unknown) => void): () => void {

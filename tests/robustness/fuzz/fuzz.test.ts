@@ -37,7 +37,7 @@ describe('the fuzzer itself', () => {
     const failing = small((input) => {
       if (input > 17) throw new Error('too large');
     });
-    expect(await failing.run(100, seed)).toMatch(/seed 20071014 .* \[18\]\n.*too large/s);
+    expect(await failing.run(100, seed)).toMatch(/seed: 20071014,.* \[18\]\n.*too large/s);
   });
 
   test('reports uncaught errors', async () => {
