@@ -40,7 +40,7 @@ export class Compactor {
   constructor(log: Log) {
     this.#log = log;
     log.onDamaged = () => this.#wait(pauseMs.opening);
-    if (this.#isDue()) this.#wait(pauseMs.opening);
+    if (this.#isDue()) this.#wait(this.#isOverdue() ? 0 : pauseMs.opening);
   }
 
   /** `hasDeletes`: the commit may free space, so it ends the wait after a failure. */
@@ -52,12 +52,7 @@ export class Compactor {
 
   #plan(): void {
     if (this.#state !== 'idle' || !this.#isDue()) return;
-    const pages = this.#log.spans.length;
-    const isOverdue = this.#exceeds({
-      records: Math.max(overdue.records, 4 * pages),
-      bytes: Math.max(overdue.bytes, pages * recordBytes),
-    });
-    if (isOverdue) this.#wait(0, this.#afterCommit);
+    if (this.#isOverdue()) this.#wait(0, this.#afterCommit);
     else this.#runIn(this.#needsWork() ? pauseMs.commit : pauseMs.delete);
   }
 
@@ -112,6 +107,14 @@ export class Compactor {
   #needsWork(): boolean {
     const { earlier, damaged, records } = this.#log;
     return earlier !== undefined || damaged.size > 0 || (this.#isTight && records.length > 0) || this.#exceeds(due);
+  }
+
+  #isOverdue(): boolean {
+    const pages = this.#log.spans.length;
+    return this.#exceeds({
+      records: Math.max(overdue.records, 4 * pages),
+      bytes: Math.max(overdue.bytes, pages * recordBytes),
+    });
   }
 
   #exceeds(most: typeof due): boolean {

@@ -373,10 +373,10 @@ test('[STO-41] large commits without a pause do not outrun the compaction', asyn
   }
 });
 
-test('[STO-41] a short visit compacts the log that it finds, although it never pauses', async () => {
+test('[STO-41] a visit of 0.3 s compacts a long log that it finds, although it never pauses', async () => {
   await write(keysOf('a/', 3000).map((key) => writeOf(key, 400)));
   await reopen();
-  for (let at = 0; at < 12; at++) {
+  for (let at = 0; at < 3; at++) {
     await write([writeOf('b', 1)]);
     vi.advanceTimersByTime(100);
     for (let readings = 0; readings < 10; readings++) await recordsIn('values');
