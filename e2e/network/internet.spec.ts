@@ -32,16 +32,7 @@ const test = base.extend<{ internet: Internet; cluster: Cluster }>({
 });
 
 function serve(internet: Internet, environment = {}): Promise<void> {
-  const command = tabring(
-    process.execPath,
-    'serve',
-    '--static',
-    pageFolder(),
-    '--host',
-    '0.0.0.0',
-    '--port',
-    `${port}`,
-  );
+  const command = tabring('serve', '--static', pageFolder(), '--host', '0.0.0.0', '--port', `${port}`);
   return internet.start(internet.server, command, /Tabring is at/, environment);
 }
 
