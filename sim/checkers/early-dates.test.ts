@@ -40,3 +40,15 @@ test('[DEL-2] a leap of the room’s time excuses only the writes of a node whos
   notes(host, 2 * year, year);
   expect(old.isDatedEarly).toBe(true);
 });
+
+test.for([
+  ['two clocks are ahead by as much', year, year, true],
+  ['only its own clock is ahead', year, 0, false],
+  ['two clocks are ahead by less', year / 2, year / 2, false],
+] as const)('[DEL-12] whether a node’s leap makes replaced writes old, if %s', ([, own, others, isOld]) => {
+  const { host, other, old, notes } = replaced();
+  [host.clock.wallOffset, other.clock.wallOffset] = [own, others];
+  notes(host, 0, 0);
+  notes(host, year, 0);
+  expect(old.isDatedEarly).toBe(isOld);
+});

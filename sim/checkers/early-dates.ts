@@ -10,6 +10,9 @@ import type { Observer } from '../world/observer.ts';
 import type { WriteOperation } from '../world/operation-log.ts';
 import type { World } from '../world/world.ts';
 
+/** Clocks that differ by less confirm each other ([DEL-12]). */
+const agreementMs = 600_000;
+
 export class EarlyDates implements Observer {
   readonly #world: World;
   /** How many ms the room has run at least, since its time has leapt. */
@@ -52,6 +55,13 @@ export class EarlyDates implements Observer {
     if (gained >= 0) this.#leads.set(host, lead);
     const { alive, day } = plan.node.times;
     if (gained > alive && missed > day) this.#mark(({ committedBy }) => committedBy.has(host.id));
+    if (gained > day && uptime > this.#agedTo + day && this.#hasConfirmedLead(host, gained)) this.aged(uptime);
+  }
+
+  /** Whether the wall clocks of this host and another are both so far ahead, as after two long sleeps. Then that time counts ([DEL-12]). */
+  #hasConfirmedLead(host: Host, ms: number): boolean {
+    const isAhead = ({ clock }: Host): boolean => Math.abs(clock.wallOffset - this.#agedTo - ms) < agreementMs;
+    return isAhead(host) && this.#world.hosts.some((other) => other !== host && isAhead(other));
   }
 
   #mark(isMeant: (write: WriteOperation) => boolean): void {
