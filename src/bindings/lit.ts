@@ -258,6 +258,11 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
     return this.#now.error;
   }
 
+  /** The ids of the items with conflicts. */
+  get conflicted(): readonly string[] {
+    return this.#now.conflicted;
+  }
+
   /** The number of invalid items that `items` leaves out. */
   get leftOut(): number {
     return this.#now.leftOut;

@@ -35,6 +35,7 @@ export const notOpen: CollectionValues<never> = {
   hasCopy: false,
   pending: 0,
   unsynced: new Set<string>(),
+  conflicted: [],
   leftOut: 0,
   outdated: false,
   canUndo: false,

@@ -56,6 +56,8 @@ export interface CollectionSnapshot<T> {
   readonly pending: number;
   /** The ids with a write or delete of this device that no other device has, or not the keeper if the room asks for one ([SYNC-10]). */
   readonly unsynced: ReadonlySet<string>;
+  /** The sorted ids of the items for which `conflicts` has values ([COLL-46]). */
+  readonly conflicted: readonly string[];
   /** The number of invalid items that `items` leaves out. */
   readonly leftOut: number;
   /** Whether a newer page has declared this one outdated. Ask the user to reload. */

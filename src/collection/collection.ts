@@ -11,9 +11,10 @@ import { ClosedError, KeyError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { Subscribers } from '../async/subscribers.ts';
+import type { ItemConflicts } from '../store/extensions/item-conflicts.ts';
 import type { DeleteListener, OpenCollection } from '../store/extensions/open-collection.ts';
 import { upkeepOf } from '../store/extensions/upkeep.ts';
-import { attachmentsOf } from '../store/internals.ts';
+import { attachmentsOf, itemConflictsOf } from '../store/internals.ts';
 import type { Call, CallKind } from '../store/requests/write-order.ts';
 import type { Writes } from '../store/requests/writes.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
@@ -36,7 +37,8 @@ import { type StoredItem, storedItemOf } from './editing/stored-item.ts';
 import { inverseOf } from './editing/undo.ts';
 import type { InvalidItemError } from './errors.ts';
 import { minVersionId } from './item/markers.ts';
-import { type Fields, frozen, isSameJson } from './json.ts';
+import { type Fields, fieldOf, isSameJson } from './json.ts';
+import { ConflictList, type Conflicts } from './list/conflict-list.ts';
 import { consoleReport } from './list/console-report.ts';
 import { ItemList } from './list/item-list.ts';
 import type { LazyMap } from './list/sorted-items.ts';
@@ -48,9 +50,7 @@ import { type Outcome, type PendingEdit, PendingEdits } from './requests/pending
 import { isFirstSeed } from './requests/seeds.ts';
 import { ItemLens } from './schema/item-lens.ts';
 import { andThen, type Eventually } from './schema/schema.ts';
-import { beforeUnload, type CollectionStore, followSurroundings, newEditorOf } from './surroundings.ts';
-
-type Conflicts = Readonly<Record<string, readonly unknown[]>>;
+import { beforeUnload, type CollectionStore, deviceNameOf, followSurroundings, newEditorOf } from './surroundings.ts';
 
 /** Notes an edit that the model has taken. Returns what to do if its put fails. */
 type Recorder = (change: Change) => () => void;
@@ -74,8 +74,9 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #subscribers = new Subscribers(() => this.snapshot());
   readonly #ender = new AbortController();
   readonly #pending: PendingEdits;
-  /** The conflicts that the application has asked for. Only these are followed, since they cost a look at the metadata. */
-  readonly #conflicts = new Map<string, Conflicts>();
+  readonly #conflicts = new ConflictList();
+  readonly #forElements: ItemConflicts;
+  readonly #device: string;
   /** By id, the seeds that this tab has written, until it knows whether the room has the item. */
   readonly #seeding = new Map<string, Call>();
   #status: CollectionSnapshot<T>['status'] = 'loading';
@@ -115,6 +116,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     this.#prefix = prefix;
     this.#onError = options.onError;
     const attachments = attachmentsOf(store);
+    this.#forElements = itemConflictsOf(store);
+    this.#device = deviceNameOf(store);
     this.#deleteListeners = attachments.deleteListeners();
     this.#nodeHasCopy = () => attachments.hasCopyOf(prefix);
     this.#hasCopy = this.#nodeHasCopy();
@@ -177,7 +180,16 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       refusesOverlaps: () => this.#closedBy === undefined && isExclusive(),
       snapshot: this.snapshot,
       invalid: this.invalid,
-      conflicts: (id) => this.#lens.conflicts(id),
+      conflicts: (id) => this.#conflicts.valuesOf(id),
+      conflictsOf: (id) =>
+        Array.from(this.#conflicts.losersOf(id), ([field, losers]) => ({
+          collection: open,
+          id,
+          field,
+          winner: fieldOf(this.#lens.input(id) ?? {}, field),
+          losers,
+          keep: (value) => this.#edit(id, () => ({ kind: 'patch', fields: { [field]: value } })),
+        })),
       input: (id) => this.#lens.input(id),
       siblings: (id) => this.#driver.model.rehearse(id),
       set: (id, item) => this.#edit(id, () => setOf(item)),
@@ -185,7 +197,16 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       delete: this.delete,
     };
     all.add(open);
-    onAbort([this.#ender.signal], () => all.delete(open));
+    this.#tellElements();
+    onAbort([this.#ender.signal], () => {
+      all.delete(open);
+      this.#tellElements();
+    });
+  }
+
+  /** They hear of it once the whole change is in the list. */
+  #tellElements(): void {
+    queueMicrotask(() => this.#forElements.changed());
   }
 
   snapshot(): CollectionSnapshot<T> {
@@ -196,6 +217,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       status: this.#status,
       hasCopy: this.#hasCopy,
       pending: this.#pending.size,
+      conflicted: this.#conflicts.ids(),
       leftOut: this.#list.leftOut,
       outdated: this.#markers.outdated !== undefined,
       canUndo: this.#history.has('undo'),
@@ -329,9 +351,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   }
 
   conflicts(id: string): Conflicts {
-    const conflicts = this.#conflicts.get(id) ?? frozen(this.#lens.conflicts(id));
-    this.#conflicts.set(id, conflicts);
-    return conflicts;
+    return this.#conflicts.valuesOf(id);
   }
 
   invalid(): ReadonlyMap<string, InvalidItemError> {
@@ -508,12 +528,14 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   #changed(ids: Iterable<string>): void {
     const { model, status } = this.#driver;
     const wasOutdated = this.#markers.outdated !== undefined;
+    let hasConflicts = false;
     for (const id of ids) {
       this.#list.update(id, model.unreadable.has(id) ? 'unreadable' : model.items.get(id));
-      this.#followConflicts(id);
+      if (this.#conflicts.update(id, this.#lens.losers(id, this.#device))) hasConflicts = true;
       this.#markers.changed(id);
       this.#latestId = laterId(this.#latestId, id);
     }
+    if (hasConflicts) this.#tellElements();
     const { outdated } = this.#markers;
     if (outdated && !wasOutdated) queueMicrotask(() => this.#report(outdated, undefined));
     if (!this.#ender.signal.aborted) this.#markers.setStatus(status);
@@ -521,14 +543,6 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     if (status !== 'live' || this.#list.checks.size === 0) this.#status = status;
     this.#hasCopy ||= this.#status === 'live' || (this.#status === 'offline' && this.#nodeHasCopy());
     this.#subscribers.announceSoon();
-  }
-
-  #followConflicts(id: string): void {
-    const known = this.#conflicts.get(id);
-    if (known === undefined) return;
-    this.#conflicts.delete(id);
-    if (isSameJson(known, this.conflicts(id))) this.#conflicts.set(id, known);
-    else this.#snapshot = undefined;
   }
 
   #report(error: unknown, id: string | undefined): void {

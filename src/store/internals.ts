@@ -13,6 +13,7 @@ import type { PresencePort } from '../runtime/presence-port.ts';
 import type { Attachments } from './extensions/attachments.ts';
 import { DocumentConflicts } from './extensions/document-conflicts.ts';
 import type { FileCleanup } from './extensions/file-cleanup.ts';
+import { ItemConflicts } from './extensions/item-conflicts.ts';
 import { OutdatedDocuments } from './extensions/outdated-documents.ts';
 import type { StepPort } from './monitoring/step-port.ts';
 import type { Sync } from './sync/api.ts';
@@ -58,6 +59,7 @@ export interface ForElements {
   prefixes?: (() => readonly string[]) | undefined;
   fileCleanup?: FileCleanup;
   conflicts?: DocumentConflicts;
+  itemConflicts?: ItemConflicts;
   outdated?: OutdatedDocuments;
 }
 
@@ -86,6 +88,12 @@ export function outdatedOf(store: object): OutdatedDocuments {
   const shared = forElementsOf(store);
   shared.outdated ??= new OutdatedDocuments();
   return shared.outdated;
+}
+
+export function itemConflictsOf(store: object): ItemConflicts {
+  const shared = forElementsOf(store);
+  shared.itemConflicts ??= new ItemConflicts(attachmentsOf(store).collections());
+  return shared.itemConflicts;
 }
 
 export function conflictsOf(store: object): DocumentConflicts {

@@ -171,6 +171,9 @@ export function wasSeeded(text: string): boolean {
   return Array.isArray(seen) && seen.includes(stampText(seededStamp));
 }
 
+/** False if each field has one write. It takes less time than `readItem`. */
+export const mayHaveRivals = (text: string): boolean => /",\[\["[0-9a-z]+\./.test(text);
+
 /** Whether a collection has written the text. */
 export const hasMetadata = (text: string): boolean => isRecord(siblingIn(text)?.metadata);
 

@@ -9,9 +9,11 @@ import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
 import { isWithinLimits } from '../editing/item-limits.ts';
 import type { CollectionModel } from '../editing/model.ts';
 import { InvalidItemError, MissingItemError } from '../errors.ts';
-import { type Item, isSeeded, isSet } from '../item/item.ts';
-import { readFields, readItem, wasSeeded } from '../item/item-format.ts';
+import { type Item, isSeeded, isSet, valuesOf } from '../item/item.ts';
+import { mayHaveRivals, readFields, readItem, wasSeeded } from '../item/item-format.ts';
+import { deviceOf } from '../item/stamp.ts';
 import { differingFields, type Fields, fieldOf, frozen, isSameJson, picked } from '../json.ts';
+import type { Losers } from '../list/conflict-list.ts';
 import { fitEdit } from './fit-edit.ts';
 import { fitCreation } from './initial-item.ts';
 import { andThen, type Checked, type Checking, type Eventually, ItemSchema, validOutputOf } from './schema.ts';
@@ -99,6 +101,20 @@ export class ItemLens<T> {
   input(id: string): Fields | undefined {
     const stored = this.#model.items.get(id);
     return stored && this.#read(id, stored).fields;
+  }
+
+  /** The conflicts, each with whether `device` has written it. */
+  losers(id: string, device: string): Losers {
+    const siblings = this.#model.siblingsOf(id);
+    if (!this.#migrate && siblings.length < 2 && !siblings.some(mayHaveRivals)) return new Map();
+    const conflicts = Object.entries(this.conflicts(id));
+    const item = conflicts.length > 0 ? readItem(siblings) : undefined;
+    const isOwn = (name: string, value: unknown): boolean =>
+      item?.fields
+        .get(name)
+        ?.some(({ stamp }, at) => deviceOf(stamp.editor) === device && isSameJson(valuesOf(item, name)[at], value)) ??
+      false;
+    return new Map(conflicts.map(([name, all]) => [name, all.map((value) => ({ value, isOwn: isOwn(name, value) }))]));
   }
 
   /** The conflicts of the model under the names of this version, and those between versions. */

@@ -9,6 +9,19 @@ export interface InvalidItem {
 /** Hears that a collection of the page has deleted an item. `siblings`: the stored values that the tab had. */
 export type DeleteListener = (deleted: { readonly key: string; readonly siblings: readonly string[] }) => void;
 
+/** A field with values that have lost against a concurrent write. The values have the form of `input`. */
+export interface ItemConflict {
+  readonly collection: OpenCollection;
+  readonly id: string;
+  readonly field: string;
+  /** The value that shows; undefined if the item lacks the field. */
+  readonly winner: unknown;
+  /** Latest first, and at least one. `isOwn`: whether this device has written the value. */
+  readonly losers: readonly { readonly value: unknown; readonly isOwn: boolean }[];
+  /** Writes the winner or a loser's value, which ends this conflict on all devices. Rejects like an edit. */
+  keep(value: unknown): Promise<unknown>;
+}
+
 /** A collection of the page, for the store and the inspector. It reads and edits with the application's schema and `migrate`. */
 export interface OpenCollection {
   readonly prefix: string;
@@ -16,9 +29,15 @@ export interface OpenCollection {
   readonly ended: AbortSignal;
   /** False if it allows overlapping prefixes, or is only finishing its edits ([COLL-23]). */
   refusesOverlaps(): boolean;
-  snapshot(): { readonly items: ReadonlyMap<string, unknown>; readonly status: 'loading' | 'live' | 'offline' };
+  snapshot(): {
+    readonly items: ReadonlyMap<string, unknown>;
+    readonly status: 'loading' | 'live' | 'offline';
+    readonly conflicted: readonly string[];
+  };
   invalid(): ReadonlyMap<string, InvalidItem>;
+  /** Neither this nor `conflictsOf` counts as the application's reading, so a later edit keeps the values ([COLL-6]). */
   conflicts(id: string): Readonly<Record<string, readonly unknown[]>>;
+  conflictsOf(id: string): ItemConflict[];
   /** The item after `migrate` and before the schema, which is the form that edits have. */
   input(id: string): Fields | undefined;
   /** The value of each version, with its metadata, once the edits that show are stored. */

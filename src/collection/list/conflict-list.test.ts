@@ -1,0 +1,33 @@
+/** The conflicts that a snapshot lists, and that the elements show. */
+import { expect, test, vi } from 'vitest';
+import { itemConflictsOf } from '../../store/internals.ts';
+import { heal, isolate, nobody, ring, until, within } from '../../store/store.fixture.ts';
+import { tea, todosOf } from '../collection.fixture.ts';
+
+test.each(['gin', 'rum'])('[COLL-46] an element finds a conflict, and ends it by keeping %s', async (kept) => {
+  const { opened: all, a, b } = await ring(2);
+  const [ofAda, changed] = [itemConflictsOf(a), vi.fn()];
+  ofAda.addEventListener('change', changed);
+  const [ada, ben] = [await todosOf(a), await todosOf(b)];
+  expect(ofAda.collections.map(({ prefix }) => prefix)).toEqual(['todo/']);
+  await within(Promise.all([ada.set('one', tea), ada.set('two', tea)]));
+  await until(() => ben.get('two') !== undefined);
+  isolate(all, a);
+  await within(ada.patch('two', { title: 'gin' }));
+  await vi.advanceTimersByTimeAsync(10);
+  await within(ben.patch('two', { title: 'rum' }));
+  changed.mockClear();
+  heal(all);
+  await until(() => [ada, ben].every((todos) => todos.snapshot().conflicted.length > 0));
+  expect([ada.snapshot().conflicted, changed.mock.calls.length > 0]).toEqual([['two'], true]);
+  const conflict = { id: 'two', field: 'title', winner: 'rum' };
+  expect(ofAda.all()).toMatchObject([{ ...conflict, losers: [{ value: 'gin', isOwn: true }] }]);
+  expect(itemConflictsOf(b).all()).toMatchObject([{ ...conflict, losers: [{ value: 'gin', isOwn: false }] }]);
+
+  await within((ofAda.all()[0] ?? nobody()).keep(kept));
+  await until(() => ben.snapshot().conflicted.length === 0);
+  expect([ben.get('two')?.title, ben.conflicts('two'), ofAda.all()]).toEqual([kept, {}, []]);
+  changed.mockClear();
+  await ada.close();
+  expect([ofAda.collections, changed.mock.calls.length]).toEqual([[], 1]);
+});
