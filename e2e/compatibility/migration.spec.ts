@@ -1,11 +1,11 @@
-/** The databases of the last release become logs: beside its open tabs, after its closed ones, on a full disk, and in a browser that is killed. */
+/** The databases of 1.8.0 become logs: beside its open tabs, after its closed ones, on a full disk, and in a browser that is killed. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { databaseVersion } from '../../src/browser/indexeddb/version.ts';
 import { earlierRecordsIn } from '../../tests/releases/databases.ts';
-import { type Build, lastRelease } from '../../tests/releases/deployment.ts';
+import { lastWithoutLog } from '../../tests/releases/deployment.ts';
 import type { Item } from '../../tests/releases/family.ts';
 import { itemsIn, itemsOf, openList, setAll } from '../../tests/releases/list-page.ts';
 import { addressOf } from '../../tests/releases/served.ts';
@@ -19,16 +19,16 @@ const room = { room: 'pantry' };
 
 interface Fixtures {
   /** The page of each build, on one server. */
-  addresses: Record<Build, string>;
+  addresses: Record<typeof lastWithoutLog | 'this', string>;
   /** Starts a browser, each time on the same profile. */
   startBrowser: () => Promise<Device>;
 }
 
 const test = base.extend<Fixtures>({
-  // A tab of the last release founds its room only with a server of its own protocol. The other build opens the room from the disk.
+  // A tab of 1.8.0 founds its room only with a server of its own protocol. The other build opens the room from the disk.
   addresses: async ({ deployment }, use) => {
-    await using server = await deployment.serve(lastRelease);
-    await use({ [lastRelease]: addressOf(server, lastRelease), this: addressOf(server, 'this') });
+    await using server = await deployment.serve(lastWithoutLog);
+    await use({ [lastWithoutLog]: addressOf(server, lastWithoutLog), this: addressOf(server, 'this') });
   },
   startBrowser: async ({ launchOptions }, use) => {
     const profile = await mkdtemp(join(tmpdir(), 'tabring-profile-'));
@@ -71,13 +71,13 @@ const erase = (page: Page) =>
 
 const unsyncedIn = (page: Page) => () => page.evaluate(() => todoList.snapshot().unsynced.size);
 
-test(`[STO-4] [ID-11] a new tab shows what a frozen tab of ${lastRelease} has, which then saves on, and merges after its reload`, async ({
+test(`[STO-4] [ID-11] a new tab shows what a frozen tab of ${lastWithoutLog} has, which then saves on, and merges after its reload`, async ({
   ring,
   addresses,
 }) => {
   const phone = await ring.newContext();
   const [before, ofNew, later] = [itemsOf(600, 'before '), itemsOf(3, 'new '), itemsOf(3, 'later ')];
-  const old = await tabWith(phone, addresses[lastRelease], before);
+  const old = await tabWith(phone, addresses[lastWithoutLog], before);
   // The fixture's `freeze` takes only tabs of this build.
   const session = await phone.newCDPSession(old);
   await session.send('Debugger.enable');
@@ -99,14 +99,14 @@ test(`[STO-4] [ID-11] a new tab shows what a frozen tab of ${lastRelease} has, w
   await expect.poll(itemsIn(old)).toEqual({ ...left, ...ofNew, ...later });
 });
 
-test(`[STO-4] [ID-2] [ID-9] closed tabs of ${lastRelease} hold up an erasure, and an heir takes them over`, async ({
+test(`[STO-4] [ID-2] [ID-9] closed tabs of ${lastWithoutLog} hold up an erasure, and an heir takes them over`, async ({
   ring,
   addresses,
 }) => {
   const laptop = await ring.newContext();
   const [ofFirst, ofSecond] = [itemsOf(3, 'first '), itemsOf(3, 'second ')];
-  const first = await tabWith(laptop, addresses[lastRelease], ofFirst);
-  const second = await tabWith(laptop, addresses[lastRelease]);
+  const first = await tabWith(laptop, addresses[lastWithoutLog], ofFirst);
+  const second = await tabWith(laptop, addresses[lastWithoutLog]);
   await first.close();
   await setAll(second, ofSecond);
   await second.close();
@@ -125,26 +125,26 @@ test(`[STO-4] [ID-2] [ID-9] closed tabs of ${lastRelease} hold up an erasure, an
   await expect.poll(unsyncedIn(page)).toBe(6);
 });
 
-test(`[STO-4] [ID-9] a tab of ${lastRelease} erases no unsynced write of a new tab`, async ({ ring, addresses }) => {
+test(`[STO-4] [ID-9] a tab of ${lastWithoutLog} erases no unsynced write of a new tab`, async ({ ring, addresses }) => {
   const laptop = await ring.newContext();
-  await (await tabWith(laptop, addresses[lastRelease])).close();
+  await (await tabWith(laptop, addresses[lastWithoutLog])).close();
   await (await tabWith(laptop, addresses.this, itemsOf(3))).close();
   const page = await laptop.newPage();
-  await page.goto(addresses[lastRelease]);
+  await page.goto(addresses[lastWithoutLog]);
   await page.waitForFunction(() => 'library' in globalThis);
   expect(await erase(page)).not.toBe('erased');
   await openList(page, addresses.this, room);
   expect(await itemsIn(page)()).toEqual(itemsOf(3));
 });
 
-test(`[STO-4] [STO-30] on a full disk, a list of ${lastRelease} shows, and takes edits once there is space`, async ({
+test(`[STO-4] [STO-30] on a full disk, a list of ${lastWithoutLog} shows, and takes edits once there is space`, async ({
   addresses,
   startBrowser,
 }) => {
   const items = itemsOf(700);
   {
     await using before = await startBrowser();
-    await tabWith(before.context, addresses[lastRelease], items);
+    await tabWith(before.context, addresses[lastWithoutLog], items);
   }
   const { context } = await startBrowser();
   const page = await context.newPage();
@@ -177,14 +177,14 @@ function reportSteps(): void {
   };
 }
 
-test(`[STO-4] a browser that is killed again and again while it migrates loses no item of ${lastRelease}`, async ({
+test(`[STO-4] a browser that is killed again and again while it migrates loses no item of ${lastWithoutLog}`, async ({
   addresses,
   startBrowser,
 }) => {
   const items = itemsOf(4500);
   {
     await using before = await startBrowser();
-    await tabWith(before.context, addresses[lastRelease], items);
+    await tabWith(before.context, addresses[lastWithoutLog], items);
   }
   for (let kills = 0; kills < 3; kills++) {
     const device = await startBrowser();
@@ -203,7 +203,7 @@ test(`[STO-4] a browser that is killed again and again while it migrates loses n
   await expect.poll(unsyncedIn(page)).toBe(4500);
 });
 
-test(`[STO-4] in Firefox, a list and a long value of ${lastRelease} open whole, and take edits`, async ({
+test(`[STO-4] in Firefox, a list and a long value of ${lastWithoutLog} open whole, and take edits`, async ({
   addresses,
 }) => {
   const reason = Firefox.unavailable();
@@ -212,7 +212,7 @@ test(`[STO-4] in Firefox, a list and a long value of ${lastRelease} open whole, 
   const call = <A, R>(work: (argument: A) => R, argument: A) =>
     firefox.evaluate<Awaited<R>>(`(${work})(${JSON.stringify(argument)})`);
   /** Resolves with what the room had before these items and this value were written. */
-  async function visit(build: Build, items: ReturnType<typeof itemsOf>, value: string) {
+  async function visit(build: keyof typeof addresses, items: ReturnType<typeof itemsOf>, value: string) {
     await firefox.goto(addresses[build]);
     await expect.poll(() => firefox.evaluate(`'library' in globalThis`)).toBe(true);
     return call(
@@ -228,7 +228,7 @@ test(`[STO-4] in Firefox, a list and a long value of ${lastRelease} open whole, 
   }
   const [items, added] = [itemsOf(1200), itemsOf(3, 'added ')];
   const [first, second] = ['first'.repeat(1000), 'second'.repeat(1000)];
-  await visit(lastRelease, items, first);
+  await visit(lastWithoutLog, items, first);
   expect(await visit('this', added, second)).toEqual({ items, values: [first] });
   await expect.poll(() => call(earlierRecordsIn, 0)).toBe(0);
   const again = await visit('this', {}, '');

@@ -1,4 +1,4 @@
-/** Everything that 1.3.0 to 1.8.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
+/** Everything that 1.3.0 to 2.0.0 store opens whole: profiles, a keeper's folder, Durable Objects, backup folders and exported files. */
 import { expect, type Page } from '@playwright/test';
 import type { TabRing } from '../../src/testing/playwright.ts';
 import { earlierRecordsIn } from '../../tests/releases/databases.ts';

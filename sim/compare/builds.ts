@@ -8,7 +8,7 @@ import type { Fact, Run } from './outcome.ts';
 export const root = join(import.meta.dirname, '../..');
 
 /** Its source is recorded in tests/releases, so the comparison needs no history of git. */
-export const lastRelease = '1.8.0';
+export const lastRelease = '2.0.0';
 
 function unpackLastRelease(folder: string): string {
   execFileSync('tar', ['-xzf', join(root, `tests/releases/tabring-${lastRelease}.src.tar.gz`), '-C', folder]);

@@ -114,17 +114,15 @@ test('each intended difference has its line in the changelog, above the last rel
 });
 
 test.each([
-  ['[title=b]', '[count=10 title=b,o]', true],
-  ['nothing', '[title=b]', true],
-  ['[count=11 title=b]', '[count=10 title=b,o]', false],
-  ['[tags=a,o]', '[tags=a title=o]', false],
-  ['[title=b]', 'nothing', false],
-  ['[title=b]', 'Ada [title=b], Ben nothing', false],
-])('an intended difference excuses no loss: %s → %s', (had, has, isExcused) => {
+  ['[count=11 title=b]', '[count=10 title=b,o]'],
+  ['[tags=a,o]', '[tags=a title=o]'],
+  ['[title=b]', 'nothing'],
+  ['[title=b]', 'Ada [title=b], Ben nothing'],
+])('an intended difference excuses no loss: %s → %s', (had, has) => {
   const calls = (['seed', 'set'] as const).map((name) => ({ name, by: 'Ada', gapMs: 0, isAwaited: false }) as const);
   const sequence: Sequence = { id: 0, kind: 'item', exists: true, isOwned: true, atMs: 0, calls };
   const fact = (value: string) => ({ name: 'in the end', aspect: 'content', value }) as const;
   const outcomes = { before: [], after: [] };
   const difference = { program: drawProgram(1), sequence, before: fact(had), after: fact(has), outcomes };
-  expect(intended.some(({ covers }) => covers(difference))).toBe(isExcused);
+  expect(intended.some(({ covers }) => covers(difference))).toBe(false);
 });

@@ -73,8 +73,6 @@ export async function bundle(
     alias: {
       ...Object.fromEntries(libraries.map((name) => [name, name])),
       'simple-peer': simplePeer,
-      // The last release imports this path.
-      'pure-rand/generator/XoroShiro': 'pure-rand-7/generator/XoroShiro',
     },
     tsconfig: join(root, 'tsconfig.json'),
     // The bundle does not find it, so the keeper links only by sockets, and opens no real port.

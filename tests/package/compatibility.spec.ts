@@ -1,5 +1,5 @@
 /**
- * Programs that follow the user docs of 1.8.0 compile and run with the packed package. examples.spec.ts runs the tests of that release's
+ * Programs that follow the user docs of 2.0.0 compile and run with the packed package. examples.spec.ts runs the tests of that release's
  * templates, and the guide's samples that need real tabs.
  */
 import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
@@ -12,13 +12,13 @@ import { project, root } from './pack.ts';
 const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
 const node = (folder: string, ...parameters: string[]): Promise<string> => run(folder, process.execPath, ...parameters);
 
-test('a program with the names that the docs of 1.8.0 show compiles and runs', async () => {
+test('a program with the names that the docs of 2.0.0 show compiles and runs', async () => {
   const folder = join(project(), 'earlier');
   await node(folder, compiler, '--outDir', 'compiled');
   expect(await node(folder, 'compiled/program.js')).toBe('as before\n');
 });
 
-/** The README and the guide of 1.8.0, with its templates, and with the test and the files that have each of its samples. */
+/** The README and the guide of 2.0.0, with its templates, and with the test and the files that have each of its samples. */
 async function unpackGuide(): Promise<string> {
   const folder = await mkdtemp(join(project(), 'guide-'));
   await unpackRelease('guide', folder);
@@ -26,11 +26,7 @@ async function unpackGuide(): Promise<string> {
   // The release ran its samples on its source.
   const samples = join(folder, 'src/readme.test.ts');
   const onPackage = (await readFile(samples, 'utf8')).replaceAll(/'\.((?:\/\w+)?)\/index\.ts'/g, "'tabring$1'");
-  // Its Vitest took any set for this one. The set has a random id, and the line is no part of a sample.
-  await writeFile(
-    samples,
-    onPackage.replace("toContainEqual([new Set(['tea'])])", 'toContainEqual([expect.any(Set)])'),
-  );
+  await writeFile(samples, onPackage);
   for (const name of ['vitest', 'fake-indexeddb', 'valibot', '@types/node']) {
     await mkdir(dirname(join(folder, 'node_modules', name)), { recursive: true });
     await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name));
@@ -38,7 +34,7 @@ async function unpackGuide(): Promise<string> {
   return folder;
 }
 
-test('the samples of the guide of 1.8.0 compile', async () => {
+test('the samples of the guide of 2.0.0 compile', async () => {
   const folder = await unpackGuide();
   const components = ['in-lit.ts', 'todos-in-lit.ts', 'in-react.tsx', 'elements-in-react.tsx'];
   const files = [
@@ -62,7 +58,7 @@ test('the samples of the guide of 1.8.0 compile', async () => {
   expect(await node(folder, compiler)).toBe('');
 });
 
-test('the samples of the guide of 1.8.0 run, and print what it says', async () => {
+test('the samples of the guide of 2.0.0 run, and print what it says', async () => {
   const folder = await unpackGuide();
   const said = await node(folder, join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--testTimeout=60000', 'src');
   expect(said).toMatch(/Tests +\d{2} passed/);
@@ -72,7 +68,7 @@ test('the samples of the guide of 1.8.0 run, and print what it says', async () =
   expect(await node(scripts, 'sim.mjs')).toMatch(/^\[\] \d{2,} /);
 });
 
-test('the accounts example of 1.8.0 builds', async () => {
+test('the accounts example of 2.0.0 builds', async () => {
   const folder = await mkdtemp(join(project(), 'accounts-'));
   await unpackRelease('templates', folder);
   expect(await readFile(join(await build(join(folder, 'accounts')), 'index.html'), 'utf8')).toContain('<script');

@@ -193,7 +193,7 @@ for (const template of Object.keys(templates)) {
 }
 
 for (const template of ['list', 'board', 'poll', 'bot', 'notes'])
-  test(`${template} of 1.8.0 builds, and passes its tests`, { tag: template === 'list' ? '@ci' : '@all' }, async ({
+  test(`${template} of 2.0.0 builds, and passes its tests`, { tag: template === 'list' ? '@ci' : '@all' }, async ({
     installed,
   }) => {
     test.slow(template === 'list', 'it also runs the samples of the guide');

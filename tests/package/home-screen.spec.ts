@@ -98,7 +98,7 @@ test('[APP-1] [SIG-47] a page that a newer server refuses gets the new version w
   await expect(itemsOf(page)).toHaveText(['tea']);
 });
 
-test('a board of 1.8.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {
+test('a board of 2.0.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {
   await using server = await serveFolder(await buildReleased('board'));
   await page.goto(server.url);
   await add(page, 'tea');
@@ -106,7 +106,7 @@ test('a board of 1.8.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {
   await expect(badgeOf(page)).toContainText('Saved on this device');
 });
 
-test('[APP-1] [NET-5] an installed app of 1.8.0 saves on its device, asks for a reload, and then merges its edits', {
+test('[APP-1] [NET-5] an installed app of 2.0.0 saves on its device, asks for a reload, and then merges its edits', {
   tag: '@ci',
 }, async ({ page, context, browser }) => {
   const folder = await mkdtemp(join(project(), 'installed-'));
@@ -132,7 +132,7 @@ test('[APP-1] [NET-5] an installed app of 1.8.0 saves on its device, asks for a 
   await add(laptop, 'rum');
   await expect(itemsOf(laptop)).toHaveText(['tea', 'rum']);
 
-  // The worker of 1.8.0 serves its own page once more.
+  // The worker of 2.0.0 serves its own page once more.
   const app = await context.newPage();
   await app.goto(after.url);
   await add(app, 'milk');

@@ -19,7 +19,7 @@ export async function readDatabases(prefix: string): Promise<RecordedNode[]> {
     return values instanceof Map ? { ...entry, values: base64(values) } : value;
   };
   const part = (key: IDBValidKey) => (typeof key === 'number' ? key : String(key));
-  const text = (key: IDBValidKey) => (Array.isArray(key) ? key.map(part) : String(key));
+  const text = (key: IDBValidKey) => (Array.isArray(key) ? key.map(part) : part(key));
   const names = (await indexedDB.databases()).flatMap(({ name = '' }) => (name.startsWith(prefix) ? [name] : []));
   return Promise.all(
     names.sort().map(async (name) => {
@@ -40,6 +40,7 @@ export async function readDatabases(prefix: string): Promise<RecordedNode[]> {
 export async function writeDatabases([prefix, nodes]: readonly [string, readonly RecordedNode[]]): Promise<void> {
   const bytes = (value: unknown) => Uint8Array.from(atob(String(value)), (char) => char.charCodeAt(0));
   const entry = (value: unknown) => {
+    if (typeof value === 'string') return bytes(value);
     const { values, ...entry } = Object(value);
     return values ? { ...entry, values: new Map(values.map(([name, text]: string[]) => [name, bytes(text)])) } : value;
   };
@@ -47,7 +48,7 @@ export async function writeDatabases([prefix, nodes]: readonly [string, readonly
     const pack = Object(value);
     return typeof pack.bytes === 'string' ? { ...pack, bytes: bytes(pack.bytes) } : value;
   };
-  const written: Record<string, (value: unknown) => unknown> = { values: bytes, entries: entry, meta };
+  const written: Record<string, (value: unknown) => unknown> = { values: bytes, entries: entry, spares: bytes, meta };
   for (const { node, version, stores } of nodes) {
     await new Promise<void>((resolve, reject) => {
       const request = indexedDB.open(prefix + node, version);

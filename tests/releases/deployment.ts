@@ -1,4 +1,4 @@
-/** `tabring serve --keep` of the last release or of this build, with a page for the library of each. */
+/** `tabring serve --keep` of a recorded release or of this build, with a page for the library of each. */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,9 +10,12 @@ import { writeBuilds } from './served.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-export const lastRelease = 'tabring-1.8.0';
+export const lastRelease = 'tabring-2.0.0';
 
-export type Build = typeof lastRelease | 'this';
+/** The last release whose databases have one record for each key. Its code stays for the tests of their conversion. */
+export const lastWithoutLog = 'tabring-1.8.0';
+
+export type Build = typeof lastRelease | typeof lastWithoutLog | 'this';
 
 export interface Deployment extends AsyncDisposable {
   /** The folder of the pages. */
@@ -37,12 +40,14 @@ export async function prepareDeployment(): Promise<Deployment> {
   const site = join(folder, 'site');
   await writeBuilds(site, {
     [lastRelease]: await recorded(lastRelease),
+    [lastWithoutLog]: await recorded(lastWithoutLog),
     this: await bundleLibrary(root, [withFilesAndYjs]),
   } satisfies Record<Build, string>);
   await writeFile(join(site, 'index.html'), '<!doctype html><title>Builds</title>');
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
   const commandOf = (build: string): string => join(folder, build === 'this' ? 'cli/main.js' : `${build}.js`);
-  await writeFile(commandOf(lastRelease), await recordedCommand(lastRelease));
+  for (const release of [lastRelease, lastWithoutLog])
+    await writeFile(commandOf(release), await recordedCommand(release));
   buildCli(join(folder, 'cli'));
   return {
     site,

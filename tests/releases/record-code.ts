@@ -1,7 +1,7 @@
 /**
  * Records the library and the command of a build:
  *
- *   node tests/releases/record-code.ts <checkout, with lib/ built> tabring-1.8.0
+ *   node tests/releases/record-code.ts <checkout, with lib/ built> tabring-2.0.0
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,7 +1,7 @@
 /**
- * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 1.8.0:
+ * Records three days of a room on each host of the keeper, and a packed list, in Chromium with 2.0.0:
  *
- *   node tests/releases/record-three-days.ts <checkout of 1.8.0, with lib/ built>
+ *   node tests/releases/record-three-days.ts <checkout of 2.0.0, with lib/ built>
  */
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -12,7 +12,7 @@ import { withSqlite } from '../../src/node/sqlite/sqlite.ts';
 import { readDatabases } from './databases.ts';
 import { lastRelease, prepareDeployment } from './deployment.ts';
 import { expect, inStep, leave, newDevice } from './devices.ts';
-import { filesIn, restoreFolder } from './family.ts';
+import { filesIn, type Item, restoreFolder } from './family.ts';
 import { edit, exportedBy, invitationIn, openHousehold, shownIn, write } from './household-page.ts';
 import { clockAt, type HostName, hostNames, nodeHost, workerdHost } from './keeper-hosts.ts';
 import { itemsOf, openList, setAll } from './list-page.ts';
@@ -21,7 +21,7 @@ import { type Backup, fileOf, names, type PackedList, packedList, type ThreeDays
 import { versionedText, visitVersionedText } from './versioned-text.ts';
 
 const [, , checkout] = process.argv;
-if (checkout === undefined) throw new Error('Name a checkout of 1.8.0.');
+if (checkout === undefined) throw new Error('Name a checkout of 2.0.0.');
 const worker = resolve(checkout, 'lib/src/keeper/cloudflare/index.js');
 await using deployment = await prepareDeployment();
 await using browser = await chromium.launch(lightLaunchOptions);
@@ -160,14 +160,31 @@ async function recordRoom(hostName: HostName): Promise<ThreeDays> {
   };
 }
 
+/** Runs in the page. An endless transaction holds up the commit, so only the copy in `localStorage` has these items. */
+async function setAtPagehide(items: [string, Item][]): Promise<void> {
+  const name = (await indexedDB.databases()).find(({ name }) => name?.endsWith(tabring.view().self.id))?.name ?? '';
+  const opening = indexedDB.open(name);
+  await new Promise((resolve) => opening.addEventListener('success', resolve));
+  const entries = opening.result.transaction('entries', 'readwrite').objectStore('entries');
+  const keepBusy = (): void => entries.count().addEventListener('success', keepBusy);
+  keepBusy();
+  addEventListener('pagehide', () => {
+    for (const item of items) void todoList.set(...item);
+  });
+}
+
 async function recordList(): Promise<PackedList> {
   await using server = await deployment.serve(lastRelease);
   await using page = await newDevice(browser);
   await page.addInitScript(clockAt(noonOf(1)));
   await openList(page, addressOf(server, lastRelease), { room: packedList.room });
-  await setAll(page, itemsOf(packedList.length));
-  await expect.poll(async () => JSON.stringify(await page.evaluate(readDatabases, '')).includes('["pack",')).toBe(true);
+  await setAll(page, itemsOf(packedList.length - 1));
+  const keysOnDisk = async () =>
+    (await page.evaluate(readDatabases, '')).flatMap(({ stores }) => stores.entries ?? []).map(([key]) => key);
+  await expect.poll(async () => (await keysOnDisk()).some(Array.isArray), 'the log is compacted').toBe(true);
+  await page.evaluate(setAtPagehide, Object.entries(itemsOf(packedList.length)).slice(-1));
   await page.goto(server.url);
+  expect(await page.evaluate(() => Object.keys(localStorage).join())).toContain('last-commits');
   return {
     host: new URL(server.url).host,
     databases: await page.evaluate(readDatabases, ''),

@@ -21,8 +21,8 @@ export interface RecordedNode {
   readonly stores: Readonly<Record<string, readonly StoredRecord[]>>;
 }
 
-/** All keys are texts, or lists of texts and numbers. */
-export type StoredRecord = readonly [key: string | (string | number)[], value: unknown];
+/** All keys are texts, numbers, or lists of those. */
+export type StoredRecord = readonly [key: string | number | (string | number)[], value: unknown];
 
 export interface Recording {
   readonly build: string;

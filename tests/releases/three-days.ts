@@ -1,8 +1,8 @@
-/** The recordings of 1.3.0 to 1.8.0, which record-three-days.ts makes. README.md describes their content. */
+/** The recordings of 1.3.0 to 2.0.0, which record-three-days.ts makes. README.md describes their content. */
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import type { EarlierDay } from '../../src/index.ts';
-import { lastRelease } from './deployment.ts';
+import { lastRelease, lastWithoutLog } from './deployment.ts';
 import { type Family, type Profile, parseAt } from './family.ts';
 import type { Household } from './household.ts';
 import type { Shown } from './household-page.ts';
@@ -33,6 +33,7 @@ export const releases = [
   'tabring-1.5.0',
   'tabring-1.6.0',
   'tabring-1.7.0',
+  lastWithoutLog,
   lastRelease,
 ] as const;
 export type Release = (typeof releases)[number];

@@ -1,4 +1,4 @@
-/** The names that the user docs of 1.8.0 show. This file compiles only while the package has each of them. Do not adapt it to later builds. */
+/** The names that the user docs of 2.0.0 show. This file compiles only while the package has each of them. Do not adapt it to later builds. */
 import type { openCollection, openSync, Store, StoreOptions } from 'tabring';
 import type { FileProgress, FileReference, Files } from 'tabring/files';
 import type { Opening as LitOpening } from 'tabring/lit';
@@ -210,11 +210,12 @@ export type Members = [
       'snapshot',
       'subscribe',
       'undo',
+      'unset',
     ]
   >,
   Has<
     ReturnType<List['snapshot']>,
-    ['canRedo', 'canUndo', 'items', 'leftOut', 'outdated', 'pending', 'status', 'unsynced']
+    ['canRedo', 'canUndo', 'hasCopy', 'items', 'leftOut', 'outdated', 'pending', 'status', 'unsynced']
   >,
   Has<
     ReturnType<typeof useCollection>,
@@ -229,6 +230,7 @@ export type Members = [
       'freshness',
       'heardAt',
       'keeper',
+      'lost',
       'movedTo',
       'reach',
       'refusal',
@@ -239,6 +241,7 @@ export type Members = [
       'server',
       'setAside',
       'slowDisk',
+      'stopped',
       'syncedAt',
       'unsynced',
       'waiting',

@@ -1,4 +1,4 @@
-/** A program that follows the user docs of 1.8.0, with the results that it got there. Do not adapt it to later builds. */
+/** A program that follows the user docs of 2.0.0, with the results that it got there. Do not adapt it to later builds. */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import {
   exportRoom,
@@ -55,6 +55,15 @@ await Promise.all([
   settings.patch('main', { size: 2 }),
 ]);
 check('edits in call order', settings.get('main')?.size, 2);
+
+const order = await openCollection<{ name: string; quantity: number }>(shop, 'order/');
+const addTea = () => order.increment('tea', 'quantity', 1, { initial: { name: 'tea', quantity: 0 } });
+await Promise.all([addTea(), addTea()]);
+check('increments that create their item', order.get('tea')?.quantity, 2);
+await order.delete('tea');
+await addTea();
+check('an increment after a delete', order.get('tea')?.quantity, 1);
+check('the copy of a list', order.snapshot().hasCopy, true);
 
 const bills = await openCollection<{ receipt: FileReference; tags: string[]; likes: number }>(shop, 'bill/');
 const receipt = await openFiles(shop).put(new File(['2 teas'], 'receipt.txt'));
