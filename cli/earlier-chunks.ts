@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import type { SpareChunks } from '../src/backup/room-file/export-room.ts';
 import { parseFile } from '../src/backup/room-file/parse.ts';
 import { lineOf } from '../src/backup/room-file/record.ts';
-import { nothing } from '../src/core/version/state.ts';
+import { nothing } from '../src/core/dynamo/version/state.ts';
 import { fileError } from '../src/node/commands/output.ts';
 import { encodeToken } from '../src/wire/token.ts';
 

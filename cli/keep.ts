@@ -1,7 +1,7 @@
 /** `tabring keep`: nodes that stay in their rooms, so that the data outlives all tabs. */
 import { hostname } from 'node:os';
 import { text as textOf } from 'node:stream/consumers';
-import { keptZone } from '../src/core/ring/kept.ts';
+import { keptZone } from '../src/core/dynamo/ring/kept.ts';
 import { iceServersOfEnvironment, readNetwork } from '../src/node/commands/network.ts';
 import { messageOf, printable } from '../src/node/commands/output.ts';
 import { linksIn } from '../src/node/invitation.ts';

@@ -3,7 +3,7 @@
  * disks in memory. The page reports the ms from the opening of the link until the keeper has the edit.
  */
 import type { TransportPort } from '../../src/api/ports.ts';
-import { keeperZone } from '../../src/core/ring/kept.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import { openCollection, openStore } from '../../src/index.ts';
 import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import type { Arrival } from './contender.ts';

@@ -61,7 +61,7 @@ test('the first lesson by keyboard, forwards and back; its question can be faile
   await expect(page.getByTestId('disk-Dog')).toContainText('honey');
   for (const [name, said] of [
     ['RING-3', 'preference list starts at'],
-    ['src/core/ring/preference.test.ts', "test('[RING-3]"],
+    ['src/core/dynamo/ring/preference.test.ts', "test('[RING-3]"],
   ] as const) {
     const address = await rules
       .getByRole('link', { name })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nothing } from '../../src/core/version/state.ts';
+import { nothing } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { nothingTracked } from '../world/operation-log.ts';
 import { AcksChecker } from './acks.ts';

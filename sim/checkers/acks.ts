@@ -16,11 +16,11 @@
  */
 
 import type { ClientReply } from '../../src/core/client-requests.ts';
+import { isKeptZone } from '../../src/core/dynamo/ring/kept.ts';
+import type { Sighting } from '../../src/core/dynamo/version/seen.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import { isKeptZone } from '../../src/core/ring/kept.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
-import type { Sighting } from '../../src/core/version/seen.ts';
 import type { CoreView } from '../../src/core/view.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';

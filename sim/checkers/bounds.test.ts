@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Sighting } from '../../src/core/dynamo/version/seen.ts';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import { limits } from '../../src/core/limits.ts';
-import type { Sighting } from '../../src/core/version/seen.ts';
-import type { Version } from '../../src/core/version/state.ts';
 import type { World } from '../world/world.ts';
 import { BoundsChecker } from './bounds.ts';
 import { found, ready, strangers, versionOf, written } from './fixture.ts';

@@ -3,11 +3,12 @@
  * one step, and what waits for a write or in a link. After a network partition, a key may have more siblings than a put may leave,
  * since a merge refuses none. But peers accept each message about them.
  */
+
+import { bytesOf } from '../../src/core/dynamo/replica/message-bytes.ts';
+import { type KeyState, nothing } from '../../src/core/dynamo/version/state.ts';
 import type { Limits } from '../../src/core/limits.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import { bytesOf } from '../../src/core/replica/message-bytes.ts';
-import { type KeyState, nothing } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';

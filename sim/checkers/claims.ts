@@ -8,7 +8,7 @@
  * disk has lost unnoticed (docs/SPEC.md, "Exceptions"). After these, an anchor is no longer judged.
  */
 import type { ClientReply, GetOutcome, KeysOutcome } from '../../src/core/client-requests.ts';
-import type { Ring } from '../../src/core/ring/fold.ts';
+import type { Ring } from '../../src/core/dynamo/ring/fold.ts';
 import type { Clients } from '../load/clients.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nothing } from '../../src/core/version/state.ts';
+import { nothing } from '../../src/core/dynamo/version/state.ts';
 import { Cluster } from '../scenarios/cluster.ts';
 import { nothingTracked } from '../world/operation-log.ts';
 import { DeletedChecker, deletedOf } from './deleted.ts';

@@ -11,13 +11,14 @@
  *
  * An owner that has committed the key still counts if it has given it up since, by the same rule.
  */
+
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
+import type { MembershipHistory } from '../../src/core/dynamo/ring/history.ts';
+import { walk } from '../../src/core/dynamo/ring/preference.ts';
+import { lacks, type VersionMetadata } from '../../src/core/dynamo/version/state.ts';
 import { dotName, type NodeId } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import { foldHistory } from '../../src/core/ring/fold.ts';
-import type { MembershipHistory } from '../../src/core/ring/history.ts';
-import { walk } from '../../src/core/ring/preference.ts';
 import type { Entry } from '../../src/core/storage.ts';
-import { lacks, type VersionMetadata } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';

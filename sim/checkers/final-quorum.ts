@@ -3,9 +3,10 @@
  * - A member is out, so it may hold what the owners lack, and the ring cannot know better (see `#isMissed`).
  * - The key has a single owner, whose disk has lost a value since it was opened, or has refused a write within a minute.
  */
+
+import type { MembershipHistory } from '../../src/core/dynamo/ring/history.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { MembershipHistory } from '../../src/core/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import type { Loss, Observer } from '../world/observer.ts';
 import type { World } from '../world/world.ts';

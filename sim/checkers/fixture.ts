@@ -1,11 +1,11 @@
 /** Hand-made histories for the tests of checkers. Each checker must be seen to fail. */
 
+import { seenOf } from '../../src/core/dynamo/version/seen.ts';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import type { Dot } from '../../src/core/ids.ts';
 import { RingNode } from '../../src/core/node.ts';
 import type { Ready } from '../../src/core/ready.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
-import { seenOf } from '../../src/core/version/seen.ts';
-import type { Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { nothingTracked, type WriteOperation, type WriteReceipt } from '../world/operation-log.ts';
 import { makePlan } from '../world/plan.ts';

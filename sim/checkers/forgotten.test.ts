@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fingerprintOf } from '../../src/core/replica/reaped-set.ts';
+import { fingerprintOf } from '../../src/core/forgetting/reaped-set.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import { Cluster } from '../scenarios/cluster.ts';
 import type { Host } from '../world/host.ts';

@@ -5,9 +5,10 @@
  * This also finds the writes that may come back, which [S4] does not count: those whose last proof of replacement was on a disk
  * that lost data. No absence, however long, lets a write come back.
  */
+
+import { type KeyState, nothing } from '../../src/core/dynamo/version/state.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
-import { type KeyState, nothing } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Loss, Observer } from '../world/observer.ts';

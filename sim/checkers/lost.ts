@@ -9,7 +9,7 @@
  *
  * A liar may overwrite the writes that it names, and bring them back ([VER-8]): see world/lies.ts.
  */
-import type { VersionMetadata } from '../../src/core/version/state.ts';
+import type { VersionMetadata } from '../../src/core/dynamo/version/state.ts';
 import type { Past } from '../world/causal-past.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';

@@ -3,9 +3,10 @@
  * members within its reach. There was at least one, and each answered that it had not heard of the absent member for as
  * long. Such an answer must be true.
  */
+
+import type { RingEvent } from '../../src/core/dynamo/ring/history.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';

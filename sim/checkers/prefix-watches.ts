@@ -9,10 +9,10 @@
  * way to the key's other changes, and a key with too many writers forgets the oldest.
  */
 import type { KnownKey } from '../../src/core/client-requests.ts';
+import { type KeyContext, type KeyState, nothing, type Version } from '../../src/core/dynamo/version/state.ts';
 import { type Dot, dotName } from '../../src/core/ids.ts';
 import type { PrefixStatus } from '../../src/core/messages/prefix-messages.ts';
 import type { Input } from '../../src/core/ready.ts';
-import { type KeyContext, type KeyState, nothing, type Version } from '../../src/core/version/state.ts';
 import { type CollectionTab, prefix, type TabListener } from '../load/collection-tab.ts';
 import type { Collections } from '../load/collections.ts';
 import type { Host } from '../world/host.ts';

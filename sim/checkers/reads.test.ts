@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
+import { seenOf } from '../../src/core/dynamo/version/seen.ts';
 import type { Dot } from '../../src/core/ids.ts';
-import { seenOf } from '../../src/core/version/seen.ts';
 import { nothingTracked } from '../world/operation-log.ts';
 import { bytesOf } from '../world/text.ts';
 import { found, strangers, versionOf, written } from './fixture.ts';

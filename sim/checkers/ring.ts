@@ -3,10 +3,11 @@
  * preference list names every member once, with N distinct primaries in as many zones as there are. Members on
  * probation need not add a zone if N others have stayed.
  */
+
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
+import type { MembershipHistory } from '../../src/core/dynamo/ring/history.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import { foldHistory } from '../../src/core/ring/fold.ts';
-import type { MembershipHistory } from '../../src/core/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';

@@ -4,7 +4,7 @@
  * primaries beside the holders of its prefix, and every request has an answer.
  */
 
-import { foldHistory } from '../../src/core/ring/fold.ts';
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
 import type { Clients } from '../load/clients.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';

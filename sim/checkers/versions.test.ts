@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import type { Dot } from '../../src/core/ids.ts';
-import type { Version } from '../../src/core/version/state.ts';
 import { batch, found, ready, strangers, versionOf, written } from './fixture.ts';
 import { VersionsChecker } from './versions.ts';
 

@@ -3,10 +3,11 @@
  * seen. [S5] No version lies beside one that replaced it. [REAP-9] Only a delete removes a key's last value.
  * The checker looks at each new state of a key on each node.
  */
+
+import { type KeyState, nothing, type VersionMetadata } from '../../src/core/dynamo/version/state.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { PagedState } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import { type KeyState, nothing, type VersionMetadata } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Loss, Observer } from '../world/observer.ts';

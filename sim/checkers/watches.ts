@@ -3,7 +3,7 @@
  * [WATCH-7] It is never shown a state without all its values, which would end its loop.
  */
 
-import type { Version } from '../../src/core/version/state.ts';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';

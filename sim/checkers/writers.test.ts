@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Sighting } from '../../src/core/version/seen.ts';
+import type { Sighting } from '../../src/core/dynamo/version/seen.ts';
 import { ready, strangers, written } from './fixture.ts';
 import { WritersChecker } from './writers.ts';
 

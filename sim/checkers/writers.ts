@@ -2,9 +2,10 @@
  * [VER-5] Finds the writes that a key may forget early: those that `writersMax` writers have followed, more than a minute later.
  * Only the reaped set need know these writes.
  */
+
+import type { Seen } from '../../src/core/dynamo/version/seen.ts';
 import type { Actor } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { Seen } from '../../src/core/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { WriteOperation } from '../world/operation-log.ts';

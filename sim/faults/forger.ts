@@ -1,10 +1,11 @@
 /** The knowledge from which a liar makes its lies. Invariant: it knows only what a member hears. */
+
+import type { RingEvent } from '../../src/core/dynamo/ring/history.ts';
+import type { Seen } from '../../src/core/dynamo/version/seen.ts';
+import { type KeyState, merge, nothing, type Version } from '../../src/core/dynamo/version/state.ts';
 import type { Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message, MessageOf } from '../../src/core/message.ts';
 import type { KeyedState } from '../../src/core/messages/prefix-messages.ts';
-import type { RingEvent } from '../../src/core/ring/history.ts';
-import type { Seen } from '../../src/core/version/seen.ts';
-import { type KeyState, merge, nothing, type Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { forgedTime } from '../world/lies.ts';
 import { SeededRandom } from '../world/random.ts';

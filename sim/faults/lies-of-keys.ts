@@ -1,9 +1,10 @@
 /** Lies about keys: versions, answers and votes. */
+
+import { joinSeen, type Seen, seenOf } from '../../src/core/dynamo/version/seen.ts';
+import { type KeyState, metadataOf, type Version } from '../../src/core/dynamo/version/state.ts';
 import { compareDots, type Dot } from '../../src/core/ids.ts';
 import { limits } from '../../src/core/limits.ts';
 import type { Message, Told } from '../../src/core/message.ts';
-import { joinSeen, type Seen, seenOf } from '../../src/core/version/seen.ts';
-import { type KeyState, metadataOf, type Version } from '../../src/core/version/state.ts';
 import { has } from '../world/oracle.ts';
 import { type Forger, isPrefixPage, type Lie } from './forger.ts';
 import { withChangedState, withEverything, withNothing } from './lies-of-prefixes.ts';

@@ -1,7 +1,8 @@
 /** Lies about the ring, and messages that are too many, or that no node asked for. */
+
+import { checkpoint } from '../../src/core/dynamo/ring/fold.ts';
+import { compareStamps, type RingEvent, type Stamp } from '../../src/core/dynamo/ring/history.ts';
 import type { Message } from '../../src/core/message.ts';
-import { checkpoint } from '../../src/core/ring/fold.ts';
-import { compareStamps, type RingEvent, type Stamp } from '../../src/core/ring/history.ts';
 import type { Forger, Lie } from './forger.ts';
 import { storeOf } from './lies-of-keys.ts';
 

@@ -1,8 +1,8 @@
 /** Lies of a source to the watchers of a prefix. Each is the counterpart of the lie with the same name in lies-of-keys.ts. */
 
+import { joinSeen } from '../../src/core/dynamo/version/seen.ts';
+import { BUCKETS } from '../../src/core/lists/prefix/ranges.ts';
 import type { KeyedState, SourceSummary } from '../../src/core/messages/prefix-messages.ts';
-import { BUCKETS } from '../../src/core/prefix/ranges.ts';
-import { joinSeen } from '../../src/core/version/seen.ts';
 import type { Forger, PrefixPage } from './forger.ts';
 
 /** Changes one state of the page. An empty page gets the state of a key that the liar has told before. */

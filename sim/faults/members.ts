@@ -1,7 +1,7 @@
 /** Changes of the members, at the worst moments ([MEM-1], [XFER-1]). */
 import { ringTimesOf } from '../../src/core/config.ts';
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
 import type { NodeId } from '../../src/core/ids.ts';
-import { foldHistory } from '../../src/core/ring/fold.ts';
 import type { Host } from '../world/host.ts';
 import type { World } from '../world/world.ts';
 import {

@@ -7,7 +7,7 @@
  */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import { chunkKey } from '../../src/core/ring/file-keys.ts';
+import { chunkKey } from '../../src/core/file-keys.ts';
 import { type FileReference, openFiles } from '../../src/files/index.ts';
 import { exportRoom, importRoom, restoreRoom } from '../../src/index.ts';
 import { type Content, Cookbook } from './cookbook.ts';

@@ -1,11 +1,11 @@
 /** Follows what each writer had seen, and how each node changes its entries. The checks of the core's rules judge these changes. */
 
 import type { PutRequest } from '../../src/core/client-requests.ts';
+import { joinSeen, type Seen } from '../../src/core/dynamo/version/seen.ts';
+import { type KeyState, nothing } from '../../src/core/dynamo/version/state.ts';
 import { type Dot, dotName } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { Write } from '../../src/core/storage.ts';
-import { joinSeen, type Seen } from '../../src/core/version/seen.ts';
-import { type KeyState, nothing } from '../../src/core/version/state.ts';
 import { covers } from '../world/oracle.ts';
 import type { Log } from './log.ts';
 import type { TappedNode, Wiretap } from './wiretap.ts';

@@ -1,7 +1,7 @@
 /** `tabring serve`: the product's signaling server and keeper, with SQLite in a temporary folder. */
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { Replica } from '../../src/core/replica/replica.ts';
+import { Replica } from '../../src/core/dynamo/replica/replica.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { Keeper } from '../../src/keeper/node/keeper.ts';
 import { OpenRooms } from '../../src/keeper/open-rooms.ts';

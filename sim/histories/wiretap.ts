@@ -1,9 +1,10 @@
 /** Listens to the steps of all cores, for `--messages` and for what the public API does not show: traffic, metadata and copies. */
+
+import { covers } from '../../src/core/dynamo/version/seen.ts';
 import type { Dot, NodeId } from '../../src/core/ids.ts';
 import { RingNode } from '../../src/core/node.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { Entry, WriteBatch } from '../../src/core/storage.ts';
-import { covers } from '../../src/core/version/seen.ts';
 import type { Log } from './log.ts';
 import { clock } from './platform/clock.ts';
 import { callingProgram } from './platform/program.ts';

@@ -1,5 +1,5 @@
 /** The lesson of gossip: the news of a join spreads from tab to tab, and only the new tab's share of the keys moves. */
-import { partitionOf, positionOf } from '../../src/core/ring/position.ts';
+import { partitionOf, positionOf } from '../../src/core/dynamo/ring/position.ts';
 import type { Host } from '../world/host.ts';
 import type { Lesson } from './recording.ts';
 

@@ -1,6 +1,6 @@
 /** The state of a lesson at one moment: what each disk holds, which tabs are open, and what is cut. */
-import { foldHistory } from '../../src/core/ring/fold.ts';
-import { without } from '../../src/core/version/seen.ts';
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
+import { without } from '../../src/core/dynamo/version/seen.ts';
 import type { Stage } from '../transcripts/stage.ts';
 import type { Host } from '../world/host.ts';
 import { textOf } from '../world/text.ts';

@@ -8,7 +8,7 @@ export const order: Lesson = {
   about: 'Other browsers come first, and new tabs come last.',
   paper: { technique: 'Preference list', section: '4.3' },
   rules: [
-    { id: 'RING-3', test: 'src/core/ring/preference.test.ts' },
+    { id: 'RING-3', test: 'src/core/dynamo/ring/preference.test.ts' },
     { id: 'MEM-7', test: 'sim/scenarios/visitors.test.ts' },
   ],
   // The last one to join is new until the lesson ends.

@@ -3,10 +3,11 @@
  * message, and the steps of the lesson. Invariant: everything but the sentences is what the nodes sent and stored, and
  * it is the same each time.
  */
+
+import { joinSeen, type Seen } from '../../src/core/dynamo/version/seen.ts';
 import type { Dot } from '../../src/core/ids.ts';
 import type { MessageType } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import { joinSeen, type Seen } from '../../src/core/version/seen.ts';
 import type { Explanation } from '../../src/core/view.ts';
 import { type Row, rowsOf } from '../transcripts/page.ts';
 import type { TranscriptEntry } from '../transcripts/recorder.ts';

@@ -10,7 +10,7 @@ export const siblings: Lesson = {
   about: 'Both versions are kept until a tab reads and merges them.',
   paper: { technique: 'Vector clocks and reconciliation', section: '4.4' },
   rules: [
-    { id: 'VER-2', test: 'src/core/version/state.test.ts' },
+    { id: 'VER-2', test: 'src/core/dynamo/version/state.test.ts' },
     { id: 'PUT-2', test: 'sim/scenarios/paper.test.ts' },
   ],
   names: paperCast,

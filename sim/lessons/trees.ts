@@ -1,8 +1,9 @@
 /** The Merkle trees of two nodes, as far as a comparison descends: below each level, only the first hash that differs is opened. */
+
+import { MerkleForest } from '../../src/core/dynamo/replica/merkle.ts';
+import { textInTree } from '../../src/core/dynamo/replica/stored-partitions.ts';
+import { leafOf, partitionOf, positionOf } from '../../src/core/dynamo/ring/position.ts';
 import type { Partition } from '../../src/core/ids.ts';
-import { MerkleForest } from '../../src/core/replica/merkle.ts';
-import { textInTree } from '../../src/core/replica/stored-partitions.ts';
-import { leafOf, partitionOf, positionOf } from '../../src/core/ring/position.ts';
 import type { Stage } from '../transcripts/stage.ts';
 import type { Host } from '../world/host.ts';
 

@@ -8,7 +8,7 @@ export const walk: Lesson = {
   about: 'How each tab works that out by itself, without asking the others.',
   paper: { technique: 'Consistent hashing and replication', section: '4.2–4.3' },
   rules: [
-    { id: 'RING-3', test: 'src/core/ring/preference.test.ts' },
+    { id: 'RING-3', test: 'src/core/dynamo/ring/preference.test.ts' },
     { id: 'PUT-1', test: 'sim/scenarios/puts.test.ts' },
   ],
   question: {

@@ -1,5 +1,5 @@
 /** Carts that all tabs edit at the same time, and the check of their items at rest. */
-import type { Version } from '../../src/core/version/state.ts';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import type { World } from '../world/world.ts';
 import { CartSets } from './cart-sets.ts';
 import { Carts, mergeCarts } from './carts.ts';

@@ -9,9 +9,15 @@ import type { KeyVersions } from '../../src/collection/editing/stored-item.ts';
 import { inverseOf } from '../../src/collection/editing/undo.ts';
 import { editorName } from '../../src/collection/item/stamp.ts';
 import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
+import {
+  contextOf,
+  type KeyContext,
+  type KeyState,
+  nothing,
+  type Version,
+} from '../../src/core/dynamo/version/state.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { PrefixStatus } from '../../src/core/messages/prefix-messages.ts';
-import { contextOf, type KeyContext, type KeyState, nothing, type Version } from '../../src/core/version/state.ts';
 import { type Call, type DuePut, WriteOrder, type Writer } from '../../src/store/requests/write-order.ts';
 import { decodeToken, encodeToken } from '../../src/wire/token.ts';
 import type { Host } from '../world/host.ts';

@@ -4,7 +4,7 @@
  * Invariant: each value that an edit writes is unique, so a checker can tell which edit a tab shows.
  */
 import type { Edit } from '../../src/collection/editing/edit.ts';
-import type { KeyState, Version } from '../../src/core/version/state.ts';
+import type { KeyState, Version } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import { SeededRandom } from '../world/random.ts';

@@ -4,7 +4,7 @@
  * restores, so there a write that entries have forgotten becomes a new write ([REAP-5]).
  */
 import type { ClientReply, GetOutcome } from '../../src/core/client-requests.ts';
-import { copiedWrites } from '../../src/core/version/copy.ts';
+import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
 import type { World } from '../world/world.ts';
 import type { Clients } from './clients.ts';
 import type { ClientSession } from './session.ts';

@@ -5,11 +5,11 @@
  */
 
 import type { ClientReply, GetOutcome } from '../../src/core/client-requests.ts';
+import { covers, dateOf } from '../../src/core/dynamo/version/seen.ts';
+import { type KeyContext, merge, partOf } from '../../src/core/dynamo/version/state.ts';
+import { isOutnumbered } from '../../src/core/dynamo/version/writer-limit.ts';
 import type { Dot } from '../../src/core/ids.ts';
 import type { PutError } from '../../src/core/message.ts';
-import { covers, dateOf } from '../../src/core/version/seen.ts';
-import { type KeyContext, merge, partOf } from '../../src/core/version/state.ts';
-import { isOutnumbered } from '../../src/core/version/writer-limit.ts';
 import type { Host } from '../world/host.ts';
 import {
   nothingTracked,

@@ -2,7 +2,7 @@
  * The set test as Jepsen does it. Each tab adds its own items to a set: it gets the set, adds an item, and puts the set
  * with the context that it read. Siblings are united. An acknowledged item that is missing at rest was lost.
  */
-import type { Version } from '../../src/core/version/state.ts';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import { union, withItem } from '../../src/reconcile/union.ts';
 import { mayBeGone, type WriteOperation } from '../world/operation-log.ts';
 import { textOf } from '../world/text.ts';

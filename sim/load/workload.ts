@@ -2,7 +2,7 @@
  * A workload: clients that use a store in one way. A run combines several workloads. Invariants: each workload has its
  * own keys. A client passes a context only if a get or receipt returned it for that key, along with what it truly saw.
  */
-import type { Version } from '../../src/core/version/state.ts';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import type { Clients } from './clients.ts';
 import type { ClientSession } from './session.ts';
 import type { SetCounts } from './set-counts.ts';

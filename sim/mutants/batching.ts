@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts';
 export const batching: readonly Mutant[] = [
   {
     name: 'a put that may wait is acked before its commit',
-    file: 'replica/replica-answers.ts',
+    file: 'dynamo/replica/replica-answers.ts',
     find: 'this.acknowledge(from, id, strict, write);',
     replace: 'this.acknowledge(from, id, strict, message.mayWait ? undefined : write);',
     needs: { plan: { isBusy: true } },
@@ -25,7 +25,7 @@ export const batching: readonly Mutant[] = [
   },
   {
     name: 'an owner is late for the time in which a get may wait',
-    file: 'coordinator/get.ts',
+    file: 'dynamo/coordinator/get.ts',
     find: 'const gatheredMs = mayWait ? ROUND_TRIP_WAIT_MS : 0;',
     replace: 'const gatheredMs = 0;',
     test: 'sim/scenarios/batching.test.ts',

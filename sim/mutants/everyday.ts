@@ -5,13 +5,13 @@ import type { Mutant } from './mutant.ts';
 const inScenarios: readonly Mutant[] = [
   {
     name: 'everyday: a holder offers only the partitions that it owns',
-    file: 'prefix/source.ts',
+    file: 'lists/prefix/source.ts',
     find: 'this.isHome || this.isHolder ? ring.owners.keys()',
     replace: 'this.isHome ? ring.owners.keys()',
   },
   {
     name: 'everyday: a holder does not refill the keeper',
-    file: 'prefix/prefix-watch.ts',
+    file: 'lists/prefix/prefix-watch.ts',
     find: 'if (isLacking)',
     replace: 'if (isLacking && !this.#env.placement.isKept(source.node))',
   },
@@ -20,42 +20,42 @@ const inScenarios: readonly Mutant[] = [
 const inHistories: readonly Mutant[] = [
   {
     name: 'everyday core: an entry forgets its old writers without records',
-    file: 'replica/retention.ts',
+    file: 'dynamo/replica/retention.ts',
     find: 'this.kept(key, merged)',
     replace: 'remembered(merged.seen, merged.live, 1)',
     inHistories: { check: 'REAP-1', everyday: true },
   },
   {
     name: 'everyday core: an owner acknowledges before its commit',
-    file: 'replica/replica-answers.ts',
+    file: 'dynamo/replica/replica-answers.ts',
     find: "{ type: 'stored', id, strict }, write)",
     replace: "{ type: 'stored', id, strict })",
     inHistories: { check: 'S7', everyday: true },
   },
   {
     name: 'everyday core: a replaced version stays',
-    file: 'version/state.ts',
+    file: 'dynamo/version/state.ts',
     find: 'if (!covers(b.seen, left.dot)) live.push(left);',
     replace: 'live.push(left);',
     inHistories: { check: 'S5', everyday: true },
   },
   {
     name: 'everyday: a list opens only when it is live',
-    file: 'hold/held-view.ts',
+    file: 'lists/hold/held-view.ts',
     find: 'if (!waits)',
     replace: "if (!waits && status === 'live')",
     inHistories: { check: 'no-list', everyday: true },
   },
   {
     name: 'everyday: equal holders list all their keys again and again',
-    file: 'prefix/source.ts',
+    file: 'lists/prefix/source.ts',
     find: 'const isEager =',
     replace: 'if (this.node !== this.#env.self) this.foreign = allBuckets; const isEager =',
     inHistories: { check: 'traffic', story: 'everyday: devices with equal lists send little in a long meeting' },
   },
   {
     name: 'everyday: an heir leaves out the deletes of a closed tab',
-    file: 'repair/inheritance.ts',
+    file: 'devices/absence/inheritance.ts',
     find: 'states.map(',
     replace: 'states.filter(({ live }) => live.length > 0).map(',
     inHistories: {
@@ -65,7 +65,7 @@ const inHistories: readonly Mutant[] = [
   },
   {
     name: 'everyday: gossip has no budget',
-    file: 'membership/gossip-budget.ts',
+    file: 'dynamo/membership/gossip-budget.ts',
     find: 'else if (this.#isBounded(peer))',
     replace: 'else if (false)',
     inHistories: {
@@ -75,7 +75,7 @@ const inHistories: readonly Mutant[] = [
   },
   {
     name: 'everyday: no one-timer is ever removed',
-    file: 'membership/attendance.ts',
+    file: 'devices/absence/attendance.ts',
     find: 'this.#gone = this.#findGone();',
     replace: '',
     inHistories: {

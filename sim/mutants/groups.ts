@@ -4,19 +4,19 @@ import type { Change, Mutant } from './mutant.ts';
 const changes: readonly Change[] = [
   {
     name: 'the hub acks a put before its commit',
-    file: 'group/gathered-acks.ts',
+    file: 'routes/group/gathered-acks.ts',
     find: 'after !== undefined) {',
     replace: 'after !== undefined) { return [{ to, message }];',
   },
   {
     name: 'a full hub does not say so',
-    file: 'group/hub-role.ts',
+    file: 'routes/group/hub-role.ts',
     find: 'tabs.length > 1 && this.#lacksKeys',
     replace: 'false',
   },
   {
     name: 'a tab takes any number of standby links',
-    file: 'group/standby.ts',
+    file: 'routes/group/standby.ts',
     find: 'CHILDREN = 2',
     replace: 'CHILDREN = 99',
   },
@@ -25,13 +25,13 @@ const changes: readonly Change[] = [
 const besideLockedPhones: readonly Change[] = [
   {
     name: 'locked phones: the keeper answers for owners that are only slow',
-    file: 'coordinator/get.ts',
+    file: 'dynamo/coordinator/get.ts',
     find: 'if (fanout.awaited.length > 0) return;',
     replace: 'if (fanout.awaited.length > 0 && !get.kept.mayStandIn) return;',
   },
   {
     name: 'locked phones: a page of gets leaves the keeper out',
-    file: 'coordinator/get-pages.ts',
+    file: 'batching/multi-get.ts',
     find: 'r > 0 ? [] : keptReadersOf(env)',
     replace: '[]',
   },

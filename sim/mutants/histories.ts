@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts';
 export const histories: readonly Mutant[] = [
   {
     name: 'histories: a get leaves the keeper out',
-    file: 'coordinator/kept-answers.ts',
+    file: 'devices/kept/kept-answers.ts',
     find: 'keepersOf(ring).length === 0',
     replace: 'true',
     inHistories: { check: 'kept-unread', story: '[KEEP-14] phones that unlock together read the kept puts' },
@@ -21,7 +21,7 @@ export const histories: readonly Mutant[] = [
   },
   {
     name: 'histories: a keeper does not announce free space',
-    file: 'repair/free-space.ts',
+    file: 'dynamo/repair/free-space.ts',
     find: '!rest.isAsleep(peer)',
     replace: 'false',
     inHistories: {
@@ -31,7 +31,7 @@ export const histories: readonly Mutant[] = [
   },
   {
     name: 'histories: an heir drops the data of a closed tab',
-    file: 'repair/inheritance.ts',
+    file: 'devices/absence/inheritance.ts',
     find: 'states.map(',
     replace: 'states.slice(0, 0).map(',
     inHistories: { check: 'lost' },
@@ -56,7 +56,7 @@ export const histories: readonly Mutant[] = [
   },
   {
     name: 'histories: an edit reaches its own disk last',
-    file: 'coordinator/held-puts.ts',
+    file: 'lists/hold/held-puts.ts',
     find: 'dot === undefined && !env.leaves && env.holds.covers(key)',
     replace: 'false',
     inHistories: {

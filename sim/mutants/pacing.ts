@@ -11,7 +11,7 @@ const sentTwice: readonly Mutant[] = [
   },
   {
     name: 'pacing: a copy carries a value that a put has taken along',
-    file: 'pacing/outgoing.ts',
+    file: 'dynamo/repair/outgoing.ts',
     find: 'if (takesOffers(to) && sizeOf(versions) > unofferedBytes) this.#offer(call);',
     replace: 'this.#parts.pacing.carried.lost(to); if (false) this.#offer(call);',
     seed: 12,

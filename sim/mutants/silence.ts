@@ -4,31 +4,31 @@ import type { Change, Mutant } from './mutant.ts';
 const changes: readonly Change[] = [
   {
     name: 'silence: a request waits for a silent peer',
-    file: 'coordinator/fanout.ts',
+    file: 'dynamo/coordinator/fanout.ts',
     find: 'this.#waitsForSilent = false;',
     replace: '',
   },
   {
     name: 'silence: a late request tries the members one after the other',
-    file: 'membership/silence.ts',
+    file: 'dynamo/membership/silence.ts',
     find: 'if (!rest.isAsleep(node)) this.reported(node);',
     replace: ';',
   },
   {
     name: 'silence: a slow connection is taken for silence',
-    file: 'membership/silence.ts',
+    file: 'dynamo/membership/silence.ts',
     find: 'factor: 2.5,',
     replace: 'factor: 0,',
   },
   {
     name: 'silence: a get gives up a write of its session at once',
-    file: 'coordinator/get.ts',
+    file: 'dynamo/coordinator/get.ts',
     find: 'const lacks = !answers.coversSession ||',
     replace: 'const lacks =',
   },
   {
     name: 'silence: idle tabs are not told',
-    file: 'membership/silence.ts',
+    file: 'dynamo/membership/silence.ts',
     find: 'if (finding !== undefined) this.#tellPeers(finding);',
     replace: '',
   },
@@ -38,14 +38,14 @@ export const silence: readonly Mutant[] = [
   ...changes.map((change) => ({ ...change, test: 'sim/scenarios/silent-peers.test.ts' })),
   {
     name: 'silence: an update with its own W reads without patience',
-    file: 'coordinator/get.ts',
+    file: 'dynamo/coordinator/get.ts',
     find: 'r > 0 || isPatient ||',
     replace: 'r > 0 ||',
     test: 'src/store/store-outages.test.ts',
   },
   {
     name: 'silence: a put that no node answers is not kept',
-    file: 'coordinator/own-copy.ts',
+    file: 'dynamo/coordinator/own-copy.ts',
     find: 'return leaves ? undefined :',
     replace: 'return leaves || fanout.targets.length > 0 ? undefined :',
     needs: { faults: ['hidden', 'halves'], node: { join: 'auto' } },

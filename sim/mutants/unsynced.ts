@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts';
 export const unsynced: readonly Mutant[] = [
   {
     name: 'everyday: a node that opens takes all its entries for synced',
-    file: 'unsynced/unsynced.ts',
+    file: 'devices/unsynced/unsynced.ts',
     find: 'if (this.isUnsyncedOnDisk(entry)) this.#addEntry(key, entry);',
     replace: '',
     inHistories: {
@@ -14,14 +14,14 @@ export const unsynced: readonly Mutant[] = [
   },
   {
     name: 'everyday: another tab of the device makes a write synced',
-    file: 'unsynced/devices.ts',
+    file: 'devices/unsynced/devices.ts',
     find: 'return this.zoneOf(node) !== undefined && !this.isHere(node);',
     replace: 'return node !== this.#env.self;',
     test: 'sim/scenarios/unsynced.test.ts',
   },
   {
     name: 'everyday: a new keeper counts as having what the old one had',
-    file: 'unsynced/unsynced.ts',
+    file: 'devices/unsynced/unsynced.ts',
     find: "if (before !== 'keeper')",
     replace: "if (before === 'devices')",
     inHistories: {
@@ -31,7 +31,7 @@ export const unsynced: readonly Mutant[] = [
   },
   {
     name: 'everyday: only an ack makes a write synced',
-    file: 'unsynced/confirmations.ts',
+    file: 'devices/unsynced/confirmations.ts',
     find: 'of counts ? states : []',
     replace: 'of states.slice(0, 0)',
     test: 'sim/scenarios/unsynced.test.ts',

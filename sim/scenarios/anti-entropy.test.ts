@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
-import { leafOf, positionOf } from '../../src/core/ring/position.ts';
+import { leafOf, positionOf } from '../../src/core/dynamo/ring/position.ts';
 import { Cluster } from './cluster.ts';
 
 const keys = Array.from({ length: 60 }, (_, i) => `key${i}`);

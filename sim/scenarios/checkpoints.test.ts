@@ -1,7 +1,7 @@
 /** Both sides of a network partition change the ring, and the checkpoint of one side replaces the events of the other. */
 import { describe, expect, test } from 'vitest';
 import { type RingSettings, ringTimesOf } from '../../src/core/config.ts';
-import { checkpointOf } from '../../src/core/ring/history.ts';
+import { checkpointOf } from '../../src/core/dynamo/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster } from './cluster.ts';
 

@@ -6,18 +6,18 @@
 
 import type { ClientReply, ClientRequest, GetOutcome } from '../../src/core/client-requests.ts';
 import { defaultOptions, defaultTimes, type NodeOptions, type Times } from '../../src/core/config.ts';
-import type { NodeId } from '../../src/core/ids.ts';
-import type { Limits } from '../../src/core/limits.ts';
-import type { Message, MessageOf, MessageType, PutOutcome } from '../../src/core/message.ts';
-import { RingNode } from '../../src/core/node.ts';
-import type { WriteBatch } from '../../src/core/storage.ts';
 import {
   type KeyContext,
   type KeyState,
   nothing,
   textOf as textOfState,
   type Version,
-} from '../../src/core/version/state.ts';
+} from '../../src/core/dynamo/version/state.ts';
+import type { NodeId } from '../../src/core/ids.ts';
+import type { Limits } from '../../src/core/limits.ts';
+import type { Message, MessageOf, MessageType, PutOutcome } from '../../src/core/message.ts';
+import { RingNode } from '../../src/core/node.ts';
+import type { WriteBatch } from '../../src/core/storage.ts';
 import type { CoreView } from '../../src/core/view.ts';
 import type { Host } from '../world/host.ts';
 import type { Cut } from '../world/link.ts';

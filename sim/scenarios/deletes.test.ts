@@ -1,6 +1,6 @@
 /** Deletes: a key that was deleted has a state like any other, without a version in it. */
 import { expect, test } from 'vitest';
-import { covers } from '../../src/core/version/seen.ts';
+import { covers } from '../../src/core/dynamo/version/seen.ts';
 import { Cluster } from './cluster.ts';
 
 /** A ring whose owners of the cart have an apple in it. */

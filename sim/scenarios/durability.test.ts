@@ -1,7 +1,7 @@
 /** Which commits must reach the disk itself ([STO-9], [STO-10]). */
 import { describe, expect, test } from 'vitest';
+import { seenOf } from '../../src/core/dynamo/version/seen.ts';
 import type { MessageOf } from '../../src/core/message.ts';
-import { seenOf } from '../../src/core/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { bytesOf } from '../world/text.ts';
 import { Cluster } from './cluster.ts';

@@ -1,9 +1,9 @@
 /** Rooms with short days, and keys that are deleted in them. */
 
 import { digest } from '../../src/core/basics/utf8.ts';
-import { fingerprintOf } from '../../src/core/replica/reaped-set.ts';
-import type { Sighting } from '../../src/core/version/seen.ts';
-import { partOf } from '../../src/core/version/state.ts';
+import type { Sighting } from '../../src/core/dynamo/version/seen.ts';
+import { partOf } from '../../src/core/dynamo/version/state.ts';
+import { fingerprintOf } from '../../src/core/forgetting/reaped-set.ts';
 import type { Host } from '../world/host.ts';
 import { type Cluster, must, type Setup } from './cluster.ts';
 

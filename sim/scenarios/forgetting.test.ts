@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { ringTimesOf } from '../../src/core/config.ts';
-import { covers } from '../../src/core/version/seen.ts';
+import { covers } from '../../src/core/dynamo/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { type Asked, Cluster, must, valuesOf } from './cluster.ts';
 import { day, deleted, erase, keysOf, ownersRemember, remembers, short } from './forgetting.fixture.ts';

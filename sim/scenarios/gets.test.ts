@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type KeyContext, merge, nothing } from '../../src/core/version/state.ts';
+import { type KeyContext, merge, nothing } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, valuesOf } from './cluster.ts';
 

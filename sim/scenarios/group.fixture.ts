@@ -1,5 +1,5 @@
 /** Tabs of several devices around the keeper of their room. */
-import { keeperZone } from '../../src/core/ring/kept.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { holder, type PrefixWatcher } from './prefix.fixture.ts';

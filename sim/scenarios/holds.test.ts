@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { hasCopyIn } from '../../src/core/hold/lasting-prefixes.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import { dotName } from '../../src/core/ids.ts';
+import { hasCopyIn } from '../../src/core/lists/hold/lasting-prefixes.ts';
 import type { Message } from '../../src/core/message.ts';
-import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, valuesOf } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';

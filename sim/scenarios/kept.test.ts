@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { keptZone } from '../../src/core/ring/kept.ts';
+import { keptZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup, valuesOf } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';

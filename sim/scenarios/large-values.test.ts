@@ -3,7 +3,7 @@
  * are slow here.
  */
 import { describe, expect, test } from 'vitest';
-import { covers } from '../../src/core/version/seen.ts';
+import { covers } from '../../src/core/dynamo/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { type Asked, Cluster, must, type Setup, valuesOf } from './cluster.ts';
 

@@ -3,7 +3,7 @@
  * ([VER-9]).
  */
 import { expect, test } from 'vitest';
-import { joinSeen, type Sighting } from '../../src/core/version/seen.ts';
+import { joinSeen, type Sighting } from '../../src/core/dynamo/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, type PutOptions } from './cluster.ts';
 

@@ -1,8 +1,8 @@
 /** Groups without a keeper: phones that meet with photos, and holders at rest. */
 import { expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
-import { allFiles, chunkKey } from '../../src/core/ring/file-keys.ts';
-import { sizeOf } from '../../src/core/version/state.ts';
+import { sizeOf } from '../../src/core/dynamo/version/state.ts';
+import { allFiles, chunkKey } from '../../src/core/file-keys.ts';
 import type { Host } from '../world/host.ts';
 import { InternetConnection } from '../world/internet-connection.ts';
 import { longValuesIn } from '../world/long-values.ts';

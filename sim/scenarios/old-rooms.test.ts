@@ -1,8 +1,8 @@
 /** Rooms of short visits after months and years: their cost, and the deletions that must hold ([DEL-12], [REAP-3], [REAP-8]). */
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import { isUnsynced } from '../../src/core/notes/sync-note.ts';
-import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { lengthOnWire } from '../world/wire.ts';
 import { Cluster, must } from './cluster.ts';

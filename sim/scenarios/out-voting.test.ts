@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
-import { checkpointOf } from '../../src/core/ring/history.ts';
+import { checkpointOf } from '../../src/core/dynamo/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';

@@ -1,6 +1,6 @@
 /** A key that a device writes at each page load: its entry stays small, and the reaped set has the earlier writers ([VER-5]). */
 import { expect, test } from 'vitest';
-import { copiedWrites } from '../../src/core/version/copy.ts';
+import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster } from './cluster.ts';
 import { addRecords, recordsOn } from './forgetting.fixture.ts';

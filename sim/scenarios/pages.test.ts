@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
 import { defaultTimes } from '../../src/core/config.ts';
+import { keptZone } from '../../src/core/dynamo/ring/kept.ts';
+import type { KeyContext } from '../../src/core/dynamo/version/state.ts';
 import type { PutOutcome } from '../../src/core/message.ts';
 import type { Input, Send } from '../../src/core/ready.ts';
-import { keptZone } from '../../src/core/ring/kept.ts';
-import type { KeyContext } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup, valuesOf } from './cluster.ts';
 

@@ -8,11 +8,11 @@
  * in time. `settle` waits until each key is equal on its owners, and on no other node. Times are in ms.
  */
 import { describe, expect, test } from 'vitest';
+import { checkpoint } from '../../src/core/dynamo/ring/fold.ts';
+import type { Checkpoint } from '../../src/core/dynamo/ring/history.ts';
+import { covers } from '../../src/core/dynamo/version/seen.ts';
+import type { KeyContext } from '../../src/core/dynamo/version/state.ts';
 import type { NodeId } from '../../src/core/ids.ts';
-import { checkpoint } from '../../src/core/ring/fold.ts';
-import type { Checkpoint } from '../../src/core/ring/history.ts';
-import { covers } from '../../src/core/version/seen.ts';
-import type { KeyContext } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { nodeName } from '../world/names.ts';
 import { Cluster, must, type Setup, valuesOf } from './cluster.ts';

@@ -1,8 +1,8 @@
 /** An open phone in whose room nothing happens. */
 
 import { expect, test } from 'vitest';
-import { keeperZone } from '../../src/core/ring/kept.ts';
-import { seenOf } from '../../src/core/version/seen.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
+import { seenOf } from '../../src/core/dynamo/version/seen.ts';
 import { dataCenter, InternetConnection } from '../world/internet-connection.ts';
 import { bytesOf } from '../world/text.ts';
 import { Cluster } from './cluster.ts';

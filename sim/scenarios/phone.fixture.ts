@@ -1,5 +1,5 @@
 /** A keeper, a laptop beside it, and a phone on a slow connection. All three own each key, and the laptop is closed. */
-import { keeperZone } from '../../src/core/ring/kept.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { type ConnectionSpeed, dataCenter, InternetConnection } from '../world/internet-connection.ts';
 import { longValuesIn } from '../world/long-values.ts';

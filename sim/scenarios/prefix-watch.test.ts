@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KnownKey } from '../../src/core/client-requests.ts';
-import { keeperZone } from '../../src/core/ring/kept.ts';
-import { joinSeen, type Seen, seenOf } from '../../src/core/version/seen.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
+import { joinSeen, type Seen, seenOf } from '../../src/core/dynamo/version/seen.ts';
 import { bytesOf } from '../world/text.ts';
 import { Cluster, must } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';

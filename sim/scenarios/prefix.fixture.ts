@@ -1,7 +1,7 @@
 /** Watchers of a prefix for scenarios, and what their messages cost. */
 import type { KnownKey } from '../../src/core/client-requests.ts';
+import { contextOf, type KeyState, type Version } from '../../src/core/dynamo/version/state.ts';
 import { isPrefixMessage, type PrefixMessage, type PrefixStatus } from '../../src/core/messages/prefix-messages.ts';
-import { contextOf, type KeyState, type Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { lengthOnWire } from '../world/wire.ts';
 import { type Cluster, valuesOf } from './cluster.ts';

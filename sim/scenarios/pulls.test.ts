@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { PAGES_ASKED, STREAMS } from '../../src/core/batching/pulls.ts';
 import { limits } from '../../src/core/limits.ts';
-import { PAGES_ASKED, STREAMS } from '../../src/core/repair/pulls.ts';
 import type { Host } from '../world/host.ts';
 import { sizeOf } from '../world/pipe.ts';
 import { Cluster, type Setup } from './cluster.ts';

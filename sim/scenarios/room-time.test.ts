@@ -1,8 +1,8 @@
 /** How long the room has run, for nodes that were away, asleep or in a younger room ([DEL-3], [DEL-7]). */
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
-import { covers } from '../../src/core/version/seen.ts';
-import { type Version, writeOf } from '../../src/core/version/state.ts';
+import { covers } from '../../src/core/dynamo/version/seen.ts';
+import { type Version, writeOf } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { day, deleted, erase, keysOf, ownersRemember, remembers, short } from './forgetting.fixture.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { Ring } from '../../src/core/ring/fold.ts';
-import { foldHistory } from '../../src/core/ring/fold.ts';
-import { checkpointOf } from '../../src/core/ring/history.ts';
-import { keeperZone } from '../../src/core/ring/kept.ts';
+import type { Ring } from '../../src/core/dynamo/ring/fold.ts';
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
+import { checkpointOf } from '../../src/core/dynamo/ring/history.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, type Setup } from './cluster.ts';
 

@@ -3,8 +3,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
-import { copiedWrites } from '../../src/core/version/copy.ts';
-import { sizeOf } from '../../src/core/version/state.ts';
+import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
+import { sizeOf } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must } from './cluster.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seenOf } from '../../src/core/version/seen.ts';
+import { seenOf } from '../../src/core/dynamo/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { type Asked, Cluster, must, valuesOf } from './cluster.ts';
 

@@ -1,9 +1,9 @@
 /** Plain keys in rings with more members than copies. `UnsyncedChecker` watches each scenario, and sim/histories has the collections. */
 import { describe, expect, test } from 'vitest';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
+import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
 import type { Message } from '../../src/core/message.ts';
 import { isUnsynced } from '../../src/core/notes/sync-note.ts';
-import { keeperZone } from '../../src/core/ring/kept.ts';
-import { copiedWrites } from '../../src/core/version/copy.ts';
 import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
 import { bytesOf } from '../world/text.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { foldHistory } from '../../src/core/ring/fold.ts';
-import { checkpointOf } from '../../src/core/ring/history.ts';
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
+import { checkpointOf } from '../../src/core/dynamo/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, type Setup } from './cluster.ts';
 

@@ -1,8 +1,8 @@
 /** Keys with more writers than they remember: which writers go, and that all owners agree on them ([VER-5]). */
 import { expect, test } from 'vitest';
-import { copiedWrites } from '../../src/core/version/copy.ts';
-import { covers, dateOf, includes, type Seen, type Sighting, seenOf } from '../../src/core/version/seen.ts';
-import { type Version, writeOf } from '../../src/core/version/state.ts';
+import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
+import { covers, dateOf, includes, type Seen, type Sighting, seenOf } from '../../src/core/dynamo/version/seen.ts';
+import { type Version, writeOf } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must } from './cluster.ts';
 

@@ -3,9 +3,9 @@
  * ([MEM-13]).
  */
 import { describe, expect, test } from 'vitest';
+import { checkpoint, foldHistory } from '../../src/core/dynamo/ring/fold.ts';
+import { digestOf, type RingEvent, type Stamp } from '../../src/core/dynamo/ring/history.ts';
 import { limits } from '../../src/core/limits.ts';
-import { checkpoint, foldHistory } from '../../src/core/ring/fold.ts';
-import { digestOf, type RingEvent, type Stamp } from '../../src/core/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster } from './cluster.ts';
 

@@ -1,12 +1,12 @@
 /** Wrong claims of a member about keys: by a bug, an old build, or a lie ([VER-8]). */
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
+import { checkpointOf } from '../../src/core/dynamo/ring/history.ts';
+import { joinSeen, type Seen, seenOf } from '../../src/core/dynamo/version/seen.ts';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import type { Actor, Dot } from '../../src/core/ids.ts';
 import { limits } from '../../src/core/limits.ts';
 import type { Message, MessageOf } from '../../src/core/message.ts';
-import { checkpointOf } from '../../src/core/ring/history.ts';
-import { joinSeen, type Seen, seenOf } from '../../src/core/version/seen.ts';
-import type { Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { bytesOf } from '../world/text.ts';
 import { Cluster, must } from './cluster.ts';

@@ -3,10 +3,11 @@
  * answer. Messages that say nothing new are marked as noise: pings, equal digests, equal roots, renewed leases.
  * Invariant: a transcript depends only on its story.
  */
+
+import type { RingEvent } from '../../src/core/dynamo/ring/history.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Message, MessageOf, MessageType } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Cluster } from '../scenarios/cluster.ts';
 import type { Host } from '../world/host.ts';

@@ -1,5 +1,5 @@
 /** The stories of a phone's visits. */
-import { keeperZone } from '../../src/core/ring/kept.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import { holder } from '../scenarios/prefix.fixture.ts';
 import { dataCenter, InternetConnection } from '../world/internet-connection.ts';
 import { nodeName } from '../world/names.ts';

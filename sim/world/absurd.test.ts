@@ -1,9 +1,9 @@
 /** Messages that pass each schema, and that no honest member would send ([VER-8]). */
 import { expect, test } from 'vitest';
+import { checkpoint } from '../../src/core/dynamo/ring/fold.ts';
+import { digestOf, type RingEvent, type Stamp } from '../../src/core/dynamo/ring/history.ts';
 import { limits } from '../../src/core/limits.ts';
 import type { Message } from '../../src/core/message.ts';
-import { checkpoint } from '../../src/core/ring/fold.ts';
-import { digestOf, type RingEvent, type Stamp } from '../../src/core/ring/history.ts';
 import { decode, encode, isSendable } from '../../src/wire/codec.ts';
 import { soundHistory } from '../../src/wire/valid-history.ts';
 import { Cluster } from '../scenarios/cluster.ts';

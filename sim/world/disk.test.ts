@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { seenOf } from '../../src/core/dynamo/version/seen.ts';
 import type { Dot } from '../../src/core/ids.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
-import { seenOf } from '../../src/core/version/seen.ts';
 import { Disk } from './disk.ts';
 import { EventHeap } from './events.ts';
 import { SeededRandom } from './random.ts';

@@ -7,8 +7,10 @@
  *     issued ──(random delay)──▶ completed ──(at once if strict, else later)──▶ synced
  *              lost by a crash               lost by a power cut
  */
+
+import type { MembershipHistory } from '../../src/core/dynamo/ring/history.ts';
+import type { VersionMetadata } from '../../src/core/dynamo/version/state.ts';
 import { type Dot, dotName } from '../../src/core/ids.ts';
-import type { MembershipHistory } from '../../src/core/ring/history.ts';
 import type {
   Alive,
   Entry,
@@ -19,7 +21,6 @@ import type {
   StoredEntries,
   WriteBatch,
 } from '../../src/core/storage.ts';
-import type { VersionMetadata } from '../../src/core/version/state.ts';
 import { covers, has, isReaped } from './oracle.ts';
 import type { SeededRandom } from './random.ts';
 

@@ -2,7 +2,7 @@
  * A large ring exists from the start: all its nodes are members that were closed, and open again. Joining one after the
  * other would take longer than all the rest. Invariant: the disks hold what such a ring would have left.
  */
-import type { MembershipHistory, RingEvent } from '../../src/core/ring/history.ts';
+import type { MembershipHistory, RingEvent } from '../../src/core/dynamo/ring/history.ts';
 import type { Host } from './host.ts';
 import type { World } from './world.ts';
 

@@ -3,10 +3,11 @@
  * a liar has overwritten. No store can prevent a member from doing so. Invariant: everything that a liar forges has a
  * mark that no honest write has.
  */
+
+import type { Seen } from '../../src/core/dynamo/version/seen.ts';
+import type { VersionMetadata } from '../../src/core/dynamo/version/state.ts';
 import type { Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
-import type { Seen } from '../../src/core/version/seen.ts';
-import type { VersionMetadata } from '../../src/core/version/state.ts';
 import { covers } from './oracle.ts';
 
 /** Stands between the core of a liar and the other nodes. */

@@ -1,12 +1,12 @@
 /** A node accepts every message that another node can send ([NET-3]): of each type, this tries the longest. */
 import { expect, test } from 'vitest';
+import { bytesOf } from '../../src/core/dynamo/replica/message-bytes.ts';
+import type { RingEvent } from '../../src/core/dynamo/ring/history.ts';
+import type { Sighting } from '../../src/core/dynamo/version/seen.ts';
+import type { Version } from '../../src/core/dynamo/version/state.ts';
 import type { Dot } from '../../src/core/ids.ts';
 import { limits } from '../../src/core/limits.ts';
 import type { Message, MessageOf, MessageType } from '../../src/core/message.ts';
-import { bytesOf } from '../../src/core/replica/message-bytes.ts';
-import type { RingEvent } from '../../src/core/ring/history.ts';
-import type { Sighting } from '../../src/core/version/seen.ts';
-import type { Version } from '../../src/core/version/state.ts';
 import { decode, encode } from '../../src/wire/codec.ts';
 
 const letters = '234567abcdefghijklmnopqrstuvwxyz';

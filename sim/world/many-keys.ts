@@ -4,11 +4,11 @@
  */
 
 import { defaultOptions, defaultTimes, type Times } from '../../src/core/config.ts';
+import type { RingEvent } from '../../src/core/dynamo/ring/history.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Limits } from '../../src/core/limits.ts';
 import { RingNode } from '../../src/core/node.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Entry, Opened } from '../../src/core/storage.ts';
 import { compose } from '../../src/core/wiring/compose.ts';
 

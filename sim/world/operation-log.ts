@@ -3,11 +3,12 @@
  * exact. The log follows it from read to write outside the store. So if a context claims more than was read, the log
  * notices what it hides.
  */
+
+import type { Seen, Sighting } from '../../src/core/dynamo/version/seen.ts';
+import type { KeyContext, VersionMetadata } from '../../src/core/dynamo/version/state.ts';
+import { renamedDot } from '../../src/core/dynamo/version/writer-name.ts';
 import { type Actor, type Dot, dotName, type NodeId } from '../../src/core/ids.ts';
 import type { PutOutcome } from '../../src/core/message.ts';
-import type { Seen, Sighting } from '../../src/core/version/seen.ts';
-import type { KeyContext, VersionMetadata } from '../../src/core/version/state.ts';
-import { renamedDot } from '../../src/core/version/writer-name.ts';
 import { type Past, WriteRanges } from './causal-past.ts';
 import { isForged } from './lies.ts';
 import { covers, same } from './oracle.ts';

@@ -2,10 +2,11 @@
  * The checkers' own reading of what was seen, kept apart from the core's on purpose: a fault in the core's
  * rules must not blind those who look for it.
  */
+
+import type { Seen } from '../../src/core/dynamo/version/seen.ts';
+import { fingerprintOf } from '../../src/core/forgetting/reaped-set.ts';
 import type { Dot } from '../../src/core/ids.ts';
-import { fingerprintOf } from '../../src/core/replica/reaped-set.ts';
 import type { ReapedShard } from '../../src/core/storage.ts';
-import type { Seen } from '../../src/core/version/seen.ts';
 
 export function covers(seen: Seen, [actor, seq]: Dot): boolean {
   // Plain loops: this is asked of every write that a run has seen.

@@ -4,13 +4,13 @@
  */
 
 import type { ClientReply, ClientRequest, GetOutcome } from '../../src/core/client-requests.ts';
+import type { RingEvent } from '../../src/core/dynamo/ring/history.ts';
+import type { Seen } from '../../src/core/dynamo/version/seen.ts';
+import type { KeyContext, KeyState } from '../../src/core/dynamo/version/state.ts';
 import type { Actor, Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message, MessageOf, PutOutcome, Told } from '../../src/core/message.ts';
 import { isPrefixMessage, type KeyedState, type PrefixMessage } from '../../src/core/messages/prefix-messages.ts';
-import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Write } from '../../src/core/storage.ts';
-import type { Seen } from '../../src/core/version/seen.ts';
-import type { KeyContext, KeyState } from '../../src/core/version/state.ts';
 import { textOf } from './text.ts';
 
 export class Vocabulary {

@@ -4,10 +4,10 @@
  */
 
 import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
 import type { Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import { foldHistory } from '../../src/core/ring/fold.ts';
 import type { Opened } from '../../src/core/storage.ts';
 import { Discovery } from './discovery.ts';
 import type { Backup } from './disk.ts';

@@ -5,13 +5,13 @@
  */
 
 import type { RingSettings } from './config.ts';
+import type { MembershipHistory } from './dynamo/ring/history.ts';
+import type { Seen } from './dynamo/version/seen.ts';
+import type { KeyContext, KeyState, Version, VersionMetadata } from './dynamo/version/state.ts';
 import type { Actor, Dot, NodeId } from './ids.ts';
 import type { MessageOf, PagedState, PutOutcome, SeenKey } from './message.ts';
 import type { PrefixStatus } from './messages/prefix-messages.ts';
 import type { SyncGrounds } from './notes/sync-note.ts';
-import type { MembershipHistory } from './ring/history.ts';
-import type { Seen } from './version/seen.ts';
-import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
 /** A key that the client already has, with the writes of it that the client has seen. */
 export type KnownKey = readonly [key: string, context: KeyContext];

@@ -4,14 +4,14 @@
  * turns it into bytes and back, and rejects anything that does not have one of these shapes ([NET-3]).
  */
 
+import type { RingEvent } from './dynamo/ring/history.ts';
+import type { Seen } from './dynamo/version/seen.ts';
+import type { KeyContext, KeyState, StatePart, Version, VersionMetadata } from './dynamo/version/state.ts';
 import type { Actor, Dot, NodeId, Partition } from './ids.ts';
 import type { GroupMessage, GroupStatus } from './messages/group-messages.ts';
+import type { Period, PeriodSummary } from './messages/periods.ts';
 import type { KeyedState, PrefixMessage } from './messages/prefix-messages.ts';
 import type { SyncedBy } from './notes/sync-note.ts';
-import type { RingEvent } from './ring/history.ts';
-import type { Period, PeriodSummary } from './version/periods.ts';
-import type { Seen } from './version/seen.ts';
-import type { KeyContext, KeyState, StatePart, Version, VersionMetadata } from './version/state.ts';
 
 /**
  * Why a state is sent. Only a put may be refused because of siblings ([VER-6]); otherwise the reason is for counters and traces.

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { defaultOptions } from './config.ts';
+import { nothing } from './dynamo/version/state.ts';
 import type { Message } from './message.ts';
 import { RingNode } from './node.ts';
 import type { Input, Ready } from './ready.ts';
-import { nothing } from './version/state.ts';
 
 const self = 'aaaaaaaaaaaa';
 const peer = 'bbbbbbbbbbbb';

@@ -11,18 +11,18 @@ import { mayWait } from './batching/batcher.ts';
 import type { Needs } from './capabilities/needs.ts';
 import type { ClientRequest } from './client-requests.ts';
 import type { NodeOptions } from './config.ts';
-import { check } from './coordinator/checks.ts';
-import type { Pace } from './coordinator/put.ts';
-import { outcomeOfStored } from './coordinator/stored-outcome.ts';
+import { outcomeOfStored } from './devices/unsynced/stored-outcome.ts';
+import { check } from './dynamo/coordinator/checks.ts';
+import type { Pace } from './dynamo/coordinator/put.ts';
+import { keeperZone } from './dynamo/ring/kept.ts';
+import type { KeyState } from './dynamo/version/state.ts';
 import type { NodeId, Partition } from './ids.ts';
 import type { Message, MessageOf, PutOutcome, Relayed } from './message.ts';
 import { postponeCall } from './pacing/late-calls.ts';
 import type { Input, Ready, Send } from './ready.ts';
-import { keeperZone } from './ring/kept.ts';
 import { type Answer, isAnswer } from './step/calls.ts';
 import type { Timer } from './step/timers.ts';
 import type { Entry } from './storage.ts';
-import type { KeyState } from './version/state.ts';
 import {
   type CoreView,
   type Explanation,

@@ -4,11 +4,12 @@
  * node's *note*, one record for all its other state. All are plain data. A change of these shapes needs a new version of the database,
  * unless it only adds an optional field or record that a node can do without (docs/design/code.md).
  */
+
+import type { MembershipHistory } from './dynamo/ring/history.ts';
+import type { Seen } from './dynamo/version/seen.ts';
+import type { KeyState } from './dynamo/version/state.ts';
 import type { Dot, NodeId, Partition } from './ids.ts';
 import type { SyncNote } from './notes/sync-note.ts';
-import type { MembershipHistory } from './ring/history.ts';
-import type { Seen } from './version/seen.ts';
-import type { KeyState } from './version/state.ts';
 
 /**
  * The state of a key at a node, without the values. If the node keeps the key

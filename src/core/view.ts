@@ -5,13 +5,13 @@
  */
 
 import type { RingTimes } from './config.ts';
+import { lengthOf } from './dynamo/ring/history.ts';
+import { positionOf } from './dynamo/ring/position.ts';
+import { primariesOf, type WalkStep, walk } from './dynamo/ring/preference.ts';
 import type { Actor, NodeId, Partition } from './ids.ts';
 import type { GatewayLoad } from './message.ts';
 import type { Alarm } from './monitoring/alarms.ts';
 import type { SyncedBy } from './notes/sync-note.ts';
-import { lengthOf } from './ring/history.ts';
-import { positionOf } from './ring/position.ts';
-import { primariesOf, type WalkStep, walk } from './ring/preference.ts';
 import type { Subsystems } from './wiring/compose.ts';
 
 /** How this node sees a member. */

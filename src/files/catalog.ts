@@ -1,5 +1,5 @@
 /** The records of all files, as this node holds them. */
-import { allRecords } from '../core/ring/file-keys.ts';
+import { allRecords } from '../core/file-keys.ts';
 import type { PrefixChanges, Store } from '../index.ts';
 import { recordIn } from '../store/extensions/file-record.ts';
 import type { ListedFile } from './api.ts';

@@ -3,7 +3,7 @@
  * is gone, and lets any tab free the chunks that the deleting tab did not reach.
  */
 
-import { chunkKey } from '../core/ring/file-keys.ts';
+import { chunkKey } from '../core/file-keys.ts';
 import { encodeRecord, type Manifest, recordIn } from '../store/extensions/file-record.ts';
 import { isError } from './errors.ts';
 import { chunksOf, recordKey } from './keys.ts';

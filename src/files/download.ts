@@ -3,7 +3,7 @@
  * download goes on where the last visit has ended. The invariant: a chunk is passed on only if it has the manifest's hash ([BLOB-2]).
  */
 
-import { chunkKey } from '../core/ring/file-keys.ts';
+import { chunkKey } from '../core/file-keys.ts';
 import { openSync, type Store } from '../index.ts';
 import { type Chunk, type Manifest, recordIn } from '../store/extensions/file-record.ts';
 import type { FileReference } from './api.ts';

@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { afterEach, beforeEach, vi } from 'vitest';
-import { allChunks } from '../core/ring/file-keys.ts';
+import { allChunks } from '../core/file-keys.ts';
 import type { Store, StoreOptions } from '../index.ts';
 import { type CartItems, newDisk, open, optionsOn, until, within } from '../store/store.fixture.ts';
 import { type MemoryDisk, MemoryHub, MemoryStorage } from '../testing/index.ts';

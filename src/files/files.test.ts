@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { build } from 'esbuild';
 import { expect, test, vi } from 'vitest';
 import { exportInDetail } from '../backup/room-file/export-room.ts';
-import { chunkKey } from '../core/ring/file-keys.ts';
+import { chunkKey } from '../core/file-keys.ts';
 import {
   createSealedSecret,
   exportRoom,

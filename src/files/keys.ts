@@ -6,7 +6,7 @@
  */
 
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
-import { allChunks, allRecords, chunkKey } from '../core/ring/file-keys.ts';
+import { allChunks, allRecords, chunkKey } from '../core/file-keys.ts';
 import type { FilePort } from '../store/extensions/file-port.ts';
 import type { FileReference } from './api.ts';
 import { chunkBytes } from './limits.ts';

@@ -1,6 +1,6 @@
 /** The methods of `Files`. Wrong arguments are refused here. */
 
-import { allChunks } from '../core/ring/file-keys.ts';
+import { allChunks } from '../core/file-keys.ts';
 import { releasePrefix, type Store } from '../index.ts';
 import { ReadRetries } from '../store/extensions/read-retries.ts';
 import type { FileReference, Files, TransferOptions, Transfers } from './api.ts';

@@ -1,5 +1,5 @@
 /** Finds the files that no value of the room names ([BLOB-13]). The invariant: it says so if it could not read every value. */
-import { allFiles, isChunk } from '../core/ring/file-keys.ts';
+import { allFiles, isChunk } from '../core/file-keys.ts';
 import type { KeyChange } from '../index.ts';
 import { allDocuments, Documents, documentTools } from '../store/extensions/document-tools.ts';
 import { attachmentsOf } from '../store/internals.ts';

@@ -4,7 +4,7 @@
  * announcement after a restart, no item refers to the file ([BLOB-5]).
  */
 
-import { chunkKey } from '../core/ring/file-keys.ts';
+import { chunkKey } from '../core/file-keys.ts';
 import { openSync, type Receipt } from '../index.ts';
 import { type Chunk, encodeRecord, maxFileBytes } from '../store/extensions/file-record.ts';
 import type { FileReference } from './api.ts';

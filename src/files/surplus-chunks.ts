@@ -2,7 +2,7 @@
  * Devices that undo different deletions of a file store its chunks as different versions ([BACK-3]). Each tab that has such a chunk keeps
  * the same version, in a write that carries its bytes. So the tabs need not agree on who does it.
  */
-import { fileOf } from '../core/ring/file-keys.ts';
+import { fileOf } from '../core/file-keys.ts';
 import { decodeToken } from '../wire/token.ts';
 import { read, type Transfer } from './transfer.ts';
 

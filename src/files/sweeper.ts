@@ -6,7 +6,7 @@
  */
 
 import { wakingRetryDelay } from '../core/basics/retry-policy.ts';
-import { fileOf, isChunk } from '../core/ring/file-keys.ts';
+import { fileOf, isChunk } from '../core/file-keys.ts';
 import { releasePrefix, type Store } from '../index.ts';
 import { recordIn } from '../store/extensions/file-record.ts';
 import type { Catalog, Entry } from './catalog.ts';

@@ -1,6 +1,6 @@
 /** The uploads and downloads under way ([BLOB-11]). The invariant: it stores nothing, and derives the uploads from the sync state. */
 import { Subscribers } from '../async/subscribers.ts';
-import { fileOf } from '../core/ring/file-keys.ts';
+import { fileOf } from '../core/file-keys.ts';
 import type { Store } from '../index.ts';
 import type { FileReference, FileTransfer, Transfers } from './api.ts';
 import type { Entry } from './catalog.ts';

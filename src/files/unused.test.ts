@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
 import { spyOnPuts } from '../collection/puts.fixture.ts';
-import { Uptime } from '../core/version/uptime.ts';
+import { Uptime } from '../core/forgetting/uptime.ts';
 import { openCollection } from '../index.ts';
 import { attachmentsOf } from '../store/internals.ts';
 import { within } from '../store/store.fixture.ts';

@@ -3,7 +3,7 @@
  * date, a long time apart, have found no value that names it, and no tab has found one in between.
  */
 
-import { allFiles, allRecords } from '../core/ring/file-keys.ts';
+import { allFiles, allRecords } from '../core/file-keys.ts';
 import { type KeyChange, openSync, type Store } from '../index.ts';
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
 import { asUpkeep } from '../store/extensions/upkeep.ts';

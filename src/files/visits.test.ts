@@ -1,6 +1,6 @@
 /** Files on devices that are seldom open together. */
 import { expect, test, vi } from 'vitest';
-import { chunkKey } from '../core/ring/file-keys.ts';
+import { chunkKey } from '../core/file-keys.ts';
 import { openSync } from '../index.ts';
 import { newDisk, open, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/index.ts';

@@ -1,6 +1,7 @@
 /** Operations on vector clocks that only a history needs. */
+
+import { joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../core/dynamo/version/seen.ts';
 import type { Dot } from '../core/ids.ts';
-import { joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../core/version/seen.ts';
 
 export const withDot = (seen: Seen, dot: Dot): Seen => joinSeen(seen, seenOf([dot], 0));
 

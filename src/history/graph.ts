@@ -5,8 +5,8 @@
  * Invariant: an edge is certain only if the context was recorded, or if no other known write can have replaced its target. An uncertain edge
  * leads to the latest version that the writer can have seen.
  */
-import { covers, includes, joinSeen, type Seen, without } from '../core/version/seen.ts';
-import { versionAt } from '../core/version/state.ts';
+import { covers, includes, joinSeen, type Seen, without } from '../core/dynamo/version/seen.ts';
+import { versionAt } from '../core/dynamo/version/state.ts';
 import { inBoth, minus, withDot } from './clocks.ts';
 import type { KeyHistory, SeenVersion } from './key-history.ts';
 

@@ -2,9 +2,17 @@
  * The writes of one key that this tab has seen ([INSP-14]). A put shows the context of its write. A replica's state shows only that some
  * writes were replaced, and not by which version. Invariant: each version comes after the versions in its `past`.
  */
+
+import { covers, joinSeen, latestDate, type Seen, without } from '../core/dynamo/version/seen.ts';
+import {
+  contextOf,
+  type Dotted,
+  type KeyContext,
+  type KeyState,
+  merge,
+  nothing,
+} from '../core/dynamo/version/state.ts';
 import { type Actor, type Dot, dotName, type NodeId, sameDot } from '../core/ids.ts';
-import { covers, joinSeen, latestDate, type Seen, without } from '../core/version/seen.ts';
-import { contextOf, type Dotted, type KeyContext, type KeyState, merge, nothing } from '../core/version/state.ts';
 import { minus, withDot } from './clocks.ts';
 
 /** A version, with its stored value if that has come along. */

@@ -2,7 +2,7 @@
  * A key's graph with its values: what each version has added and dropped ([INSP-15]). It decodes and compares a value only when it is asked for.
  * Invariant: an uncertain edge neither blames a write nor excuses one.
  */
-import { covers, type Seen, without } from '../core/version/seen.ts';
+import { covers, type Seen, without } from '../core/dynamo/version/seen.ts';
 import { inBoth, minus, withDot } from './clocks.ts';
 import { type Content, hasEditsOf, inAll, inAny, lacking, type Part } from './contents.ts';
 import { type GraphNode, graphOf, type VersionNode } from './graph.ts';

@@ -6,7 +6,7 @@
 import type { Store } from '../api/api.ts';
 import type { TransportPort } from '../api/ports.ts';
 import { onAbort } from '../async/on-abort.ts';
-import { keeperZone } from '../core/ring/kept.ts';
+import { keeperZone } from '../core/dynamo/ring/kept.ts';
 import { transportOf } from '../network/room-transport.ts';
 import type { KeyPair } from '../room/secret/noise.ts';
 import type { KeeperServer } from '../server/keeper-port.ts';

@@ -7,8 +7,8 @@
  */
 import type { StoragePort, Stored } from '../api/ports.ts';
 import { withTimeout } from '../async/timeout.ts';
+import { isChunk } from '../core/file-keys.ts';
 import { type Dot, sameDot } from '../core/ids.ts';
-import { isChunk } from '../core/ring/file-keys.ts';
 import type { Entry, Found, Read, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 
 type KeyWrite = Extract<Write, { kind: 'key' }>;

@@ -10,8 +10,8 @@
  */
 import type { CutRule } from '../api/fault-port.ts';
 import type { KnownLink, TransportPort } from '../api/ports.ts';
+import { isKeptZone, keeperZone } from '../core/dynamo/ring/kept.ts';
 import type { NodeId } from '../core/ids.ts';
-import { isKeptZone, keeperZone } from '../core/ring/kept.ts';
 import type { CutNotices } from './host.ts';
 
 type Direction = NonNullable<KnownLink['cut']>;

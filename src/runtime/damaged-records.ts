@@ -2,9 +2,9 @@
 
 import type { StoragePort, Stored } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
-import { isUnparsed } from '../core/replica/reaped-shard.ts';
+import { type KeyState, nothing, partOf, type Version, type VersionMetadata } from '../core/dynamo/version/state.ts';
+import { isUnparsed } from '../core/forgetting/reaped-shard.ts';
 import type { Entry, Found, OpenedEntry, Read, ReapedShard, StoredEntries } from '../core/storage.ts';
-import { type KeyState, nothing, partOf, type Version, type VersionMetadata } from '../core/version/state.ts';
 import { isKey, soundAlive, soundEntry, soundShard, soundValue } from '../wire/stored.ts';
 import { soundHistory } from '../wire/valid-history.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
 import { ClosedError } from '../api/errors.ts';
 import { NODE_WAIT_MS, PAUSE_MS, ROUND_TRIP_WAIT_MS } from '../core/batching/batcher.ts';
+import { nothing } from '../core/dynamo/version/state.ts';
 import type { Input } from '../core/ready.ts';
-import { nothing } from '../core/version/state.ts';
 import { batch, onMessage, other, ping, silent, started, turn } from './driver.fixture.ts';
 import type { Driver } from './driver.ts';
 

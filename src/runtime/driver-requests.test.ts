@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { ClosedError, StorageError } from '../api/errors.ts';
+import { nothing } from '../core/dynamo/version/state.ts';
 import type { Input, Ready } from '../core/ready.ts';
-import { nothing } from '../core/version/state.ts';
 import { firstLimit } from './concurrency-limit.ts';
 import { batch, ping, silent, started, turn } from './driver.fixture.ts';
 import { waitingBytesMax } from './pending-requests.ts';

@@ -4,11 +4,11 @@
  */
 import { afterEach, beforeEach, vi } from 'vitest';
 import type { Lane, StoragePort, Stored, TransportHandlers, TransportPort } from '../api/ports.ts';
+import { nothing } from '../core/dynamo/version/state.ts';
 import type { Message } from '../core/message.ts';
 import type { Alarm } from '../core/monitoring/alarms.ts';
 import type { Input, Ready } from '../core/ready.ts';
 import type { Found, Read, WriteBatch } from '../core/storage.ts';
-import { nothing } from '../core/version/state.ts';
 import { decode, encode } from '../wire/codec.ts';
 import { encodeGreeting } from '../wire/greeting.ts';
 import { protocol } from '../wire/version.ts';

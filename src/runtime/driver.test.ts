@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { ClosedError } from '../api/errors.ts';
 import { StorageFailure } from '../api/ports.ts';
+import { nothing } from '../core/dynamo/version/state.ts';
 import type { Message } from '../core/message.ts';
 import type { Input, Ready } from '../core/ready.ts';
-import { nothing } from '../core/version/state.ts';
 import { batch, never, onMessage, other, peer, ping, self, silent, started, turn } from './driver.fixture.ts';
 
 test('[PUT-2] a send without `after` leaves at once, one with it only when the write is complete', async () => {

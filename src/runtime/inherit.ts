@@ -4,12 +4,12 @@
  */
 import type { Stored } from '../api/ports.ts';
 import type { ClientRequest, InheritedState } from '../core/client-requests.ts';
+import { type KeyState, onlyVersions, sizeOf, type Version } from '../core/dynamo/version/state.ts';
+import { isChunk } from '../core/file-keys.ts';
 import type { Dot, NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import { isUnsynced } from '../core/notes/sync-note.ts';
-import { isChunk } from '../core/ring/file-keys.ts';
 import type { Entry, Found, StoredEntries } from '../core/storage.ts';
-import { type KeyState, onlyVersions, sizeOf, type Version } from '../core/version/state.ts';
 import { readInPieces, soundFound, soundStored } from './damaged-records.ts';
 import type { Loans, NodeData, Orphan } from './host.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { nothing } from '../core/dynamo/version/state.ts';
 import type { NodeId } from '../core/ids.ts';
-import { nothing } from '../core/version/state.ts';
 import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { ready, silent } from './driver.fixture.ts';

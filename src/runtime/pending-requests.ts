@@ -7,9 +7,9 @@ import { ClosedError, OverloadedError, StorageError } from '../api/errors.ts';
 import { abortable } from '../async/abortable.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import type { ClientReply, ClientRequest, PutRequest } from '../core/client-requests.ts';
+import type { KeyContext } from '../core/dynamo/version/state.ts';
 import type { Dot } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
-import type { KeyContext } from '../core/version/state.ts';
 import { Admission, type Load } from './admission.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
 

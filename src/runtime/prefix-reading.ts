@@ -3,10 +3,10 @@
  * The invariant: the watcher hears `complete` only if it has got every stored value of the prefix.
  */
 import type { StoragePort } from '../api/ports.ts';
+import { type KeyState, sizeOf, type Version } from '../core/dynamo/version/state.ts';
 import { dotName } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { OpenedEntry, StoredEntries } from '../core/storage.ts';
-import { type KeyState, sizeOf, type Version } from '../core/version/state.ts';
 
 export interface PrefixReader {
   /** Only the values of the state are checked. */

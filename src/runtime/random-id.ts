@@ -1,8 +1,8 @@
 /** Ids of nodes, stores and zones: 12 characters `a-z2-7`, 60 bits. */
 
 import { md5Of } from '../core/basics/utf8.ts';
+import { lettersOf } from '../core/dynamo/version/writer-name.ts';
 import type { NodeId } from '../core/ids.ts';
-import { lettersOf } from '../core/version/writer-name.ts';
 
 const idOf = (bytes: Uint8Array): string => lettersOf(bytes.subarray(0, 12));
 

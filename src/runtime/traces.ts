@@ -4,13 +4,13 @@
  */
 import type { TraceEvent, TreePart } from '../api/trace.ts';
 import type { ClientReply } from '../core/client-requests.ts';
+import { covers } from '../core/dynamo/version/seen.ts';
+import { type KeyState, nothing as noState } from '../core/dynamo/version/state.ts';
 import { type Dot, dotName, type NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Input, Ready } from '../core/ready.ts';
 import type { WriteBatch } from '../core/storage.ts';
-import { covers } from '../core/version/seen.ts';
-import { type KeyState, nothing as noState } from '../core/version/state.ts';
 
 type Stepping = Pick<RingNode, 'step'>;
 type KeyedState = KeyState & { readonly key: string };

@@ -2,9 +2,10 @@
  * When a keeper got each version, and an entry with only those that it had at a given time ([SEC-26]). The times stand in an entry's JSON.
  * The invariant: they are of the keeper's own clock, so no writer can forge them.
  */
+
+import { includes } from '../core/dynamo/version/seen.ts';
+import { type KeyState, lacks, merge, nothing, onlyVersions, versionAt } from '../core/dynamo/version/state.ts';
 import type { Entry } from '../core/storage.ts';
-import { includes } from '../core/version/seen.ts';
-import { type KeyState, lacks, merge, nothing, onlyVersions, versionAt } from '../core/version/state.ts';
 import { soundEntry } from '../wire/stored.ts';
 import { numberOf, type Sqlite } from './sqlite.ts';
 

@@ -7,9 +7,9 @@
  */
 
 import { utf8Of } from '../core/basics/utf8.ts';
+import { sizeOf } from '../core/dynamo/version/state.ts';
 import { dotName } from '../core/ids.ts';
 import type { Write } from '../core/storage.ts';
-import { sizeOf } from '../core/version/state.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
 import type { Sqlite } from './sqlite.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
+import { ReapedSet } from '../core/forgetting/reaped-set.ts';
 import { limits } from '../core/limits.ts';
-import { ReapedSet } from '../core/replica/reaped-set.ts';
 import { unparsedShardsIn } from './shards.ts';
 import type { Sqlite } from './sqlite.ts';
 

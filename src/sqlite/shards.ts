@@ -1,7 +1,8 @@
 /** Reads the shards of the reaped set, which are rows of JSON in `meta`. A damaged shard is left out: every member has a copy. */
-import type { UnparsedShard } from '../core/replica/reaped-shard.ts';
+
+import type { Seen } from '../core/dynamo/version/seen.ts';
+import type { UnparsedShard } from '../core/forgetting/reaped-shard.ts';
 import type { ReapedShard } from '../core/storage.ts';
-import type { Seen } from '../core/version/seen.ts';
 import { soundShard } from '../wire/stored.ts';
 import type { Sqlite } from './sqlite.ts';
 

@@ -10,10 +10,10 @@
  */
 
 import { utf8Of } from '../core/basics/utf8.ts';
+import { sizeOf } from '../core/dynamo/version/state.ts';
+import { allRecords } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
-import { allRecords } from '../core/ring/file-keys.ts';
 import type { Write } from '../core/storage.ts';
-import { sizeOf } from '../core/version/state.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { allDocuments } from '../store/extensions/document-tools.ts';
 import { entryIn } from './arrivals.ts';

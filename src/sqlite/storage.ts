@@ -6,9 +6,9 @@
  */
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import { utf8Of } from '../core/basics/utf8.ts';
+import { isChunk } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
 import { validSummary } from '../core/notes/keeper-note.ts';
-import { isChunk } from '../core/ring/file-keys.ts';
 import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';

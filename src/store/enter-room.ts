@@ -2,11 +2,11 @@
 import type { WaitsFor } from '../api/api.ts';
 import type { Stored } from '../api/ports.ts';
 import type { NodeOptions } from '../core/config.ts';
+import { foldHistory } from '../core/dynamo/ring/fold.ts';
+import { keeperZone } from '../core/dynamo/ring/kept.ts';
+import { primariesOf } from '../core/dynamo/ring/preference.ts';
 import { limits } from '../core/limits.ts';
 import { RingNode } from '../core/node.ts';
-import { foldHistory } from '../core/ring/fold.ts';
-import { keeperZone } from '../core/ring/kept.ts';
-import { primariesOf } from '../core/ring/preference.ts';
 import type { SyncView } from '../core/view.ts';
 import { inherit } from '../runtime/inherit.ts';
 import { LateStart } from '../runtime/late-start.ts';

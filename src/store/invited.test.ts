@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import type { Store } from '../api/api.ts';
-import { keeperZone } from '../core/ring/kept.ts';
+import { keeperZone } from '../core/dynamo/ring/kept.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { type CartItems, newDisk, open, until, within } from './store.fixture.ts';
 

@@ -1,8 +1,8 @@
 /** Keys that hundreds of tabs write, through the public API. */
 import { expect, test } from 'vitest';
 import type { Store } from '../api/api.ts';
+import type { Sighting } from '../core/dynamo/version/seen.ts';
 import { limits } from '../core/limits.ts';
-import type { Sighting } from '../core/version/seen.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
 import { type CartItems, nobody, ring, within } from './store.fixture.ts';
 

@@ -2,7 +2,7 @@
 import { encode as pack } from '@msgpack/msgpack';
 import { expect, test } from 'vitest';
 import { StorageError } from '../api/errors.ts';
-import type { MembershipHistory } from '../core/ring/history.ts';
+import type { MembershipHistory } from '../core/dynamo/ring/history.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { encodeGreeting } from '../wire/greeting.ts';

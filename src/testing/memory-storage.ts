@@ -7,8 +7,8 @@
 
 import { bindMethods } from '../api/bind-methods.ts';
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
+import type { MembershipHistory } from '../core/dynamo/ring/history.ts';
 import { dotName } from '../core/ids.ts';
-import type { MembershipHistory } from '../core/ring/history.ts';
 import type { Alive, Entry, Found, Read, ReapedShard, Write, WriteBatch } from '../core/storage.ts';
 import { randomId } from '../runtime/random-id.ts';
 

@@ -1,8 +1,8 @@
 /** The contract of every StoragePort ([STO-1], [STO-2]): one suite, run over each implementation. */
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { StoragePort } from '../api/ports.ts';
+import type { MembershipHistory } from '../core/dynamo/ring/history.ts';
 import type { Dot } from '../core/ids.ts';
-import type { MembershipHistory } from '../core/ring/history.ts';
 import type { Entry, Opened, Write, WriteBatch } from '../core/storage.ts';
 
 /** One disk, and the faults that it can have. */

@@ -1,8 +1,8 @@
 /** No single message keeps a node busy for long, be it sound or not ([VER-8], [NET-3]). */
 import { expect, test, vi } from 'vitest';
+import { joinSeen, seenOf } from '../core/dynamo/version/seen.ts';
+import { type KeyState, merge, type VersionMetadata } from '../core/dynamo/version/state.ts';
 import { compareDots } from '../core/ids.ts';
-import { joinSeen, seenOf } from '../core/version/seen.ts';
-import { type KeyState, merge, type VersionMetadata } from '../core/version/state.ts';
 import { decode } from './codec.ts';
 import { rejected } from './rejected.ts';
 import { unpack } from './unpack.ts';

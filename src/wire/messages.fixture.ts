@@ -1,11 +1,11 @@
 /** Generators of sound messages, one for each type, for properties and for fuzzing. */
 import * as fc from 'fast-check';
+import { type Checkpoint, type ConfigEvent, compareStamps, type RingEvent } from '../core/dynamo/ring/history.ts';
+import { joinSeen, type Seen, seenOf } from '../core/dynamo/version/seen.ts';
+import { type KeyState, metadataOf, type Version, type VersionMetadata } from '../core/dynamo/version/state.ts';
 import { compareDots, type Dot } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { Message, MessageOf, MessageType, Relayed, Told } from '../core/message.ts';
-import { type Checkpoint, type ConfigEvent, compareStamps, type RingEvent } from '../core/ring/history.ts';
-import { joinSeen, type Seen, seenOf } from '../core/version/seen.ts';
-import { type KeyState, metadataOf, type Version, type VersionMetadata } from '../core/version/state.ts';
 
 const name = fc.stringMatching(/^[a-z2-7]{12}$/);
 /** Often one of a few names, so that several dots have the same actor. */

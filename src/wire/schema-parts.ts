@@ -5,14 +5,14 @@
 
 import { utf8Of } from '../core/basics/utf8.ts';
 import { boundsOf, isRingTime, type RingTimes } from '../core/config.ts';
+import { DEPARTURES_REMEMBERED } from '../core/dynamo/ring/dropped-events.ts';
+import { compareStamps } from '../core/dynamo/ring/history.ts';
+import { covers } from '../core/dynamo/version/seen.ts';
+import type { KeyContext } from '../core/dynamo/version/state.ts';
 import { limits } from '../core/limits.ts';
+import { byAge, PERIODS_MAX } from '../core/messages/periods.ts';
 import { RUNS_MAX } from '../core/notes/sync-note.ts';
-import { DEPARTURES_REMEMBERED } from '../core/ring/dropped-events.ts';
-import { compareStamps } from '../core/ring/history.ts';
 import { REAPED_SHARDS } from '../core/storage.ts';
-import { byAge, PERIODS_MAX } from '../core/version/periods.ts';
-import { covers } from '../core/version/seen.ts';
-import type { KeyContext } from '../core/version/state.ts';
 import { isWellFormed } from './text.ts';
 import * as v from './validation/valibot.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { UNDATED } from '../core/version/seen.ts';
+import { UNDATED } from '../core/dynamo/version/seen.ts';
 import { soundEntry } from './stored.ts';
 
 const [a, b, c] = ['aaaaaaaaaaaa000000.1', 'bbbbbbbbbbbb000000.2', 'cccccccccccc000000.3'];

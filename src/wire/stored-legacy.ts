@@ -4,8 +4,8 @@
  * all versions that nothing had replaced are there, and all that had been replaced or deleted are remembered.
  */
 
+import { joinSeen, type Seen, seenOf, UNDATED } from '../core/dynamo/version/seen.ts';
 import type { Entry } from '../core/storage.ts';
-import { joinSeen, type Seen, seenOf, UNDATED } from '../core/version/seen.ts';
 import { dotsInOrder, inDotOrder, metadataEntries, nodeIds, vector } from './schema-parts.ts';
 import { parse } from './validation/parse.ts';
 import * as v from './validation/valibot.ts';

@@ -1,8 +1,8 @@
 import { encode as pack } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { type KeyContext, nothing, writeOf } from '../core/dynamo/version/state.ts';
 import { limits } from '../core/limits.ts';
-import { type KeyContext, nothing, writeOf } from '../core/version/state.ts';
 import { decodeToken, encodeToken } from './token.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });

@@ -7,8 +7,8 @@
  * Earlier builds made versions 1 to 3, of a vector and dots apart from it. They stay valid.
  */
 
-import { positionOf } from '../core/ring/position.ts';
-import type { KeyContext } from '../core/version/state.ts';
+import { positionOf } from '../core/dynamo/ring/position.ts';
+import type { KeyContext } from '../core/dynamo/version/state.ts';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import { pack } from './pack.ts';
 import { dotsInOrder, isSound, seen } from './schema-parts.ts';

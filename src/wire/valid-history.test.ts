@@ -1,9 +1,9 @@
 import { encode as pack } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { foldHistory } from '../core/dynamo/ring/fold.ts';
+import type { RingEvent } from '../core/dynamo/ring/history.ts';
 import { limits } from '../core/limits.ts';
-import { foldHistory } from '../core/ring/fold.ts';
-import type { RingEvent } from '../core/ring/history.ts';
 import { decode, encode } from './codec.ts';
 import { history } from './messages.fixture.ts';
 import { soundHistory } from './valid-history.ts';

@@ -3,8 +3,8 @@
  * invariant: the result passes the schema of histories, so that each peer takes it, and equal histories give equal results.
  */
 
+import { compareStamps, type MembershipHistory, type RingEvent } from '../core/dynamo/ring/history.ts';
 import { limits } from '../core/limits.ts';
-import { compareStamps, type MembershipHistory, type RingEvent } from '../core/ring/history.ts';
 import { nodeId, ringConfig, ringEvent, weight, zone } from './schema-parts.ts';
 import { parse } from './validation/parse.ts';
 import * as v from './validation/valibot.ts';

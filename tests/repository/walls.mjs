@@ -11,11 +11,11 @@ export const layers = [
   // The pure core. Its parts get each other from the files that wire them together, and never import those.
   'src/core src/reconcile src/async',
   'src/core/capabilities src/core/batching',
-  'src/core/replica',
+  'src/core/dynamo/replica',
   'src/core/pacing',
-  'src/core/coordinator src/core/membership src/core/prefix src/core/repair src/core/unsynced',
-  'src/core/crowd src/core/group src/core/hold src/core/keeper src/core/presence',
-  'src/core/relay',
+  'src/core/dynamo/coordinator src/core/dynamo/membership src/core/lists/prefix src/core/dynamo/repair src/core/devices/unsynced',
+  'src/core/routes/crowd src/core/routes/group src/core/lists/hold src/core/devices/kept src/core/presence',
+  'src/core/routes/relay',
   'src/core/{node.ts,wiring,view.ts}',
   'src/wire',
   // The simulator runs the core without a store.

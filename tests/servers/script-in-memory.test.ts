@@ -1,7 +1,7 @@
 /** A script without a disk opens the data of a room, in simulated time. */
 import { expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
-import { keeperZone } from '../../src/core/ring/kept.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import { openFiles } from '../../src/files/index.ts';
 import { openCollection, UnreachableError } from '../../src/index.ts';
 import { waitForPrefixes } from '../../src/node/script/loaded-prefixes.ts';

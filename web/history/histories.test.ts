@@ -1,8 +1,8 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { expect, test, vi } from 'vitest';
+import { covers, type Seen } from '../../src/core/dynamo/version/seen.ts';
 import { type Dot, dotName } from '../../src/core/ids.ts';
-import { covers, type Seen } from '../../src/core/version/seen.ts';
 import { countOf, minus } from '../../src/history/clocks.ts';
 import type { GraphNode, VersionNode } from '../../src/history/graph.ts';
 import { historyLimits, isDelete } from '../../src/history/key-history.ts';

@@ -1,7 +1,7 @@
 /** The writers, clocks and edges of a history in words. Together they are the text alternative of the graph. */
 import { msg, str } from '@lit/localize';
+import type { Seen } from '../../src/core/dynamo/version/seen.ts';
 import type { Actor, NodeId } from '../../src/core/ids.ts';
-import type { Seen } from '../../src/core/version/seen.ts';
 import { countOf, runsOf } from '../../src/history/clocks.ts';
 import type { GapNode, VersionNode } from '../../src/history/graph.ts';
 import type { KeyHistory, SeenVersion } from '../../src/history/key-history.ts';

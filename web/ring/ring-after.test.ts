@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
-import { foldHistory, type Ring } from '../../src/core/ring/fold.ts';
-import { type ConfigEvent, type MembershipHistory, nextStamp, type RingEvent } from '../../src/core/ring/history.ts';
-import { primariesOf } from '../../src/core/ring/preference.ts';
+import { foldHistory, type Ring } from '../../src/core/dynamo/ring/fold.ts';
+import {
+  type ConfigEvent,
+  type MembershipHistory,
+  nextStamp,
+  type RingEvent,
+} from '../../src/core/dynamo/ring/history.ts';
+import { primariesOf } from '../../src/core/dynamo/ring/preference.ts';
 import type { NodeView } from '../../src/index.ts';
 import { keepersAfter, type PlannedRing } from './ring-after.ts';
 

@@ -3,9 +3,9 @@
  * one more event after all that have led to the present ring. Invariant: the result follows from the view alone; no node is asked,
  * and nothing is changed.
  */
-import { foldHistory } from '../../src/core/ring/fold.ts';
-import type { Checkpoint } from '../../src/core/ring/history.ts';
-import { primariesOf } from '../../src/core/ring/preference.ts';
+import { foldHistory } from '../../src/core/dynamo/ring/fold.ts';
+import type { Checkpoint } from '../../src/core/dynamo/ring/history.ts';
+import { primariesOf } from '../../src/core/dynamo/ring/preference.ts';
 import type { NodeId, NodeView } from '../../src/index.ts';
 import { isPresent } from '../state/reachability.ts';
 

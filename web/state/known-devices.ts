@@ -2,7 +2,7 @@
  * The devices that the tabs of this browser have met. A store forgets the zone of an absent member, and all about an absent visitor. Invariant: a node
  * keeps its device and its place in the order, also in a later tab, so names and colours stay.
  */
-import { keeperZone } from '../../src/core/ring/kept.ts';
+import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import { type NodeId, type NodeView, openSync, type Store, type SyncDevice } from '../../src/index.ts';
 import { deviceNotes } from './device-notes.ts';
 import { type Introduction, Introductions } from './introductions.ts';

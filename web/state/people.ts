@@ -3,7 +3,7 @@
  * so the store has neither. Invariant: a tab keeps what it has last heard of each node, also over a reload, since the cart and the ring
  * also name tabs that are closed or cut off.
  */
-import { isKeptZone } from '../../src/core/ring/kept.ts';
+import { isKeptZone } from '../../src/core/dynamo/ring/kept.ts';
 import { type NodeId, type NodeView, openPresence, type Presence, type Store } from '../../src/index.ts';
 import { asName, keepName, ownName } from './own-name.ts';
 import { isPresent } from './reachability.ts';

@@ -1,5 +1,5 @@
 /** The tabs of the room before a cut. Afterwards no tab can ask the other side, so a command to split carries the answer. */
-import { isKeptZone } from '../../src/core/ring/kept.ts';
+import { isKeptZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { NodeId, NodeView } from '../../src/index.ts';
 
 export interface RollCall {

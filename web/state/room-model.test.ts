@@ -1,6 +1,6 @@
 /** Compares the model of each tab with the truth, in rings of real stores in memory. Time is simulated, and ids are counted. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { keptZone } from '../../src/core/ring/kept.ts';
+import { keptZone } from '../../src/core/dynamo/ring/kept.ts';
 import { json, type NodeId, openStore, type Store, type StoreOptions } from '../../src/index.ts';
 import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { CutControl } from './cut-control.ts';

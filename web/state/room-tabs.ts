@@ -1,5 +1,5 @@
 /** Each node of a room once, with its name, role and state. Invariant: a node is `isReached` only if it answers this tab. */
-import { isKeptZone, keeperZone } from '../../src/core/ring/kept.ts';
+import { isKeptZone, keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { NodeId, NodeView } from '../../src/index.ts';
 import { type Devices, type Names, type NodeName, nameByDevice, nameNodes } from '../words/animals.ts';
 import type { CutState } from './cut-control.ts';

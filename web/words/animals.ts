@@ -5,7 +5,7 @@
  */
 
 import { msg, str } from '@lit/localize';
-import { isKeptZone, keeperZone } from '../../src/core/ring/kept.ts';
+import { isKeptZone, keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { NodeId } from '../../src/index.ts';
 import { clipped, initialsOf } from './graphemes.ts';
 import { translate } from './language.ts';

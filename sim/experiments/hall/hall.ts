@@ -3,8 +3,8 @@
  * standard settings, except that they count as having stayed after a minute.
  */
 import { defaultOptions, defaultTimes } from '../../../src/core/config.ts';
+import { textOf } from '../../../src/core/dynamo/version/state.ts';
 import { RingNode } from '../../../src/core/node.ts';
-import { textOf } from '../../../src/core/version/state.ts';
 import { AcksChecker } from '../../checkers/acks.ts';
 import { LostChecker } from '../../checkers/lost.ts';
 import { primariesOf, unsettled } from '../../checkers/settled.ts';

@@ -8,8 +8,8 @@
 
 import type { ClientReply, ClientRequest } from '../../../src/core/client-requests.ts';
 import { defaultOptions } from '../../../src/core/config.ts';
+import { nothing } from '../../../src/core/dynamo/version/state.ts';
 import { RingNode } from '../../../src/core/node.ts';
-import { nothing } from '../../../src/core/version/state.ts';
 import { Faults } from '../../faults/faults.ts';
 import { nothingTracked } from '../../world/operation-log.ts';
 import { type FaultKind, makePlan } from '../../world/plan.ts';

@@ -3,9 +3,10 @@
  * Efficiency is the mean load of a node, divided by the largest one. All keys are equally popular. The loads are the
  * exact sizes of the arcs; no requests are drawn.
  */
+
+import type { MembershipHistory } from '../../../src/core/dynamo/ring/history.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import { limits } from '../../../src/core/limits.ts';
-import type { MembershipHistory } from '../../../src/core/ring/history.ts';
 import { SeededRandom } from '../../world/random.ts';
 import { colors, lineChart } from './chart.ts';
 import type { Figure } from './figure.ts';

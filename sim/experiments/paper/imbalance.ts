@@ -3,8 +3,9 @@
  * mean. Each half hour has other keys in use, and more of them if there is more load. Some keys are far more popular
  * than others. A request loads all N owners of its key. The loads are expected values; no requests are drawn.
  */
+
+import { positionOf } from '../../../src/core/dynamo/ring/position.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
-import { positionOf } from '../../../src/core/ring/position.ts';
 import { SeededRandom } from '../../world/random.ts';
 import { colors, lineChart } from './chart.ts';
 import { firstAbove } from './distributions.ts';

@@ -4,8 +4,8 @@
  */
 
 import type { GetOutcome } from '../../../src/core/client-requests.ts';
+import { type KeyContext, nothing } from '../../../src/core/dynamo/version/state.ts';
 import type { PutOutcome } from '../../../src/core/message.ts';
-import { type KeyContext, nothing } from '../../../src/core/version/state.ts';
 import type { SeededRandom } from '../../world/random.ts';
 
 export interface Key {

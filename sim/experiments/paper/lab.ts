@@ -6,9 +6,9 @@
 
 import type { ClientReply, ClientRequest, GetOutcome } from '../../../src/core/client-requests.ts';
 import { defaultOptions, type NodeOptions } from '../../../src/core/config.ts';
+import { type KeyContext, nothing } from '../../../src/core/dynamo/version/state.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import type { PutOutcome } from '../../../src/core/message.ts';
-import { type KeyContext, nothing } from '../../../src/core/version/state.ts';
 import { EventHeap } from '../../world/events.ts';
 import { nodeName } from '../../world/names.ts';
 import { SeededRandom } from '../../world/random.ts';

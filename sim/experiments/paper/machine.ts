@@ -6,11 +6,11 @@
 
 import type { ClientReply } from '../../../src/core/client-requests.ts';
 import type { NodeOptions } from '../../../src/core/config.ts';
+import type { MembershipHistory } from '../../../src/core/dynamo/ring/history.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import type { Input, Ready, Send } from '../../../src/core/ready.ts';
-import type { MembershipHistory } from '../../../src/core/ring/history.ts';
 import { WaitingSends } from '../../../src/core/step/waiting-sends.ts';
 import type { Opened } from '../../../src/core/storage.ts';
 import { type DiskTimes, TimedDisk } from './timed-disk.ts';

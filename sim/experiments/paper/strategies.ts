@@ -10,10 +10,11 @@
  * The invariant: arcs are in order and end at 1, so that every position is in exactly one of them, and
  * the nodes of an arc are distinct.
  */
+
+import { foldHistory } from '../../../src/core/dynamo/ring/fold.ts';
+import type { MembershipHistory, RingEvent } from '../../../src/core/dynamo/ring/history.ts';
+import { preferenceOf } from '../../../src/core/dynamo/ring/preference.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
-import { foldHistory } from '../../../src/core/ring/fold.ts';
-import type { MembershipHistory, RingEvent } from '../../../src/core/ring/history.ts';
-import { preferenceOf } from '../../../src/core/ring/preference.ts';
 import type { SeededRandom } from '../../world/random.ts';
 import { firstAbove } from './distributions.ts';
 

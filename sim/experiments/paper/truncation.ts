@@ -6,9 +6,10 @@
  *
  *   write ─► write ─► … (so many are missed) ─► merge of the first and the last: one version, or falsely two
  */
+
+import { type KeyState, merge, nothing, writeOf } from '../../../src/core/dynamo/version/state.ts';
+import { remembered } from '../../../src/core/dynamo/version/writer-limit.ts';
 import { limits } from '../../../src/core/limits.ts';
-import { type KeyState, merge, nothing, writeOf } from '../../../src/core/version/state.ts';
-import { remembered } from '../../../src/core/version/writer-limit.ts';
 import { SeededRandom } from '../../world/random.ts';
 import { colors, lineChart } from './chart.ts';
 import type { Figure } from './figure.ts';

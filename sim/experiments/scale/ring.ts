@@ -5,12 +5,12 @@
 
 import type { ClientRequest } from '../../../src/core/client-requests.ts';
 import { defaultOptions } from '../../../src/core/config.ts';
+import { checkpoint } from '../../../src/core/dynamo/ring/fold.ts';
+import { lengthOf, type MembershipHistory, type RingEvent } from '../../../src/core/dynamo/ring/history.ts';
+import { nothing, textOf } from '../../../src/core/dynamo/version/state.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import type { Input, Ready } from '../../../src/core/ready.ts';
-import { checkpoint } from '../../../src/core/ring/fold.ts';
-import { lengthOf, type MembershipHistory, type RingEvent } from '../../../src/core/ring/history.ts';
-import { nothing, textOf } from '../../../src/core/version/state.ts';
 import { EventHeap } from '../../world/events.ts';
 import { Host } from '../../world/host.ts';
 import { nodeName } from '../../world/names.ts';

@@ -1,6 +1,6 @@
 /** How long a node takes to compute its ring from a whole history, as it does when it opens ([RING-2]). */
-import { foldHistory } from '../../../src/core/ring/fold.ts';
-import { type MembershipHistory, nextStamp } from '../../../src/core/ring/history.ts';
+import { foldHistory } from '../../../src/core/dynamo/ring/fold.ts';
+import { type MembershipHistory, nextStamp } from '../../../src/core/dynamo/ring/history.ts';
 
 export interface Fold {
   readonly partitions: number;

@@ -3,10 +3,10 @@
  * Here the disks are IndexedDB and SQLite, so these checks go by the batches that each core has had committed.
  */
 import { defaultOptions } from '../../../src/core/config.ts';
+import { joinSeen, type Seen } from '../../../src/core/dynamo/version/seen.ts';
 import { type Dot, dotName, type NodeId } from '../../../src/core/ids.ts';
 import type { Input, Ready } from '../../../src/core/ready.ts';
 import type { ReapedShard, WriteBatch } from '../../../src/core/storage.ts';
-import { joinSeen, type Seen } from '../../../src/core/version/seen.ts';
 import { AdmissionChecker } from '../../checkers/admission.ts';
 import { covers, forgottenBefore, has, isReaped, same } from '../../world/oracle.ts';
 import type { KeyChange } from '../key-changes.ts';

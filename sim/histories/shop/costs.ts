@@ -2,8 +2,9 @@
  * The costs of the days: bytes of states that were moved, compared with the data of the members that came and went, and
  * how long openings took. Invariant: each event of the ring is counted once, whichever node reports it.
  */
+
+import type { RingEvent } from '../../../src/core/dynamo/ring/history.ts';
 import type { Input, Ready } from '../../../src/core/ready.ts';
-import type { RingEvent } from '../../../src/core/ring/history.ts';
 import { sizeOf } from '../../world/pipe.ts';
 import { clock } from '../platform/clock.ts';
 import type { TappedNode } from '../wiretap.ts';

@@ -7,9 +7,9 @@
  */
 
 import { utf8Of } from '../../core/basics/utf8.ts';
+import { covers, joinSeen, seenOf } from '../../core/dynamo/version/seen.ts';
+import { type KeyContext, merge, nothing, versionAt } from '../../core/dynamo/version/state.ts';
 import { type Dot, dotName } from '../../core/ids.ts';
-import { covers, joinSeen, seenOf } from '../../core/version/seen.ts';
-import { type KeyContext, merge, nothing, versionAt } from '../../core/version/state.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { isAmong, type Present } from '../room-file/changes.ts';
 import { type FileRecord, standingRecord } from '../room-file/imported-files.ts';

@@ -6,8 +6,8 @@
  * file in consecutive lines, so only the chunks of one file are buffered.
  */
 import type { Search } from '../../core/client-requests.ts';
-import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../../core/ring/file-keys.ts';
-import { nothing } from '../../core/version/state.ts';
+import { nothing } from '../../core/dynamo/version/state.ts';
+import { allChunks, allRecords, chunkKey, fileOf, isChunk } from '../../core/file-keys.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { type FileRecord, hashOf, standingRecord } from '../room-file/imported-files.ts';
 import type { KeyLine } from '../room-file/record.ts';

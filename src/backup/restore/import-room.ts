@@ -8,7 +8,7 @@
 import type { Receipt, Store } from '../../api/api.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
 import { KeyedQueue } from '../../async/keyed-queue.ts';
-import { nothing } from '../../core/version/state.ts';
+import { nothing } from '../../core/dynamo/version/state.ts';
 import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { type BulkRequest, outcomesOf } from '../../store/requests/bulk-requests.ts';

@@ -7,7 +7,7 @@
  */
 
 import type { Store } from '../../api/api.ts';
-import { allFiles, isChunk } from '../../core/ring/file-keys.ts';
+import { allFiles, isChunk } from '../../core/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';

@@ -5,8 +5,8 @@
  */
 import type { Receipt } from '../../api/api.ts';
 import type { KeyCopy } from '../../api/request-options.ts';
-import { allRecords, fileOf, isChunk } from '../../core/ring/file-keys.ts';
-import { nothing } from '../../core/version/state.ts';
+import { nothing } from '../../core/dynamo/version/state.ts';
+import { allRecords, fileOf, isChunk } from '../../core/file-keys.ts';
 import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';
 import { type Change, changeTo, haveSameValues, leaveKey, type Present, replaceKey } from '../room-file/changes.ts';
 import { standingRecord } from '../room-file/imported-files.ts';

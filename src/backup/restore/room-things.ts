@@ -8,7 +8,7 @@ import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { readFields } from '../../collection/item/item-format.ts';
 import type { Fields } from '../../collection/json.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
-import { allFiles, allRecords, fileOf } from '../../core/ring/file-keys.ts';
+import { allFiles, allRecords, fileOf } from '../../core/file-keys.ts';
 import { randomId } from '../../runtime/random-id.ts';
 import { documentNameOf, documentOf, documentTools } from '../../store/extensions/document-tools.ts';
 import { hasUpdates } from '../room-file/document-parts.ts';

@@ -8,8 +8,8 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import type { Store } from '../../api/api.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
-import { isChunk } from '../../core/ring/file-keys.ts';
-import { nothing } from '../../core/version/state.ts';
+import { nothing } from '../../core/dynamo/version/state.ts';
+import { isChunk } from '../../core/file-keys.ts';
 import type { SnapshotPort } from '../../store/extensions/snapshot-port.ts';
 import { SnapshotReader } from '../../store/extensions/snapshot-reader.ts';
 import { attachmentsOf } from '../../store/internals.ts';

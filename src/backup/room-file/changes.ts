@@ -5,10 +5,10 @@
 
 import type { KeyCopy } from '../../api/request-options.ts';
 import { tombstone } from '../../collection/item/markers.ts';
+import { covers, includes, joinSeen, type Seen, seenOf } from '../../core/dynamo/version/seen.ts';
+import { type KeyContext, merge, nothing, versionAt } from '../../core/dynamo/version/state.ts';
+import { isChunk } from '../../core/file-keys.ts';
 import { type Actor, compareDots, type Dot } from '../../core/ids.ts';
-import { isChunk } from '../../core/ring/file-keys.ts';
-import { covers, includes, joinSeen, type Seen, seenOf } from '../../core/version/seen.ts';
-import { type KeyContext, merge, nothing, versionAt } from '../../core/version/state.ts';
 import { randomId } from '../../runtime/random-id.ts';
 import { encodeToken } from '../../wire/token.ts';
 import { checksumOf, type KeyLine, nameOf } from './record.ts';

@@ -6,7 +6,7 @@
 import type { NodeId, Store } from '../../api/api.ts';
 import type { KeysOptions } from '../../api/request-options.ts';
 import { withRoomKeys } from '../../api/room-keys.ts';
-import { isChunk } from '../../core/ring/file-keys.ts';
+import { isChunk } from '../../core/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { checkFilter } from '../../store/validation.ts';

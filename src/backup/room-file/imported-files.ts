@@ -1,7 +1,7 @@
 /** Finds the files of `tabring/files` that an import leaves unreadable ([BLOB-8]). It keeps only the hashes of their chunks. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { allRecords, chunkKey, fileOf, isChunk } from '../../core/ring/file-keys.ts';
+import { allRecords, chunkKey, fileOf, isChunk } from '../../core/file-keys.ts';
 import { recordIn } from '../../store/extensions/file-record.ts';
 import type { KeyLine } from './record.ts';
 

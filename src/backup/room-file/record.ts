@@ -17,8 +17,8 @@ import { json } from '../../api/codec.ts';
 import type { KeyCopy } from '../../api/request-options.ts';
 import { isDeeperThan } from '../../collection/json.ts';
 import { md5Of, utf8Of } from '../../core/basics/utf8.ts';
-import { isChunk } from '../../core/ring/file-keys.ts';
-import { type KeyContext, nothing } from '../../core/version/state.ts';
+import { type KeyContext, nothing } from '../../core/dynamo/version/state.ts';
+import { isChunk } from '../../core/file-keys.ts';
 import { fromBase64, toBase64 } from '../../wire/base64.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 

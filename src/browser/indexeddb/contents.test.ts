@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { expect, test } from 'vitest';
-import type { MembershipHistory } from '../../core/ring/history.ts';
+import type { MembershipHistory } from '../../core/dynamo/ring/history.ts';
 import type { Write } from '../../core/storage.ts';
 import { contentsOf, removeDatabase } from './contents.ts';
 import { storageOfTest } from './storage.fixture.ts';

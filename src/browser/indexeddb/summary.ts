@@ -1,5 +1,5 @@
 /** Reads a node's database for a list of rooms, without its lock. The invariant: this changes nothing in the database. */
-import { lastTime, type MembershipHistory } from '../../core/ring/history.ts';
+import { lastTime, type MembershipHistory } from '../../core/dynamo/ring/history.ts';
 import { Damage } from './damage.ts';
 import { Log } from './log.ts';
 import { readNotes } from './opening.ts';

@@ -1,8 +1,8 @@
 /** Tabs for tests of the model. Each has a replica of its own, which stores puts at once and meets others only when a test says so. */
 
 import { utf8Of } from '../../core/basics/utf8.ts';
+import { type Dotted, type KeyState, merge, nothing, writeOf } from '../../core/dynamo/version/state.ts';
 import { dotName } from '../../core/ids.ts';
-import { type Dotted, type KeyState, merge, nothing, writeOf } from '../../core/version/state.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 import { editorName } from '../item/stamp.ts';
 import type { Fields } from '../json.ts';

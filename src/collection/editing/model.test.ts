@@ -1,7 +1,7 @@
 /** The rules of a collection, one example each. item.property.test.ts has the laws. */
 import { expect, test } from 'vitest';
 import { OverloadedError, StorageError, UnknownOutcomeError, ValueTooLargeError } from '../../api/errors.ts';
-import { nothing } from '../../core/version/state.ts';
+import { nothing } from '../../core/dynamo/version/state.ts';
 import { MissingItemError } from '../errors.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { deletion, id, increment, meet, patch, set, Tab, tabsWith, unset } from './model.fixture.ts';

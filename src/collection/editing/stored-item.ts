@@ -1,9 +1,9 @@
 /** What a tab knows of an item's key: the siblings, and the context that replaces them. Two such states merge as replicas do ([VER-2]). */
 import type { DecodeError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
+import { includes, without } from '../../core/dynamo/version/seen.ts';
+import { type Dotted, type KeyState, merge, nothing, partOf } from '../../core/dynamo/version/state.ts';
 import { dotName } from '../../core/ids.ts';
-import { includes, without } from '../../core/version/seen.ts';
-import { type Dotted, type KeyState, merge, nothing, partOf } from '../../core/version/state.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 
 export interface StoredItem {

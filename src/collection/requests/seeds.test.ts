@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { seenOf } from '../../core/version/seen.ts';
+import { seenOf } from '../../core/dynamo/version/seen.ts';
 import { heal, isolate, open, ring, until, within } from '../../store/store.fixture.ts';
 import { slowPair } from '../call-order.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';

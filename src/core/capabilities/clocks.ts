@@ -1,12 +1,13 @@
 /**
  * Gives the parts of a node the times that they need beside `now`, as of the running step. The main one is the *room's time*: how long the
  * ring has been running. It dates writes and decides when deletions may be forgotten, since a device's wall clock may be wrong. The others say
- * how long this node has run. version/uptime.ts keeps these times; this class only reads them.
+ * how long this node has run. forgetting/uptime.ts keeps these times; this class only reads them.
  */
+
+import type { Facts } from '../dynamo/capabilities/facts.ts';
+import type { Placement } from '../dynamo/capabilities/placement.ts';
+import type { Uptime } from '../forgetting/uptime.ts';
 import type { MessageOf } from '../message.ts';
-import type { Uptime } from '../version/uptime.ts';
-import type { Facts } from './facts.ts';
-import type { Placement } from './placement.ts';
 
 export class Clocks {
   readonly #facts: Facts;

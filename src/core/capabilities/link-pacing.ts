@@ -2,8 +2,9 @@
  * On a slow connection, a fixed timeout would give up on answers that are still being transferred. Through this interface, the parts of a node
  * ask whether an answer is really overdue, queue long answers, and avoid sending a value twice. `Pacing` (pacing/pacing.ts) implements it.
  */
+
+import type { VersionMetadata } from '../dynamo/version/state.ts';
 import type { NodeId } from '../ids.ts';
-import type { VersionMetadata } from '../version/state.ts';
 
 export interface LinkPacing {
   isOverdue(peer: NodeId, wait: Wait): boolean;

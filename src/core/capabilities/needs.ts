@@ -4,20 +4,20 @@
  * one without `timers` sets no timer.
  */
 
+import type { Disk } from '../dynamo/capabilities/disk.ts';
+import type { Facts } from '../dynamo/capabilities/facts.ts';
+import type { Inventory } from '../dynamo/capabilities/inventory.ts';
+import type { Placement } from '../dynamo/capabilities/placement.ts';
+import type { Reach } from '../dynamo/capabilities/reach.ts';
+import type { Seen } from '../dynamo/version/seen.ts';
 import type { NodeId } from '../ids.ts';
 import type { Calls } from '../step/calls.ts';
 import type { Outbox } from '../step/outbox.ts';
 import type { Random } from '../step/random.ts';
 import type { Slices } from '../step/slices.ts';
 import type { Timers } from '../step/timers.ts';
-import type { Seen } from '../version/seen.ts';
 import type { Clocks } from './clocks.ts';
-import type { Disk } from './disk.ts';
-import type { Facts } from './facts.ts';
-import type { Inventory } from './inventory.ts';
 import type { LinkPacing } from './link-pacing.ts';
-import type { Placement } from './placement.ts';
-import type { Reach } from './reach.ts';
 import type { Storing } from './storing.ts';
 
 /** Capabilities that change something. */

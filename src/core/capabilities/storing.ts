@@ -6,14 +6,14 @@
  * Tests: src/files/visits.test.ts, sim/scenarios/holds.test.ts.
  */
 
+import type { Facts } from '../dynamo/capabilities/facts.ts';
+import type { Placement } from '../dynamo/capabilities/placement.ts';
+import { keptNodesOf } from '../dynamo/ring/kept.ts';
+import type { Origin } from '../dynamo/version/origin.ts';
+import { type KeyState, sizeOf } from '../dynamo/version/state.ts';
+import { allFiles, fileOf, isChunk, isLongChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
-import { allFiles, fileOf, isChunk, isLongChunk } from '../ring/file-keys.ts';
-import { keptNodesOf } from '../ring/kept.ts';
 import type { OpenedEntry } from '../storage.ts';
-import type { Origin } from '../version/origin.ts';
-import { type KeyState, sizeOf } from '../version/state.ts';
-import type { Facts } from './facts.ts';
-import type { Placement } from './placement.ts';
 
 export interface StoringSources {
   readonly replica: { readonly heldOnly: ReadonlySet<string>; readonly index: { readonly hasFiles: boolean } };

@@ -3,9 +3,10 @@
  * keys over the ring, so the watcher subscribes at several nodes, its *sources*. A source pushes changes, and answers queries for checksums
  * and keys, by which the watcher finds the keys that it lacks. See prefix/prefix-watch.ts.
  */
+
+import type { Seen } from '../dynamo/version/seen.ts';
+import type { KeyState, Version, VersionMetadata } from '../dynamo/version/state.ts';
 import type { Dot, Partition } from '../ids.ts';
-import type { Seen } from '../version/seen.ts';
-import type { KeyState, Version, VersionMetadata } from '../version/state.ts';
 
 /** `live`: the watcher has all keys of the prefix. `offline`: owners are out of reach, so it may lack some ([PREFIX-4]). */
 export type PrefixStatus = 'loading' | 'live' | 'offline';

@@ -1,6 +1,6 @@
 /**
  * The format of the state that the keeper saves before it sleeps. Its main part is a *summary* of the room's hashes, so that the keeper can
- * wake and compare with its peers without loading every key (keeper/waking.ts). These are extra fields of the node's *note*, its one record
+ * wake and compare with its peers without loading every key (kept/waking.ts). These are extra fields of the node's *note*, its one record
  * of metadata.
  */
 import type { NodeId } from '../ids.ts';

@@ -5,9 +5,10 @@
  *
  * The invariant: this is only a guess at what the peer has. A peer that lacks a named value asks again, and then gets it.
  */
+
+import type { VersionMetadata } from '../dynamo/version/state.ts';
 import { dotName, type NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import type { VersionMetadata } from '../version/state.ts';
 import { statesIn } from './contents.ts';
 import type { Convoy } from './link-progress.ts';
 

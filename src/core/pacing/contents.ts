@@ -2,9 +2,10 @@
  * The core never encodes a message, but it must know the size of one to pace a slow link. This file estimates that size. It
  * also finds the states of keys in a message, from which carried-values.ts learns which values have crossed a link.
  */
+
+import type { KeyState } from '../dynamo/version/state.ts';
 import type { Message, Told } from '../message.ts';
 import type { KeyedState } from '../messages/prefix-messages.ts';
-import type { KeyState } from '../version/state.ts';
 
 /** Bytes that the parts of a message take on the wire, roughly. */
 const BYTES = { message: 60, key: 20, writer: 17, version: 30, range: 8 };

@@ -8,8 +8,8 @@
  * Scenarios: sim/scenarios/meetings.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
+import { keeperZone } from '../dynamo/ring/kept.ts';
 import type { NodeId } from '../ids.ts';
-import { keeperZone } from '../ring/kept.ts';
 
 /**
  * In gossip intervals. `BEAT`: the time between two beats. `LEASE`: the extra time for which a subscription at a peer lasts without renewal. It is

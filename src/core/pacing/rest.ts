@@ -9,8 +9,8 @@
  * Scenarios: sim/scenarios/phone-at-rest.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
+import { keeperZone } from '../dynamo/ring/kept.ts';
 import type { NodeId } from '../ids.ts';
-import { keeperZone } from '../ring/kept.ts';
 import { type MeshEnv, MeshRest } from './mesh-rest.ts';
 
 /** The time between two beats, in gossip intervals. It is shorter than the timeouts of a presence and of a silent socket. */

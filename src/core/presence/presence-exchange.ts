@@ -14,11 +14,11 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
+import type { Detector } from '../dynamo/membership/detector.ts';
+import { keepersOf } from '../dynamo/ring/kept.ts';
 import type { NodeId } from '../ids.ts';
-import type { Detector } from '../membership/detector.ts';
 import type { MessageOf, PresenceEntry } from '../message.ts';
 import type { OwnPresence } from '../ready.ts';
-import { keepersOf } from '../ring/kept.ts';
 import { bytesOfEntry, Subscriber } from './subscriber.ts';
 import { Subscription } from './subscription.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultOptions, ringTimesOf } from '../config.ts';
+import type { RingEvent } from '../dynamo/ring/history.ts';
 import { RingNode } from '../node.ts';
-import type { RingEvent } from '../ring/history.ts';
 import { compose } from './compose.ts';
 
 const [self, near, far] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc'] as const;

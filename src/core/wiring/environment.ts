@@ -7,24 +7,24 @@
  */
 
 import { Clocks } from '../capabilities/clocks.ts';
-import { Disk } from '../capabilities/disk.ts';
-import type { Facts } from '../capabilities/facts.ts';
-import { Inventory, type InventorySources } from '../capabilities/inventory.ts';
 import type { SharedParts } from '../capabilities/needs.ts';
-import { Placement, type PlacementSources } from '../capabilities/placement.ts';
-import { Reach, type ReachSources } from '../capabilities/reach.ts';
 import { Storing, type StoringSources } from '../capabilities/storing.ts';
 import type { NodeOptions, Times } from '../config.ts';
+import { Disk } from '../dynamo/capabilities/disk.ts';
+import type { Facts } from '../dynamo/capabilities/facts.ts';
+import { Inventory, type InventorySources } from '../dynamo/capabilities/inventory.ts';
+import { Placement, type PlacementSources } from '../dynamo/capabilities/placement.ts';
+import { Reach, type ReachSources } from '../dynamo/capabilities/reach.ts';
+import type { Ring } from '../dynamo/ring/fold.ts';
+import { keeperZone } from '../dynamo/ring/kept.ts';
+import type { Uptime } from '../forgetting/uptime.ts';
 import type { NodeId } from '../ids.ts';
 import type { Limits } from '../limits.ts';
-import type { Ring } from '../ring/fold.ts';
-import { keeperZone } from '../ring/kept.ts';
 import { Calls } from '../step/calls.ts';
 import { Outbox } from '../step/outbox.ts';
 import { Random } from '../step/random.ts';
 import { Slices } from '../step/slices.ts';
 import { Timers } from '../step/timers.ts';
-import type { Uptime } from '../version/uptime.ts';
 
 /** The parts that the capabilities query. They are created after the environment, so no constructor may read them. */
 export type Sources = SharedParts &

@@ -7,11 +7,11 @@
  * Scenarios: sim/scenarios/membership.test.ts.
  */
 
+import { foundedAt } from '../dynamo/ring/history.ts';
+import { keeperZone, keptNodesOf } from '../dynamo/ring/kept.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, StatusReport } from '../message.ts';
 import { validSummary } from '../notes/keeper-note.ts';
-import { foundedAt } from '../ring/history.ts';
-import { keeperZone, keptNodesOf } from '../ring/kept.ts';
 import type { SlicedWork } from '../step/slices.ts';
 import type { Opened, StoredEntries } from '../storage.ts';
 import type { Subsystems } from './compose.ts';

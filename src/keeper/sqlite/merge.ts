@@ -2,9 +2,10 @@
  * Merges another stored replica of a room into a closed database, on any host ([SEC-26], [KEEP-31]).
  * The invariant: neither the order of merges nor a repetition changes the result. Callers make the transactions.
  */
+
+import { versionAt } from '../../core/dynamo/version/state.ts';
+import type { ReapedSet } from '../../core/forgetting/reaped-set.ts';
 import { dotName } from '../../core/ids.ts';
-import type { ReapedSet } from '../../core/replica/reaped-set.ts';
-import { versionAt } from '../../core/version/state.ts';
 import { type DatedEntry, entryIn, mergedEntry, withState } from '../../sqlite/arrivals.ts';
 import { createSnapshotsSql, hasSnapshots, keepForSnapshots, ofRoomSql, salvagedMark } from '../../sqlite/snapshots.ts';
 import { keyIn, numberOf, type Sqlite } from '../../sqlite/sqlite.ts';

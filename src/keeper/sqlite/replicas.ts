@@ -1,8 +1,9 @@
 /** Compares stored replicas of a room, on any host. An entry forgets old writes, so it counts only together with the reaped set ([REAP-1]). */
+
+import { joinSeen } from '../../core/dynamo/version/seen.ts';
+import { lacks, nothing } from '../../core/dynamo/version/state.ts';
+import { ReapedSet } from '../../core/forgetting/reaped-set.ts';
 import { limits } from '../../core/limits.ts';
-import { ReapedSet } from '../../core/replica/reaped-set.ts';
-import { joinSeen } from '../../core/version/seen.ts';
-import { lacks, nothing } from '../../core/version/state.ts';
 import { entryIn, lastUseIn, mergedEntry } from '../../sqlite/arrivals.ts';
 import { shardsIn } from '../../sqlite/shards.ts';
 import { dayMs, hasSnapshots, salvagedMark } from '../../sqlite/snapshots.ts';

@@ -1,7 +1,7 @@
 /** Reads a room's snapshots for a tab ([DAY-4]). The invariant: it writes nothing, and each answer fits into a payload. */
 
 import { jsonBytes, utf8Of } from '../../core/basics/utf8.ts';
-import { allChunks, isChunk } from '../../core/ring/file-keys.ts';
+import { allChunks, isChunk } from '../../core/file-keys.ts';
 import { hasSnapshots, isInSnapshotSql, ofRoomSql } from '../../sqlite/snapshots.ts';
 import { keyIn, type Sqlite } from '../../sqlite/sqlite.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';

@@ -1,7 +1,7 @@
 /** A script's node in memory never comes back. So before it closes, it hands its data over, and leaves the ring ([HOST-32]). */
 import type { Store, StoreOptions } from '../../api/api.ts';
 import { withTimeout } from '../../async/timeout.ts';
-import { isChunk } from '../../core/ring/file-keys.ts';
+import { isChunk } from '../../core/file-keys.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { keepersIn } from '../../store/keeper/keep.ts';
 import { messageOf } from '../commands/output.ts';

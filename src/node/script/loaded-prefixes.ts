@@ -6,7 +6,7 @@ import type { Store } from '../../api/api.ts';
 import { UnreachableError } from '../../api/errors.ts';
 import type { PrefixChanges } from '../../api/prefix-changes.ts';
 import { withTimeout } from '../../async/timeout.ts';
-import { keeperZone } from '../../core/ring/kept.ts';
+import { keeperZone } from '../../core/dynamo/ring/kept.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { isUp } from '../is-up.ts';
 import { isAlone, isRevoked, refusalIn } from './refusal.ts';

@@ -6,11 +6,11 @@
  * The invariant: the other database stays as it is, so its tab may wake at any moment. It then finds its own writes on one more replica.
  */
 
+import { lacks } from '../../core/dynamo/version/state.ts';
+import { isChunk } from '../../core/file-keys.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { limits } from '../../core/limits.ts';
 import type { RingNode } from '../../core/node.ts';
-import { isChunk } from '../../core/ring/file-keys.ts';
-import { lacks } from '../../core/version/state.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import type { Orphans } from '../../runtime/host.ts';
 import { type Copier, copy } from '../../runtime/inherit.ts';

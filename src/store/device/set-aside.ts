@@ -6,11 +6,11 @@
  */
 
 import { wakingRetryDelay } from '../../core/basics/retry-policy.ts';
+import { keepersOf } from '../../core/dynamo/ring/kept.ts';
+import { type KeyState, lacks, merge, nothing } from '../../core/dynamo/version/state.ts';
 import type { RingNode } from '../../core/node.ts';
 import { mayLackOwnWrite } from '../../core/notes/sync-note.ts';
-import { keepersOf } from '../../core/ring/kept.ts';
 import type { StoredEntries } from '../../core/storage.ts';
-import { type KeyState, lacks, merge, nothing } from '../../core/version/state.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import type { NodeData, SetAsideNodes } from '../../runtime/host.ts';
 import { copyParts } from '../../runtime/inherit.ts';

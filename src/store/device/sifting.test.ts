@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type KeyState, merge, nothing, writeOf } from '../../core/version/state.ts';
+import { type KeyState, merge, nothing, writeOf } from '../../core/dynamo/version/state.ts';
 import { sifterOf } from './sifting.ts';
 
 let count = 0;

@@ -5,10 +5,10 @@
  * The invariant: the trusted part has no foreign version, and drops no version for the sake of a foreign write.
  */
 
+import { covers, includes, type Sighting } from '../../core/dynamo/version/seen.ts';
+import { type KeyState, lacks, nothing, onlyVersions, partOf } from '../../core/dynamo/version/state.ts';
+import { allFiles, isChunk } from '../../core/file-keys.ts';
 import type { Actor } from '../../core/ids.ts';
-import { allFiles, isChunk } from '../../core/ring/file-keys.ts';
-import { covers, includes, type Sighting } from '../../core/version/seen.ts';
-import { type KeyState, lacks, nothing, onlyVersions, partOf } from '../../core/version/state.ts';
 import { allDocuments } from '../extensions/document-tools.ts';
 
 export interface Sifted {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import type { KeeperState, TransportPort } from '../../api/ports.ts';
-import { keeperZone } from '../../core/ring/kept.ts';
+import { keeperZone } from '../../core/dynamo/ring/kept.ts';
 import { MemoryHub } from '../../testing/memory-transport.ts';
 import { open, optionsOn, within } from '../store.fixture.ts';
 

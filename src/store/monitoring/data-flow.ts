@@ -1,8 +1,8 @@
 /** Tells where versions are written and stored, so that a test can check its cut. It does not depend on the code that enforces cuts. */
 import type { FlowEvent } from '../../api/fault-port.ts';
+import type { KeyState } from '../../core/dynamo/version/state.ts';
 import { type Dot, dotName } from '../../core/ids.ts';
 import type { Input, Ready } from '../../core/ready.ts';
-import type { KeyState } from '../../core/version/state.ts';
 import type { Driver } from '../../runtime/driver.ts';
 
 /** A delete leaves no version, only its dot as the last one of its writer. */

@@ -1,8 +1,8 @@
 /** Tells which concurrent versions a node stores, for a test's report. It reads only the node's own disk, so it repairs nothing. */
 import type { Store } from '../../api/api.ts';
 import { mostSiblingEvents, type SiblingEvent } from '../../api/fault-port.ts';
+import type { VersionMetadata } from '../../core/dynamo/version/state.ts';
 import { dotName } from '../../core/ids.ts';
-import type { VersionMetadata } from '../../core/version/state.ts';
 import type { StoreParts } from '../store-parts.ts';
 
 /** Reading larger values would slow a test down. */

@@ -1,8 +1,8 @@
 /** Lets the inspector follow the node's steps, from which it records the histories of keys ([INSP-14]). Without a reader, it does nothing. */
 import type { Codec } from '../../api/api.ts';
+import { type KeyState, nothing } from '../../core/dynamo/version/state.ts';
 import type { Dot } from '../../core/ids.ts';
 import type { RingNode } from '../../core/node.ts';
-import { type KeyState, nothing } from '../../core/version/state.ts';
 import type { Cipher } from '../../room/sealed/sealing.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import type { StoreHost } from '../../runtime/host.ts';

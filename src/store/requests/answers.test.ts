@@ -10,9 +10,9 @@ import {
   UnknownOutcomeError,
 } from '../../api/errors.ts';
 import type { GetOutcome } from '../../core/client-requests.ts';
+import { type Seen, seenOf } from '../../core/dynamo/version/seen.ts';
+import { metadataOf, nothing, type Version } from '../../core/dynamo/version/state.ts';
 import type { PutError, PutOutcome } from '../../core/message.ts';
-import { type Seen, seenOf } from '../../core/version/seen.ts';
-import { metadataOf, nothing, type Version } from '../../core/version/state.ts';
 import { receiptOf, replicaStateOf, seenIn, versionsOf } from './answers.ts';
 
 const writer = 'aaaaaaaaaa';

@@ -11,12 +11,12 @@ import {
 import type { ReplicaState } from '../../api/replica-state.ts';
 import type { Context } from '../../api/request-options.ts';
 import type { ClientReply, GetOutcome, ReplicaVersions } from '../../core/client-requests.ts';
+import { includes, joinSeen, type Seen } from '../../core/dynamo/version/seen.ts';
+import { type KeyContext, nothing, type Version } from '../../core/dynamo/version/state.ts';
+import { withLastWriters } from '../../core/dynamo/version/writer-limit.ts';
 import { dotName } from '../../core/ids.ts';
 import { limits } from '../../core/limits.ts';
 import type { PutOutcome } from '../../core/message.ts';
-import { includes, joinSeen, type Seen } from '../../core/version/seen.ts';
-import { type KeyContext, nothing, type Version } from '../../core/version/state.ts';
-import { withLastWriters } from '../../core/version/writer-limit.ts';
 import { type Cipher, DecryptionError, plain } from '../../room/sealed/sealing.ts';
 import { failure } from '../../runtime/pending-requests.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';

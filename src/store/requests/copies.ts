@@ -5,8 +5,8 @@
 
 import type { Receipt } from '../../api/api.ts';
 import type { KeyCopy, RequestOptions } from '../../api/request-options.ts';
+import { type CopiedWrite, copiedWrites } from '../../core/dynamo/version/copy.ts';
 import type { Actor } from '../../core/ids.ts';
-import { type CopiedWrite, copiedWrites } from '../../core/version/copy.ts';
 import { copyOf, describeValue, isObject } from '../validation.ts';
 import { seenIn } from './answers.ts';
 

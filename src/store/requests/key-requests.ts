@@ -8,10 +8,10 @@ import { abortable } from '../../async/abortable.ts';
 import { throwIfAborted } from '../../async/on-abort.ts';
 import type { ClientReply, GetOutcome, PutRequest, Search } from '../../core/client-requests.ts';
 import type { Times } from '../../core/config.ts';
+import type { CopiedWrite } from '../../core/dynamo/version/copy.ts';
+import { type KeyContext, merge } from '../../core/dynamo/version/state.ts';
+import { isChunk } from '../../core/file-keys.ts';
 import type { Actor, Dot } from '../../core/ids.ts';
-import { isChunk } from '../../core/ring/file-keys.ts';
-import type { CopiedWrite } from '../../core/version/copy.ts';
-import { type KeyContext, merge } from '../../core/version/state.ts';
 import type { Cipher } from '../../room/sealed/sealing.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import {

@@ -5,8 +5,8 @@
 import type { KeyListing, KeysOptions } from '../../api/request-options.ts';
 import { isHidden } from '../../api/room-keys.ts';
 import type { ClientRequest, KeysOutcome } from '../../core/client-requests.ts';
+import { type KeyState, merge, nothing } from '../../core/dynamo/version/state.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { type KeyState, merge, nothing } from '../../core/version/state.ts';
 import { checkKey, type Given } from '../validation.ts';
 
 export type KeysRequest = Extract<ClientRequest, { kind: 'keys' }>;

@@ -4,9 +4,10 @@
  *
  * The invariant: neither a delete nor a call before it replaces a write that this store was asked for after the delete ([DEL-13]).
  */
+
+import { covers, type Seen, without } from '../../core/dynamo/version/seen.ts';
+import { type KeyContext, versionAt } from '../../core/dynamo/version/state.ts';
 import type { Dot } from '../../core/ids.ts';
-import { covers, type Seen, without } from '../../core/version/seen.ts';
-import { type KeyContext, versionAt } from '../../core/version/state.ts';
 import type { Call } from './write-order.ts';
 
 export interface NamedWrite {

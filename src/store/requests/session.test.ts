@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { covers, seenOf } from '../../core/dynamo/version/seen.ts';
+import type { KeyContext } from '../../core/dynamo/version/state.ts';
 import type { Dot } from '../../core/ids.ts';
 import { limits } from '../../core/limits.ts';
-import { covers, seenOf } from '../../core/version/seen.ts';
-import type { KeyContext } from '../../core/version/state.ts';
 import { Session } from './session.ts';
 
 /** `replaced`: dots that were seen, and are not live. */

@@ -3,8 +3,8 @@
  * each get, it is one more replica, without values. The invariant: gets require a version that the session has
  * seen only while the owners would remember its deletion. After that, no answer could cover it ([DEL-2]).
  */
-import { limits } from '../../core/limits.ts';
-import { covers, dateOf } from '../../core/version/seen.ts';
+
+import { covers, dateOf } from '../../core/dynamo/version/seen.ts';
 import {
   contextOf,
   type Dotted,
@@ -13,8 +13,9 @@ import {
   merge,
   nothing,
   partOf,
-} from '../../core/version/state.ts';
-import { isOutnumbered, withLastWriters } from '../../core/version/writer-limit.ts';
+} from '../../core/dynamo/version/state.ts';
+import { isOutnumbered, withLastWriters } from '../../core/dynamo/version/writer-limit.ts';
+import { limits } from '../../core/limits.ts';
 
 const keysMax = 10_000;
 

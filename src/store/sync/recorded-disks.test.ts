@@ -1,7 +1,7 @@
 /** The sync state of disks that earlier builds have written. */
 import { expect, test, vi } from 'vitest';
 import { recordedDisks } from '../../../tests/releases/disks.ts';
-import { keeperZone } from '../../core/ring/kept.ts';
+import { keeperZone } from '../../core/dynamo/ring/kept.ts';
 import { MemoryHub } from '../../testing/memory-transport.ts';
 import { open, until, within } from '../store.fixture.ts';
 import { openSync } from './open-sync.ts';

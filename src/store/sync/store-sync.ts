@@ -4,7 +4,7 @@ import type { TransportPort } from '../../api/ports.ts';
 import { abortable } from '../../async/abortable.ts';
 import { isSignal } from '../../async/on-abort.ts';
 import { Subscribers } from '../../async/subscribers.ts';
-import { keeperZone } from '../../core/ring/kept.ts';
+import { keeperZone } from '../../core/dynamo/ring/kept.ts';
 import type { SyncView } from '../../core/view.ts';
 import type { Sync, SyncDevice, SyncState } from './api.ts';
 import type { UnsyncedKeys } from './unsynced-keys.ts';

@@ -2,7 +2,7 @@
 import { onTestFinished, vi } from 'vitest';
 import type { Store, StoreOptions } from '../../api/api.ts';
 import type { KeeperAnswer, KeeperState } from '../../api/ports.ts';
-import { keeperZone } from '../../core/ring/kept.ts';
+import { keeperZone } from '../../core/dynamo/ring/kept.ts';
 import { openStore, openSync } from '../../index.ts';
 import { volatileStorages } from '../../runtime/host.ts';
 import type { MemoryDisk } from '../../testing/memory-storage.ts';

@@ -2,8 +2,8 @@
 import type { Codec } from '../../api/api.ts';
 import type { KeyChange } from '../../api/prefix-changes.ts';
 import type { Context } from '../../api/request-options.ts';
+import type { KeyContext, KeyState, Version } from '../../core/dynamo/version/state.ts';
 import { dotName } from '../../core/ids.ts';
-import type { KeyContext, KeyState, Version } from '../../core/version/state.ts';
 import type { Cipher } from '../../room/sealed/sealing.ts';
 import { encodeToken } from '../../wire/token.ts';
 import { decodedValue, decodeErrorOf } from '../requests/answers.ts';

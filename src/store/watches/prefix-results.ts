@@ -6,8 +6,8 @@
 import type { KeyChange, PrefixChanges } from '../../api/prefix-changes.ts';
 import { isHidden } from '../../api/room-keys.ts';
 import type { ClientReply } from '../../core/client-requests.ts';
+import type { KeyState, Version } from '../../core/dynamo/version/state.ts';
 import type { Entry } from '../../core/storage.ts';
-import type { KeyState, Version } from '../../core/version/state.ts';
 import { soundOrNothing } from '../../runtime/damaged-records.ts';
 import type { PrefixReader } from '../../runtime/prefix-reading.ts';
 import type { Latest } from '../latest.ts';

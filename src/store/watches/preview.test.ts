@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { merge, nothing, writeOf } from '../../core/version/state.ts';
+import { merge, nothing, writeOf } from '../../core/dynamo/version/state.ts';
 import { Session } from '../requests/session.ts';
 import { Preview } from './preview.ts';
 

@@ -4,8 +4,9 @@
  *
  * The invariants: the watcher never goes back meanwhile. When the preview has ended, the watcher has exactly the node's states.
  */
-import { haveSameDots } from '../../core/prefix/shown-keys.ts';
-import { type KeyState, merge, nothing, type Version } from '../../core/version/state.ts';
+
+import { type KeyState, merge, nothing, type Version } from '../../core/dynamo/version/state.ts';
+import { haveSameDots } from '../../core/lists/prefix/shown-keys.ts';
 import { soundOrNothing } from '../../runtime/damaged-records.ts';
 
 type State = KeyState<Version>;

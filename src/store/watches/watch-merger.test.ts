@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { GetOutcome } from '../../core/client-requests.ts';
+import { seenOf } from '../../core/dynamo/version/seen.ts';
 import type { Dot } from '../../core/ids.ts';
-import { seenOf } from '../../core/version/seen.ts';
 import { WatchMerger } from './watch-merger.ts';
 
 /** `replaced`: dots that were seen, and are not live. */

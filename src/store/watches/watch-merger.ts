@@ -3,9 +3,16 @@
  * hears. The invariant: the watcher sees no older state again ([GET-4]), except one on which all holders of the key agree ([WATCH-1]).
  */
 import type { GetOutcome } from '../../core/client-requests.ts';
+import { covers } from '../../core/dynamo/version/seen.ts';
+import {
+  contextOf,
+  type KeyContext,
+  type KeyState,
+  merge,
+  nothing,
+  type Version,
+} from '../../core/dynamo/version/state.ts';
 import { dotName } from '../../core/ids.ts';
-import { covers } from '../../core/version/seen.ts';
-import { contextOf, type KeyContext, type KeyState, merge, nothing, type Version } from '../../core/version/state.ts';
 
 export class WatchMerger {
   readonly #emit: (outcome: GetOutcome) => void;

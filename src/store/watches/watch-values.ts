@@ -4,7 +4,7 @@
  */
 import type { Versions } from '../../api/api.ts';
 import type { ClientReply, GetOutcome } from '../../core/client-requests.ts';
-import type { KeyContext } from '../../core/version/state.ts';
+import type { KeyContext } from '../../core/dynamo/version/state.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import { Latest, type Signals } from '../latest.ts';
 import { expectReply } from '../requests/answers.ts';

@@ -1,7 +1,7 @@
 /** Plays one history on real stores in virtual time: opens the tabs, takes the steps, heals, and waits until all tabs agree. */
 
-import { covers, includes } from '../../core/version/seen.ts';
-import { type KeyState, versionAt } from '../../core/version/state.ts';
+import { covers, includes } from '../../core/dynamo/version/seen.ts';
+import { type KeyState, versionAt } from '../../core/dynamo/version/state.ts';
 import { faultPortOf, internalsOf } from '../../store/internals.ts';
 import type { OwnWrite } from '../timeline/own-writes.ts';
 import { type Happening, type IsStored, timelineOf } from '../timeline/timeline.ts';

@@ -1,7 +1,7 @@
 /** Follows the writes that a store makes, with their contexts. Playwright sends the source of the function into pages, so it uses no import. */
 import type { ClientRequest } from '../../core/client-requests.ts';
+import type { Seen } from '../../core/dynamo/version/seen.ts';
 import type { Dot } from '../../core/ids.ts';
-import type { Seen } from '../../core/version/seen.ts';
 import type { WithInternals } from '../../store/internals.ts';
 
 export interface OwnWrite {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Seen } from '../../core/version/seen.ts';
+import type { Seen } from '../../core/dynamo/version/seen.ts';
 import { type Happening, timelineOf } from './timeline.ts';
 
 /** In each round, all tabs replace the writes of the round before, and keep only their own item. */

@@ -6,8 +6,8 @@
 import { isHidden } from '../../api/room-keys.ts';
 import { isSeedText } from '../../collection/item/item-format.ts';
 import { tombstone } from '../../collection/item/markers.ts';
+import { covers } from '../../core/dynamo/version/seen.ts';
 import { type Dot, dotName } from '../../core/ids.ts';
-import { covers } from '../../core/version/seen.ts';
 import { contentOf, isItem } from '../../history/contents.ts';
 import type { VersionNode } from '../../history/graph.ts';
 import { isDelete, KeyHistory } from '../../history/key-history.ts';

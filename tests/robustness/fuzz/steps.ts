@@ -5,13 +5,13 @@
 import * as fc from 'fast-check';
 import type { ClientRequest } from '../../../src/core/client-requests.ts';
 import { defaultOptions } from '../../../src/core/config.ts';
+import { nothing } from '../../../src/core/dynamo/version/state.ts';
 import type { Dot } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import type { Input, Ready } from '../../../src/core/ready.ts';
 import { isAnswer } from '../../../src/core/step/calls.ts';
 import type { Found } from '../../../src/core/storage.ts';
-import { nothing } from '../../../src/core/version/state.ts';
 import { decode, encode } from '../../../src/wire/codec.ts';
 import { wrong } from './mutations.ts';
 import { type Target, targetOf } from './property.ts';

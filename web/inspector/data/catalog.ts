@@ -1,7 +1,7 @@
 /** The tables that a store has, and the source of the one that is shown. Invariant: at most one watch runs, and none while the inspector is hidden. */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { isCommandKey } from '../../../src/api/command-keys.ts';
-import { allRecords } from '../../../src/core/ring/file-keys.ts';
+import { allRecords } from '../../../src/core/file-keys.ts';
 import { allDocuments } from '../../../src/store/extensions/document-tools.ts';
 import type { OpenCollection } from '../../../src/store/extensions/open-collection.ts';
 import { attachmentsOf, faultPortOf } from '../../../src/store/internals.ts';

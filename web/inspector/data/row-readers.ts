@@ -1,7 +1,7 @@
 /** Turns stored keys into the rows of documents, of files, and of any other prefix. */
 import { isMarker } from '../../../src/collection/item/markers.ts';
 import { isRecord } from '../../../src/collection/json.ts';
-import { allRecords } from '../../../src/core/ring/file-keys.ts';
+import { allRecords } from '../../../src/core/file-keys.ts';
 import { allDocuments, documentNameOf, documentTools } from '../../../src/store/extensions/document-tools.ts';
 import { recordIn } from '../../../src/store/extensions/file-record.ts';
 import { documentIn } from '../../ring/key-groups.ts';

@@ -2,8 +2,8 @@
 import { openDB } from 'idb';
 import { expect, test } from 'vitest';
 import { checksumOf } from '../../../core/basics/utf8.ts';
+import { seenOf } from '../../../core/dynamo/version/seen.ts';
 import { dotName } from '../../../core/ids.ts';
-import { seenOf } from '../../../core/version/seen.ts';
 import { encodeToken } from '../../../wire/token.ts';
 import { copiesOf } from './collection-caches.ts';
 import 'fake-indexeddb/auto';

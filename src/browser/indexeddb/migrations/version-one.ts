@@ -1,6 +1,6 @@
 /** Converts the records of database 1. The invariant: a record that does not fit that version is returned as it is. */
-import { joinSeen } from '../../../core/version/seen.ts';
-import { partOf } from '../../../core/version/state.ts';
+import { joinSeen } from '../../../core/dynamo/version/seen.ts';
+import { partOf } from '../../../core/dynamo/version/state.ts';
 import { soundEntry } from '../../../wire/stored.ts';
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;

@@ -1,0 +1,36 @@
+/**
+ * A request is checked once, when it has taken longer than usual. It then tells the failure detector which peers it waits for, and passes over
+ * those that are silent ([REQ-4]). membership/silence.ts judges the peers.
+ * The invariant: a request gives a peer that was silent before it began the usual time to answer, since that peer may be back.
+ */
+import type { Needs } from '../../capabilities/needs.ts';
+import type { CallTimer } from '../../step/timers.ts';
+
+type Env = Needs<'calls' | 'timers' | 'silence'>;
+
+type Check = Extract<CallTimer, { kind: 'check' }>;
+
+/**
+ * Sets the check of a request that has just asked its nodes. `mayWait`: batching may hold its messages back. That makes no peer late
+ * ([BATCH-3]), so such a request needs a check only while a peer is silent.
+ */
+export function checkLater(
+  { calls, timers, silence, now, self }: Env,
+  of: Check['of'],
+  id: number,
+  mayWait = false,
+): void {
+  if (mayWait && !silence.isAnySilent) return;
+  const peers = calls.awaited(id).filter((node) => node !== self);
+  const usualMs = Math.max(...peers.map((peer) => silence.usualMs(peer)));
+  if (peers.length > 0) timers.at(now + usualMs, { kind: 'check', of, id, mayWait });
+}
+
+export function check(
+  { calls, silence }: Env,
+  { id, mayWait }: Check,
+  request: { passSilent(id: number): void },
+): void {
+  if (!mayWait) for (const peer of calls.awaited(id)) silence.pingOverdue(peer);
+  request.passSilent(id);
+}
