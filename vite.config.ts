@@ -77,6 +77,7 @@ const host = process.env.HOST || '127.0.0.1';
 export default defineConfig({
   // Relative addresses: the page also works below a path of a static host.
   base: './',
+  publicDir: 'web/public',
   // Not every page below: those of tests/package/ import what is not installed here.
   optimizeDeps: { entries: ['index.html'] },
   server: {

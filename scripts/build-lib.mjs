@@ -17,7 +17,7 @@ process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 rmSync('lib', { recursive: true, force: true });
 
 // `npm run check` checks the types. The output is the same without that, and takes half the time.
-const compiler = ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.lib.json', '--noCheck'];
+const compiler = ['node_modules/typescript/bin/tsc', '-p', 'scripts/tsconfig.lib.json', '--noCheck'];
 const { status } = spawnSync(process.execPath, compiler, { stdio: 'inherit' });
 if (status !== 0) process.exit(1);
 

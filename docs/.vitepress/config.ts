@@ -46,7 +46,7 @@ export default defineConfig({
     ...(repositoryAddress && { socialLinks: [{ icon: 'github', link: repositoryAddress }] }),
   },
   buildEnd: checkLinks,
-  // The demo page has its own settings and public/.
+  // The demo page has its own settings and static files.
   vue: { template: { compilerOptions: { isCustomElement: (tag) => tag.startsWith('tb-') } } },
   vite: {
     configFile: false,

@@ -11,7 +11,7 @@ const app = await Application.bootstrapWithPlugins({
   name: 'API reference',
   plugin: [asMarkdown],
   entryPoints: entries.map(({ source }) => join(root, source)),
-  tsconfig: join(root, 'tsconfig.lib.json'),
+  tsconfig: join(root, 'scripts/tsconfig.lib.json'),
   // `npm run check` finds them, with a newer TypeScript.
   skipErrorChecking: true,
   readme: 'none',

@@ -1,10 +1,10 @@
-/** Runs @lit/localize-tools with the settings of lit-localize.json. */
+/** Runs @lit/localize-tools with the settings of web/lit-localize.json. */
 import { fileURLToPath } from 'node:url';
 import { readConfigFileAndWriteSchema } from '@lit/localize-tools/lib/config.js';
 import { RuntimeLitLocalizer } from '@lit/localize-tools/lib/modes/runtime.js';
 import { stringifyDiagnostics } from '@lit/localize-tools/lib/typescript.js';
 
-const config = readConfigFileAndWriteSchema(fileURLToPath(new URL('../../lit-localize.json', import.meta.url)));
+const config = readConfigFileAndWriteSchema(fileURLToPath(new URL('../../web/lit-localize.json', import.meta.url)));
 
 /** The folder of the XLIFF files, and of the modules that are built from them. */
 export const localesFolder = fileURLToPath(new URL('../../web/locales', import.meta.url));

@@ -25,7 +25,13 @@ const entries = Object.entries(manifest.exports).map(([path, { types }]) => {
  * @param {string} folder
  */
 function writeDeclarations(folder) {
-  const compiler = ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.lib.json', '--outDir', join(folder, 'lib')];
+  const compiler = [
+    'node_modules/typescript/bin/tsc',
+    '-p',
+    'scripts/tsconfig.lib.json',
+    '--outDir',
+    join(folder, 'lib'),
+  ];
   execFileSync(process.execPath, [...compiler, '--emitDeclarationOnly', '--noCheck'], { cwd: root, stdio: 'inherit' });
 }
 

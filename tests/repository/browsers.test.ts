@@ -70,7 +70,7 @@ const notMissed = {
 
 beforeAll(() => {
   const types = new API({ cwd: root });
-  const [project] = types.createSnapshot({ openProjects: [`${root}tsconfig.browser.json`] }).getProjects();
+  const [project] = types.createSnapshot({ openProjects: [`${root}src/tsconfig.browser.json`] }).getProjects();
   if (project === undefined) throw new Error('no project');
   const own = project.program
     .getSourceFileNames()

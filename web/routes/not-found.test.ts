@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 
-const [, script = ''] = /<script>(.*)<\/script>/s.exec(readFileSync('public/404.html', 'utf8')) ?? [];
+const [, script = ''] = /<script>(.*)<\/script>/s.exec(readFileSync('web/public/404.html', 'utf8')) ?? [];
 
 test.each([
   ['/%23/r/~calm-cove-x2f7/cart/main?s=abc', '/#/r/~calm-cove-x2f7/cart/main?s=abc'],
