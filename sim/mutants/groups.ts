@@ -3,12 +3,6 @@ import type { Change, Mutant } from './mutant.ts';
 
 const changes: readonly Change[] = [
   {
-    name: 'the hub acks a put before its commit',
-    file: 'routes/group/gathered-acks.ts',
-    find: 'after !== undefined) {',
-    replace: 'after !== undefined) { return [{ to, message }];',
-  },
-  {
     name: 'a full hub does not say so',
     file: 'routes/group/hub-role.ts',
     find: 'tabs.length > 1 && this.#lacksKeys',

@@ -48,11 +48,11 @@ One round trip after the link is up, the phone has the keeper's item, and the ac
   {
     name: 'first-visit',
     title: 'A new phone gets the list',
-    rules: '[HOLD-20]',
+    rules: '[HOLD-1]',
     about: `The keeper k has a list, and the phone c has never been in the room. A round trip takes 200 ms.
-The keeper's first answer has the ring and the list. The phone then joins, and compares.`,
+The keeper's first answer has the ring. The phone then joins, and asks for the list.`,
     nodes: 1,
-    setup: { syncedBy: 'keeper', asksForFirstKeys: true },
+    setup: { syncedBy: 'keeper' },
     prepare(cluster, words) {
       const { world } = cluster;
       const keeper = world.addKeptNode(keeperZone);
@@ -70,7 +70,7 @@ The keeper's first answer has the ring and the list. The phone then joins, and c
         phone.id,
         new InternetConnection({ up: 2, down: 10, roundTripMs: 200, bufferMs: 250 }),
       );
-      say('The phone asks for the first keys before it knows the ring.');
+      say('The phone opens the page.');
       world.start(phone);
       cluster.until(() => phone.joined, 'the join');
       holder(cluster, phone).shows(['todo/bread=bread', 'todo/milk=milk']);

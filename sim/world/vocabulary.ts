@@ -325,7 +325,6 @@ export class Vocabulary {
       case 'synced':
         return 'now you lack nothing';
       case 'pull':
-        if (message.partitions.length === 0) return 'please send the first keys';
         return `please send ${many(message.partitions.length, 'partition', 'partitions')}`;
       case 'page':
         return `a page of ${many(message.states.length, 'key', 'keys')}`;

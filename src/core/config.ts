@@ -15,11 +15,6 @@ export interface NodeOptions {
   readonly membersAtOnce?: number;
   /** Whether the node came by an invitation, so that a ring that it founds is a guest ring ([INV-3]). */
   readonly invited?: boolean;
-  /**
-   * Whether the node runs in a web page whose user waits for a list. A new node then asks its first peer for all keys of a small room
-   * ([HOLD-20]).
-   */
-  readonly asksForFirstKeys?: boolean;
   /** Seeds the node's own generator: gossip partners, probes, jitter. */
   readonly seed: number;
   readonly weight: number;

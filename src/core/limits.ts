@@ -67,9 +67,6 @@ export const limits = {
   /** [AE-8] [PAGE-1] The most that a page of a pull, of puts or of gets has: keys, and bytes. Its receiver takes it in one step. */
   pageKeys: 256,
   pageBytes: 131_072,
-  /** [HOLD-20] The most keys of a room that a keeper sends to a new page at once, and the most bytes of their short values. */
-  firstKeys: 1000,
-  firstKeysBytes: 262_144,
   /** [PAGE-1] Fewer gets or puts than this go one by one. */
   leastPageKeys: 2,
   /** [AE-7] A new owner pulls if a peer has at least this many of its empty partitions. Fewer are compared as quickly. */

@@ -176,8 +176,6 @@ export type Relayed =
       readonly also?: readonly NodeId[];
       /** The fallback nodes among them. */
       readonly standIns?: readonly Hinted[];
-      /** How many of their acks the sender needs. Without it, the sender gets each ack at once. */
-      readonly needs?: number;
       /** Whether the commit must be strict. */
       readonly strict: boolean;
       /** Set by a busy coordinator: the receiver may gather this request with others ([BATCH-2]). */
@@ -419,10 +417,7 @@ export type Relayed =
   /** The sender has found that the receiver lacks nothing of these partitions. `equal`: further ones, which needed no exchange. */
   | { readonly type: 'synced'; readonly partitions: readonly Partition[]; readonly equal?: readonly Partition[] }
   // A new owner copies partitions [AE-7]. Both messages go by direct links only, whose progress the sender sees ([NET-14]).
-  /**
-   * Asks for the next keys of these partitions. Of the first partition, the keys up to `after` have come; '' if none has. Without
-   * partitions, it asks for the first keys of a new page ([HOLD-20]).
-   */
+  /** Asks for the next keys of these partitions. Of the first partition, the keys up to `after` have come; '' if none has. */
   | {
       readonly type: 'pull';
       readonly id: number;
@@ -435,7 +430,7 @@ export type Relayed =
       readonly type: 'page';
       readonly id: number;
       readonly states: readonly PagedState[];
-      /** How many of the partitions that were asked for are complete with this page. For first keys, the number of pages. */
+      /** How many of the partitions that were asked for are complete with this page. */
       readonly done: number;
       /** The last key that the sender has looked at in the partition after those; '' if none. */
       readonly after: string;

@@ -87,9 +87,7 @@ export class RingNode {
     const taken = out.take(timers.next);
     return {
       ...taken,
-      sends: pacing
-        .dispatch(this.#parts.gatheredAcks.filter(taken.sends), mayWait(input))
-        .map((send) => this.#routed(send)),
+      sends: pacing.dispatch(taken.sends, mayWait(input)).map((send) => this.#routed(send)),
     };
   }
 
@@ -126,9 +124,7 @@ export class RingNode {
         directLinks.up(input.peer);
         detector.up(input.peer);
         this.#parts.pacing.lost(input.peer);
-        this.#reactions.peerUsable(input.peer);
-        // After the status, so that the ring comes first, and the node joins while the keys arrive.
-        return this.#parts.firstKeys.linked(input.peer);
+        return this.#reactions.peerUsable(input.peer);
       case 'peer-down':
         return this.#reactions.directLinkDown(input.peer, input.saidGoodbye === true);
       case 'peer-asleep':
@@ -221,10 +217,8 @@ export class RingNode {
   }
 
   #message(from: NodeId, message: Message): void {
-    if (message.type === 'store' && message.also && this.#parts.group.isHub) {
+    if (message.type === 'store' && message.also && this.#parts.group.isHub)
       this.#parts.relayRole.spread(from, message);
-      this.#parts.gatheredAcks.begin(from, message);
-    }
     if (isAnswer(message)) this.#answer(from, message);
     else if (message.type === 'relay') this.#relayed(from, message);
     else if (message.type === 'relay-request') this.#parts.relayRole.requested(from, message.nodes);
@@ -305,7 +299,6 @@ export class RingNode {
       case 'pull':
         return this.#pulled(from, message);
       case 'page':
-        this.#parts.firstKeys.receive(from, message);
         return this.#parts.pulls.receive(from, message);
       case 'unsynced':
       case 'confirmed':
@@ -320,8 +313,7 @@ export class RingNode {
 
   #pulled(from: NodeId, pull: MessageOf<'pull'>): void {
     const { replica, loader, pullAnswers } = this.#parts;
-    if (pull.partitions.length === 0) loader.whenAllKnown(() => pullAnswers.sendFirstKeys(from, pull.id));
-    else if (replica.summary) loader.whenAllKnown(() => pullAnswers.receive(from, pull));
+    if (replica.summary) loader.whenAllKnown(() => pullAnswers.receive(from, pull));
     else pullAnswers.receive(from, pull);
   }
 
@@ -418,7 +410,6 @@ export class RingNode {
       case 'scrub':
         return env.timers.at(scrub.tick(), timer);
       // The end of each step does this work.
-      case 'acks':
       case 'unsynced':
         return;
       case 'slice':

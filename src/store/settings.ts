@@ -31,7 +31,7 @@ export type StoreSettings = Pick<
 /** Makes the node of a store that was opened. StorageError for an invalid store id. */
 export function nodeOptionsOf(
   storeId: string,
-  { node, ports, fresh = false }: StoreHost,
+  { node, ports }: StoreHost,
   { keep, ...settings }: StoreSettings & { zone: string },
 ): NodeOptions {
   // The node's writes would be named after this id, and no other node would take them ([VER-1]).
@@ -45,7 +45,6 @@ export function nodeOptionsOf(
     syncedBy,
     isVolatile,
     self,
-    asksForFirstKeys: fresh,
     seed: seedOf(ports.random),
   };
 }

@@ -89,7 +89,6 @@ const direct = {
       restores: v.exactOptional(v.literal(true)),
       also: v.exactOptional(nodeIds),
       standIns: v.exactOptional(listOf(v.object({ for: nodeId, by: nodeId }), limits.partitionsMax)),
-      needs: v.exactOptional(counter),
       all: v.exactOptional(digest),
       mayWait: v.exactOptional(v.literal(true)),
     }),

@@ -5,4 +5,4 @@
 export const protocol = 14;
 
 /** A hash of this protocol's schemas, which `tests/repository/formats.test.ts` holds against the code. */
-export const protocolHash = 'a5d5e8b84c2735bf';
+export const protocolHash = 'dbb333bcb84b988a';

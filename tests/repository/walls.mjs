@@ -10,12 +10,17 @@
 export const layers = [
   // The pure core. Its parts get each other from the files that wire them together, and never import those.
   'src/core src/reconcile src/async',
-  'src/core/capabilities src/core/batching',
+  // The paper's Dynamo. Its ring and versions are in the first line, since messages and stored data are made of them.
+  'src/core/dynamo/capabilities',
   'src/core/dynamo/replica',
-  'src/core/pacing',
-  'src/core/dynamo/coordinator src/core/dynamo/membership src/core/lists/prefix src/core/dynamo/repair src/core/devices/unsynced',
-  'src/core/routes/crowd src/core/routes/group src/core/lists/hold src/core/devices/kept src/core/presence',
-  'src/core/routes/relay',
+  'src/core/dynamo/coordinator src/core/dynamo/membership src/core/dynamo/repair',
+  // What browsers add.
+  'src/core/capabilities',
+  'src/core/forgetting src/core/monitoring src/core/pacing',
+  'src/core/batching',
+  'src/core/lists',
+  'src/core/presence src/core/routes',
+  'src/core/devices',
   'src/core/{node.ts,wiring,view.ts}',
   'src/wire',
   // The simulator runs the core without a store.

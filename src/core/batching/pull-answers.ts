@@ -1,7 +1,7 @@
 /**
  * The sending side of a *pull*, by which a new owner copies whole partitions instead of comparing them key by key (pulls.ts, [AE-8]).
  * Each request gets one *page*, a message with many keys and their values. This side keeps no state: each `pull` says where its page
- * begins. A kept node also sends a new tab the keys of a small room in such pages.
+ * begins.
  * The invariant: a page has at most `pageKeys` keys and `pageBytes`. A key that would not fit into an empty page is left out.
  * Scenarios: sim/scenarios/pulls.test.ts.
  */
@@ -11,18 +11,11 @@ import type { Needs } from '../capabilities/needs.ts';
 import { pagedBytes } from '../dynamo/replica/message-bytes.ts';
 import type { Replica } from '../dynamo/replica/replica.ts';
 import type { ValueReader } from '../dynamo/replica/value-reader.ts';
-import { foundPartOf, sizeOf } from '../dynamo/version/state.ts';
+import { foundPartOf } from '../dynamo/version/state.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
-import { SHORT_BYTES } from '../pacing/link-progress.ts';
 
-type Env = Needs<'out' | 'pacing' | 'reach' | 'placement'>;
-
-/**
- * In keys. The *first keys*, a small room's keys for a new tab, come in short pages, so the tab stores one while the
- * next is in transit. A page of typical items fits into TCP's initial window.
- */
-const FIRST_PAGE_KEYS = 25;
+type Env = Needs<'out' | 'pacing' | 'reach'>;
 
 /** The keys of one page, and where the next page begins. */
 interface Selection extends Pick<MessageOf<'page'>, 'done' | 'after'> {
@@ -49,34 +42,6 @@ export class PullAnswers {
       this.#env.out.send(from, { type: 'page', id: pull.id, states, done, after });
       this.sent += states.length;
     });
-  }
-
-  /** Sends the first keys to the node of a newly opened tab ([HOLD-20]). This node must have loaded its entries. */
-  sendFirstKeys(to: NodeId, id: number): void {
-    this.#read(this.#firstKeys(), (all) => {
-      if (!this.#env.reach.isDirect(to)) return;
-      const pages = Math.max(1, Math.ceil(all.length / FIRST_PAGE_KEYS));
-      for (let page = 0; page < pages; page++) {
-        const states = all.slice(page * FIRST_PAGE_KEYS, (page + 1) * FIRST_PAGE_KEYS);
-        this.#env.out.send(to, { type: 'page', id, states, done: pages, after: '' });
-      }
-      this.sent += all.length;
-    });
-  }
-
-  /**
-   * All keys with short values, or none if they exceed the limits. A tab that got only a part of a list would have to
-   * compare to find the rest, which is slower than fetching the whole list.
-   */
-  #firstKeys(): string[] {
-    const { self, limits, placement, ring } = this.#env;
-    const replica = this.#replica;
-    if (!placement.isKept(self) || replica.size > limits.firstKeys) return [];
-    const keys = ring.owners
-      .flatMap((_, partition) => replica.forest.allKeys(partition))
-      .filter((key) => sizeOf(replica.state(key).live) <= SHORT_BYTES);
-    const bytes = keys.reduce((sum, key) => sum + pagedBytes(key, replica.state(key)), 0);
-    return bytes <= limits.firstKeysBytes ? keys.sort() : [];
   }
 
   /** Goes through the partitions in the asker's order, and through the sorted keys of each, until the page is full. */

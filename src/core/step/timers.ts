@@ -40,7 +40,6 @@ export type Timer =
   | { readonly kind: 'anti-entropy' }
   | { readonly kind: 'alive' }
   | { readonly kind: 'unsynced' }
-  | { readonly kind: 'acks' }
   | { readonly kind: 'scrub' }
   | { readonly kind: 'slice' };
 

@@ -53,7 +53,6 @@ import { WaitingValues } from '../dynamo/replica/waiting-values.ts';
 import { Forgetting } from '../forgetting/forgetting.ts';
 import { ReapedAntiEntropy } from '../forgetting/reaped-anti-entropy.ts';
 import { Uptime } from '../forgetting/uptime.ts';
-import { FirstKeys } from '../lists/hold/first-keys.ts';
 import { HeldPuts } from '../lists/hold/held-puts.ts';
 import { Holds } from '../lists/hold/holds.ts';
 import { Importing } from '../lists/hold/importing.ts';
@@ -76,7 +75,6 @@ import { GatewayRole } from '../routes/crowd/gateway-role.ts';
 import { Gateways } from '../routes/crowd/gateways.ts';
 import { Links } from '../routes/crowd/links.ts';
 import { Topics } from '../routes/crowd/topics.ts';
-import { GatheredAcks } from '../routes/group/gathered-acks.ts';
 import { Group } from '../routes/group/group.ts';
 import { GroupLinks } from '../routes/group/group-links.ts';
 import { HubRole } from '../routes/group/hub-role.ts';
@@ -143,7 +141,6 @@ export function compose(options: NodeOptions) {
     brings: (key) => heldPuts.isWaiting(key),
   });
 
-  const firstKeys = new FirstKeys({ env, replica, entrance, arrived: () => prefixWatches.update() });
   const refills = new Refills(env, outgoing);
   const hubRole: HubRole = new HubRole({ env, handOff, refills });
   const chunks = new ChunkHandOff({
@@ -160,7 +157,6 @@ export function compose(options: NodeOptions) {
     feeds,
     watches: prefixWatches,
     refills,
-    firstKeys,
     entrance,
     isAboutToBePut: (key) => heldPuts.isWaiting(key),
     beingPut: (key) => puts.versionsOf(key),
@@ -229,12 +225,12 @@ export function compose(options: NodeOptions) {
     entrance,
     ended: () => antiEntropy.pullEnded(),
     isJoining: () => peers.membership.hasRequests,
-    isWatchLoading: () => prefixWatches.isLoading || firstKeys.areAwaited,
+    isWatchLoading: () => prefixWatches.isLoading,
     heldPrefixes: () => holds.followed().slice(0, env.limits.heldPrefixes),
   });
   const holders: Holders = {
     get movesManyKeys() {
-      return prefixWatches.isFillingReplica || firstKeys.areAwaited || importing.isUnderWay;
+      return prefixWatches.isFillingReplica || importing.isUnderWay;
     },
     awaits: (peer) => prefixWatches.awaits(peer),
   };
@@ -299,7 +295,6 @@ export function compose(options: NodeOptions) {
     prefixClients,
     holds,
     refills,
-    firstKeys,
     noteAlive,
     devices,
     unsynced,
@@ -323,7 +318,6 @@ export function compose(options: NodeOptions) {
     }),
     feeds,
     subscriptions,
-    gatheredAcks: new GatheredAcks(env),
     hubRole,
     topics: new Topics(env, watches, replica),
     presence: new PresenceExchange(env, peers.detector),

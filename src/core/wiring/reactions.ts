@@ -143,7 +143,6 @@ export class Reactions {
     membership.ended(write, complete);
     answers.ended(write, complete);
     this.#parts.pageAnswers.writeEnded(write, complete);
-    this.#parts.gatheredAcks.writeEnded(write, complete);
     this.#parts.inheritance.writeEnded(write, complete);
     const changes = complete ? replica.changesOf(write) : [];
     const undone = complete ? [] : replica.changesOf(write);

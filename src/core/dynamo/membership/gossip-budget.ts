@@ -3,6 +3,7 @@
  * dozens of times. If each told each change to all, their uplinks would carry nothing else for seconds.
  *
  * The invariant: a peer whose message was held back later gets a `status` with this node's digest, which starts the exchange again.
+ * Shortcut: without it, sixteen phones that meet with separate rings take 2.7 MB, which is over the bound of their test.
  * Tests: sim/histories/everyday/stories.ts.
  */
 import type { Needs } from '../../capabilities/needs.ts';

@@ -30,7 +30,6 @@ import type { PrefixWatches } from '../prefix/prefix-watches.ts';
 import { allBuckets } from '../prefix/ranges.ts';
 import type { ReplicaFeeds } from '../prefix/replica-feeds.ts';
 import { hasValue, missingValues, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
-import type { FirstKeys } from './first-keys.ts';
 import { HeldView, type ViewedHold } from './held-view.ts';
 import type { Refills } from './refills.ts';
 
@@ -41,7 +40,6 @@ export interface HoldParts {
   readonly feeds: Pick<ReplicaFeeds, 'open' | 'update'>;
   readonly watches: PrefixWatches;
   readonly refills: Refills;
-  readonly firstKeys: FirstKeys;
   readonly entrance: Entrance;
   /** Whether a put of the key has yet to leave this node. It will bring the key to the owners. */
   isAboutToBePut(key: string): boolean;
@@ -133,7 +131,7 @@ export class Hold implements ReplicaSink {
   }
 
   get isCatchingUp(): boolean {
-    return !this.#feed.isReady || this.#parts.firstKeys.areAwaited || !this.#watch.hasCompared;
+    return !this.#feed.isReady || !this.#watch.hasCompared;
   }
 
   /** `ended` is called when the client has ended its watch. */
@@ -232,7 +230,7 @@ export class Hold implements ReplicaSink {
 
   /** False while the keys load. Also false in a member that is leaving: it then holds no prefix, so that it takes no new keys while handing over. */
   get isReady(): boolean {
-    return this.#feed.isReady && !this.#parts.firstKeys.areAwaited && this.#parts.env.holds.covers(this.#watch.prefix);
+    return this.#feed.isReady && this.#parts.env.holds.covers(this.#watch.prefix);
   }
 
   get isBoundToDiffer(): boolean {

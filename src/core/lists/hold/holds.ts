@@ -253,7 +253,6 @@ export class Holds {
       this.#isMeasured = false;
       this.#arrange();
     }
-    this.#parts.firstKeys.store();
   }
 
   #holdOf(prefix: string): Hold {
@@ -318,7 +317,6 @@ export class Holds {
   writeEnded(write: number, complete: boolean): void {
     this.#isDiskBehind ||= !complete;
     for (const hold of this.#holds.values()) hold.writeEnded(write, complete);
-    this.#parts.firstKeys.writeEnded(write);
     for (const wait of this.#waits) if (wait.write === write) this.#endWait(wait, complete);
   }
 
@@ -327,7 +325,6 @@ export class Holds {
     const { env, replica, note } = this.#parts;
     this.#collectIfDue();
     this.#measureIfDue();
-    this.#parts.firstKeys.tick();
     for (const wait of this.#waits) if (wait.until !== undefined && env.now >= wait.until) this.#endWait(wait, false);
     const isBehind = this.#isDiskBehind || this.#losses !== replica.losses.count;
     if (!isBehind && this.#restore && env.now >= this.#restore.at + RECOVERED_MS) this.#restore = undefined;

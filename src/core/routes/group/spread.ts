@@ -1,6 +1,7 @@
 /**
  * Saves a tab's uplink: the tab sends a put once, instead of once for each replica. The put goes to the hub, with the names of the tabs to
  * pass it on to ([GROUP-4]). This file computes those fields of the message.
+ * Shortcut: an edit among five phones takes 1.6 kB instead of 2.2 kB.
  * Scenarios: sim/scenarios/groups.test.ts.
  */
 import type { Needs } from '../../capabilities/needs.ts';
@@ -9,15 +10,14 @@ import type { Target } from '../../dynamo/coordinator/fanout.ts';
 import type { NodeId } from '../../ids.ts';
 import type { MessageOf } from '../../message.ts';
 
-type Env = Needs<'placement' | 'reach' | 'holds' | 'group'>;
+type Env = Needs<'reach' | 'holds' | 'group'>;
 
 interface Put {
   readonly key: string;
-  readonly tally: { readonly needed: number };
   readonly strictAt: NodeId | undefined;
 }
 
-type Spread = { readonly also: readonly NodeId[] } & Pick<MessageOf<'store'>, 'standIns' | 'needs'>;
+type Spread = { readonly also: readonly NodeId[] } & Pick<MessageOf<'store'>, 'standIns'>;
 
 /** Whether the hub passes the put on to this node. If this tab does not *hold* the key (store all keys of its prefix), it prefers a direct link. */
 export const goesThroughHub = ({ group, holds, reach }: Env, key: string, node: NodeId): boolean =>
@@ -34,17 +34,5 @@ export function spreadOf(env: Env, put: Put, targets: readonly Target[]): Spread
   return {
     also: tabs.map(({ node }) => node),
     ...(standIns.length > 0 && { standIns }),
-    ...(env.holds.covers(put.key) && { needs: acksNeeded(env, put, targets, tabs) }),
   };
-}
-
-/**
- * How many acks the hub collects from the tabs before it reports them: W, less the owners that ack directly. The hub only counts
- * acks. So if one of the tabs is a fallback node or a kept node, whose acks count differently, the hub must wait for all.
- */
-function acksNeeded({ placement }: Env, { key, tally }: Put, all: readonly Target[], tabs: readonly Target[]): number {
-  if (tabs.some(({ node, primary }) => !primary || placement.isKept(node))) return tabs.length;
-  const beyondN = placement.keptBeyondN(key);
-  const others = all.filter((target) => target.primary && !tabs.includes(target) && !beyondN.includes(target.node));
-  return Math.max(0, Math.min(tabs.length, tally.needed - others.length));
 }

@@ -56,7 +56,7 @@ export class RelayRole {
   }
 
   /** Passes a put on to its other owners, each of which answers the writer ([GROUP-4]). */
-  spread(from: NodeId, { also, standIns = [], needs: _, ...store }: MessageOf<'store'>): void {
+  spread(from: NodeId, { also, standIns = [], ...store }: MessageOf<'store'>): void {
     for (const to of new Set(also)) {
       if (!this.#direct.has(to)) continue;
       const hintFor = standIns.filter(({ by }) => by === to).map((hint) => hint.for);

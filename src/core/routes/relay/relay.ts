@@ -38,12 +38,6 @@ export class Relay {
   /** The relayed calls of this node that have no answer yet, by id and member. */
   readonly #open = new Map<string, { readonly id: number; readonly via: NodeId; readonly send: Send }>();
 
-  /**
-   * The `store` requests that came through the hub although their sender has a direct link, by id and sender, with their times.
-   * Their acks must go back through the hub too, which gathers them for the writer (group/gathered-acks.ts).
-   */
-  readonly #fromHub = new Map<string, number>();
-
   constructor(env: Env, gateways: Gateways, detector: Detector, links: RelayedLinks) {
     this.#env = env;
     this.#gateways = gateways;
@@ -76,7 +70,6 @@ export class Relay {
 
   #relayOf(to: NodeId, message: Relayed): NodeId | undefined {
     const { hub } = this.#env.group;
-    if (hub !== undefined && message.type === 'stored' && this.#fromHub.delete(`${message.id} ${to}`)) return hub;
     // A new tab's request may arrive before the hub's list that names the tab. The answer then needs a route although no link is known.
     if (hub !== undefined && !this.#detector.isLinked(to)) return this.#back.get(to)?.via ?? hub;
     if (this.#detector.usable(to) || !isVisitorMessage(message)) return this.#detector.via(to);
@@ -93,8 +86,6 @@ export class Relay {
     const isOfCrowd = isVisitorMessage(message) && (!ring.members.has(from) || this.#gateways.usable.includes(peer));
     if (!isOfLink && !isOfCrowd) return false;
     if (!ring.members.has(from) && !isAnswer(message)) this.#back.set(from, { via: peer, at: now });
-    if (message.type === 'store' && peer === this.#env.group.hub && this.#env.reach.isDirect(from))
-      this.#fromHub.set(`${message.id} ${from}`, now);
     if ('id' in message) this.#open.delete(`${message.id} ${from}`);
     if (isOfLink && message.type === 'ping') this.#links.follow(peer, from);
     return true;
@@ -126,7 +117,6 @@ export class Relay {
   }
 
   tick(): void {
-    for (const [name, at] of this.#fromHub) if (this.#env.now - at > BACK_MS) this.#fromHub.delete(name);
     for (const [visitor, { at }] of this.#back) if (this.#env.now - at > BACK_MS) this.#back.delete(visitor);
   }
 }
