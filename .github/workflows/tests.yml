@@ -29,10 +29,10 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
       - run: npm test
@@ -41,7 +41,7 @@ jobs:
         run: |
           npm start -- --port 8080 &
           curl --fail --silent --show-error --retry 60 --retry-delay 3 --retry-connrefused http://localhost:8080/
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: short-results-${{ matrix.os }}-${{ matrix.node }}
@@ -59,11 +59,11 @@ jobs:
       # --privileged: network namespaces and disk images. --init: ends orphans. --shm-size: Chromium needs more than 64 MB.
       options: --privileged --init --shm-size 2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # With it, the tests install actionlint.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       # Git refuses a repository of another user.
@@ -75,7 +75,7 @@ jobs:
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         env:
           SEEDS_FROM: ${{ github.run_number }}000
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: long-results

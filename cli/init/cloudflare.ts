@@ -78,7 +78,7 @@ export function addCloudflare(files: Map<string, Buffer>, name: string, manager:
 
   const manifest: Manifest = JSON.parse(String(files.get('package.json')));
   manifest.scripts = { ...manifest.scripts, deploy: 'wrangler deploy' };
-  manifest.devDependencies = { ...manifest.devDependencies, wrangler: '^4.86.0' };
+  manifest.devDependencies = { ...manifest.devDependencies, wrangler: '^4.178.0' };
   // Wrangler's programs come ready-built. Without these entries, npm 11 warns of their scripts at each install.
   if (manager === 'npm') manifest.allowScripts = { esbuild: false, sharp: false, workerd: false };
   files.set('package.json', Buffer.from(JSON.stringify(manifest)));

@@ -1,5 +1,7 @@
 /** `engines` of package.json says which versions of Node are supported, and all other places agree with it. */
 import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesIn, read, root } from './declarations.ts';
 
@@ -24,6 +26,13 @@ test.for([
       stderr: expect.stringContaining(`needs Node.js 26 or newer, and this is ${version}`),
     });
   for (const version of ['26.0.0', '28.1.0']) expect(runWith(version, [...program])).toEqual({ status: 0, stderr: '' });
+});
+
+test('each example requires the same version of Node', () => {
+  const examples = readdirSync(join(root, 'examples'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  expect(examples.map(({ name }) => name)).toContain('list');
+  for (const { name } of examples)
+    expect(JSON.parse(read(`examples/${name}/package.json`)).engines, name).toEqual(engines);
 });
 
 test('the documentation requires no other version of Node', () => {
