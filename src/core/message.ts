@@ -158,7 +158,7 @@ type AboutRelays =
 /** A message that may go through a relay. */
 export type Relayed =
   // A coordinator and its replicas
-  /** A state, which its receiver merges. It may leave out versions that the receiver has. */
+  /** A state, which its receiver merges. */
   | {
       readonly type: 'store';
       readonly id: number;
@@ -167,6 +167,8 @@ export type Relayed =
       /** Digest of all that the writer has seen, if `seen` is only the news of it ([VER-9]). */
       readonly all?: string;
       readonly live: readonly Version[];
+      /** Further live versions, which the receiver is taken to have. If it lacks one, it refuses the state ([VER-26]). */
+      readonly omitted?: Seen;
       /** The absent owners this copy is for; empty for a plain copy. */
       readonly hintFor: readonly NodeId[];
       readonly reason: StoreReason;
@@ -188,6 +190,7 @@ export type Relayed =
       readonly key: string;
       readonly seen: Seen;
       readonly live: readonly Told[];
+      readonly omitted?: Seen;
       readonly hintFor?: readonly NodeId[];
       readonly reason: Exclude<StoreReason, 'put'>;
       readonly strict: boolean;
@@ -197,7 +200,7 @@ export type Relayed =
   | { readonly type: 'stored'; readonly id: number; readonly strict: boolean }
   /**
    * `siblings`: the key has too many for a put that replaces none of them
-   * ([VER-6]). `seen`: the receiver is to send all that the writer has seen. `page`: nothing of a `store-page` is stored, and the
+   * ([VER-6]). `seen`: the receiver is to send the whole state, with all writers and versions. `page`: nothing of a `store-page` is stored, and the
    * receiver is to send its puts one by one.
    */
   | { readonly type: 'refused'; readonly id: number; readonly why?: 'siblings' | 'seen' | 'page' }

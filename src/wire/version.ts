@@ -5,4 +5,4 @@
 export const protocol = 14;
 
 /** A hash of this protocol's schemas, which `tests/repository/formats.test.ts` holds against the code. */
-export const protocolHash = 'dbb333bcb84b988a';
+export const protocolHash = '2065e8be0050ab35';

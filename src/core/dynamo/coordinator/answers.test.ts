@@ -51,3 +51,16 @@ test('[GET-4] a replaced version is shown only while no answer has the replaceme
   expect([shown(answers), answers.coversSession]).toEqual([['b'], true]);
   expect(answers.nodesWith(told('b'))).toEqual(['q']);
 });
+
+test('[VER-26] a load that names the replacement of a version drops that version only together with showing it', () => {
+  const answers = new Answers(nothing);
+  answers.add('p', finding(['a'], told('a')));
+  answers.add('q', finding(['b'], told('b', value)));
+  // Since its answer, p has got c, which replaces b.
+  answers.came('p', {
+    seen: finding(['a', 'b']).seen,
+    live: [{ ...told('a'), value }],
+    others: finding(['c'], told('c')),
+  });
+  expect(shown(answers)).toEqual(['a', 'b']);
+});

@@ -62,10 +62,10 @@ export class Answers {
   came(node: NodeId, part: StatePart): void {
     const before = this.found.get(node);
     if (before) {
-      const after = merge<Told>(before, part);
-      // The replacement of a version may be among the others ([VER-4]). Without a replacement they are ignored, or a busy key would never be complete.
+      const after = merge<Told>(before, merge<Told>(part, part.others ?? nothing));
+      // The node's new state counts whole or not at all ([VER-26]). If it only names further versions, it is ignored, or a busy key would never be complete.
       const isReplaced = before.live.some(({ dot }) => !versionAt(after.live, dot));
-      this.add(node, { ...before, ...(isReplaced && part.others ? merge<Told>(after, part.others) : after) });
+      if (isReplaced || part.others === undefined) this.add(node, { ...before, ...after });
     }
     for (const { dot, value } of part.live) this.#values.set(dotName(dot), value);
   }

@@ -49,6 +49,11 @@ interface Load extends Question {
   isUnderWay: boolean;
 }
 
+function joinParts(a: StatePart, b: StatePart): StatePart {
+  const others = merge(a.others ?? nothing, b.others ?? nothing);
+  return { ...merge(a, b), ...(others.live.length > 0 && { others }) };
+}
+
 export class Loads implements CallOwner {
   readonly #env: Env;
   /** The queue of each peer: first the loads that are under way, then those that wait for room in the window. */
@@ -129,7 +134,7 @@ export class Loads implements CallOwner {
       this.ask(node, {
         key,
         versions: rest,
-        done: (more) => askForRest({ ...found, ...more, ...merge(found, more) }, others),
+        done: (more) => askForRest(joinParts(found, more), others),
       });
     };
     const came = (found: StatePart): void => {

@@ -7,7 +7,7 @@ import type { Needs } from '../../capabilities/needs.ts';
 import { mustBeStrict } from '../../config.ts';
 import type { NodeId } from '../../ids.ts';
 import { bytesOf } from '../replica/message-bytes.ts';
-import { lacks, partOf, versionAt } from '../version/state.ts';
+import { deltaOf, lacks, versionAt } from '../version/state.ts';
 import type { Answers } from './answers.ts';
 import type { Target } from './fanout.ts';
 
@@ -42,7 +42,7 @@ export function readRepair(
       type: 'store',
       id: calls.nextId(),
       key,
-      ...partOf(state, versions),
+      ...deltaOf(state, versions),
       hintFor: [],
       reason: 'repair',
       strict: mustBeStrict(options),

@@ -23,10 +23,10 @@ import type { Answer, CallOwner } from '../../step/calls.ts';
 import { pagedBytes, partsOf } from '../replica/message-bytes.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import {
+  deltaOf,
   foundPartOf,
   type KeyState,
   merge,
-  partOf,
   sizeOf,
   type Version,
   type VersionMetadata,
@@ -155,7 +155,7 @@ export class Outgoing implements CallOwner {
     const { state, versions, copy } = call.transfer;
     const { key, reason, strict } = copy;
     const live = versions.map((version) => versionAt(part, version.dot) ?? version);
-    this.#send(call, { type: 'offer', id: call.id, key, reason, strict, ...partOf(state, live) });
+    this.#send(call, { type: 'offer', id: call.id, key, reason, strict, ...deltaOf(state, live) });
   }
 
   #read(call: Call, versions: readonly VersionMetadata[], then: (found: readonly Version[]) => void): void {
@@ -173,8 +173,8 @@ export class Outgoing implements CallOwner {
     if (found.some((version) => pacing.carried.spare(to, key, version))) return this.#offer(call);
     if (this.#isBehindValues(transfer)) return this.#giveUp(call);
     transfer.lacksValue = found.length < versions.length;
-    const { seen, live } = foundPartOf(state, versions, found, stateOf(key));
-    this.#send(call, { type: 'store', id, key, reason, strict, hintFor: [], seen, live });
+    const delta = foundPartOf(state, versions, found, stateOf(key));
+    this.#send(call, { type: 'store', id, key, reason, strict, hintFor: [], ...delta });
   }
 
   /** Sends the next of the values that the peer lacks. The peer keeps those that it has got, so a later copy goes on where this one ends. */
@@ -215,9 +215,18 @@ export class Outgoing implements CallOwner {
       if (transfer.sent) return this.#sendPart(next, transfer.sent, answer.dots);
       return this.#read(next, transfer.versions, (found) => this.#store(next, found));
     }
+    if (answer.type === 'refused' && answer.why === 'seen' && transfer.copy.known.length > 0)
+      return this.#sendWhole(transfer);
     if (answer.type !== 'stored') return this.#refused(transfer);
     transfer.queue.acked(call.bytes, this.#parts.env.now - call.sentAt);
     this.#stored(transfer);
+  }
+
+  /** The peer lacks a version that the copy has omitted ([VER-26]). */
+  #sendWhole(transfer: Transfer): void {
+    const { queue, copy, state } = transfer;
+    this.#release(transfer);
+    queue.add({ ...copy, known: [], bytes: pagedBytes(copy.key, state) });
   }
 
   #stored(transfer: Transfer): void {
@@ -254,10 +263,14 @@ export class Outgoing implements CallOwner {
   }
 
   #end(transfer: Transfer, outcome: CopyOutcome): void {
+    this.#release(transfer);
+    tell(transfer.copy, outcome);
+  }
+
+  #release(transfer: Transfer): void {
     transfer.freeUplink?.();
     transfer.queue.ended(transfer.copy);
     this.#hasChanged = true;
-    tell(transfer.copy, outcome);
   }
 
   /** Gives up the copies whose acks are overdue. */

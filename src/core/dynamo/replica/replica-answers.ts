@@ -12,7 +12,16 @@ import { compareDots, type NodeId, type Partition, sameDot } from '../../ids.ts'
 import { Leases } from '../../lists/watch/leases.ts';
 import type { MessageOf, Told } from '../../message.ts';
 import { covers, digestOf, newsOf } from '../version/seen.ts';
-import { type KeyState, merge, sizeOf, statePartOf, textOf, type Version, wholeOf } from '../version/state.ts';
+import {
+  completes,
+  type KeyState,
+  merge,
+  sizeOf,
+  statePartOf,
+  textOf,
+  type Version,
+  wholeOf,
+} from '../version/state.ts';
 import type { Entrance } from './entrance.ts';
 import { partsOf } from './message-bytes.ts';
 import type { Replica } from './replica.ts';
@@ -85,9 +94,10 @@ export class ReplicaAnswers {
     const { out } = this.#env;
     const isMine = this.#env.placement.owns(this.#replica.place(key).partition);
     // The put may carry only the latest writers of its clock. If this node cannot fill in the others, it asks for the
-    // whole put: it must not ack without knowing which versions the put replaces ([VER-9]).
-    const state = wholeOf(message, this.#replica.state(key).seen);
-    if (state === undefined) {
+    // whole put: it must not ack without knowing which versions the put replaces ([VER-9]). Likewise for a copy that omits versions ([VER-26]).
+    const own = this.#replica.state(key);
+    const state = wholeOf(message, own.seen);
+    if (state === undefined || !completes(own, message)) {
       out.send(from, { type: 'refused', id, why: 'seen' });
       return;
     }
@@ -104,8 +114,8 @@ export class ReplicaAnswers {
     }
     // A restored write that was deleted long ago is stored under a new dot. Not so if the key has `writersMax` writers: its
     // entry forgets replaced writes within days, and a restore would bring those back as new ones ([REAP-5]).
-    const mayRename = message.restores && this.#replica.state(key).seen.length < this.#env.limits.writersMax;
-    const arriving = mayRename ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
+    const mayRename = message.restores && own.seen.length < this.#env.limits.writersMax;
+    const arriving = mayRename ? this.#replica.reaped.renamed(key, state, own) : state;
     const write = this.#entrance.enter(key, arriving, { way: reason, from, hintFor, strict });
     if (isHint) out.mark('hint-stored');
     this.acknowledge(from, id, strict, write);

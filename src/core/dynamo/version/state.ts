@@ -101,7 +101,7 @@ export const lacks = <T extends Dotted>(a: KeyState<T>, b: KeyState<T>): boolean
 
 /**
  * A state with only some of its versions. `seen` leaves out the other live versions, so a receiver that merges the part learns which writes
- * are obsolete, and does not take the others for obsolete. A replica merges it only if it has seen the others ([VER-4]).
+ * are obsolete, and does not take the others for obsolete. A message that leaves versions out carries a `Delta` instead.
  */
 export function partOf<T extends Dotted>({ seen, live }: KeyContext, versions: readonly T[]): KeyState<T> {
   const others = live.filter(({ dot }) => versionAt(versions, dot) === undefined);
@@ -119,6 +119,23 @@ export function onlyVersions<T extends Dotted>({ seen }: KeyContext, versions: r
   const sightings = versions.map(({ dot }) => seenOf([dot], dateOf(seen, dot[0]) ?? 0));
   return { seen: sightings.reduce(joinSeen, []), live: versions };
 }
+
+/** A state without the versions that its receiver is taken to have. `omitted` names those by spans of dots, and `seen` leaves them out. */
+export interface Delta<T extends Dotted> extends KeyState<T> {
+  readonly omitted?: Seen;
+}
+
+export function deltaOf<T extends Dotted>(state: KeyContext, versions: readonly T[]): Delta<T> {
+  const others = state.live.filter(({ dot }) => versionAt(versions, dot) === undefined);
+  return { ...partOf(state, versions), ...(others.length > 0 && { omitted: onlyVersions(state, others).seen }) };
+}
+
+/**
+ * Whether the merge of `own` and the delta has all of the sender's state. If not, the delta must not be merged: it could drop a version whose
+ * replacement it omits ([VER-26]).
+ */
+export const completes = (own: KeyContext, { seen, omitted }: Delta<Dotted>): boolean =>
+  omitted === undefined || includes(joinSeen(own.seen, seen), omitted);
 
 /** Some values of a state. `others`: its remaining versions, if it has any. The merge of the two is the whole state. */
 export interface StatePart extends KeyState<Version> {
@@ -140,10 +157,13 @@ export function foundPartOf<T extends Dotted>(
   wanted: readonly Dotted[],
   found: readonly T[],
   now: KeyContext,
-): KeyState<T> {
-  if (found.length === wanted.length) return partOf(state, found);
-  const isOutdated = wanted.some(({ dot }) => !versionAt(found, dot) && covers(now.seen, dot));
-  return isOutdated || found.length === 0 ? nothing : partOf(state, found);
+): Delta<T> {
+  if (found.length === wanted.length) return deltaOf(state, found);
+  const missing = wanted.filter(({ dot }) => !versionAt(found, dot));
+  if (found.length === 0 || missing.some(({ dot }) => covers(now.seen, dot))) return nothing;
+  // The disk has lost the missing values, so the sender's state no longer has their versions ([VER-13]).
+  const left = state.live.filter(({ dot }) => !versionAt(missing, dot));
+  return deltaOf(partOf(state, left), found);
 }
 
 /**

@@ -18,7 +18,7 @@ import type { Entrance } from '../../dynamo/replica/entrance.ts';
 import type { EntryLoader } from '../../dynamo/replica/entry-loader.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import type { Watched } from '../../dynamo/version/origin.ts';
-import { dotsInBoth, type KeyState, lacks, partOf } from '../../dynamo/version/state.ts';
+import { completes, type Delta, dotsInBoth, type KeyState, lacks, partOf } from '../../dynamo/version/state.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Told } from '../../message.ts';
 import type { SlicedWork } from '../../step/slices.ts';
@@ -76,7 +76,7 @@ export class Hold implements ReplicaSink {
   readonly #overtaking = new Set<Hold>();
   #loadingSince: number | undefined;
   /** By disk write under way, the states that it stores. Views normally read them from disk, but get them from here if the write is refused. */
-  readonly #unsaved = new Map<number, (readonly [key: string, state: KeyState<Told>])[]>();
+  readonly #unsaved = new Map<number, (readonly [key: string, state: Delta<Told>])[]>();
 
   constructor(parts: HoldParts, prefix: string, copy: Copy) {
     this.#parts = parts;
@@ -207,9 +207,10 @@ export class Hold implements ReplicaSink {
     for (const inner of this.#inner) if (this.#overtaking.size < OVERTAKING.holds) this.#overtaking.add(inner);
   }
 
-  #showUnsaved(key: string, state: KeyState<Told>): void {
+  #showUnsaved(key: string, state: Delta<Told>): void {
     if (!key.startsWith(this.#watch.prefix)) return;
-    for (const { shown } of this.#views) shown.take(key, state);
+    // The replica had the omitted versions, but the disk may have refused those too.
+    for (const { shown } of this.#views) if (completes(shown.state(key), state)) shown.take(key, state);
     for (const inner of this.#inner) inner.#showUnsaved(key, state);
   }
 
@@ -241,7 +242,7 @@ export class Hold implements ReplicaSink {
     return this.#parts.replica.state(key);
   }
 
-  take(key: string, heard: KeyState<Told>, origin: Watched): readonly Told[] {
+  take(key: string, heard: Delta<Told>, origin: Watched): readonly Told[] {
     const { replica, entrance, beingPut } = this.#parts;
     // An owner may report this node's own write, without its value, while the put still waits for acks. Take the value from that put instead of
     // fetching it ([NET-18]).
@@ -252,7 +253,7 @@ export class Hold implements ReplicaSink {
     const write = entrance.enter(key, partOf(told, told.live.filter(hasValue)), { ...origin, isOutdated });
     if (write === undefined || !this.isViewed) return [];
     const states = this.#unsaved.get(write) ?? [];
-    states.push([key, withValuesOf(told, replica.atHand(key))]);
+    states.push([key, { ...heard, ...withValuesOf(told, replica.atHand(key)) }]);
     this.#unsaved.set(write, states);
     return [];
   }

@@ -5,13 +5,19 @@
  */
 
 import type { Watched } from '../../dynamo/version/origin.ts';
-import { includes, joinSeen, type Seen } from '../../dynamo/version/seen.ts';
-import { type KeyState, merge, sizeOf } from '../../dynamo/version/state.ts';
+import { joinSeen } from '../../dynamo/version/seen.ts';
+import { completes, type Delta, type KeyState, merge, sizeOf } from '../../dynamo/version/state.ts';
 import { type Dot, type NodeId, sameDot } from '../../ids.ts';
 import type { Limits } from '../../limits.ts';
 import type { Told } from '../../message.ts';
 import type { KeyQuestion } from '../../messages/prefix-messages.ts';
 import { type Sink, withValuesOf } from './sink.ts';
+
+/** The merge of two states of a source, with the values that either has. */
+function joined(earlier: Delta<Told>, later: Delta<Told>): Delta<Told> {
+  const omitted = joinSeen(earlier.omitted ?? [], later.omitted ?? []);
+  return { ...withValuesOf(merge(earlier, later), later.live), ...(omitted.length > 0 && { omitted }) };
+}
 
 export class KeyQuestions {
   readonly #sink: Sink;
@@ -22,12 +28,12 @@ export class KeyQuestions {
    */
   readonly #toLookUp = new Map<string, readonly Dot[]>();
   /**
-   * The keys given to `askForWhole` and not yet asked for since. The answer to an earlier question does not settle them, because it may be older
+   * The keys given to `#askForWhole` and not yet asked for since. The answer to an earlier question does not settle them, because it may be older
    * than the push.
    */
   readonly #missed = new Set<string>();
   /** The source's states that wait for values. */
-  readonly #incomplete = new Map<string, KeyState<Told>>();
+  readonly #incomplete = new Map<string, Delta<Told>>();
   /** The keys of `#incomplete` whose values this source was asked for. */
   readonly #fetching = new Set<string>();
 
@@ -57,27 +63,24 @@ export class KeyQuestions {
     this.#toLookUp.set(key, replaced);
   }
 
-  hasHeard(key: string, writes: Seen): boolean {
-    return includes(joinSeen(this.#sink.context(key).seen, this.#incomplete.get(key)?.seen ?? []), writes);
-  }
-
   /**
-   * Asks for the key's whole state, because a push has left out a version that the watcher lacks. Merging only the rest of that push could remove
-   * an old version before its replacement has arrived ([PREFIX-15]).
+   * Passes a state of the source to the watcher's store (sink.ts), or keeps it here if values are missing. Returns the versions that lack one.
+   * If a push has omitted a version that the watcher lacks, this asks for the whole state instead ([PREFIX-15]).
    */
-  askForWhole(key: string): void {
-    this.lookUp(key, this.#toLookUp.get(key));
-    this.#missed.add(key);
-  }
-
-  /** Passes a state of the source to the watcher's store (sink.ts), or keeps it here if values are missing. Returns the versions that lack one. */
-  hear(key: string, told: KeyState<Told>, way: Watched['way'] = 'pushed'): readonly Told[] {
+  hear(key: string, told: Delta<Told>, way: Watched['way'] = 'pushed'): readonly Told[] {
     const earlier = this.#incomplete.get(key);
-    const state = earlier ? withValuesOf(merge(earlier, told), told.live) : told;
-    const missing = this.#sink.take(key, state, { way, from: this.#source });
+    const state = earlier ? joined(earlier, told) : told;
+    const isUsable = state.omitted === undefined || completes(this.#sink.context(key), state);
+    const missing = isUsable ? this.#sink.take(key, state, { way, from: this.#source }) : [];
+    if (!isUsable) this.#askForWhole(key);
     if (missing.length > 0) this.#incomplete.set(key, state);
     else this.#drop(key);
     return missing;
+  }
+
+  #askForWhole(key: string): void {
+    this.lookUp(key, this.#toLookUp.get(key));
+    this.#missed.add(key);
   }
 
   #drop(key: string): void {

@@ -5,12 +5,11 @@
  */
 
 import {
+  deltaOf,
   dotsInBoth,
   type KeyState,
   metadataOf,
   nothing,
-  onlyVersions,
-  partOf,
   sizeOf,
   versionAt,
 } from '../../dynamo/version/state.ts';
@@ -33,11 +32,9 @@ export interface Naming {
 const isIn = ({ live }: KeyState, version: Told): boolean => dotsInBoth([version], live).length > 0;
 
 /** The state without the versions that its receiver has. */
-export function deltaOf(state: KeyedState, known: KeyState): PushedState {
-  const omitted = state.live.filter((version) => isIn(known, version));
-  if (omitted.length === 0) return state;
+export function withoutKnown(state: KeyedState, known: KeyState): PushedState {
   const news = state.live.filter((version) => !isIn(known, version));
-  return { key: state.key, ...partOf(state, news), omitted: onlyVersions(state, omitted).seen };
+  return news.length === state.live.length ? state : { key: state.key, ...deltaOf(state, news) };
 }
 
 export class Page {

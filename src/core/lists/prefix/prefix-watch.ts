@@ -206,11 +206,7 @@ export class PrefixWatch {
   }
 
   #hear({ questions }: Source, states: readonly PushedState[], way: Watched['way']): void {
-    for (const { key, seen, live, omitted } of states) {
-      if (!key.startsWith(this.prefix)) continue;
-      if (omitted && !questions.hasHeard(key, omitted)) questions.askForWhole(key);
-      else questions.hear(key, { seen, live }, way);
-    }
+    for (const { key, ...state } of states) if (key.startsWith(this.prefix)) questions.hear(key, state, way);
   }
 
   #awaitDisk(source: Source, states: readonly KeyedState[]): void {

@@ -4,7 +4,14 @@
  */
 
 import type { Watched } from '../../dynamo/version/origin.ts';
-import { type KeyContext, type KeyState, merge, type Version, versionAt } from '../../dynamo/version/state.ts';
+import {
+  type Delta,
+  type KeyContext,
+  type KeyState,
+  merge,
+  type Version,
+  versionAt,
+} from '../../dynamo/version/state.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Told } from '../../message.ts';
 import type { Feed } from './feed.ts';
@@ -15,7 +22,7 @@ interface AnySink {
   readonly isReady: boolean;
   context(key: string): KeyContext;
   /** Merges a state if it has the values of all new versions. Otherwise it changes nothing, and returns the versions without one. */
-  take(key: string, told: KeyState<Told>, origin: Watched): readonly Told[];
+  take(key: string, told: Delta<Told>, origin: Watched): readonly Told[];
 }
 
 export interface MemorySink extends AnySink {

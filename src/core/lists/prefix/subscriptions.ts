@@ -19,7 +19,7 @@ import type { Uplink } from '../../pacing/uplink.ts';
 import type { Feed, Feeds, UnreadKeys } from './feed.ts';
 import { addDifferences, missedKeys } from './first-page.ts';
 import { KnownStates } from './known-states.ts';
-import { deltaOf, type Naming, Page } from './page.ts';
+import { type Naming, Page, withoutKnown } from './page.ts';
 import { answerQuery } from './queries.ts';
 import { outside, ownedRanges } from './ranges.ts';
 
@@ -384,7 +384,7 @@ export class Subscriptions {
     subscriber.unconfirmed = 'reading';
     page.read((whole) => {
       if (!topic.subscribers.has(subscriber)) return;
-      const states = known ? whole.map((state) => deltaOf(state, known.of(state.key))) : whole;
+      const states = known ? whole.map((state) => withoutKnown(state, known.of(state.key))) : whole;
       for (const state of whole) known?.add(state.key, state);
       const message = { type: 'prefix-changed', id, seq, states, ...since, ...last } as const;
       subscriber.unconfirmed = { message, bytes: page.bytes, sentAt: this.#env.now };
