@@ -1,8 +1,8 @@
 /**
- * `npm run bench -- cloudflare` counts what Cloudflare would bill for a household, a typist and a class, on workerd: the tables of docs/operation/cloudflare.md. Nodes in this process stand for
+ * `npm run bench -- cloudflare` counts what Cloudflare would bill for a household, a typist, a class and a whiteboard, on workerd: the tables of docs/operation/cloudflare.md. Nodes in this process stand for
  * phones. Unless it says otherwise, an event begins with all objects out of memory, and ends when none has a timer. A month, an hour and a lesson are sums of such events.
  *
- *   --only NAME   household, typing or lesson
+ *   --only NAME   household, typing, lesson or gestures
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -33,9 +33,10 @@ const units: Record<string, { of(usage: Usage): number; readonly free: number }>
   'GB-s': { of: (usage) => (usage.awakeMs / 1000) * 0.128, free: 13_000 },
 };
 
-const workloads = { household, typing, lesson };
+const workloads = { household, typing, lesson, gestures };
 const { only } = parseArgs({ options: { only: { type: 'string' } } }).values;
-if (only !== undefined && !(only in workloads)) throw new RangeError('--only must be household, typing or lesson');
+if (only !== undefined && !(only in workloads))
+  throw new RangeError('--only must be household, typing, lesson or gestures');
 
 const workerd = await Workerd.start({ hasKeeper: true, variables: { TABRING_KEEPER_DAYS: 14 } });
 const stores: Store<unknown>[] = [];
@@ -109,7 +110,7 @@ async function openPhone(place: Place, name: string, options: OpenNodeOptions<un
   const saved = () => openSync(store).whenSynced();
   const edit = (item: number) =>
     list.set(`item ${item}`, { title: randomBytes(12).toString('hex'), done: false }).then(saved);
-  return { store, saved, edit, [Symbol.asyncDispose]: () => store.close() };
+  return { store, list, saved, edit, [Symbol.asyncDispose]: () => store.close() };
 }
 
 async function household(): Promise<void> {
@@ -198,6 +199,30 @@ async function lesson(): Promise<void> {
   await count(`${pupils} pupils arrive, and open all photos`, 1, arrive, { to: now });
   await count('a minute in which each pupil edits an item', 45, work, { from: now, to: now });
   printTotals('the lesson', 'lessons', 1);
+}
+
+/** Each gesture edits one item in each of 600 frames. */
+async function gestures(): Promise<void> {
+  const { list, saved } = await newRoom().open('ada');
+  const pointAt = (frame: number) => [(frame * 7.31) % 1000, (frame * 3.77) % 1000];
+  const fieldsAt = {
+    'dragging a shape': (frame: number) => ({ place: pointAt(frame) }),
+    'drawing a stroke of 600 points': (frame: number) => ({
+      points: Array.from({ length: frame }, (_, at) => pointAt(at)),
+    }),
+  };
+  print('10 s of', 'rows written', 'kB that the phone uploads');
+  for (const [gesture, fields] of Object.entries(fieldsAt)) {
+    await list.set(gesture, { color: 'teal' }).then(saved);
+    const [before, begunAt] = [await rest(), Date.now()];
+    for (let frame = 1; frame <= 600; frame++) {
+      await sleep(Math.max(0, begunAt + (1000 * frame) / 60 - Date.now()));
+      void list.patch(gesture, fields(frame));
+    }
+    await saved();
+    const after = await rest();
+    print(gesture, after.rowsWritten - before.rowsWritten, (after.messageBytes - before.messageBytes) / 1000);
+  }
 }
 
 try {

@@ -70,6 +70,8 @@ export interface Usage {
   readonly requests: number;
   /** Messages and ends of sockets that have reached an object. */
   readonly messages: number;
+  /** The length of those messages. */
+  readonly messageBytes: number;
   readonly rowsRead: number;
   readonly rowsWritten: number;
   /** How long any object has had a timer, which keeps it from hibernating. */
@@ -83,7 +85,7 @@ export interface Usage {
 const wrapper = (classNames: readonly string[], losesAnswers = false): string => `
 import unsafe from 'workerd:unsafe';
 import * as original from 'worker.js';
-const usage = { workerRequests: 0, requests: 0, messages: 0, rowsRead: 0, rowsWritten: 0, awakeMs: 0, timers: 0, constructions: 0 };
+const usage = { workerRequests: 0, requests: 0, messages: 0, messageBytes: 0, rowsRead: 0, rowsWritten: 0, awakeMs: 0, timers: 0, constructions: 0 };
 
 let countedAt = 0;
 function countTimers(change) {
@@ -121,6 +123,7 @@ function counted(Original) {
     const plain = Original.prototype[method];
     Original.prototype[method] &&= function (...values) {
       usage[count] += 1;
+      if (method === 'webSocketMessage') usage.messageBytes += values[1].byteLength ?? values[1].length;
       return plain.apply(this, values);
     };
   }

@@ -161,7 +161,10 @@ export class CollectionTab {
   #leave({ key, calls, time }: DuePut<Writer>): void {
     const { puts, refused } = this.#model.putsOf(key.slice(prefix.length), calls, time);
     for (const { ticket } of refused) this.#end(ticket, false);
-    for (const put of puts) this.#put(put);
+    for (const put of puts) {
+      this.#order.sent(key, put.value?.length ?? 0, this.host.clock.wall);
+      this.#put(put);
+    }
   }
 
   #end(call: Call, isAcknowledged: boolean): void {

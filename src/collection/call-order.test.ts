@@ -74,7 +74,7 @@ test("[COLL-34] a delete's read holds up neither a set of its item nor the delet
   const edits: Promise<unknown>[] = [drafts.delete('draft')];
   await vi.advanceTimersByTimeAsync(10);
   edits.push(drafts.set('draft', tea), list.delete('1'));
-  await vi.advanceTimersByTimeAsync(orderLimits.paceMs + 20);
+  await vi.advanceTimersByTimeAsync(orderLimits.pauseMinMs + 20);
   expect([...written]).toEqual(['drafts/draft', 'todo/1']);
   await within(Promise.allSettled(edits));
   expect(drafts.get('draft')).toEqual(tea);

@@ -128,7 +128,7 @@ test('[COLL-3] an edit reaches listeners before it returns, and other items keep
   expect(heard).toHaveLength(3);
 });
 
-test('[COLL-3] typing keeps every letter, and makes far fewer puts than letters', async () => {
+test('[COLL-3] rapid edits keep every letter, and make far fewer puts than letters', async () => {
   const { a, b } = await ring(3);
   const [todos, other] = [await todosOf(a), await todosOf(b)];
   await within(todos.set('1', { ...tea, title: '' }));
@@ -139,7 +139,7 @@ test('[COLL-3] typing keeps every letter, and makes far fewer puts than letters'
   const edits = [];
   for (const letter of text) {
     edits.push(todos.patch('1', { title: todos.get('1')?.title + letter }));
-    await vi.advanceTimersByTimeAsync(30);
+    await vi.advanceTimersByTimeAsync(orderLimits.pauseMinMs / 5);
     // Each keystroke is a task of its own.
     await nextTask();
   }

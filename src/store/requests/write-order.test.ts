@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { type CallKind, type Haste, orderLimits, WriteOrder, type Writer } from './write-order.ts';
 
-const { putsAtOnce, paceMs, checkMs } = orderLimits;
+const { putsAtOnce, checkMs } = orderLimits;
+/** The pause after a put of a `Tab`, unless a test changes its `bytes`. */
+const paceMs = 150;
 const many = (name: string, count = 3 * putsAtOnce): string[] =>
   Array.from({ length: count }, (_, at) => `${name}${at}`);
 
@@ -9,6 +11,7 @@ const many = (name: string, count = 3 * putsAtOnce): string[] =>
 class Tab implements Writer {
   readonly order = new WriteOrder<Writer>();
   unsaved: string[] = [];
+  bytes = paceMs * orderLimits.itemBytesPerMs;
   now = 1000;
   wakeAt = 0;
 
@@ -33,6 +36,7 @@ class Tab implements Writer {
     const { requests, followers, wakeAt } = this.order.take(this.now, haste);
     const keys = requests.map(({ puts }) => puts.map(({ key }) => key));
     this.unsaved.push(...keys.flat());
+    for (const key of keys.flat()) this.order.sent(key, this.bytes, this.now);
     this.wakeAt = wakeAt;
     for (const follow of followers) follow();
     return keys;
@@ -51,12 +55,29 @@ class Tab implements Writer {
   }
 }
 
-test('[COLL-3] the first edit leaves at once, and the edits of the next 150 ms share one put', () => {
+test('[COLL-3] the first edit leaves at once, and the edits of its pause share one put', () => {
   const tab = new Tab();
   expect(tab.edit(['a']).take()).toEqual([['a']]);
   for (let keys = 0; keys < 3; keys++) expect(tab.save(30).edit(['a']).take()).toEqual([]);
   expect(tab.wakeAt).toBe(1000 + paceMs);
   expect(tab.order.take(tab.wakeAt).requests[0]?.puts.map(({ calls }) => calls.length)).toEqual([3]);
+});
+
+test.each([
+  [0, 32],
+  [1280, 40],
+  [8000, 250],
+  [1_000_000, 500],
+])('[COLL-3] a put of %i bytes is followed by a pause of %i ms', (bytes, pauseMs) => {
+  const tab = Object.assign(new Tab(), { bytes });
+  tab.edit(['a']).take();
+  expect(
+    tab
+      .save(pauseMs - 1)
+      .edit(['a'])
+      .take(),
+  ).toEqual([]);
+  expect(tab.wait(1).take()).toEqual([['a']]);
 });
 
 test.each(['value', 'delete'] as const)(

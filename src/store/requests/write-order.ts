@@ -20,8 +20,10 @@ import { appended } from '../../core/basics/appended.ts';
 
 /** Times are in ms. */
 export const orderLimits = {
-  /** [COLL-3] The time between two puts of one item. Edits that are made meanwhile share the next put. */
-  paceMs: 150,
+  /** [COLL-3] After a put, an item pauses for as long as its bytes take at this rate. Edits that are made meanwhile share the next put. */
+  itemBytesPerMs: 32,
+  pauseMinMs: 32,
+  pauseMaxMs: 500,
   /** [COLL-45] The most items of a burst that share a commit, and the most puts of the backlog that are unsaved. */
   putsAtOnce: 256,
   /** [PAGE-1] If so many puts leave together, they share pages. */
@@ -154,8 +156,8 @@ export class WriteOrder<W extends Writer> {
   readonly #late = new Map<Call, number>();
   readonly #plainDeletes = new Map<Call, () => void>();
   readonly #reads = new Set<{ calls: Call[]; until: number; start: () => void }>();
-  /** By key, the time of the last put. Those of the last `paceMs` are there. */
-  readonly #sentAt = new Map<string, number>();
+  /** By key, the end of the pause after its last put. */
+  readonly #pauses = new Map<string, number>();
   #lastSentAt = 0;
 
   /** Whether `take` has anything to decide. */
@@ -254,7 +256,7 @@ export class WriteOrder<W extends Writer> {
   /** An edit shows, and needs a put. With `isPaced` false, that put waits for no pause. */
   show(call: Call, isPaced: boolean): void {
     const { line, stage } = call;
-    if (!isPaced) this.#sentAt.delete(line.key);
+    if (!isPaced) this.#pauses.delete(line.key);
     this.#late.delete(call);
     if (call.burst) call.burst.awaited.delete(call);
     else this.#joinBurst(call);
@@ -338,7 +340,7 @@ export class WriteOrder<W extends Writer> {
   take(now: number, haste: Haste = 'calm'): Leaving<W> {
     this.#endBurst(now);
     for (const burst of this.#bursts) this.#makeDue(burst, now, haste);
-    if (Math.abs(now - this.#lastSentAt) >= orderLimits.paceMs) this.#sentAt.clear();
+    if (Math.abs(now - this.#lastSentAt) >= orderLimits.pauseMaxMs) this.#pauses.clear();
     const requests = this.#requests(now, haste);
     const followers = this.#duePlainDeletes();
     const isHeldUp = (call: Call): boolean => call.stage === 'due' || this.#plainDeletes.has(call);
@@ -352,6 +354,13 @@ export class WriteOrder<W extends Writer> {
       followers.push(read.start);
     }
     return { requests, followers, wakeAt: this.#wakeAt(now) };
+  }
+
+  /** The put of a key has left with a value of this length. Starts the key's pause. */
+  sent(key: string, bytes: number, now: number): void {
+    const { itemBytesPerMs, pauseMinMs, pauseMaxMs } = orderLimits;
+    this.#pauses.set(key, now + Math.min(Math.max(pauseMinMs, bytes / itemBytesPerMs), pauseMaxMs));
+    this.#lastSentAt = now;
   }
 
   /** The backlog's put of a key, if it has one that can leave. A put that was due before other versions came is concurrent with them. */
@@ -487,8 +496,6 @@ export class WriteOrder<W extends Writer> {
     line.due = 0;
     this.#withdraw(line);
     for (const call of calls) this.#leave(call);
-    this.#sentAt.set(key, now);
-    this.#lastSentAt = now;
     return { writer: writer as W, key, calls, time: dueAt };
   }
 
@@ -518,8 +525,8 @@ export class WriteOrder<W extends Writer> {
 
   /** If the clock was set back, the pause is over. */
   #pauseEnd({ key }: Line, now: number): number {
-    const sentAt = this.#sentAt.get(key) ?? never;
-    return sentAt > now ? 0 : sentAt + orderLimits.paceMs;
+    const end = this.#pauses.get(key) ?? 0;
+    return end > now + orderLimits.pauseMaxMs ? 0 : end;
   }
 
   #wakeAt(now: number): number {

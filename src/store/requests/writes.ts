@@ -221,6 +221,8 @@ export class Writes {
   #request(due: readonly DuePut<Editor>[], isBulk: boolean): void {
     const puts: EditPut[] = [];
     for (const { writer, key, calls, time } of due) puts.push(...writer.putsOf(key, calls, time));
+    const now = Date.now();
+    for (const { key, value } of puts) this.#order.sent(key, value?.length ?? 0, now);
     if (puts.length > 0) this.#parts.send(puts, isBulk);
   }
 }
