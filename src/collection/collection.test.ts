@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { ClosedError, KeyError, StorageError, UnknownOutcomeError, UnreachableError } from '../api/errors.ts';
 import { nextTask } from '../async/next-task.ts';
 import { limits } from '../core/limits.ts';
-import { WriteOrder } from '../store/requests/write-order.ts';
+import { orderLimits, WriteOrder } from '../store/requests/write-order.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
 import { MissingItemError } from './errors.ts';
