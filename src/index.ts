@@ -53,6 +53,7 @@ export { StorageFailure } from './api/ports.ts';
 export type { KeyChange, PrefixChanges, WatchPrefixOptions } from './api/prefix-changes.ts';
 export type { ReplicaState } from './api/replica-state.ts';
 export type {
+  Batch,
   Context,
   KeyCopy,
   KeyListing,

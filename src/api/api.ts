@@ -12,6 +12,7 @@ import type { Ports } from './ports.ts';
 import type { PrefixChanges, WatchPrefixOptions } from './prefix-changes.ts';
 import type { ReplicaState } from './replica-state.ts';
 import type {
+  Batch,
   Context,
   KeyCopy,
   KeyListing,
@@ -83,8 +84,8 @@ export interface StoreOptions<T> {
    */
   invited?: boolean;
   /**
-   * Default false. With true, each put and delete rejects with a TypeError, other tabs do not see this tab's presence, and `keep` has no
-   * effect. The node still stores and passes on the room's data. `pageInvitation` sets it for a room with too little protection ([INV-5]).
+   * Default false. With true, each call that would change the room's keys, settings, members, invitation or keeper rejects with a TypeError. Other
+   * tabs do not see this tab's presence, and the option `keep` has no effect. The node still stores and passes on the room's data. `pageInvitation` sets it for a room with too little protection ([INV-5]).
    */
   readOnly?: boolean;
   /**
@@ -171,7 +172,7 @@ export interface Receipt {
   acks: NodeId[];
   /** Copies for owners out of reach: `by` keeps the write for `for` until that node is back. */
   hinted: { for: NodeId; by: NodeId }[];
-  /** 'met' if at least W nodes have committed the write. An `update` or `delete` says 'under' also if its read has given up on silent tabs ([REQ-5]). */
+  /** 'met' if at least W nodes have committed the write. An `update` or `delete` says 'under' also if its read has missed its own `r`, or has given up on silent tabs ([REQ-5]). */
   quorum: 'met' | 'under';
   /** How many owners have committed it to disk. */
   durable: number;
@@ -204,7 +205,7 @@ export interface StoreEvents {
  * An open node of a ring, as `openStore` returns it.
  *
  * Every method may reject with a ClosedError after `close` or `leave`, and with the signal's reason after an abort. An aborted put may
- * have been applied. Methods also work apart from the store, as in `const { get } = store`.
+ * have been applied. A method refuses an option that it does not have with a TypeError. Methods also work apart from the store, as in `const { get } = store`.
  *
  * At most 1,000 requests with 16 MiB are under way; further ones wait in order. While 64 MiB wait, new requests reject with an
  * OverloadedError ([OVR-1]). A request counts 512 bytes, two bytes for each character of its key, and 256 bytes for each writer that its
@@ -226,9 +227,9 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    */
   put(key: string, value: T, options?: RequestOptions & { context?: Context; w?: number }): Promise<Receipt>;
   /**
-   * Puts many entries, and yields the outcome of each as soon as it has one. A refused entry does not stop the others. The source may
-   * be longer than memory: entries are taken as outcomes are read, and nothing happens before the loop begins. Leaving the loop
-   * drops the entries that wait.
+   * Puts many entries. Await the result, which rejects if an entry fails, or loop over it for the outcome of each. Nothing happens before
+   * that. A refused entry does not stop the others. With a loop, the source may be longer than memory: entries are taken as outcomes are
+   * read. Leaving the loop drops the entries that wait.
    *
    * If the signal aborts, the store closes or the source throws, entries already taken still get an outcome; then the loop throws the
    * reason. Throws a TypeError if `entries` cannot be iterated.
@@ -236,8 +237,8 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   putMany(
     entries: Iterable<PutEntry<T>> | AsyncIterable<PutEntry<T>>,
     options?: RequestOptions & { w?: number },
-  ): AsyncIterable<KeyOutcome<Receipt>>;
-  /** Gets many keys, in the same way as `putMany` puts them. Only some long values are in memory at a time. */
+  ): Batch<KeyOutcome<Receipt>>;
+  /** Gets many keys, in the same way as a loop over `putMany` puts them. Only some long values are in memory at a time. */
   getMany(
     keys: Iterable<string> | AsyncIterable<string>,
     options?: RequestOptions & { r?: number },
@@ -258,12 +259,12 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    */
   putCopy(key: string, copy: KeyCopy, options?: RequestOptions & { w?: number }): Promise<Receipt>;
   /**
-   * Deletes the versions that the `context` has seen. Without a context it reads the key first. Versions written at the same time
+   * Deletes the versions that the `context` has seen. Without a context it reads the key first, from `r` owners. Versions written at the same time
    * elsewhere survive ([DEL-4], [DEL-1]), and so do this store's later writes ([DEL-13]).
    *
    * Rejects like `put`, and with an UnreachableError if that read finds nothing and is `under`, as when the tab is offline ([DEL-4]).
    */
-  delete(key: string, options?: RequestOptions & { context?: Context; w?: number }): Promise<Receipt>;
+  delete(key: string, options?: RequestOptions & { context?: Context; r?: number; w?: number }): Promise<Receipt>;
   /**
    * Reads a key, passes all its versions to `change`, and puts the result in their place. For a new key the list is empty. Updates of
    * one key, and its deletes without a context, run in call order ([API-31]). If other tabs add 20 MiB of siblings meanwhile, it reads again
@@ -271,7 +272,11 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    *
    * Rejects like `get` and `put`.
    */
-  update(key: string, change: (siblings: T[]) => T, options?: RequestOptions & { w?: number }): Promise<Receipt>;
+  update(
+    key: string,
+    change: (siblings: T[]) => T,
+    options?: RequestOptions & { r?: number; w?: number },
+  ): Promise<Receipt>;
   /**
    * Yields the present versions of a key, then each new state. A slow reader skips to the latest ([WATCH-1]). The loop ends with the
    * signal or the store. `quorum` is that of the moment. A key without a value is yielded again when `under` becomes `met` ([WATCH-6]).

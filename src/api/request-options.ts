@@ -22,6 +22,14 @@ export type PutEntry<T> = readonly [key: string, value: T, context?: Context];
  */
 export type KeyOutcome<R> = { index: number; key: unknown } & PromiseSettledResult<R>;
 
+/**
+ * A call that writes many keys, and begins when it is awaited or looped over ([API-41]). A loop gets each outcome as it comes. `await`
+ * resolves with all outcomes. If entries fail, it rejects after the last entry with an AggregateError, whose `errors` has their reasons.
+ */
+export interface Batch<Outcome>
+  extends AsyncIterable<Outcome>,
+    Pick<Promise<Outcome[]>, 'then' | 'catch' | 'finally'> {}
+
 /** The options of `keys`. */
 export interface KeysOptions extends RequestOptions {
   /** Lists only keys that begin with this text. */

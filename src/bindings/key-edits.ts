@@ -20,7 +20,7 @@ const pauseMs = 250;
 /** These end the pause: a page that is hidden may be closed next. */
 const pageEvents = ['pagehide', 'visibilitychange'];
 
-export type WriteOptions = RequestOptions & { w?: number };
+export type WriteOptions = RequestOptions & { r?: number; w?: number };
 
 export interface Edit {
   /** Undefined for a delete. */

@@ -3,8 +3,10 @@
  * `store` is a *handle*: a wrapper that adds the component's latest codec to each call. The handle also keeps the shared store open until each
  * call has ended ([BIND-1]).
  */
+
 import type { Store } from '../api/api.ts';
 import { internalsOf, type WithInternals } from '../store/internals.ts';
+import { awaitable } from '../store/requests/batch.ts';
 import type { NodeStore } from '../store/store.ts';
 import type { CodecSlot } from './codec-slot.ts';
 import type { PendingCalls } from './pending-calls.ts';
@@ -34,7 +36,7 @@ export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: Pending
     update: (key, change, options) => calls.promise(store.update(key, change, options, slot.codec)),
     inspect: (key, options) => calls.promise(store.inspect(key, options, slot.codec)),
     getMany: (keys, options) => calls.loop(store.getMany(keys, options, slot.codec)),
-    putMany: (entries, options) => calls.loop(store.putMany(entries, options, slot.codec)),
+    putMany: (entries, options) => awaitable('putMany', calls.loop(store.putMany(entries, options, slot.codec))),
     watch: (key, options) => store.watch(key, options, slot.codec),
     watchPrefix: (prefix, options) => store.watchPrefix(prefix, options, slot.codec),
     delete: (key, options) => calls.promise(store.delete(key, options)),

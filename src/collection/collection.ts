@@ -8,6 +8,7 @@
 import type { Receipt } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { ClosedError, KeyError } from '../api/errors.ts';
+import { describeValue } from '../api/options.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { Subscribers } from '../async/subscribers.ts';
@@ -17,7 +18,7 @@ import { upkeepOf } from '../store/extensions/upkeep.ts';
 import { attachmentsOf, itemConflictsOf } from '../store/internals.ts';
 import type { Call, CallKind } from '../store/requests/write-order.ts';
 import type { Writes } from '../store/requests/writes.ts';
-import { checkKey, describeValue } from '../store/validation.ts';
+import { checkKey } from '../store/validation.ts';
 import type { Collection, CollectionOptions, CollectionSnapshot, EditOptions } from './api.ts';
 import { type Edit, kindOf, needsItem } from './editing/edit.ts';
 import {

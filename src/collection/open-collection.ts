@@ -1,10 +1,11 @@
 /** The opening of a collection, with its arguments checked. */
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { OverloadedError } from '../api/errors.ts';
+import { checkNames, describeValue, optionOf } from '../api/options.ts';
 import { limits } from '../core/limits.ts';
 import { checkVersions } from '../store/extensions/versions.ts';
 import { attachmentsOf } from '../store/internals.ts';
-import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
+import { checkKey } from '../store/validation.ts';
 import type { Collection, CollectionOptions } from './api.ts';
 import { LiveCollection } from './collection.ts';
 import { collectionLimits } from './limits.ts';

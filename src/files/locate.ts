@@ -1,3 +1,4 @@
+import { checkNames } from '../api/options.ts';
 import { openSync, type Store } from '../index.ts';
 import { maxFileBytes } from '../store/extensions/file-record.ts';
 import type { FileCopy, FileReference, TransferOptions } from './api.ts';
@@ -9,8 +10,9 @@ import { withTransfer } from './transfer.ts';
 export async function locateFile(
   store: Store<unknown>,
   reference: FileReference,
-  options?: Pick<TransferOptions, 'signal'>,
+  options: Pick<TransferOptions, 'signal'> = {},
 ): Promise<FileCopy[]> {
+  checkNames('locateFile: options', options, ['signal']);
   const { id, size } = checked(reference);
   return withTransfer(store, options, async (transfer) => {
     await linksMade(transfer);

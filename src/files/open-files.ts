@@ -1,5 +1,6 @@
 /** The methods of `Files`. Wrong arguments are refused here. */
 
+import { checkNames } from '../api/options.ts';
 import { allChunks } from '../core/file-keys.ts';
 import { releasePrefix, type Store } from '../index.ts';
 import { ReadRetries } from '../store/extensions/read-retries.ts';
@@ -75,6 +76,9 @@ function resumeHolds(
   }
 }
 
+const checkOptions = (method: keyof Files, options: object = {}, names = ['signal', 'onProgress']): void =>
+  checkNames(`files.${method}: options`, options, names);
+
 function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): Files {
   const { unsynced } = attached(store);
 
@@ -89,6 +93,7 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
     });
 
   const get: Files['get'] = async (reference, options) => {
+    checkOptions('get', options);
     const file = checked(reference);
     return withTransfer(store, options, async (transfer) => {
       // The browser keeps Blobs outside of the page's memory, and on disk if they are large.
@@ -151,15 +156,18 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
   return {
     get,
     async put(blob, options) {
+      checkOptions('put', options, ['signal', 'onProgress', 'prepare']);
       const id = newId(store.view().self.id);
       const write = async () => put(id, options?.prepare ? await options.prepare(blob) : blob, options);
       return unsynced().during(recordKey(id), write);
     },
     stream(reference, options) {
+      checkOptions('stream', options);
       const [file, transfer] = [checked(reference), beginTransfer(store, options)];
       return streamOf(list.download(transfer, file), transfer);
     },
     async url(reference, options) {
+      checkOptions('url', options);
       const signal = options?.signal;
       if (signal === undefined) throw new TypeError('url needs a signal: abort it when the URL is no longer shown');
       const url = await urlOf(await get(reference, options), checked(reference).type);
@@ -169,14 +177,21 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
       return url;
     },
     async delete(reference, options) {
+      checkOptions('delete', options);
       const { id } = checked(reference);
       await withTransfer(store, options, async (transfer) => {
         await unsynced().during(recordKey(id), () => deleteFile(transfer, id));
         await handOver(transfer, id);
       });
     },
-    list: (options) => withTransfer(store, options, listFiles),
-    hold: async (reference, options) => holdFile(checked(reference), options),
+    async list(options) {
+      checkOptions('list', options, ['signal']);
+      return withTransfer(store, options, listFiles);
+    },
+    async hold(reference, options) {
+      checkOptions('hold', options);
+      return holdFile(checked(reference), options);
+    },
     release: async (reference) => releasePrefix(store, chunksOf(checked(reference).id)),
     holdAll: () => holdOnDisk(store, allChunks),
     async releaseAll() {

@@ -3,6 +3,7 @@
  * date, a long time apart, have found no value that names it, and no tab has found one in between.
  */
 
+import { checkNames } from '../api/options.ts';
 import { allFiles, allRecords } from '../core/file-keys.ts';
 import { type KeyChange, openSync, type Store } from '../index.ts';
 import { isUpToDate } from '../store/extensions/up-to-date.ts';
@@ -26,8 +27,10 @@ const agreementMs = 120_000;
 export async function freeUnusedFiles(
   store: Store<unknown>,
   prefixes: readonly string[],
-  { afterMs = unusedMs, now = [], signal }: FreeOptions = {},
+  options: FreeOptions = {},
 ): Promise<FileReference[]> {
+  checkNames('freeUnusedFiles: options', options, ['afterMs', 'now', 'signal']);
+  const { afterMs = unusedMs, now = [], signal } = options;
   checkPrefixes('freeUnusedFiles', prefixes);
   if (typeof afterMs !== 'number' || !(afterMs >= 0))
     throw new TypeError('afterMs must be a number of milliseconds, from 0 on');
@@ -72,8 +75,10 @@ export async function freeUnusedFiles(
 export async function findUnusedFiles(
   store: Store<unknown>,
   prefixes: readonly string[],
-  { signal }: Pick<FreeOptions, 'signal'> = {},
+  options: Pick<FreeOptions, 'signal'> = {},
 ): Promise<FileReference[] | undefined> {
+  checkNames('findUnusedFiles: options', options, ['signal']);
+  const { signal } = options;
   checkPrefixes('findUnusedFiles', prefixes);
   const { whole, search, isSure } = await withTransfer(store, { signal }, (transfer) => survey(transfer, prefixes));
   // If a file is still on its way, so may be the item that names it.

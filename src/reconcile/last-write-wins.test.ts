@@ -41,3 +41,16 @@ describe('last write wins', () => {
     expect(written([inNanoseconds], 'a', 1.7e12).at).toBeGreaterThan(1.7e18);
   });
 });
+
+test.each([['tea', 'rum'], [['tea'], ['rum']], [1, 2], [null], [{ title: 'tea' }], [{ at: '2027-01-08', value: 1 }]])(
+  '[LWW-1] a version without a time is refused, and a timed write replaces it: %j',
+  (...plain) => {
+    const siblings = [{ at: 9, value: 'a' }, ...plain] as Timed<string>[];
+    expect(() => lastWriteWins(siblings)).toThrow(/has no time.*written/);
+    expect(written(siblings, 'b', 5)).toEqual({ at: 10, value: 'b' });
+  },
+);
+
+test('[LWW-1] a write without a time is refused', () => {
+  expect(() => written([], 'a', undefined as never)).toThrow('Date.now()');
+});

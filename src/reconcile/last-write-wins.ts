@@ -14,15 +14,25 @@ export interface Timed<T> {
 
 /** In nanoseconds, this is the year 2262. A later time is invalid, and loses against all others. */
 const latest = 2 ** 63;
-const timeOf = ({ at }: Timed<unknown>): number => (at <= latest ? at : Number.NEGATIVE_INFINITY);
+const isTimed = (sibling: unknown): boolean => typeof Object(sibling).at === 'number';
+const timeOf = (sibling: Timed<unknown>): number =>
+  isTimed(sibling) && sibling.at <= latest ? sibling.at : Number.NEGATIVE_INFINITY;
 
-/** The latest of the versions; undefined if there are none. Of equal times, the larger JSON text wins on every node. */
+/**
+ * The latest of the versions; undefined if there are none. Of equal times, the larger JSON text wins on every node. Throws a TypeError
+ * for a version that has no time, since `written` has not made it ([LWW-1]).
+ */
 export function lastWriteWins<T>(siblings: readonly Timed<T>[]): Timed<T> | undefined {
+  if (!siblings.every(isTimed))
+    throw new TypeError(
+      'lastWriteWins: a version has no time, so none is the latest: write each value as lastWriteWins.written(versions, value, Date.now())',
+    );
   return siblings.reduce<Timed<T> | undefined>((a, b) => (a === undefined || isLater(b, a) ? b : a), undefined);
 }
 
-/** A new value for `put`. Its time is `now`, or just after the latest of `siblings` if that is later. */
+/** A new value for `put`. Its time is `now`, or just after the latest of `siblings` if that is later. It also replaces versions without a time. */
 export function written<T>(siblings: readonly Timed<T>[], value: T, now: number): Timed<T> {
+  if (!Number.isFinite(now)) throw new TypeError('written: the third argument is the time: pass Date.now()');
   return { at: siblings.reduce((at, sibling) => Math.max(at, after(timeOf(sibling))), now), value };
 }
 

@@ -1,7 +1,7 @@
 /** A secret that has not loaded must not lead into the public room of the same name ([SEC-40]). */
 import type { StoreOptions } from '../api/api.ts';
+import { optionOf } from '../api/options.ts';
 import { isClosed } from '../room/invitations/invitation-url.ts';
-import { optionOf } from './validation.ts';
 
 type Room = Pick<StoreOptions<unknown>, 'room' | 'secret' | 'allowPublic' | 'ports'>;
 

@@ -2,6 +2,7 @@
 import type { NodeId, NodeView, RingConfig } from '../api/api.ts';
 import { MemberError, StorageError } from '../api/errors.ts';
 import { isReplaced } from '../api/link-replaced.ts';
+import { describeValue } from '../api/options.ts';
 import type { TransportPort } from '../api/ports.ts';
 import { anySuccessorOf } from '../room/revocation/successor.ts';
 import { isSealed } from '../room/secret/sealed-secret.ts';
@@ -9,7 +10,6 @@ import type { Driver } from '../runtime/driver.ts';
 import { refusalError } from './keeper/keeper-errors.ts';
 import { expectReply } from './requests/answers.ts';
 import { changed } from './ring-config.ts';
-import { describeValue } from './validation.ts';
 
 /** Rejects with a StorageError that says what is wrong, since the alarms of a store that does not open are never seen. */
 export async function joinRing(driver: Driver, hasHistory: boolean): Promise<void> {

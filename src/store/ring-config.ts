@@ -1,5 +1,6 @@
 /** The ring's configuration, between the public API and the core ([CFG-1]). */
 import type { RingConfig } from '../api/api.ts';
+import { checkNames, describeValue } from '../api/options.ts';
 import {
   boundsOf,
   defaultTimes,
@@ -8,7 +9,7 @@ import {
   type RingTimes,
   ringTimeNames,
 } from '../core/config.ts';
-import { checkNames, checkQuorums, describeValue } from './validation.ts';
+import { checkQuorums } from './validation.ts';
 
 /** Ring events also have the time `tombstone`, which has no effect. */
 type TimeName = Exclude<keyof RingTimes, 'tombstone'>;

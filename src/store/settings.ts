@@ -3,6 +3,7 @@ import type { Codec, StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { iceRefusal, iceServersIn, iceServersRule } from '../api/ice-servers.ts';
 import { NoSignalingServer } from '../api/no-signaling-server.ts';
+import { checkNames, isObject, optionOf } from '../api/options.ts';
 import { socketAddressOf } from '../api/signaling-function.ts';
 import { isSignal } from '../async/on-abort.ts';
 import { defaultOptions, type NodeOptions } from '../core/config.ts';
@@ -17,7 +18,7 @@ import { isToken } from './keeper/keep.ts';
 import { isWished, type KeepWish } from './keeper/keeper-care.ts';
 import { lacking, missingOf } from './required-features.ts';
 import { serverOfPage } from './server-of-page.ts';
-import { checkNames, checkQuorums, isObject, optionOf } from './validation.ts';
+import { checkQuorums } from './validation.ts';
 
 /** `zone` is undefined if none is asked for. */
 export type StoreSettings = Pick<

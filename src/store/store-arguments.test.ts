@@ -99,7 +99,7 @@ describe('input from users', () => {
     const [store] = await three(json<number>());
     const { context } = await store.put('k', 1);
     const options: object = { contxt: context };
-    for (const call of [store.put('k', 2, options), store.delete('k', options), store.get('k', options)]) {
+    for (const call of [store.put('k', 2, options), store.delete('k', options)]) {
       await expect(call).rejects.toThrow('options must not have "contxt": did you mean context?');
     }
     const { signal } = new AbortController();

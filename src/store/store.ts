@@ -17,9 +17,11 @@ import type {
 import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
 import type { FaultInjection } from '../api/faults.ts';
+import { checkFilter, checkFlag, checkNames, describeValue, isObject, optionOf } from '../api/options.ts';
 import type { PrefixChanges, WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { ReplicaState } from '../api/replica-state.ts';
 import type {
+  Batch,
   Context,
   KeyCopy,
   KeyListing,
@@ -38,6 +40,7 @@ import { limits } from '../core/limits.ts';
 import type { HeldRole } from '../core/view.ts';
 import type { Sealing } from '../room/sealed/sealing.ts';
 import type { StoreHost } from '../runtime/host.ts';
+import { type CallOptions, type Given, givenOptions, type Method } from './call-options.ts';
 import { enterRoom } from './enter-room.ts';
 import type { RoomIdentity } from './extensions/room-identity.ts';
 import { type ForElements, internalsVersion, type RevokePort, type StoreInternals } from './internals.ts';
@@ -48,22 +51,14 @@ import { createStepPort } from './monitoring/step-port.ts';
 import { StoreEventTarget } from './monitoring/store-events.ts';
 import { eventsOf } from './monitoring/trace-events.ts';
 import { expectReply, replicaStateOf, versionsOf } from './requests/answers.ts';
+import { awaitable } from './requests/batch.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './requests/bulk-requests.ts';
 import { asRestore, type CopyOptions, leastOf, ofWriters, writesOf } from './requests/copies.ts';
 import { type KeysRequest, keysOf } from './requests/keys.ts';
 import { configureRing, removeMember, revokeSecret, rotateSecret } from './ring-changes.ts';
 import type { StoreSettings } from './settings.ts';
 import { StoreParts } from './store-parts.ts';
-import {
-  type CallOptions,
-  checkFilter,
-  checkKey,
-  describeValue,
-  encodedBy,
-  type Given,
-  givenOptions,
-  isObject,
-} from './validation.ts';
+import { checkKey, encodedBy } from './validation.ts';
 import { cipherOfWatch } from './watches/lent-values.ts';
 import { checkedWatch, type PrefixSource, watchPrefix } from './watches/watch-prefix.ts';
 import { watchValues } from './watches/watch-values.ts';
@@ -130,16 +125,16 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   // Keys
 
   async get(key: string, options: RequestOptions & { r?: number } = {}, codec = this.#codec): Promise<Versions<T>> {
-    return this.#parts.requests.get(key, this.#checkOptions(options), codec);
+    return this.#parts.requests.get(key, this.#checkOptions('get', options), codec);
   }
 
   async put(key: string, value: T, options: WriteOptions = {}, codec = this.#codec): Promise<Receipt> {
-    const given = this.#checkOptions(options);
+    const given = this.#checkOptions('put', options);
     return this.#parts.requests.write(key, encodedBy(codec, key, value), false, given);
   }
 
-  async delete(key: string, options: WriteOptions = {}): Promise<Receipt> {
-    const given = this.#checkOptions(options);
+  async delete(key: string, options: WriteOptions & { r?: number } = {}): Promise<Receipt> {
+    const given = this.#checkOptions('delete', options);
     checkKey(key);
     const { requests } = this.#parts;
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
@@ -151,12 +146,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     entries: Source<PutEntry<T>>,
     options: RequestOptions & { w?: number } = {},
     codec = this.#codec,
-  ): AsyncIterable<KeyOutcome<Receipt>> {
-    const { signal, w } = this.#checkOptions(options);
+  ): Batch<KeyOutcome<Receipt>> {
+    const { signal, w } = this.#checkOptions('putMany', options);
     const { requests } = this.#parts;
     // An asynchronous source may make an entry long after this call.
     const number = Symbol.asyncIterator in Object(entries) ? undefined : requests.writes.nextNumber();
-    return this.#bulk(entries, signal, 0, (entry: PutEntry<T>) => {
+    const outcomes = this.#bulk(entries, signal, 0, (entry: PutEntry<T>) => {
       const [key, value, context] = entryOf(entry);
       let bytes: Uint8Array | undefined;
       // Encoded once, though the request may be repeated: by then the buffer may have another entry.
@@ -169,6 +164,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
           ),
       };
     });
+    return awaitable('putMany', outcomes);
   }
 
   getMany(
@@ -176,7 +172,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     options: RequestOptions & { r?: number } = {},
     codec = this.#codec,
   ): AsyncIterable<KeyOutcome<Versions<T>>> {
-    const { signal, r } = this.#checkOptions(options);
+    const { signal, r } = this.#checkOptions('getMany', options);
     return this.#bulk(keys, signal, limits.valueBytes, (key: string) => ({
       key,
       request: (signal, came) => this.#parts.requests.get(key, { r, signal, ...ofBatchJob }, codec, came),
@@ -185,7 +181,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   keys(options: KeysOptions & { [withRoomKeys]?: boolean } = {}): KeyListing {
     checkFilter('keys', options, 'prefix');
-    const given = this.#checkOptions(options);
+    const given = this.#checkOptions('keys', options);
     const ask = async (page: KeysRequest) => {
       await this.#parts.requests.waitForFirstLinks(given.signal);
       await this.#parts.requests.writes.beforeRead(page.prefix, true);
@@ -195,13 +191,13 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   async getCopy(key: string, options: CopyOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
-    const { r, signal } = this.#checkOptions(options);
+    const { r, signal } = this.#checkOptions('getCopy', options);
     return this.#parts.requests.get(key, { r, signal, writers: options[ofWriters], ...ofBatchJob }, raw);
   }
 
   async putCopy(key: string, copy: KeyCopy, options: CopyOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
-    const given = { ...this.#checkOptions(options), ...ofBatchJob, isRestore: options[asRestore] };
+    const given = { ...this.#checkOptions('putCopy', options), ...ofBatchJob, isRestore: options[asRestore] };
     const writes = writesOf(key, copy).map(([value, write]) =>
       this.#parts.requests.write(key, value, write.deleted, given, write),
     );
@@ -211,19 +207,19 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   async update(
     key: string,
     change: (siblings: T[]) => T,
-    options: Omit<WriteOptions, 'context'> = {},
+    options: RequestOptions & { r?: number; w?: number } = {},
     codec = this.#codec,
   ): Promise<Receipt> {
     checkKey(key);
-    const { signal, w } = this.#checkOptions(options);
+    const given = this.#checkOptions('update', options);
     if (typeof change !== 'function')
       throw new TypeError(`update: change must be a function, not ${describeValue(change)}`);
-    return this.#parts.requests.update(key, change, { signal, w }, codec);
+    return this.#parts.requests.update(key, change, given, codec);
   }
 
   watch(key: string, options: RequestOptions = {}, codec = this.#codec): AsyncIterable<Versions<T>> {
     checkKey(key);
-    const signals = [this.closed, this.#checkOptions(options).signal];
+    const signals = [this.closed, this.#checkOptions('watch', options).signal];
     const read = (signal: AbortSignal) => this.#parts.requests.read(key, { signal });
     const versions = (outcome: GetOutcome) => {
       this.#parts.requests.session.saw(key, outcome.context);
@@ -241,8 +237,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   watchPrefix(prefix: string, options: WatchPrefixOptions = {}, codec = this.#codec): AsyncIterable<PrefixChanges<T>> {
     const parts = this.#partsAsTheyAre;
-    const hasQuorum = ['r', 'w'].some((name) => name in Object(options));
-    const given = hasQuorum ? this.#checkOptions(options) : givenOptions(options, 1);
+    const given = this.#checkOptions('watchPrefix', options);
     const watch = checkedWatch(prefix, given);
     const source: PrefixSource<T> = {
       driver: parts.driver,
@@ -275,7 +270,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     codec = this.#codec,
   ): Promise<ReplicaState<T>[]> {
     checkKey(key);
-    const { values = false, signal } = this.#checkOptions(options);
+    const { values = false, signal } = this.#checkOptions('inspect', options);
     const { replicas } = expectReply(
       await this.#parts.driver.request({ kind: 'inspect', key, values }, signal),
       'inspect',
@@ -295,7 +290,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   trace(options: RequestOptions = {}): AsyncIterable<TraceEvent> {
-    const signals = [this.closed, this.#checkOptions(options).signal];
+    const signals = [this.closed, this.#checkOptions('trace', options).signal];
     return { [Symbol.asyncIterator]: () => eventsOf(this.#parts.driver.traces, signals) };
   }
 
@@ -305,14 +300,18 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   /** Changes run one at a time, so that each builds on the one before. */
   readonly configure: Store<T>['configure'] = async (change) => {
+    this.#checkWritable('settings');
     const given = isObject(change) ? { ...change } : change;
     return this.#configurations.run('', async () => configureRing(this.#parts.driver, this.view(), given));
   };
 
-  readonly remove: Store<T>['remove'] = async (node) => removeMember(this.#parts.driver, this.view(), node);
+  readonly remove: Store<T>['remove'] = async (node) => {
+    this.#checkWritable('members');
+    return removeMember(this.#parts.driver, this.view(), node);
+  };
 
   async rotate(): Promise<string> {
-    this.#checkWritable();
+    this.#checkWritable('invitation');
     const { transport } = this.#parts.host.ports;
     if (this.#parts.introduction) await this.#parts.introduction;
     if (transport.rotate !== undefined) await meetKeeper(this.#keepHost);
@@ -325,32 +324,33 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return {
       revocation: () => transport.revocation?.(),
       revoke: async () => {
-        this.#checkWritable();
+        this.#checkWritable('invitation');
         const secret = await revokeSecret(transport, keepersIn(this.view()).length > 0);
         // In a browser, the room's record causes this, also after a reload. A store that has closed meanwhile still owes the secret.
         if (!setAside) await driver.request({ kind: 'witnesses-lost' }).catch(() => undefined);
         return secret;
       },
       decide: async (decision) => {
-        this.#checkWritable();
+        this.#checkWritable('invitation');
         await setAside?.decide(decision);
       },
       joinBranches: async () => {
-        this.#checkWritable();
+        this.#checkWritable('invitation');
         await setAside?.joinBranches();
       },
     };
   }
 
-  #checkWritable(): void {
+  #checkWritable(what: string): void {
     this.closed.throwIfAborted();
     if (this.#isReadOnly)
       throw new TypeError(
-        "this store is readOnly, so it cannot change the room's invitation: open the room without that option",
+        `this store is readOnly, so it cannot change the room's ${what}: open the room without that option`,
       );
   }
 
-  keep(options: KeepOptions = {}): Promise<void> {
+  async keep(options: KeepOptions = {}): Promise<void> {
+    this.#checkWritable('keeper');
     return keepRoom(this.#keepHost, options);
   }
 
@@ -365,14 +365,17 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   /** The nodes of this profile's closed tabs leave with this one, so that no database stays behind ([XFER-11]). */
-  readonly leave: Store<T>['leave'] = (options) =>
-    this.#partsAsTheyAre.attachments.flushThen(async () => {
-      const force = options?.force === true;
+  readonly leave: Store<T>['leave'] = async (options = {}) => {
+    checkNames('leave: options', options, ['force']);
+    const force = optionOf(options, 'force') ?? false;
+    checkFlag('leave', 'force', force);
+    return this.#partsAsTheyAre.attachments.flushThen(async () => {
       if (!force && this.#parts.host.ports.transport.revocation?.()?.isConfirmed === false) throw unconfirmed();
       if (this.#parts.introduction) await this.#parts.introduction;
       if (this.#parts.orphanHandoff !== undefined) await this.#parts.orphanHandoff.takeOverAll();
       return this.#parts.shutdown.leave(this.#parts.node, force);
     });
+  };
 
   close(): Promise<void> {
     return this.#partsAsTheyAre.attachments.flushThen(() => {
@@ -396,8 +399,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return outcomesOf(source, { signals: [this.closed, given], requests, answerBytes, take });
   }
 
-  #checkOptions(options: CallOptions): Given<CallOptions> {
-    return givenOptions(options, this.#parts.node.env.ring.n);
+  #checkOptions(method: Method, options: CallOptions): Given<CallOptions> {
+    return givenOptions(method, options, () => this.#parts.node.env.ring.n);
   }
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { KeyError, ValueTooLargeError } from '../api/errors.ts';
-import { checkKey, checkQuorums, checkValue, describeValue } from './validation.ts';
+import { describeValue } from '../api/options.ts';
+import { checkKey, checkQuorums, checkValue } from './validation.ts';
 
 test.each(['a', '\0', 'k'.repeat(1024), '💡'.repeat(256), '\ufeffbom', `\ufeff${'k'.repeat(200)}`, 'ключ'])(
   '[KEY-1] a key of 1–1024 bytes passes: %j',

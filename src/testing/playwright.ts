@@ -3,6 +3,7 @@
  *
  * @module
  */
+
 import {
   type Browser,
   type BrowserContext,
@@ -12,6 +13,7 @@ import {
   type TestInfo,
 } from '@playwright/test';
 import type { NodeId, Store } from '../api/api.ts';
+import { checkNames } from '../api/options.ts';
 import { withTimeout } from '../async/timeout.ts';
 import type { SyncState } from '../store/sync/api.ts';
 import type { HistoryOptions, Model } from './search/api.ts';
@@ -69,6 +71,8 @@ type SoMany<T, N extends number, Found extends T[] = []> = number extends N
     ? Found
     : SoMany<T, N, [...Found, T]>;
 
+const ofOpening = ['url', 'together', 'contextOptions', 'scripts', 'prepare'];
+
 /** In ms. How long the ring waits for its tabs, unless a test says otherwise. */
 const patienceMs = 20_000;
 /** In ms. Delayed messages wait in the page's memory. */
@@ -110,6 +114,7 @@ export class TabRing<T extends RingTab = RingTab> {
   /** Opens `count` tabs. When it resolves, each has joined a ring, but maybe not the same one: wait for `agreed`. */
   open<N extends number>(count: N, options?: OpenOptions): Promise<SoMany<T, N>>;
   async open(count: number, options: OpenOptions = {}): Promise<T[]> {
+    checkNames('ring.open: options', options, ofOpening);
     return step('ring.open', async () => {
       const shared = options.together ? await this.newContext(options) : undefined;
       const openOne = async (): Promise<T> => this.openIn(shared ?? (await this.newContext(options)), options);
@@ -121,7 +126,9 @@ export class TabRing<T extends RingTab = RingTab> {
   }
 
   /** Opens one more tab in an existing browser profile. */
-  async openIn(context: BrowserContext, { url = '/', prepare }: OpenOptions = {}): Promise<T> {
+  async openIn(context: BrowserContext, options: OpenOptions = {}): Promise<T> {
+    checkNames('ring.openIn: options', options, ofOpening);
+    const { url = '/', prepare } = options;
     return step('ring.openIn', async () => {
       const page = await context.newPage();
       this.#prepares.set(page, prepare);
@@ -147,7 +154,9 @@ export class TabRing<T extends RingTab = RingTab> {
   }
 
   /** Makes a new browser profile, which is a device of its own even with a saved login. `close` ends it. */
-  async newContext({ scripts = [], contextOptions }: OpenOptions = {}): Promise<BrowserContext> {
+  async newContext(options: OpenOptions = {}): Promise<BrowserContext> {
+    checkNames('ring.newContext: options', options, ofOpening);
+    const { scripts = [], contextOptions } = options;
     return this.#step('newContext', [], async () => {
       const context = await newProfile(this.#browser, contextOptions);
       this.#contexts.add(context);
@@ -269,7 +278,9 @@ export class TabRing<T extends RingTab = RingTab> {
    * Waits until the tab has sent all its writes to the keeper, and has received the keeper's. In a room without a keeper, the devices
    * within reach take its place. Rejects with the unsynced keys.
    */
-  async synced(tab: T, { timeout = patienceMs }: WaitOptions = {}): Promise<void> {
+  async synced(tab: T, options: WaitOptions = {}): Promise<void> {
+    checkNames('ring.synced: options', options, ['timeout']);
+    const { timeout = patienceMs } = options;
     return this.#step('synced', [[tab]], async () => {
       this.#checkRunning('synced', [tab]);
       const others = () => this.#running.filter(({ page }) => page.context() !== tab.page.context());
@@ -372,7 +383,9 @@ export class TabRing<T extends RingTab = RingTab> {
    * Stops the tab's scripts until `resume`, as a locked phone does. The page is hidden and gets the event `freeze` first, unless
    * `silent` is set. Needs Chromium.
    */
-  async freeze(tab: T, { silent = false }: { readonly silent?: boolean | undefined } = {}): Promise<void> {
+  async freeze(tab: T, options: { readonly silent?: boolean | undefined } = {}): Promise<void> {
+    checkNames('ring.freeze: options', options, ['silent']);
+    const { silent = false } = options;
     return this.#step('freeze', [[tab]], async () => {
       this.#checkOpen('freeze', [tab]);
       this.#log.add(silent ? 'freeze silently' : 'freeze', [tab]);

@@ -1,6 +1,8 @@
 /** Gives a built page a service worker that stores all its files ([APP-1]). */
+
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { checkNames } from '../api/options.ts';
 import { revise } from './built-file.ts';
 
 const workerName = 'offline.js';
@@ -40,7 +42,8 @@ export interface PrecachePlugin {
 }
 
 /** Makes a plugin for `plugins` in vite.config, which calls `writeServiceWorker` after each build. */
-export function precache(options?: PrecacheOptions): PrecachePlugin {
+export function precache(options: PrecacheOptions = {}): PrecachePlugin {
+  checkNames('precache: options', options, ['editable']);
   return {
     name: 'tabring-precache',
     apply: 'build',
@@ -53,7 +56,8 @@ export function precache(options?: PrecacheOptions): PrecachePlugin {
  * network. The worker refuses files that have changed since, unless they are `editable`, so call this function last. It adds a `<meta>` to
  * each page, needs no Vite, and throws if the folder has no index.html.
  */
-export function writeServiceWorker(folder: string, options?: PrecacheOptions): void {
+export function writeServiceWorker(folder: string, options: PrecacheOptions = {}): void {
+  checkNames('writeServiceWorker: options', options, ['editable']);
   if (!existsSync(join(folder, 'index.html')))
     throw new Error(`${folder} has no index.html, so there is no page to precache: name the folder of a built page`);
   // The package's build puts it beside this module.

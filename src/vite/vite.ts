@@ -5,6 +5,7 @@
  *
  * @module
  */
+import { checkNames } from '../api/options.ts';
 import { type PrecacheOptions, type PrecachePlugin, precache, writeServiceWorker } from './precache.ts';
 import { hidingFolder, keeperFolder, keptSignaling } from './vite-keeper.ts';
 import { signalingPlugin } from './vite-signaling.ts';
@@ -22,13 +23,15 @@ export interface TabringOptions {
 }
 
 /** Makes the plugin for `plugins` in vite.config. It reads the same environment variables as `tabring serve`. */
-export function tabring({ keep = false }: TabringOptions = {}): TabringPlugin {
+export function tabring(options: TabringOptions = {}): TabringPlugin {
+  checkNames('[tabring] options', options, ['keep']);
+  const { keep = false } = options;
   if (typeof keep !== 'boolean' && (typeof keep !== 'string' || keep.trim() === ''))
     throw new TypeError('[tabring] `keep` must be true, false, or the name of a folder');
   if (keep === false) return signalingPlugin();
   const plugin = signalingPlugin((config) => {
     const folder = keeperFolder(keep, config);
-    return folder === undefined ? undefined : (options) => keptSignaling(options, folder, config);
+    return folder === undefined ? undefined : (ofServer) => keptSignaling(ofServer, folder, config);
   });
   return { ...plugin, config: (config) => hidingFolder(keep, config) };
 }

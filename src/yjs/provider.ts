@@ -2,6 +2,7 @@
 
 import { Awareness } from 'y-protocols/awareness';
 import { type Doc, encodeStateAsUpdateV2, getState } from 'yjs';
+import { checkFlag, checkNames } from '../api/options.ts';
 import type { PrefixChanges, Store } from '../index.ts';
 import { announceRestore } from '../store/extensions/announce-restore.ts';
 import { upkeepOf } from '../store/extensions/upkeep.ts';
@@ -121,7 +122,9 @@ export class TabringProvider {
    * Throws a TypeError for wrong arguments, and a ClosedError if the store is closed.
    */
   constructor(store: ProviderStore, name: string, doc: Doc, options: ProviderOptions = {}) {
+    checkNames('TabringProvider: options', options, ['awareness', 'connect', 'seed', 'version', 'minVersion']);
     const { awareness, connect = true, seed, version = 1, minVersion = 1 } = options;
+    checkFlag('TabringProvider', 'connect', connect);
     const call = "new TabringProvider(store, 'notes', doc)";
     this.prefix = prefixOf(store, name, 'TabringProvider', call);
     if (typeof doc?.transact !== 'function')

@@ -4,6 +4,7 @@
  * @module
  */
 'use client';
+import { checkNames } from '../api/options.ts';
 import './provide-tools.ts';
 import { useEffect, useRef, useState } from 'react';
 import { Doc } from 'yjs';
@@ -44,8 +45,10 @@ const opening: UsedDocument = {
 export function useDocument(
   source: StoreSource<Store<unknown>>,
   name: string,
-  { seed, version = 1, minVersion = 1 }: DocumentOptions = {},
+  given: DocumentOptions = {},
 ): UsedDocument {
+  checkNames('useDocument: options', given, ['seed', 'version', 'minVersion']);
+  const { seed, version = 1, minVersion = 1 } = given;
   const store = storeOf(source);
   // Each render brings a new function, which must not open the document anew.
   const latestSeed = useRef(seed);

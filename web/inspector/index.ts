@@ -4,6 +4,7 @@
  *
  * @module
  */
+import { checkNames } from '../../src/api/options.ts';
 import type { Store } from '../../src/index.ts';
 import { internalsOf } from '../../src/store/internals.ts';
 import type { InspectorElement, InspectorOptions } from './api.ts';
@@ -24,6 +25,7 @@ defineInspector(() => Promise.all([import('./frame.ts'), import('./data/data-vie
 export function mountInspector(store: Store<unknown> | null | undefined, options: InspectorOptions = {}): () => void {
   if (store === undefined || store === null || typeof document === 'undefined') return () => undefined;
   internalsOf(store, 'mountInspector');
+  checkNames('mountInspector: options', options, ['open', 'dock', 'roomFaults']);
   return addFloatingPanel(store, options);
 }
 

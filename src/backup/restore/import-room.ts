@@ -6,14 +6,16 @@
  */
 
 import type { Receipt, Store } from '../../api/api.ts';
-import type { RequestOptions } from '../../api/request-options.ts';
+import { checkFilter, checkNames } from '../../api/options.ts';
+import type { Batch, RequestOptions } from '../../api/request-options.ts';
 import { KeyedQueue } from '../../async/keyed-queue.ts';
 import { nothing } from '../../core/dynamo/version/state.ts';
 import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { attachmentsOf } from '../../store/internals.ts';
+import { awaitable } from '../../store/requests/batch.ts';
 import { type BulkRequest, outcomesOf } from '../../store/requests/bulk-requests.ts';
 import { asRestore, type CopyOptions, ofWriters } from '../../store/requests/copies.ts';
-import { checkFilter, checkValue } from '../../store/validation.ts';
+import { checkValue } from '../../store/validation.ts';
 import { decodeToken } from '../../wire/token.ts';
 import { type LineEffect, mergeLine, type Present, writersOf } from '../room-file/changes.ts';
 import { warningOfIgnored } from '../room-file/ignored-fields.ts';
@@ -55,7 +57,8 @@ interface Done {
 const againMs = 100;
 
 /**
- * Merges an exported file into a room, and yields the outcome of each line. Newer versions and deletions in the room stay, however old, unless
+ * Merges an exported file into a room. Await the result, which rejects if a line fails, or loop over it for the outcome of each line.
+ * Newer versions and deletions in the room stay, however old, unless
  * `restore` is set. A damaged line does not stop the others. A file of another kind has one outcome, with an OtherFileError. Leaving
  * the loop ends the import. At the end, each file of `tabring/files` that cannot be opened has a further, rejected outcome. With
  * `restore`, so has an empty backup, and the outcomes of Yjs documents come last.
@@ -64,18 +67,24 @@ export function importRoom<T>(
   store: Store<T>,
   file: FileSource,
   options?: ImportOptions & { dryRun?: false },
-): AsyncGenerator<LineOutcome, undefined>;
+): Batch<LineOutcome> & AsyncGenerator<LineOutcome, undefined>;
 export function importRoom<T>(
   store: Store<T>,
   file: FileSource,
   options: ImportOptions,
-): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined>;
-export async function* importRoom<T>(
+): Batch<LineOutcome<Receipt | undefined>> & AsyncGenerator<LineOutcome<Receipt | undefined>, undefined>;
+export function importRoom<T>(store: Store<T>, file: FileSource, options: ImportOptions = {}) {
+  return awaitable('importRoom', importCounted(store, file, options));
+}
+
+/** The import counts as unsaved while it runs ([SYNC-15]). */
+async function* importCounted<T>(
   store: Store<T>,
   file: FileSource,
-  options: ImportOptions = {},
+  options: ImportOptions,
 ): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined> {
   const { saving } = attachmentsOf(store, 'importRoom').unsynced();
+  checkNames('importRoom: options', options, ['prefix', 'restore', 'dryRun', 'onIncomplete', 'w', 'signal']);
   checkFilter('importRoom', options, 'prefix');
   const outcomes = importLines(store, file, options);
   yield* options.dryRun ? outcomes : saving.importing(outcomes);

@@ -7,13 +7,13 @@
  */
 
 import type { Store } from '../../api/api.ts';
+import { checkFilter } from '../../api/options.ts';
 import { allFiles, isChunk } from '../../core/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { announceRestore } from '../../store/extensions/announce-restore.ts';
 import { documentNameOf, documentOf } from '../../store/extensions/document-tools.ts';
 import { isUpToDate } from '../../store/extensions/up-to-date.ts';
 import { attachmentsOf } from '../../store/internals.ts';
-import { checkFilter } from '../../store/validation.ts';
 import type { FileSource } from '../room-file/lines.ts';
 import { OtherFileError } from '../room-file/other-file.ts';
 import { type ParsedLine, parseBackup } from '../room-file/parse.ts';

@@ -5,14 +5,17 @@
  *
  * The invariant: each value that a snapshot has lost becomes a problem in the restore's report.
  */
+
 import { concatBytes } from '@noble/hashes/utils.js';
 import type { Store } from '../../api/api.ts';
+import { checkNames } from '../../api/options.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
 import { nothing } from '../../core/dynamo/version/state.ts';
 import { isChunk } from '../../core/file-keys.ts';
 import type { SnapshotPort } from '../../store/extensions/snapshot-port.ts';
 import { SnapshotReader } from '../../store/extensions/snapshot-reader.ts';
 import { attachmentsOf } from '../../store/internals.ts';
+import { checkSignal } from '../../store/validation.ts';
 import { fromBase64Url } from '../../wire/base64-url.ts';
 import type { SnapshotPiece } from '../../wire/snapshot-messages.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
@@ -34,8 +37,11 @@ function partsOf(caller: string, store: Pick<Store<unknown>, 'closed'>) {
  */
 export async function listDays(
   store: Pick<Store<unknown>, 'closed'>,
-  { signal }: RequestOptions = {},
+  options: RequestOptions = {},
 ): Promise<EarlierDay[]> {
+  checkNames('listDays: options', options, ['signal']);
+  const { signal } = options;
+  checkSignal(signal);
   const { reader } = partsOf('listDays', store);
   if (!(await reader.hasSnapshots(signal))) return [];
   // A new snapshot shifts the pages, so one snapshot may come twice.
@@ -52,8 +58,11 @@ export async function listDays(
 export async function fetchDay(
   store: Pick<Store<unknown>, 'closed'>,
   day: EarlierDay,
-  { onProgress, signal }: FetchDayOptions = {},
+  options: FetchDayOptions = {},
 ): Promise<FetchedDay> {
+  checkNames('fetchDay: options', options, ['onProgress', 'signal']);
+  const { onProgress, signal } = options;
+  checkSignal(signal);
   const { reader, port } = partsOf('fetchDay', store);
   const { id } = Object(day);
   if (typeof id !== 'string')

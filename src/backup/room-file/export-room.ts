@@ -4,12 +4,12 @@
  */
 
 import type { NodeId, Store } from '../../api/api.ts';
+import { checkFilter, checkNames } from '../../api/options.ts';
 import type { KeysOptions } from '../../api/request-options.ts';
 import { withRoomKeys } from '../../api/room-keys.ts';
 import { isChunk } from '../../core/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { attachmentsOf } from '../../store/internals.ts';
-import { checkFilter } from '../../store/validation.ts';
 import { type ExportedLine, withParts } from './document-parts.ts';
 import { ExportedFiles } from './exported-files.ts';
 import { lineOf, textOf, withMembers } from './record.ts';
@@ -52,6 +52,7 @@ const bytesAtOnce = 16_777_216;
  * signal's reason.
  */
 export function exportRoom<T>(store: Store<T>, options: Omit<KeysOptions, 'deleted'> = {}): RoomExport {
+  checkNames('exportRoom: options', options, ['prefix', 'signal']);
   checkFilter('exportRoom', options, 'prefix');
   return exportInDetail(store, options).lines;
 }

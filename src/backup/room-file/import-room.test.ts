@@ -151,7 +151,7 @@ describe('a backup', () => {
   test('[FILE-6] writes nothing if an option is misspelt', async () => {
     const room = await newRoom();
     const options = { w: 1, dryrun: true };
-    expect(await take(room, '{"key":"a","value":1}', options)).toEqual([expect.stringContaining('"dryrun"')]);
+    await expect(take(room, '{"key":"a","value":1}', options)).rejects.toThrow('did you mean dryRun?');
     expect(await fileOf(room)).toBe('');
   });
 
@@ -314,4 +314,44 @@ test('[FILE-11] an import warns of the fields that it ignores, and of none in an
   expect(await take(room, '{"key":"couch","value":{"rev":"1-a"},"doc":{}}')).toEqual(['added']);
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('ignores "doc" in line 1'));
   warn.mockRestore();
+});
+
+test('[API-41] an awaited import writes its lines, and rejects if one is damaged', async () => {
+  const room = await newRoom();
+  const awaited = async (file: string) => await importRoom(room, file);
+  expect(await within(awaited('{"key":"a","value":["tea"]}'))).toMatchObject([{ line: 1, effect: 'added' }]);
+  await expect(within(awaited('{"key":"b"}\n{"key":"c","value":["rum"]}'))).rejects.toThrow(
+    /importRoom: 1 of 2 .* "b": it has no "value"/,
+  );
+  expect([await textsOf(room, 'a'), await textsOf(room, 'c')]).toEqual([['["tea"]'], ['["rum"]']]);
+});
+
+test.each([
+  '@{v=1; seen=System.Object[]}',
+  '[object Object]',
+  null,
+  7,
+  { v: 1, seen: 'a.b', fields: 'System.Object[]' },
+  { v: 1, seen: ['a.b'], fields: ['tags 6o5v01 a.b'] },
+])('[FILE-14] a changed line whose metadata is %j is refused', async ($tabring) => {
+  const room = await newRoom();
+  const item = { tags: ['hot', 'green'], $tabring: { v: 1, seen: ['a.b'], fields: [['tags', '6o5v01', 'a.b']] } };
+  await within(room.bytes.put('todo/1', utf8Of(JSON.stringify(item))));
+  const line = JSON.parse(await fileOf(room));
+  const value = { tags: 'hot green', $tabring };
+  const changed = [
+    { ...line, value },
+    { ...line, value: undefined, siblings: [{ value: item }, { value }] },
+  ];
+  for (const restore of [false, true])
+    for (const each of changed)
+      expect(await take(room, JSON.stringify(each), { restore })).toEqual([expect.stringContaining('flattened')]);
+  expect(await textsOf(room, 'todo/1')).toEqual([JSON.stringify(item)]);
+  expect(await take(room, JSON.stringify({ ...line, value: { ...item, tags: [] } }))).toEqual(['replaced']);
+});
+
+test('[FILE-14] an untouched line is imported whatever its $tabring is', async () => {
+  const room = await newRoom();
+  await within(room.bytes.put('k', utf8Of('{"$tabring":1}')));
+  expect(await take(await newRoom(), await fileOf(room))).toEqual(['added']);
 });

@@ -2,6 +2,7 @@
  * The records of a file that people may have edited or made by hand: one a line, as an array, or printed over several lines. The
  * invariant: a damaged record is reported with the number of its line, and stops nothing else ([FILE-3]).
  */
+import { checkNotFlattened } from './flattened.ts';
 import { checkCharacters } from './garbled.ts';
 import { ignoredFieldsOf } from './ignored-fields.ts';
 import { checkFileRecord } from './imported-files.ts';
@@ -130,6 +131,7 @@ function parseRecords({ line, text }: RecordText): ParsedLine[] {
           'it has bytes that are no UTF-8, or has lost characters: take the original, and save it as UTF-8',
         );
       checkCharacters(Object(record));
+      checkNotFlattened(content);
       checkFileRecord(content);
       return whole;
     } catch (problem) {

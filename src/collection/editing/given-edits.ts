@@ -1,6 +1,6 @@
 /** Checks the arguments of a collection's edits, and copies them: the caller may go on changing its objects. */
 import { checkedCopyOf, isPlain } from '../../api/codec.ts';
-import { describeValue } from '../../store/validation.ts';
+import { describeValue } from '../../api/options.ts';
 import { type Fields, isRecord, patched } from '../json.ts';
 import type { Edit } from './edit.ts';
 import { checkGivenNames, givenBounds } from './item-limits.ts';

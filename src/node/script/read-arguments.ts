@@ -1,12 +1,12 @@
 /** Checks the arguments of `openStore` in Node.js, before any file or socket is opened ([API-1]). */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { checkNames, isObject } from '../../api/options.ts';
 import { addressFrom, type SignalingFunction, throwUnanswered } from '../../api/signaling-function.ts';
 import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import { checkHasSecret } from '../../store/missing-secret.ts';
 import { asGiven, optionNames, settingsOf } from '../../store/settings.ts';
-import { checkNames, isObject } from '../../store/validation.ts';
 import { type Invitation, readInvitation } from '../invitation.ts';
 import { pageOf, readSignaling, serverOf } from '../signaling/server-address.ts';
 import type { NodeStoreOptions, RoomAddress } from './options.ts';

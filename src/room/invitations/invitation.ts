@@ -1,4 +1,5 @@
 /** Makes, reads and writes invitations ([INV-1]). The invariant: no error quotes a link, which may have a secret. */
+import { checkFlag, checkNames } from '../../api/options.ts';
 import { createSecret, isSecret } from '../secret/keys.ts';
 import { createSealedSecret } from '../secret/sealed-secret.ts';
 import { checksumOf } from './checksum.ts';
@@ -50,7 +51,10 @@ export class InvitationError extends TypeError {
 }
 
 /** Makes the invitation of a new room with a new secret. Throws a TypeError for a name that no room can have. */
-export function createInvitation(name: string, { sealed = true }: InvitationOptions = {}): Invitation {
+export function createInvitation(name: string, options: InvitationOptions = {}): Invitation {
+  checkNames('createInvitation: options', options, ['sealed']);
+  const { sealed = true } = options;
+  checkFlag('createInvitation', 'sealed', sealed);
   if (typeof name !== 'string' || name === '' || name === '~' || name.length >= longestRoom)
     throw new TypeError(`createInvitation: the name must be text of 1 to ${longestRoom - 1} characters`);
   const secret = sealed ? createSealedSecret() : createSecret();

@@ -5,6 +5,7 @@
 
 import { noteFailure } from '../../api/failed-opening.ts';
 import { setInvitationSkipped } from '../../api/followed-link.ts';
+import { checkFlag, checkNames } from '../../api/options.ts';
 import { withAdmission } from '../revocation/rotation.ts';
 import { isKeeperSecret, isSealed } from '../secret/sealed-secret.ts';
 import { replaceAddress } from './address.ts';
@@ -64,7 +65,10 @@ export function pageInvitation(
   name: string,
   options: PageInvitationOptions = {},
 ): Invitation & { readonly onSecret: (secret: string) => void; readonly readOnly?: true } {
-  const { secretInAddress = true, newRoom = false } = options;
+  checkNames('pageInvitation: options', options, ['sealed', 'atLeast', 'secretInAddress', 'newRoom']);
+  const { sealed = true, secretInAddress = true, newRoom = false } = options;
+  for (const [flag, value] of Object.entries({ sealed, secretInAddress, newRoom }))
+    checkFlag('pageInvitation', flag, value);
   const isWritable = writableBy(options);
   const loaded = takeLoaded();
   // A room that the address names comes first.
@@ -79,7 +83,7 @@ export function pageInvitation(
   const known = newRoom
     ? undefined
     : ((isBarred ? undefined : invitedBy(keyring, hash)) ?? remembered(keyring, isWritable, loaded));
-  const found = known ?? createInvitation(name, options);
+  const found = known ?? createInvitation(name, { sealed });
   const { room, secret } = found;
   if (known === undefined) keyring.setMadeHere(found);
   removeMark(found);

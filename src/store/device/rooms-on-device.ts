@@ -1,6 +1,7 @@
 /** The rooms of this browser profile, whether or not a store has them open ([ID-9], [ID-10]). */
 import type { StoreOptions } from '../../api/api.ts';
 import { UnsupportedError } from '../../api/errors.ts';
+import { checkFlag, checkNames, isObject, optionOf } from '../../api/options.ts';
 import type { StoredRoom } from '../../api/stored-room.ts';
 import { erase } from '../../browser/erase-room.ts';
 import { isNamedBy, storedRooms } from '../../browser/identity/stored-rooms.ts';
@@ -10,7 +11,6 @@ import { Keyring, type KnownRoom } from '../../room/invitations/keyring.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { sealingOf } from '../../room/sealed/sealing.ts';
 import { asGiven } from '../settings.ts';
-import { checkNames, isObject, optionOf } from '../validation.ts';
 
 /** Lists the rooms of which this browser profile has data. Rejects with an UnsupportedError where there is no IndexedDB. */
 export async function listRooms(): Promise<StoredRoom[]> {
@@ -76,7 +76,9 @@ export async function eraseRoom<T>(
   if (!isObject(room)) throw new TypeError('eraseRoom: pass the options of openStore, or a result of listRooms');
   if ('id' in room && !/^tabring.+\/$/s.test(room.id)) throw new TypeError('eraseRoom: the id is not from listRooms');
   const { force: isForced, ...rest } = room;
-  return erase('id' in rest ? rest : asGiven(rest), (optionOf(options, 'force') ?? isForced) === true);
+  const force = optionOf(options, 'force') ?? isForced;
+  checkFlag('eraseRoom', 'force', force);
+  return erase('id' in rest ? rest : asGiven(rest), force === true);
 }
 
 function checkIndexedDb(caller: string): void {

@@ -1,5 +1,5 @@
 /** The options by which collections and documents shut out older pages ([COLL-18], [YJS-15]). */
-import { describeValue } from '../validation.ts';
+import { describeValue } from '../../api/options.ts';
 
 /** Throws a TypeError that begins with `caller`. */
 export function checkVersions(caller: string, version: number, minVersion: number): void {

@@ -6,6 +6,7 @@
  * The invariant: the call resolves only on what the keeper itself has listed as being on its disk.
  */
 import type { KeepOptions, NodeView } from '../../api/api.ts';
+import { checkNames, describeValue, optionOf } from '../../api/options.ts';
 import type { KeeperAnswer, TransportPort } from '../../api/ports.ts';
 import { abortable } from '../../async/abortable.ts';
 import { backoff } from '../../core/basics/backoff.ts';
@@ -18,7 +19,7 @@ import { limits } from '../../core/limits.ts';
 import type { MessageOf } from '../../core/message.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import { expectReply } from '../requests/answers.ts';
-import { checkNames, checkSignal, describeValue, optionOf } from '../validation.ts';
+import { checkSignal } from '../validation.ts';
 import { keepError, noLink, noProgress, notRotated, refusalError } from './keeper-errors.ts';
 
 /** In ms. */

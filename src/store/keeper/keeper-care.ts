@@ -7,11 +7,11 @@
 import type { StoreOptions } from '../../api/api.ts';
 import { KeepError } from '../../api/errors.ts';
 import { isReplaced } from '../../api/link-replaced.ts';
+import { describeValue } from '../../api/options.ts';
 import type { KeeperLink, TransportPort } from '../../api/ports.ts';
 import { onUserActivity } from '../../async/user-activity.ts';
 import { loginRetryDelay, retryDelay, wakingRetryDelay } from '../../core/basics/retry-policy.ts';
 import type { Alarm } from '../../core/monitoring/alarms.ts';
-import { describeValue } from '../validation.ts';
 import { isToken } from './keep.ts';
 import { keepError, refusalError } from './keeper-errors.ts';
 

@@ -1,8 +1,11 @@
 /** The space of a room at its keeper ([BLOB-16]). */
+
 import type { Store } from '../../api/api.ts';
+import { checkNames } from '../../api/options.ts';
 import type { RequestOptions } from '../../api/request-options.ts';
 import { abortable } from '../../async/abortable.ts';
 import { attachmentsOf } from '../internals.ts';
+import { checkSignal } from '../validation.ts';
 
 /** The result of `roomSpace`. */
 export interface RoomSpace {
@@ -17,8 +20,11 @@ export interface RoomSpace {
  */
 export async function roomSpace(
   store: Pick<Store<unknown>, 'closed'>,
-  { signal }: RequestOptions = {},
+  options: RequestOptions = {},
 ): Promise<RoomSpace | undefined> {
+  checkNames('roomSpace: options', options, ['signal']);
+  const { signal } = options;
+  checkSignal(signal);
   const attachments = attachmentsOf(store, 'roomSpace');
   store.closed.throwIfAborted();
   const keeper = attachments.files().keeper();

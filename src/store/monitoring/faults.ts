@@ -3,10 +3,10 @@ import type { Store } from '../../api/api.ts';
 import { ClosedError } from '../../api/errors.ts';
 import type { FaultPort } from '../../api/fault-port.ts';
 import type { FaultInjection } from '../../api/faults.ts';
+import { checkNames, describeValue } from '../../api/options.ts';
 import { isChunk } from '../../core/file-keys.ts';
 import { dotName, type NodeId } from '../../core/ids.ts';
 import type { StoreParts } from '../store-parts.ts';
-import { checkNames, describeValue } from '../validation.ts';
 import { observeFlow } from './data-flow.ts';
 import { observeSiblings } from './siblings.ts';
 

@@ -4,6 +4,8 @@
  *
  *   source ─► room for one more ─► request ─► outcomes ─► caller
  */
+
+import { describeValue } from '../../api/options.ts';
 import type { KeyOutcome, PutEntry } from '../../api/request-options.ts';
 import { abortable } from '../../async/abortable.ts';
 import { nextTask } from '../../async/next-task.ts';
@@ -11,7 +13,6 @@ import { onAbort } from '../../async/on-abort.ts';
 import { isNoRoomError } from '../../runtime/admission.ts';
 import { requestBytesMax } from '../../runtime/pending-requests.ts';
 import { Latest, type Signals } from '../latest.ts';
-import { describeValue } from '../validation.ts';
 
 /** Requests under way and outcomes that were not read yet, together: room is left for other requests. */
 const windowMax = 512;

@@ -4,10 +4,11 @@
  */
 
 import type { Receipt } from '../../api/api.ts';
+import { describeValue, isObject } from '../../api/options.ts';
 import type { KeyCopy, RequestOptions } from '../../api/request-options.ts';
 import { type CopiedWrite, copiedWrites } from '../../core/dynamo/version/copy.ts';
 import type { Actor } from '../../core/ids.ts';
-import { copyOf, describeValue, isObject } from '../validation.ts';
+import { copyOf } from '../validation.ts';
 import { seenIn } from './answers.ts';
 
 /**

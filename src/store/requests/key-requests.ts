@@ -22,8 +22,9 @@ import {
   waitingBytesMax,
 } from '../../runtime/pending-requests.ts';
 import { encodeToken } from '../../wire/token.ts';
+import type { CallOptions, Given } from '../call-options.ts';
 import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
-import { type CallOptions, checkKey, encodedBy, type Given } from '../validation.ts';
+import { checkKey, encodedBy } from '../validation.ts';
 import { expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
 import { PendingDeletes } from './pending-deletes.ts';
 import { Session } from './session.ts';
@@ -49,9 +50,9 @@ const readOnly =
 
 const noSpace = 'this change was not saved, since the device has no space left: free some, then try again';
 
-/** A write replaces only what its read has found. If the read has given up on silent nodes, it may have missed a write that met its quorum ([REQ-5]). */
-const afterRead = ({ hasGivenUp }: GetOutcome, receipt: Receipt): Receipt =>
-  hasGivenUp ? { ...receipt, quorum: 'under' } : receipt;
+/** A write replaces only what its read has found. If the read has given up on silent nodes, or lacks the caller's own `r`, it may have missed a write that met its quorum ([REQ-5]). */
+const afterRead = ({ hasGivenUp, quorum }: GetOutcome, r: number | undefined, receipt: Receipt): Receipt =>
+  hasGivenUp || (r && quorum === 'under') ? { ...receipt, quorum: 'under' } : receipt;
 
 interface Parts {
   readonly driver: Driver;
@@ -283,14 +284,14 @@ export class KeyRequests {
   }
 
   /** Reads the key, and replaces its values by the result of `change`. */
-  update<T>(key: string, change: (siblings: T[]) => T, { signal, w }: Options, codec: Codec<T>): Promise<Receipt> {
+  update<T>(key: string, change: (siblings: T[]) => T, { signal, r, w }: Options, codec: Codec<T>): Promise<Receipt> {
     return this.#readingFirst(key, 'change', signal, async (call) => {
       for (let attempt = 1; ; attempt++) {
-        const outcome = await this.#readWithKeeper(key, { signal, w });
+        const outcome = await this.#readWithKeeper(key, { signal, r, w });
         const { values, context } = versionsOf(key, outcome, codec, this.#cipher);
         try {
           const value = encodedBy(codec, key, change(values));
-          return afterRead(outcome, await this.#write(call, value, { context, signal, w }));
+          return afterRead(outcome, r, await this.#write(call, value, { context, signal, w }));
         } catch (error) {
           // Other tabs have filled the key since the read. Nothing was written, and the next attempt replaces their siblings.
           if (!(error instanceof TooManySiblingsError) || attempt === updateAttempts) throw error;
@@ -300,24 +301,24 @@ export class KeyRequests {
   }
 
   /** Reads the key, and deletes what it finds. A delete removes only versions that it names, so it fails if it knows none and there may be some ([DEL-4]). */
-  readAndDelete(key: string, { signal, w }: Options): Promise<Receipt> {
+  readAndDelete(key: string, { signal, r, w }: Options): Promise<Receipt> {
     return this.#readingFirst(key, 'delete', signal, async (call) => {
       // The session also knows versions that only absent nodes have.
       const seen = this.session.seen(key);
       const found = ({ context, unread = context }: GetOutcome): KeyContext => merge(unread, seen);
       const isBlind = (outcome: GetOutcome): boolean =>
         outcome.quorum === 'under' && this.#deletes.replaceable(key, call.number, found(outcome)).seen.length === 0;
-      let outcome = await this.#readWithKeeper(key, { signal, w });
+      let outcome = await this.#readWithKeeper(key, { signal, r, w });
       if (isBlind(outcome)) {
         await this.waitForFirstLinks(signal);
-        outcome = await this.read(key, { signal, w });
+        outcome = await this.read(key, { signal, r, w });
       }
       if (isBlind(outcome))
         throw new UnreachableError(
           `nothing was deleted: no node within reach has ${JSON.stringify(key)}, and nodes that may have it are away; delete it again when they are back`,
         );
       const context = encodeToken(key, found(outcome));
-      return afterRead(outcome, await this.#write(call, new Uint8Array(), { context, signal, w }));
+      return afterRead(outcome, r, await this.#write(call, new Uint8Array(), { context, signal, w }));
     });
   }
 

@@ -7,7 +7,8 @@ import { isHidden } from '../../api/room-keys.ts';
 import type { ClientRequest, KeysOutcome } from '../../core/client-requests.ts';
 import { type KeyState, merge, nothing } from '../../core/dynamo/version/state.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { checkKey, type Given } from '../validation.ts';
+import type { Given } from '../call-options.ts';
+import { checkKey } from '../validation.ts';
 
 export type KeysRequest = Extract<ClientRequest, { kind: 'keys' }>;
 

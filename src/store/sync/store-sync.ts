@@ -1,5 +1,7 @@
 /** The sync state of one store ([SYNC-7]). The invariant: it stores nothing, and says only what its node and its transport know. */
+
 import { isReplaced } from '../../api/link-replaced.ts';
+import { checkNames } from '../../api/options.ts';
 import type { TransportPort } from '../../api/ports.ts';
 import { abortable } from '../../async/abortable.ts';
 import { isSignal } from '../../async/on-abort.ts';
@@ -64,7 +66,7 @@ export class StoreSync {
       if (typeof listener !== 'function') throw new TypeError('subscribe: the listener must be a function');
       return this.#subscribers.add(listener);
     },
-    whenSynced: (options) => this.#whenSynced(options?.signal),
+    whenSynced: (options = {}) => this.#whenSynced(options),
     keys: () => (this.#keys ??= new Set(this.#host.keys.keys())),
     devices: () => devicesOf(this.#host.view()),
   };
@@ -86,7 +88,9 @@ export class StoreSync {
     this.#subscribers.announceSoon();
   }
 
-  async #whenSynced(signal: AbortSignal | undefined): Promise<void> {
+  async #whenSynced(options: { signal?: AbortSignal | undefined }): Promise<void> {
+    checkNames('whenSynced: options', options, ['signal']);
+    const { signal } = options;
     if (signal !== undefined && !isSignal(signal)) throw new TypeError('whenSynced: signal must be an AbortSignal');
     const { closed, keys } = this.#host;
     const areImportsAtRest = keys.saving.importsAtRest();

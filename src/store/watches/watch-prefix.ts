@@ -4,14 +4,16 @@
  */
 
 import { KeyError, OverloadedError } from '../../api/errors.ts';
+import { describeValue, isObject } from '../../api/options.ts';
 import type { PrefixChanges, WatchPrefixOptions } from '../../api/prefix-changes.ts';
 import type { Context } from '../../api/request-options.ts';
 import type { ClientReply, KnownKey, PrefixRefusal } from '../../core/client-requests.ts';
 import { limits } from '../../core/limits.ts';
 import type { Driver } from '../../runtime/driver.ts';
+import type { Given } from '../call-options.ts';
 import { Latest, type Signals } from '../latest.ts';
 import { expectReply, seenIn } from '../requests/answers.ts';
-import { checkKey, describeValue, type Given, isObject } from '../validation.ts';
+import { checkKey } from '../validation.ts';
 import { PrefixResults, type ResultParts } from './prefix-results.ts';
 
 type KnownEntry = readonly [key: string, context: Context];
