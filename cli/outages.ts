@@ -2,6 +2,7 @@
  * `tabring export` and `import` wait while no device of the room answers, as when its tabs show a dialog or lose their connection ([FILE-12]).
  * The invariant: only requests that change nothing by a repetition are repeated.
  */
+import { sleep } from '../src/async/sleep.ts';
 import { type KeyListing, type KeysOptions, type Store, UnreachableError } from '../src/index.ts';
 
 const outageMs = 30_000;
@@ -10,8 +11,6 @@ const stalledMs = 1000;
 const pollMs = 250;
 /** After the first device is back, the others get this long to follow. */
 const settleMs = 1000;
-
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** The store, with `getCopy`, `putCopy` and `keys` that wait out an outage. If it lasts too long, `getCopy` rejects with an UnreachableError. */
 export function outlastingOutages<T>(store: Store<T>): Store<T> {

@@ -1,4 +1,5 @@
 /** One process: the page, the signaling server that introduces its tabs, and STUN ([SIG-1], [SIG-2], [SIG-14]). */
+import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { isIPv6, type ListenOptions } from 'node:net';
@@ -118,12 +119,6 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   };
 }
 
-function listen(server: Pick<Server, 'listen' | 'once' | 'off'>, options: ListenOptions): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(options, () => {
-      server.off('error', reject);
-      resolve();
-    });
-  });
+async function listen(server: Pick<Server, 'listen'>, options: ListenOptions): Promise<void> {
+  await once(server.listen(options), 'listening');
 }

@@ -34,10 +34,8 @@ const findings: Readonly<Record<Outcome, Omit<Finding, 'subject'>>> = {
 export async function checkKeeper(server: URL, page: URL): Promise<Finding> {
   let reached: Outcome = 'unopened';
   let connection: SocketConnection | undefined;
-  let end = (): void => undefined;
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
-  });
+  const { promise: ended, resolve } = Promise.withResolvers<void>();
+  const end = (): void => resolve();
 
   function answered(socket: LinkSocket, hello: Uint8Array): void {
     const exchange = new HelloExchange('tab', socket, openGate(nodeIdOf(randomUUID())), createKeyPair());

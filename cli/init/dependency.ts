@@ -3,7 +3,7 @@
  * to a registry only if the running copy came from one, since another package may have the name there.
  */
 import { execFile } from 'node:child_process';
-import { cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, mkdtempDisposable, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
@@ -65,7 +65,8 @@ async function sourceOf(root: string, project: string): Promise<string | undefin
 
 /** Packs the running copy. A link to it would bring a second React and Playwright from its own node_modules. */
 async function pack(root: string): Promise<NonNullable<Dependency['packed']>> {
-  const copy = await mkdtemp(join(tmpdir(), 'tabring-pack-'));
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'tabring-pack-'));
+  const copy = folder.path;
   try {
     // Without its scripts, since npm 10 runs `prepare` even with --ignore-scripts.
     const manifest = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
@@ -85,7 +86,5 @@ async function pack(root: string): Promise<NonNullable<Dependency['packed']>> {
     throw new Error(`npm cannot pack ${root} for the new project: install Tabring with npm, and run that copy`, {
       cause,
     });
-  } finally {
-    await rm(copy, { recursive: true, force: true });
   }
 }

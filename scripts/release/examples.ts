@@ -3,7 +3,7 @@
  * notices a new major version of a library.
  */
 import { execSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installsIn, packagesIn } from './checks.ts';
@@ -61,21 +61,18 @@ function tryExample({ template, packages, tests }: Example, pages: Pages, folder
 
 /** Packs the package in the current folder, and returns the problems. */
 export function checkExamples(pages: Pages): string[] {
-  const folder = mkdtempSync(join(tmpdir(), 'tabring-release-'));
-  try {
-    run('.', `npm pack --silent --pack-destination "${folder}"`);
-    run(folder, `npm install --prefix . ./${readdirSync(folder)[0]}`);
-    return examples.flatMap((example) => {
-      try {
-        tryExample(example, pages, folder);
-        return [];
-      } catch (error) {
-        return [
-          `With today's ${example.packages.join(', ')}, the template ${example.template} fails. See above. ${error}`,
-        ];
-      }
-    });
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using scratch = mkdtempDisposableSync(join(tmpdir(), 'tabring-release-'));
+  const folder = scratch.path;
+  run('.', `npm pack --silent --pack-destination "${folder}"`);
+  run(folder, `npm install --prefix . ./${readdirSync(folder)[0]}`);
+  return examples.flatMap((example) => {
+    try {
+      tryExample(example, pages, folder);
+      return [];
+    } catch (error) {
+      return [
+        `With today's ${example.packages.join(', ')}, the template ${example.template} fails. See above. ${error}`,
+      ];
+    }
+  });
 }

@@ -128,7 +128,7 @@ class VirtualRing implements World {
     this.changed();
     this.#happenings.push({ ms: this.time.now, tab: tab.name, write });
     if (this.calls.length > 0 && !this.concurrency.ofOneKey) this.#noteConcurrency(tab, write);
-    this.#latest.set(key, (this.#latest.get(key) ?? new Map()).set(tab, write));
+    this.#latest.getOrInsert(key, new Map()).set(tab, write);
     const { writes } = this.#sinceStep;
     const count = (writes.get(subjectOf(key)) ?? 0) + 1;
     writes.set(subjectOf(key), count);

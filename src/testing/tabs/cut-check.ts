@@ -130,8 +130,12 @@ export class CutCheck {
   }
 
   #versionOf({ key, dot }: { readonly key: string; readonly dot: string }): Version {
-    const version = this.#versions.get(`${dot} ${key}`) ?? { key, holders: new Set(), outsiders: [], messages: [] };
-    this.#versions.set(`${dot} ${key}`, version);
+    const version = this.#versions.getOrInsert(`${dot} ${key}`, {
+      key,
+      holders: new Set(),
+      outsiders: [],
+      messages: [],
+    });
     return version;
   }
 

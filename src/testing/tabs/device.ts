@@ -171,8 +171,7 @@ export class Device {
 
   #pageOf(page: Page): FaultyPage {
     watchForCrash(page);
-    const known = this.#pages.get(page) ?? { frames: new Set([page.mainFrame()]) };
-    this.#pages.set(page, known);
+    const known = this.#pages.getOrInsert(page, { frames: new Set([page.mainFrame()]) });
     return known;
   }
 }

@@ -18,7 +18,7 @@ export class RoomFinder {
 
   set(id: string, record: RoomRecord): void {
     this.records.set(id, record);
-    for (const name of namesOf(record)) this.#ids.set(name, [...(this.#ids.get(name) ?? []), id]);
+    for (const name of namesOf(record)) this.#ids.getOrInsert(name, []).push(id);
   }
 
   /** The ids of the same room, and of other branches of it. */

@@ -1,5 +1,5 @@
 /** Sends rooms of a backup to a Worker, which merges them ([EDGE-20]). The invariant: it sends only sound rooms that have something to add. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { counted, progress } from '../../../node/commands/output.ts';
@@ -51,27 +51,23 @@ export class WorkerRestoring {
   }
 
   async #merge(copy: Copy, record: RoomRecord, id: string, exists: boolean): Promise<void> {
-    const scratch = mkdtempSync(join(tmpdir(), 'tabring-restore-'));
-    const [path, own] = [join(scratch, 'backup.sqlite'), join(scratch, 'room.sqlite')];
-    try {
-      await copyDatabase(copy.files, copy.id, record, path);
-      withSqlite(path, {}, (sqlite) => prepareTables(sqlite, path));
-      // Cloudflare's plans have far more reads than writes. So a restore that has used up one day's writes gets further on the next.
-      if (exists) {
-        const kept = await download(this.#worker, id, await this.#worker.room(id).read({}), own);
-        snapshotBeforeMerge(own, [path]);
-        const isSettled = kept.doubtedSince === undefined && !lacksSecretsOf(kept, record);
-        if (isSettled && !lacksDataOf(own, path, doubtOf(record, kept))) return;
-      }
-      await this.#worker.calls.restore({
-        id,
-        record,
-        lastUse: lastUseOf(path),
-        transfer: await this.#upload(id, path),
-      });
-    } finally {
-      rmSync(scratch, { recursive: true, force: true });
+    using scratch = mkdtempDisposableSync(join(tmpdir(), 'tabring-restore-'));
+    const [path, own] = [join(scratch.path, 'backup.sqlite'), join(scratch.path, 'room.sqlite')];
+    await copyDatabase(copy.files, copy.id, record, path);
+    withSqlite(path, {}, (sqlite) => prepareTables(sqlite, path));
+    // Cloudflare's plans have far more reads than writes. So a restore that has used up one day's writes gets further on the next.
+    if (exists) {
+      const kept = await download(this.#worker, id, await this.#worker.room(id).read({}), own);
+      snapshotBeforeMerge(own, [path]);
+      const isSettled = kept.doubtedSince === undefined && !lacksSecretsOf(kept, record);
+      if (isSettled && !lacksDataOf(own, path, doubtOf(record, kept))) return;
     }
+    await this.#worker.calls.restore({
+      id,
+      record,
+      lastUse: lastUseOf(path),
+      transfer: await this.#upload(id, path),
+    });
   }
 
   async #upload(id: string, path: string): Promise<string> {

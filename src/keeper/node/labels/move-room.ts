@@ -14,7 +14,7 @@ export function pathsByRoom(folder: KeeperFolder): Map<string, string[]> {
   for (const part of ['rooms', 'incoming', 'aside', 'drafts'])
     for (const name of namesIn(join(folder.path, part))) {
       const [id = ''] = name.split('.');
-      paths.set(id, [...(paths.get(id) ?? []), join(part, name)]);
+      paths.getOrInsert(id, []).push(join(part, name));
     }
   return paths;
 }
