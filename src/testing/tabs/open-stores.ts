@@ -30,7 +30,7 @@ function factsOf(store: Store<unknown> & WithInternals) {
 }
 
 /** The exposed store comes first. */
-async function storesOf(tab: NamedTab): Promise<OpenStore[]> {
+export async function storesOf(tab: NamedTab): Promise<OpenStore[]> {
   const list = await tab.store.evaluateHandle(othersOf);
   const others: NamedTab['store'][] = [...(await list.getProperties()).values()];
   await list.dispose();

@@ -102,3 +102,7 @@ export function isWrapped(store: PageStore): boolean {
   const delays: Delays | undefined = Reflect.get(globalThis, Symbol.for('tabring.delays'));
   return delays?.ports.has(store['~internals'].faults()) === true;
 }
+
+export function alarmsOf(store: PageStore): string[] {
+  return store.view().alarms.map(({ code, message }) => `${message} (${code})`);
+}

@@ -50,8 +50,7 @@ async function exposedStore(page: Page): Promise<RingTab['store']> {
     .waitForFunction(openingOutcome, undefined, { polling: 50 })
     .then((handle) => handle.jsonValue())
     .catch(() => undefined);
-  // Older versions of Playwright keep no errors.
-  const earlierErrors = page.pageErrors?.().catch(() => []);
+  const earlierErrors = page.pageErrors().catch(() => []);
   const laterErrors: Error[] = [];
   const noteError = (error: Error): void => void laterErrors.push(error);
   page.on('pageerror', noteError);
@@ -63,7 +62,7 @@ async function exposedStore(page: Page): Promise<RingTab['store']> {
     const advice = failure
       ? `openStore has failed with ${failure}`
       : 'Set `globalThis.tabring = store` in the page. If it does so, check the URL, the login and the console';
-    const uncaught = laterErrors.at(-1) ?? (await earlierErrors)?.at(-1);
+    const uncaught = laterErrors.at(-1) ?? (await earlierErrors).at(-1);
     const clue = uncaught && !failure ? ` Its last uncaught error: ${uncaught.message}` : '';
     // The fragment may have a room's secret.
     const message = `The page ${page.url().split('#')[0]} exposes no store. ${advice}.${clue}\n${error.message}`;

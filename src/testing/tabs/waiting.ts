@@ -1,8 +1,9 @@
 /** Waits for the data of tabs, and says what is missing if the time runs out. */
 import { withTimeout } from '../../async/timeout.ts';
 import { excerptOf, shownValue } from './excerpts.ts';
-import { roomMismatch, roomsOf, syncedStoresOf } from './open-stores.ts';
+import { roomMismatch, roomsOf, storesOf, syncedStoresOf } from './open-stores.ts';
 import {
+  alarmsOf,
   isCutFromWitnesses,
   keysOf,
   readOtherTabs,
@@ -36,9 +37,22 @@ export function listed(heading: string, lines: readonly string[]): string {
   return [heading, ...lines.slice(0, mostLines), ...rest].join('\n  ');
 }
 
-/** Polls until `problems` finds none. Rejects with the heading, the last problems and the details. */
+/** The alarms often name the cause, such as a limit of the server ([WAIT-1]). A tab that does not answer has none. */
+async function quotedAlarms(tabs: readonly NamedTab[]): Promise<string[]> {
+  const ofStore = async (each: NamedTab) => (await each.store.evaluate(alarmsOf)).map((text) => ({ ...each, text }));
+  const ofTab = async (tab: NamedTab) => (await Promise.all((await storesOf(tab)).map(ofStore))).flat();
+  const answers = tabs.map((tab) => withTimeout(answerMs, ofTab(tab), () => []).catch(() => []));
+  const alarms = (await Promise.all(answers)).flat();
+  const lines = [...new Set(alarms.map(({ text }) => text))].map(
+    (text) => `${namesOf(alarms.filter((alarm) => alarm.text === text))}: ${text}`,
+  );
+  return lines.length > 0 ? [listed('Their alarms:', lines)] : [];
+}
+
+/** Polls until `problems` finds none. Rejects with the heading, the last problems, the details and the alarms of the tabs. */
 async function untilNone(
   heading: string,
+  tabs: () => readonly NamedTab[],
   withinMs: number,
   problems: () => Promise<string[]>,
   details = async (): Promise<string[]> => [],
@@ -60,7 +74,8 @@ async function untilNone(
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     pauseMs = Math.min(2 * pauseMs, pollMs.longest);
   } while (performance.now() < end);
-  throw new Error([listed(`${heading} after ${withinMs} ms:`, found), ...(await details())].join('\n'));
+  const further = await Promise.all([details(), quotedAlarms(tabs())]);
+  throw new Error([listed(`${heading} after ${withinMs} ms:`, found), ...further.flat()].join('\n'));
 }
 
 /** As in Playwright, 0 ms means no limit. */
@@ -81,14 +96,15 @@ export function untilAgreed(running: () => readonly NamedTab[], withinMs: number
   };
   const details = async () =>
     [(await withTimeout(answerMs, roomMismatch(running()), () => undefined).catch(String)) ?? []].flat();
-  return untilNone('The tabs are not one ring', withinMs || Number.POSITIVE_INFINITY, problems, details);
+  return untilNone('The tabs are not one ring', running, withinMs || Number.POSITIVE_INFINITY, problems, details);
 }
 
 /** `compared` is asked at each poll, since a page may end meanwhile. */
 export function untilConverged(compared: () => readonly NamedTab[], withinMs: number): Promise<void> {
   let differing: Difference[] = [];
+  let tabs: readonly NamedTab[] = [];
   const problems = async (): Promise<string[]> => {
-    const tabs = compared();
+    tabs = compared();
     const mismatch = await roomMismatch(tabs);
     if (mismatch) return [mismatch];
     const rooms = await roomsOf(tabs);
@@ -100,11 +116,12 @@ export function untilConverged(compared: () => readonly NamedTab[], withinMs: nu
     const lines = (await Promise.all(differing.slice(0, mostLines).map(valueLines))).flat();
     return lines.length > 0 ? [listed('Their values:', lines)] : [];
   };
-  return untilNone('The tabs do not have the same data', withinMs, problems, details);
+  return untilNone('The tabs do not have the same data', () => tabs, withinMs, problems, details);
 }
 
 export function untilSynced(tab: NamedTab, ofOtherDevices: () => readonly NamedTab[], withinMs: number): Promise<void> {
-  return untilNone(`${tab.name} is not synced`, withinMs, async () => {
+  const tabs = () => [tab, ...ofOtherDevices()];
+  return untilNone(`${tab.name} is not synced`, tabs, withinMs, async () => {
     const linesOf = async (each: NamedTab): Promise<string[]> =>
       (await unsynced(each)).map((line) => (each.store === tab.store ? line : `${each.name}: ${line}`));
     return (await Promise.all((await syncedStoresOf(tab, ofOtherDevices())).map(linesOf))).flat();
