@@ -45,7 +45,7 @@ const traces = (page: Page): Promise<string[]> =>
     const databases = (await indexedDB.databases()).map(({ name = '' }) => name);
     const all = [...databases, ...records.map(String), ...Object.keys(localStorage), ...Object.keys(sessionStorage)];
     return [...all, location.hash].filter(
-      (name) => !/^(tabring\/(profile|places|zone|secret|logged-out\/\w{8}))?$/.test(name),
+      (name) => !/^(tabring\/(profile|places|zone|secret|had-room|logged-out\/\w{8}))?$/.test(name),
     );
   });
 
@@ -228,4 +228,37 @@ test('[INV-7] the options from before a logout open the room no more, unlike its
     await openStore(readInvitation(link));
   }, link);
   expect(await rooms(first)).toHaveLength(1);
+});
+
+test('[INV-8] after a logout, an invitation passes a login page that reloads, and a used tab asks', async ({
+  cluster,
+  server,
+}) => {
+  const device = await cluster.newContext();
+  const first = await visit(device, `${server.url}/invited.html`);
+  const link = first.url();
+  const questions: string[] = [];
+  const logIn = async (page: Page, agrees: boolean): Promise<string> => {
+    page.once('dialog', (dialog) => {
+      questions.push(dialog.message());
+      void (agrees ? dialog.accept() : dialog.dismiss());
+    });
+    const body = '<button onclick="location.reload()">Log in</button>';
+    await page.route('**/invited.html', (route) => route.fulfill({ contentType: 'text/html', body }), { times: 1 });
+    await page.goto('about:blank');
+    await page.goto(link);
+    await page.getByRole('button', { name: 'Log in' }).click();
+    await page.waitForFunction(() => 'invitedPage' in globalThis);
+    return page.url();
+  };
+  expect(await erase(first)).toBe('erased');
+
+  const fresh = await device.newPage();
+  expect([await logIn(fresh, false), questions]).toEqual([link, []]);
+  expect(await erase(fresh)).toBe('erased');
+
+  await first.evaluate(() => sessionStorage.clear());
+  expect(await logIn(first, false)).not.toBe(link);
+  expect(await logIn(first, true)).toBe(link);
+  expect(questions).toEqual(Array(2).fill(expect.stringContaining('Open that room again?')));
 });

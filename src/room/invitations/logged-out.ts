@@ -2,7 +2,7 @@
  * The invitations from which this browser has logged out ([INV-7]). The history of its tabs still has them, so each gets a mark in
  * `localStorage`. A mark is named by the invitation's checksum, which admits nobody.
  *
- * The invariant: a mark stays until the user follows that invitation again.
+ * The invariant: a mark stays until the user follows that invitation again, or agrees to open it (reloaded.ts).
  */
 import { ClosedError } from '../../api/errors.ts';
 import { logoutFolder } from '../../api/logout-marks.ts';

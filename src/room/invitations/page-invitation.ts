@@ -26,6 +26,7 @@ import { type LoadedAddress, navigationEntry, takeLoaded } from './loaded-invita
 import { isLoggedOut, ofPageInvitation, removeMark } from './logged-out.ts';
 import { returnFromLogin } from './login.ts';
 import { ownPartOf } from './pasted-invitation.ts';
+import { noteRoomOfTab, userWantsRoom } from './reloaded.ts';
 
 /** The options of `pageInvitation`. */
 export interface PageInvitationOptions extends InvitationOptions {
@@ -58,6 +59,7 @@ const ofKeeper =
  * to the last room of this browser, or makes a new room with this name. The address names the room from then on, and the browser keeps
  * its invitation until `eraseRoom`. If a router has removed the invitation that the user has followed, the first call
  * still opens it, provided that its room has this name. After `eraseRoom`, an invitation counts only if the user follows it again.
+ * If a reload leaves that in doubt, the call asks the user with `confirm`.
  *
  * Throws an InvitationError if the address has a damaged invitation.
  */
@@ -78,6 +80,8 @@ export function pageInvitation(
   returnFromLogin();
   const keyring = new Keyring(name);
   const hash = removed ?? location.hash;
+  const isReloaded = navigationEntry()?.type === 'reload' && hash === loaded?.hash && hash === loaded.reportedHash;
+  if (isReloaded && !newRoom && isLoggedOut(roomOfLink(hash)) && userWantsRoom()) removeMark(roomOfLink(hash));
   // A test's DOM has no history from which the link could come.
   const isBarred = !newRoom && isLoggedOut(roomOfLink(hash)) && navigationEntry() !== undefined;
   const known = newRoom
@@ -98,6 +102,7 @@ export function pageInvitation(
     replaceAddress({ hash: secretInAddress ? link : short });
   };
   enter(found);
+  noteRoomOfTab();
   if (routed && removed === undefined) reportSkipped(routed);
   // Only a reload or the Back button leaves a barred invitation in the address from the page's start.
   if (isBarred && (hash !== loaded?.reportedHash || hash !== loaded.hash)) reportBarred();
