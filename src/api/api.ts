@@ -147,7 +147,10 @@ export type WaitsFor = 'storage' | 'introducer' | 'ring';
 
 /** All versions of a key that no other version has replaced. */
 export interface Versions<T> {
-  /** The values, one for each version. Several values were written without knowledge of each other: merge them. */
+  /**
+   * The values, one for each version. Several values were written without knowledge of each other: merge them. Concurrent writes that only
+   * repeat the value of equal siblings give one value ([REPEAT-1]).
+   */
   values: T[];
   /** The name of each value's version, as `inspect` has it. */
   dots: string[];
@@ -250,7 +253,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    * Throws a TypeError or KeyError for a wrong prefix. The loop throws a ClosedError or the signal's reason.
    */
   keys(options?: KeysOptions): KeyListing;
-  /** Reads a key like `get`, but returns the bytes of its values. Use it with `putCopy`, here or in another room ([COPY-1]). */
+  /** Reads a key like `get`, but returns the bytes of all its versions. Use it with `putCopy`, here or in another room ([COPY-1]). */
   getCopy(key: string, options?: RequestOptions & { r?: number }): Promise<Versions<Uint8Array>>;
   /**
    * Merges a copy of a key into this room. Newer versions stay, and versions that were replaced or deleted here do not come back.

@@ -13,6 +13,7 @@ import {
   nothing,
 } from '../core/dynamo/version/state.ts';
 import { type Actor, type Dot, dotName, type NodeId, sameDot } from '../core/ids.ts';
+import { repeatTime } from '../store/requests/repeats.ts';
 import { minus, withDot } from './clocks.ts';
 
 /** A version, with its stored value if that has come along. */
@@ -144,7 +145,7 @@ export class KeyHistory {
     const version = this.versionAt(dot) ?? this.#add(dot, past);
     // An imported copy has the time 0.
     if (time === 0) this.#copied.add(dot[0]);
-    version.time ||= time || undefined;
+    if (time !== repeatTime) version.time ||= time || undefined;
     version.size ??= size ?? value?.length;
     this.setValue(dot, value);
     return version;

@@ -50,7 +50,7 @@ import { createFaultPort, faultsOf } from './monitoring/faults.ts';
 import { createStepPort } from './monitoring/step-port.ts';
 import { StoreEventTarget } from './monitoring/store-events.ts';
 import { eventsOf } from './monitoring/trace-events.ts';
-import { expectReply, replicaStateOf, versionsOf } from './requests/answers.ts';
+import { expectReply, replicaStateOf } from './requests/answers.ts';
 import { awaitable } from './requests/batch.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './requests/bulk-requests.ts';
 import { asRestore, type CopyOptions, leastOf, ofWriters, writesOf } from './requests/copies.ts';
@@ -192,7 +192,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   async getCopy(key: string, options: CopyOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
     const { r, signal } = this.#checkOptions('getCopy', options);
-    return this.#parts.requests.get(key, { r, signal, writers: options[ofWriters], ...ofBatchJob }, raw);
+    return this.#parts.requests.get(key, { r, signal, writers: options[ofWriters], isCopy: true, ...ofBatchJob }, raw);
   }
 
   async putCopy(key: string, copy: KeyCopy, options: CopyOptions & { w?: number } = {}): Promise<Receipt> {
@@ -223,7 +223,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const read = (signal: AbortSignal) => this.#parts.requests.read(key, { signal });
     const versions = (outcome: GetOutcome) => {
       this.#parts.requests.session.saw(key, outcome.context);
-      return versionsOf(key, outcome, codec, this.#parts.cipher);
+      return this.#parts.requests.shown(key, outcome, codec);
     };
     const source = {
       driver: this.#parts.driver,
@@ -244,6 +244,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       codec,
       cipher: cipherOfWatch(parts.cipher, options),
       session: parts.requests.session,
+      repeats: parts.requests.repeats,
       unsynced: parts.attachments.unsynced(),
       isUnsyncedOnDisk: (entry) => parts.isUnsyncedOnDisk(entry),
     };

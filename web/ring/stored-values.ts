@@ -20,3 +20,11 @@ export async function valuesOf(store: Store<unknown>, key: string): Promise<Read
 /** For writing a value again as it was read. An application's codec may refuse or change a value that another codec has written. */
 export const verbatim = ({ store, embedded }: Inspected): Pick<Store<unknown>, 'get' | 'put'> =>
   embedded ? store.bytes : store;
+
+/** Of the `shown` dots of a get, the one that stands for this version: a get gives equal repeats as one value ([REPEAT-1]). */
+export async function shownAs(store: Store<unknown>, key: string, dot: string, shown: readonly string[]) {
+  if (shown.includes(dot)) return dot;
+  const { dots, values } = await store.getCopy(key);
+  const textOf = (each: string) => values[dots.indexOf(each)]?.join();
+  return shown.find((each) => dots.includes(dot) && textOf(each) === textOf(dot)) ?? dot;
+}

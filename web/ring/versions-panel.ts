@@ -12,7 +12,7 @@ import { type ValueText, valueText } from '../words/value-text.ts';
 import { bytes, listed, shortened } from '../words/words.ts';
 import { type HeldVersion, heldVersions } from './held-versions.ts';
 import type { Inspected } from './inspected.ts';
-import { valuesOf, verbatim } from './stored-values.ts';
+import { shownAs, valuesOf, verbatim } from './stored-values.ts';
 import { type ActorNames, clockOf, labelActors, nameActors, versionName, withRestores } from './version-words.ts';
 
 const { isAddWinsMap, merge } = addWinsMap;
@@ -108,7 +108,10 @@ class VersionsPanel extends LitElement {
     this.failed = undefined;
     try {
       const { dots, values, context } = await store.get(keyName);
-      const value = typeof chosen === 'string' ? values[dots.indexOf(chosen)] : chosen.merged;
+      const value =
+        typeof chosen === 'string'
+          ? values[dots.indexOf(await shownAs(session.store, keyName, chosen, dots))]
+          : chosen.merged;
       const isShown = dots.every((dot) => this.#versions.some((version) => version.dot === dot));
       if (isShown && value !== undefined) await store.put(keyName, value, { context });
       const { dots: left } = await store.get(keyName);

@@ -2,6 +2,7 @@
  * The gets and puts of one store, as requests to its node. The invariant: the store's session hears of each result ([GET-4]).
  * The caller has checked the options.
  */
+
 import type { Codec, Receipt, Versions } from '../../api/api.ts';
 import { OverloadedError, StorageError, UnreachableError } from '../../api/errors.ts';
 import { abortable } from '../../async/abortable.ts';
@@ -27,6 +28,7 @@ import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { checkKey, encodedBy } from '../validation.ts';
 import { expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
 import { PendingDeletes } from './pending-deletes.ts';
+import { Repeats, repeatTime } from './repeats.ts';
 import { Session } from './session.ts';
 import type { Call } from './write-order.ts';
 import { type EditPut, Writes } from './writes.ts';
@@ -37,6 +39,8 @@ type Options = Partial<Given<CallOptions>> & {
   /** Set for the requests of a batch job, which wait for silent nodes ([REQ-6]). A collection's edits do not. */
   readonly isPatient?: true;
   readonly isLocal?: true;
+  /** Set for the get of a copy, which needs the value of each version. */
+  readonly isCopy?: true;
   readonly search?: Search;
   readonly writers?: readonly Actor[] | undefined;
   readonly isRestore?: boolean | undefined;
@@ -73,6 +77,7 @@ interface Parts {
 export class KeyRequests {
   readonly session: Session;
   readonly writes: Writes;
+  readonly repeats: Repeats;
   /** The updates, and the deletes without a context, that have not ended. */
   readonly readingFirst = { calls: 0, bytes: 0 };
   readonly #deletes = new PendingDeletes((key) => this.session.seen(key));
@@ -98,6 +103,7 @@ export class KeyRequests {
     this.#isReadOnly = isReadOnly;
     this.#driver = driver;
     this.#cipher = cipher;
+    this.repeats = new Repeats(cipher);
     this.#times = times;
     this.session = new Session(
       () => driver.deadlines.now(),
@@ -110,7 +116,13 @@ export class KeyRequests {
     checkKey(key);
     const outcome = await this.#readWithKeeper(key, options);
     came?.(outcome.siblings.reduce((sum, { value }) => sum + value.length, 0));
-    return versionsOf(key, outcome, codec, this.#cipher);
+    return options.isCopy ? versionsOf(key, outcome, codec, this.#cipher) : this.shown(key, outcome, codec);
+  }
+
+  /** The versions as a reader gets them ([REPEAT-1]). */
+  shown<T>(key: string, outcome: GetOutcome, codec: Codec<T>): Versions<T> {
+    const siblings = this.repeats.shown(key, outcome.siblings);
+    return versionsOf(key, siblings === outcome.siblings ? outcome : { ...outcome, siblings }, codec, this.#cipher);
   }
 
   /** Reads again if the keeper's link was missing ([KEEP-16]). A page that wakes may learn only during the read that its socket is dead. */
@@ -185,14 +197,15 @@ export class KeyRequests {
   /** Without a value, it is a delete. */
   #requestOf(key: string, value: Uint8Array | undefined, context: Options['context'], number: number): PutRequest {
     if (this.#isReadOnly) throw new TypeError(readOnly);
+    const replaced = this.#deletes.replaceable(key, number, seenIn(context, key));
     return {
       kind: 'put',
       key,
       value: value === undefined ? new Uint8Array() : this.#cipher.seal(key, value),
       deleted: value === undefined,
       w: 0,
-      time: Date.now(),
-      context: this.#deletes.replaceable(key, number, seenIn(context, key)),
+      time: value && this.repeats.isRepeat(key, value, replaced) ? repeatTime : Date.now(),
+      context: replaced,
     };
   }
 
@@ -288,7 +301,7 @@ export class KeyRequests {
     return this.#readingFirst(key, 'change', signal, async (call) => {
       for (let attempt = 1; ; attempt++) {
         const outcome = await this.#readWithKeeper(key, { signal, r, w });
-        const { values, context } = versionsOf(key, outcome, codec, this.#cipher);
+        const { values, context } = this.shown(key, outcome, codec);
         try {
           const value = encodedBy(codec, key, change(values));
           return afterRead(outcome, r, await this.#write(call, value, { context, signal, w }));

@@ -1,4 +1,5 @@
 /** The state of a key as a prefix watch yields it. Its context is made when it is first read: a list edits few of the items that it shows. */
+
 import type { Codec } from '../../api/api.ts';
 import type { KeyChange } from '../../api/prefix-changes.ts';
 import type { Context } from '../../api/request-options.ts';
@@ -7,17 +8,19 @@ import { dotName } from '../../core/ids.ts';
 import type { Cipher } from '../../room/sealed/sealing.ts';
 import { encodeToken } from '../../wire/token.ts';
 import { decodedValue, decodeErrorOf } from '../requests/answers.ts';
+import type { Repeats } from '../requests/repeats.ts';
 
 export interface Decoding<T> {
   readonly codec: Codec<T>;
   readonly cipher: Cipher;
+  readonly repeats: Pick<Repeats, 'shown'>;
 }
 
 /** `checked`: for a state that may be damaged. */
 export function changeOf<T>(
   key: string,
   state: KeyState<Version>,
-  { codec, cipher }: Decoding<T>,
+  { codec, cipher, repeats }: Decoding<T>,
   checked?: (state: KeyState<Version>) => KeyContext,
 ): KeyChange<T> {
   let context: Context | undefined;
@@ -33,7 +36,7 @@ export function changeOf<T>(
     },
   };
   const causes: unknown[] = [];
-  for (const version of state.live) {
+  for (const version of repeats.shown(key, state.live)) {
     try {
       change.values.push(decodedValue(key, version.value, codec, cipher));
       change.dots.push(dotName(version.dot));

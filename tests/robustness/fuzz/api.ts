@@ -38,7 +38,7 @@ interface Call {
 const key = fc.constantFrom('k0', 'k1', 'k2', 'k3', 'ключ', '\0').map((value): Recipe => ({ value }));
 const value = fc.jsonValue({ maxDepth: 2 }).map((value): Recipe => ({ value }));
 const options = fc
-  .record({ w: fc.constantFrom(1, 2), r: fc.constantFrom(1, 2, 3) }, { requiredKeys: [] })
+  .constantFrom({}, {}, { w: 1 }, { w: 2 }, { r: 1 }, { r: 2 }, { r: 3 }, { r: 2, w: 2 })
   .map((value): Recipe => ({ value }));
 const change = fc
   .record(

@@ -22,7 +22,7 @@ export interface Dotted {
 export interface VersionMetadata extends Dotted {
   /** Bytes of the value. */
   readonly size: number;
-  /** Wall time of the write in ms, for display only, never for order. */
+  /** Wall time of the write in ms, never for order. It is 0 for a copy, and 1 for a repeat ([REPEAT-1]). */
   readonly time: number;
 }
 
