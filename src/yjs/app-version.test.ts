@@ -55,6 +55,15 @@ test.each(['open', 'closed'])(
   },
 );
 
+test.each([
+  [{ version: 2 }, true],
+  [{ version: 2, minVersion: 1 }, false],
+])('[YJS-15] after an edit with %o, version 1 is outdated: %s', async (options, isOutdated) => {
+  const { a } = await ring(1);
+  await (await editorOf(a, {}, newDoc(), options)).type('tea');
+  expect((await editorOf(a)).provider.outdated).toBe(isOutdated);
+});
+
 test('[YJS-15] a page that only reads, or shows its seed, stores nothing and outdates no page', async () => {
   const { a } = await ring(1);
   const put = vi.fn(a.bytes.put);

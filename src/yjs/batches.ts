@@ -3,6 +3,7 @@ import type { Doc } from 'yjs';
 import { retryDelay } from '../core/basics/retry-policy.ts';
 import { ValueTooLargeError } from '../index.ts';
 import type { AppVersion } from './app-version.ts';
+import { allChangesOf } from './doc-changes.ts';
 import { excerptOf } from './excerpt.ts';
 import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { limits } from './limits.ts';
@@ -17,6 +18,8 @@ interface Listener {
   /** All updates have receipts. */
   idle(): void;
   wrote(batch: Uint8Array, slot: Entry | undefined): void;
+  /** Whether the document has room for the latest batch. */
+  fits(isSo: boolean): void;
   failed(error: unknown): void;
 }
 
@@ -173,12 +176,31 @@ export class Batches {
     });
   }
 
-  async #write(batch: Uint8Array): Promise<void> {
-    const bytes = batch.length + this.#log.bytes();
-    if (batch.length > limits.partBytes && bytes > limits.documentBytes)
+  /** Whether the document stays within its limit. Deleted content does not count, if the log has room for it until a sweep ([YJS-4]). */
+  #fits({ length }: Uint8Array): boolean {
+    const bytes = length + this.#log.bytes();
+    if (length <= limits.partBytes || bytes <= limits.documentBytes) return true;
+    if (bytes > 2 * limits.documentBytes) return false;
+    const whole = excerptOf(this.#doc, allChangesOf(this.#doc), { freesDeleted: true });
+    return whole !== undefined && whole.length <= limits.documentBytes;
+  }
+
+  /** The batch without the content that the user has deleted since. See `#lacking` for the condition. */
+  #withoutDeleted(batch: Uint8Array): Uint8Array {
+    const restores = restoresOf(this.#doc);
+    if (!hasStamps(batch, restores) || this.#version.isOutdated()) return batch;
+    const excerpt = excerptOf(this.#doc, withoutStamps(extentOf(batch), this.#doc), { freesDeleted: true });
+    return excerpt ? stampedBy(this.#doc, excerpt, restores) : batch;
+  }
+
+  async #write(whole: Uint8Array): Promise<void> {
+    const batch = whole.length + this.#log.bytes() > limits.documentBytes ? this.#withoutDeleted(whole) : whole;
+    const fits = this.#fits(batch);
+    this.#listener.fits(fits);
+    if (!fits)
       throw new ValueTooLargeError(
-        `the document would have ${bytes} bytes, and the limit is ${limits.documentBytes}: this edit and later ones are not stored. ` +
-          'Reload the page, and keep large data in files or in several documents',
+        `the document would have ${batch.length + this.#log.bytes()} bytes, and the limit is ${limits.documentBytes}: ` +
+          'its edits are not stored until it fits. Undo the last edit or delete content, and keep large data in files or in several documents',
       );
     const slot = await this.#log.append(batch);
     this.#retries = 0;

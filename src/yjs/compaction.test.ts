@@ -1,8 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { encodeStateAsUpdate } from 'yjs';
+import { encodeStateAsUpdate, UndoManager } from 'yjs';
 import type { ByteStore } from '../index.ts';
 import { heal, isolate, newDisk, nobody, open, ring, within } from '../store/store.fixture.ts';
+import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
+import { deleteDocument } from './index.ts';
 import { editorOf, longText, textOn, valueBytesOn } from './provider.fixture.ts';
 
 const rest = (): Promise<unknown> => vi.advanceTimersByTimeAsync(10_000);
@@ -43,6 +45,67 @@ test('[YJS-5] a sweep frees deleted text and replaced values', async () => {
     await rest();
   }
   for (const disk of disks) expect(valueBytesOn(disk)).toBeLessThan(410_000);
+});
+
+const password = 'hünter2 €4711 🔑';
+const piecesOn = ({ keys }: MemoryDisk): string[] => {
+  const bytes = Buffer.concat([...keys.values()].flatMap(({ values }) => [...values.values()]));
+  return password.split(' ').filter((piece) => bytes.includes(piece));
+};
+
+test.each([20, 6000, 700_000])(
+  '[YJS-5] a few deleted characters leave a text of %i, also if an undo keeps them',
+  async (length) => {
+    const { a, disks } = await ring(2);
+    const ada = await editorOf(a);
+    const history = new UndoManager(ada.text);
+    const text = longText(length, 'é');
+    ada.text.insert(0, text.slice(0, length / 2) + password + text.slice(length / 2));
+    await rest();
+    expect(disks.map(piecesOn)).toEqual(disks.map(() => password.split(' ')));
+    history.stopCapturing();
+    ada.text.delete(length / 2, password.length);
+    await rest();
+    expect(disks.flatMap(piecesOn)).toEqual([]);
+    expect((await editorOf(a)).read() === text).toBe(true);
+    history.undo();
+    await rest();
+    expect((await editorOf(a)).read() === ada.read() && ada.read().includes(password)).toBe(true);
+  },
+);
+
+test('[YJS-5] a reader frees the text that a closed tab has deleted, and then writes nothing', async () => {
+  const { a, b, disks } = await ring(2);
+  const ada = await editorOf(a);
+  await ada.type('tea');
+  ada.text.insert(0, password);
+  await rest();
+  ada.text.delete(0, password.length);
+  await within(ada.provider.destroy());
+  const put = vi.fn(b.bytes.put);
+  for (const puts of [1, 1]) {
+    expect((await editorOf(b, { put })).read()).toBe('tea');
+    await rest();
+    expect([disks.flatMap(piecesOn), put.mock.calls.length]).toEqual([[], puts]);
+  }
+});
+
+test('[YJS-5] [YJS-14] a reader that is cut off brings no deleted document back', async () => {
+  const { a, b, opened } = await ring(3);
+  await editorOf(b).then(({ provider }) => within(provider.destroy()));
+  const ada = await editorOf(a);
+  await ada.type('team');
+  ada.text.delete(3, 1);
+  await within(ada.provider.destroy());
+  await rest();
+  isolate(opened, b);
+  await within(deleteDocument(a, 'notes'));
+  const ben = await editorOf(b);
+  await rest();
+  expect(ben.read()).toBe('tea');
+  heal(opened);
+  await rest();
+  expect((await editorOf(a)).read()).toBe('');
 });
 
 test.each(['1', '2', '3', '12', '23'])(

@@ -11,39 +11,56 @@ import { merged } from './merge.ts';
 import { isOfOtherCopy } from './other-copy.ts';
 import { groupedByStamps, hasStamps, knownTo, restoresOf } from './restores/stamps.ts';
 import { docOf } from './stored-document.ts';
-import { bytesAfter, bytesIn, type Entry, isFull, type UpdateLog } from './update-log.ts';
+import { hasDeleted, type Rewrite, rewritesOf } from './sweep.ts';
+import { bytesIn, type Entry, isFull, type UpdateLog } from './update-log.ts';
+
+interface Room {
+  /** Whether no write of this device to the document waits for another device. */
+  isSynced(): boolean;
+  /** Whether the log has what the room has. */
+  isCurrent(): boolean;
+}
 
 export class Compaction {
   readonly #log: UpdateLog;
   readonly #doc: Doc;
-  readonly #isSynced: () => boolean;
+  readonly #room: Room;
   /** The writes under way, by the name of the entry that they replace. */
   readonly #running = new Map<string, Promise<unknown>>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isEnded = false;
   /** Whether this tab has deleted something since its last sweep, or has not swept yet. */
   #isSweepDue = true;
+  #hasWritten = false;
+  /** What the last sweep has put. */
+  #sweptBytes = 0;
 
-  /** `isSynced`: whether no write of this device to the document waits for another device. */
-  constructor(log: UpdateLog, doc: Doc, isSynced: () => boolean) {
+  constructor(log: UpdateLog, doc: Doc, room: Room) {
     this.#log = log;
     this.#doc = doc;
-    this.#isSynced = isSynced;
+    this.#room = room;
   }
 
-  /** This tab has stored a batch. Tabs that only read leave compaction to the writers. */
+  /** This tab has stored a batch. Tabs that only read leave merges to the writers. */
   wrote(batch: Uint8Array, slot: Entry | undefined): void {
     if (this.#isEnded) return;
     if (slot && isMergeDue(slot)) this.#run(slot, () => this.#merge(slot));
-    this.#isSweepDue ||= rangesOf(extentOf(batch), '-').length > 0;
+    this.#isSweepDue ||= !this.#hasWritten || rangesOf(extentOf(batch), '-').length > 0;
+    this.#hasWritten = true;
     if (this.#isSweepDue) this.#sweepSoon();
+  }
+
+  /** The log has what is within reach. A tab that has deleted text may have closed before its sweep. */
+  opened(): void {
+    this.#freeLeftovers();
+    this.#sweepSoon();
   }
 
   /**
    * Frees the edits that have missed the document's deletion, if none of them can be read ([YJS-14]). They stay until the name has a new
    * text, since a restore makes them readable.
    */
-  freeLeftovers(): void {
+  #freeLeftovers(): void {
     const entries = this.#log.entries();
     const leftovers = entries.filter((entry) => this.#log.isEarlier(entry));
     const isRead = (entry: Entry): boolean =>
@@ -86,31 +103,37 @@ export class Compaction {
 
   #sweepSoon(): void {
     if (this.#isEnded || this.#timer !== undefined) return;
-    // A sweep encodes the whole document, so a long document is swept less often.
-    this.#timer = setTimeout(() => this.#sweep(), limits.sweepMs * Math.max(1, this.#log.bytes() / 1e6));
+    // A sweep goes through the whole document, and sends whole keys again. So sweeps of long documents and long keys are rarer.
+    const effort = Math.max(1, this.#log.bytes() / 1e6, this.#sweptBytes / limits.sweptBytes);
+    this.#timer = setTimeout(() => this.#sweep(), limits.sweepMs * effort);
   }
 
   /** Frees deleted content. An edit that deletes text may also insert its replacement, so it should reach other nodes first ([YJS-5]). */
   #sweep(): void {
     this.#timer = undefined;
-    const isSynced = this.#isSynced();
+    const isSynced = this.#room.isSynced();
     if (!isSynced) this.#sweepSoon();
     if (!isSynced && !this.#isSweepDue) return;
     this.#isSweepDue = false;
-    // A document of another copy of Yjs takes some text for deleted.
-    const doc = isOfOtherCopy(this.#doc) ? docOf(this.#log.updates()) : this.#doc;
-    const wasteful = this.#afterRestores(this.#log.entries()).flatMap((entry) => this.#wasteOf(entry, doc) ?? []);
-    const isUrgent = wasteful.reduce((sum, { bytes }) => sum + bytes, 0) >= limits.wasteBytes;
+    const rewrites = this.#rewrites();
+    const isUrgent = rewrites.reduce((sum, { freed }) => sum + freed, 0) >= limits.wasteBytes;
     if (!isSynced && !isUrgent) return;
-    for (const { entry, rest } of wasteful) this.#run(entry, () => this.#log.replace(entry, rest));
+    this.#sweptBytes = rewrites.reduce((sum, { written }) => sum + written, 0);
+    if (rewrites.some(({ entry }) => this.#running.has(entry.name))) this.#sweepSoon();
+    for (const { entry, write } of rewrites) this.#run(entry, write);
   }
 
-  /** Undefined unless the entry would shrink by a third. */
-  #wasteOf(entry: Entry, doc: Doc): { entry: Entry; rest: Uint8Array; bytes: number } | undefined {
-    const extent = entry.bytes >= limits.sweptBytes ? entry.extent() : undefined;
-    const rest = extent && excerptOf(doc, extent);
-    const bytes = rest ? entry.bytes - bytesAfter(entry, rest) : 0;
-    return rest && bytes >= entry.bytes / 3 ? { entry, rest, bytes } : undefined;
+  #rewrites(): Rewrite[] {
+    if (!this.#doc.gc) return [];
+    const entries = this.#afterRestores(this.#log.entries());
+    // A document of another copy of Yjs takes some text for deleted.
+    if (this.#hasWritten)
+      return rewritesOf(this.#log, entries, isOfOtherCopy(this.#doc) ? docOf(this.#log.updates()) : this.#doc);
+    // A reader's put must not bring back a deleted document, and its `Doc` may have changes that are stored nowhere, such as a seed.
+    const present = this.#room.isCurrent() ? entries.filter((entry) => !this.#log.isEarlier(entry)) : [];
+    const stored = this.#log.extent();
+    if (!present.some((entry) => hasDeleted(entry, stored))) return [];
+    return rewritesOf(this.#log, present, docOf(this.#log.updates()));
   }
 }
 

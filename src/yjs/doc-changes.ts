@@ -159,7 +159,7 @@ function changesOf({ doc, beforeState, afterState, deleteSet }: Transaction): Ex
   return { ...insertions, ...deletionsIn(deleteSet) };
 }
 
-function allChangesOf(doc: Doc): Extent {
+export function allChangesOf(doc: Doc): Extent {
   const { sv, ds } = snapshot(doc);
   return { ...insertionsUpTo(sv), ...deletionsIn(ds) };
 }

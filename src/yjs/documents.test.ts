@@ -17,15 +17,15 @@ import {
 } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { deleteDocument, TabringProvider } from './index.ts';
-import { editorOf, longText, newDoc, textOn, valueBytesOn } from './provider.fixture.ts';
+import { type Editor, editorOf, longText, newDoc, textOn, valueBytesOn } from './provider.fixture.ts';
 
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 
 async function seeded(store: Store<CartItems>, greeting = 'Welcome.') {
-  const seed = (doc: Doc): void => void doc.getMap().set('page', new Text(greeting));
+  const seed = (doc: Doc): void => void doc.getArray().push([new Text(greeting)]);
   const { doc, whenSynced } = new TabringProvider(store, 'notes', newDoc(), { seed });
   await within(whenSynced);
-  return () => doc.getMap<Text>().get('page') ?? nobody();
+  return () => doc.getArray<Text>().get(0) ?? nobody();
 }
 
 test('[YJS-13] devices that begin apart get a seed once, and store it with their first edit', async () => {
@@ -41,6 +41,45 @@ test('[YJS-13] devices that begin apart get a seed once, and store it with their
   await until(() => [ada, ben].every((page) => `${page()}` === 'Ada. Welcome. Ben.'));
   expect(`${(await seeded(c, 'Willkommen.'))()}`).toBe('Ada. Welcome. Ben.');
 });
+
+test('[YJS-13] a seed with a shared type under a key is refused, and a stored document of that shape opens', async () => {
+  const { a } = await ring(1);
+  const seed = (doc: Doc): void => void doc.getMap('settings').set('page', new Text('Welcome.'));
+  const ada = await editorOf(a, {}, newDoc(), { seed });
+  expect(ada.errors).toMatchObject([{ name: 'TypeError', message: expect.stringContaining('doc.getArray("page")') }]);
+  expect(ada.doc.getMap('settings').size).toBe(0);
+  seed(ada.doc);
+  await within(ada.provider.flush());
+  const ben = await editorOf(a, {}, newDoc(), { seed });
+  expect([ben.errors, ben.doc.getMap('settings').toJSON()]).toEqual([[], { page: 'Welcome.' }]);
+});
+
+// The hashes of the seeds decide which of them Yjs prefers.
+test.each(['icon', 'owner', 'colour', 'size'].flatMap((more) => [[more, true] as const, [more, false] as const]))(
+  '[YJS-13] a seed with the new key %s hides no value of a user; its device edits first: %s',
+  async (more, editsFirst) => {
+    const { a, b, c, opened } = await ring(3);
+    const seedOf = (keys: string[]) => ({
+      seed(doc: Doc) {
+        for (const key of keys) doc.getMap('settings').set(key, 'default');
+      },
+    });
+    isolate(opened, b);
+    const ada = await editorOf(a, {}, newDoc(), seedOf(['title']));
+    ada.doc.getMap('settings').set('title', 'Groceries');
+    const ben = await editorOf(b, {}, newDoc(), seedOf(['title', more]));
+    if (editsFirst) await ben.type('milk');
+    heal(opened);
+    await pass(30_000);
+    const titles = (...editors: Editor[]) => editors.map(({ doc }) => doc.getMap('settings').get('title'));
+    expect(titles(ada, ben)).toEqual(['Groceries', 'Groceries']);
+    ada.doc.getMap('settings').set('title', 'Shopping');
+    await pass(5000);
+    await ben.type('!');
+    await pass(5000);
+    expect(titles(ada, ben, await editorOf(c))).toEqual(['Shopping', 'Shopping', 'Shopping']);
+  },
+);
 
 test('[YJS-14] an open provider hears of a deletion, and only an edit brings the document back', async () => {
   const { a, b, disks } = await ring(2);

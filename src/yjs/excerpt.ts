@@ -11,15 +11,19 @@ type Piece = readonly [struct: Item | GC | Skip, offset: number];
 /**
  * An update with the changes of `extent`, and with the deletions of the content that it leaves out. Undefined if the document lacks some
  * of the insertions, as when they wait for earlier ones.
+ *
+ * With `freesDeleted`, it also leaves out the deleted content that the document keeps for an undo.
  */
-export function excerptOf(doc: Doc, extent: Extent): Uint8Array | undefined {
+export function excerptOf(doc: Doc, extent: Extent, { freesDeleted = false } = {}): Uint8Array | undefined {
   const insertions = rangesOf(extent, '+');
   if (insertions.some(([client, ranges]) => ranges.some(([, to]) => to > getState(doc.store, client)))) return;
   const encoder = new UpdateEncoderV2();
   const freed: Record<string, Range[]> = {};
   writeNumber(encoder, insertions.length);
   for (const [client, ranges] of insertions) {
-    const pieces = [...piecesOf(doc, client, ranges)];
+    const pieces = Array.from(piecesOf(doc, client, ranges), (piece) =>
+      freesDeleted && doc.gc ? emptiedIfDeleted(piece) : piece,
+    );
     writeNumber(encoder, pieces.length);
     encoder.writeClient(client);
     writeNumber(encoder, ranges[0]?.[0] ?? 0);
@@ -51,8 +55,19 @@ function shortened(struct: Item | GC, length: number): Item | GC {
   const { id, origin, rightOrigin, parent, parentSub } = struct;
   const content = struct.content.copy();
   content.splice(length);
-  return new Item(id, null, origin, null, rightOrigin, parent, parentSub, content);
+  const item = new Item(id, null, origin, null, rightOrigin, parent, parentSub, content);
+  if (struct.deleted) item.markDeleted();
+  return item;
 }
+
+function emptiedIfDeleted([struct, offset]: Piece): Piece {
+  if (!(struct instanceof Item && struct.deleted)) return [struct, offset];
+  const { id, origin, rightOrigin, parent, parentSub, length } = struct;
+  return [new Item(id, null, origin, null, rightOrigin, parent, parentSub, new ContentDeleted(length)), offset];
+}
+
+export const hasContent = (struct: Piece[0]): boolean =>
+  struct instanceof Item && !(struct.content instanceof ContentDeleted);
 
 const isFreed = ([struct]: Piece): boolean =>
   struct instanceof GC || (struct instanceof Item && struct.content instanceof ContentDeleted);

@@ -4,7 +4,7 @@ import type { AppVersion } from './app-version.ts';
 import type { Batches } from './batches.ts';
 import type { DocChanges } from './doc-changes.ts';
 import { excerptOf } from './excerpt.ts';
-import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
+import { contains, type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { applyAll } from './merge.ts';
 import { migrationOf } from './migration/on-demand.ts';
 import { copyBeatenValues } from './restores/beaten-values.ts';
@@ -12,7 +12,7 @@ import { deleteInsertions, deletionsBefore } from './restores/deletions.ts';
 import { insertionsUpTo, restoresIn } from './restores/notes.ts';
 import { dropBeatenCopies } from './restores/rivals.ts';
 import { authorsOf, restoresOf, stampedBy, withoutStamps } from './restores/stamps.ts';
-import { seedUpdate } from './seed.ts';
+import { copyValuesBeatenBySeeds, seedUpdate } from './seed.ts';
 import { docOf } from './stored-document.ts';
 import type { News, UpdateLog } from './update-log.ts';
 
@@ -49,6 +49,7 @@ export class Incoming {
       if (added.length > 0) this.#apply(added);
       this.#migrate(added.map(({ update }) => update));
       this.#storeExcerpt(dropBeatenCopies(transaction));
+      this.#keepValuesOverSeeds(transaction);
       this.#dropDeletedContent(transaction, unkept.length > 0);
     };
     try {
@@ -64,6 +65,13 @@ export class Incoming {
     const update = seedUpdate(fill);
     this.#batches.unkept([extentOf(update)]);
     this.take({ added: [{ key: 'seed', update }], unkept: [] });
+  }
+
+  /** A seed that is not stored yet takes its copy along, with the first edit. */
+  #keepValuesOverSeeds(transaction: Transaction): void {
+    for (const { copy, winner } of copyValuesBeatenBySeeds(transaction, () => this.#log.extent()))
+      if (contains(this.#log.extent(), winner)) this.#storeExcerpt(copy);
+      else this.#batches.unkept([copy]);
   }
 
   #migrate(added: readonly Uint8Array[]): void {

@@ -16,9 +16,9 @@ export const limits = {
   compactUpdates: 16,
   /** [YJS-2] While a slot has this many versions, batches go to the next one. It is below the store's alarm for siblings. */
   slotUpdates: 24,
-  /** [YJS-5] The time from a deletion to the sweep, for each MB of the document, and the least size of an entry that a sweep rewrites. */
+  /** [YJS-5] The time from a deletion to the sweep, for each MB of the document, or for each `sweptBytes` that the last sweep has put. */
   sweepMs: 2000,
-  sweptBytes: 1024,
+  sweptBytes: 16_384,
   /** [YJS-5] With so much deleted content, a sweep does not wait until the edits are synced. */
   wasteBytes: 1_048_576,
   /** [PUT-18] While so many batches wait for their receipts, further edits share one batch in each such time. */

@@ -1,6 +1,6 @@
 import { build } from 'esbuild';
 import { expect, test, vi } from 'vitest';
-import { applyUpdate, encodeStateAsUpdate, UndoManager } from 'yjs';
+import { applyUpdate, encodeStateAsUpdate, UndoManager, type Map as YMap } from 'yjs';
 import {
   ClosedError,
   createSealedSecret,
@@ -199,6 +199,26 @@ test('[YJS-4] an update above the limit of a document is refused, and the stored
   await expect(within(ada.provider.flush())).rejects.toThrow(ValueTooLargeError);
   expect(ada.errors[0]?.message).toContain('the limit is 50000000');
   expect((await editorOf(a)).read()).toBe('tea');
+});
+
+test.each([
+  ['an undo of the edit', 0, (_: unknown, history: UndoManager) => history.undo()],
+  ['a delete of earlier content', 30_000_000, (map: YMap<Uint8Array>) => map.delete('old')],
+])('[YJS-4] [SYNC-18] a document that is too large stores again after %s', async (_, oldBytes, makeRoom) => {
+  const { a } = await ring(1);
+  const ada = await editorOf(a);
+  const map = ada.doc.getMap<Uint8Array>('files');
+  map.set('old', new Uint8Array(oldBytes));
+  await within(ada.provider.flush());
+  const history = new UndoManager(map);
+  map.set('film', new Uint8Array(50_000_001 - oldBytes));
+  await until(() => openSync(a).snapshot().stopped === true);
+  ada.text.insert(0, 'tea');
+  makeRoom(map, history);
+  await until(() => !openSync(a).snapshot().saving);
+  expect(openSync(a).snapshot().stopped).toBeUndefined();
+  const ben = await editorOf(a);
+  expect([ben.read(), [...ben.doc.getMap('files').keys()]]).toEqual(['tea', [...map.keys()]]);
 });
 
 test('[SYNC-7] whenSynced waits for an edit of the same task', async () => {

@@ -63,11 +63,12 @@ export interface ProviderOptions {
   /**
    * Writes the initial content into the empty `Doc` that it gets. The provider shows it if the document is empty when it is first synced,
    * and stores it with the first edit. Devices whose seeds write the same content get it once ([YJS-13]).
+   * It must not put a shared type under a key of a top-level map: use a top-level type, such as `doc.getArray('cards')`.
    */
   readonly seed?: ((doc: Doc) => void) | undefined;
   /** The version of this page's schema of the document, a whole number. Default: 1. */
   readonly version?: number | undefined;
-  /** Once this page has edited the document, pages with a lower `version` are outdated, and store no further edits ([YJS-15]). */
+  /** Once this page has edited the document, pages with a lower `version` are outdated, and store no further edits ([YJS-15]). Default: `version`. */
   readonly minVersion?: number | undefined;
 }
 
@@ -123,7 +124,7 @@ export class TabringProvider {
    */
   constructor(store: ProviderStore, name: string, doc: Doc, options: ProviderOptions = {}) {
     checkNames('TabringProvider: options', options, ['awareness', 'connect', 'seed', 'version', 'minVersion']);
-    const { awareness, connect = true, seed, version = 1, minVersion = 1 } = options;
+    const { awareness, connect = true, seed, version = 1, minVersion = version } = options;
     checkFlag('TabringProvider', 'connect', connect);
     const call = "new TabringProvider(store, 'notes', doc)";
     this.prefix = prefixOf(store, name, 'TabringProvider', call);
@@ -146,7 +147,10 @@ export class TabringProvider {
     });
     this.#log = new UpdateLog(upkeepOf(store), this.prefix, selfOf(store));
     this.#unsynced = new UnsyncedEdits(store, this.prefix);
-    this.#compaction = new Compaction(this.#log, doc, this.#unsynced.areNone);
+    this.#compaction = new Compaction(this.#log, doc, {
+      isSynced: this.#unsynced.areNone,
+      isCurrent: () => this.#watchStatus === 'live',
+    });
     this.#batches = new Batches(this.#log, doc, this.#version, {
       busy: () => {
         this.#unsynced.begin(this.#flushQuietly);
@@ -155,6 +159,7 @@ export class TabringProvider {
       idle: () => this.#hasMissedEdit || this.#unsynced.end(),
       wrote: (batch, slot) => this.#compaction.wrote(batch, slot),
       failed: this.#report,
+      fits: (isSo) => this.#unsynced.setRefused(!isSo),
     });
     this.#incoming = new Incoming(doc, this.#log, this.#batches, this.#changes, this.#version, this.#report);
     this.#conflicts = new OpenConflicts(this.#log, {
@@ -389,7 +394,7 @@ export class TabringProvider {
   /** The document has all that is within reach, for the first time. */
   #opened(): void {
     this.#hasOpened = true;
-    this.#compaction.freeLeftovers();
+    this.#compaction.opened();
     const isNew = !this.#hasContent() && this.#log.entries().every((entry) => this.#log.isEarlier(entry));
     if (!this.#seed || !isNew) return;
     this.#tellOfOtherCopy();

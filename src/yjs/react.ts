@@ -48,7 +48,7 @@ export function useDocument(
   given: DocumentOptions = {},
 ): UsedDocument {
   checkNames('useDocument: options', given, ['seed', 'version', 'minVersion']);
-  const { seed, version = 1, minVersion = 1 } = given;
+  const { seed, version = 1, minVersion = version } = given;
   const store = storeOf(source);
   // Each render brings a new function, which must not open the document anew.
   const latestSeed = useRef(seed);

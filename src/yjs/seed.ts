@@ -1,21 +1,63 @@
-/** The initial content of a document ([YJS-13]). */
+/** The initial content of a document ([YJS-13]). The invariant: a seed hides no value that a user has written. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { Doc, encodeStateAsUpdateV2 } from 'yjs';
+import { ContentType, Doc, encodeStateAsUpdateV2, getState, Item, type Transaction } from 'yjs';
+import { Copier } from './copier.ts';
+import { hasContent } from './excerpt.ts';
+import { deletes, type Extent, extentOfItem } from './extent.ts';
+import { deletionsIn } from './restores/notes.ts';
 
-/**
- * The update's client is a hash of the content. So equal seeds are the same changes, which Yjs takes once, and different seeds share no
- * clock. The hash has 24 bits and other clients have 32, so that a user's value of a map's key mostly wins against a seed's.
- */
+/** The clients of seeds are hashes of 24 bits. Those of users have 32. */
+const clientOf = (bytes: Uint8Array): number =>
+  sha256(bytes)
+    .subarray(0, 3)
+    .reduce((hash, byte) => 256 * hash + byte);
+
+const isOfSeed = ({ id }: Item): boolean => id.client < 2 ** 24;
+
+/** The update's client is a hash of the content. So equal seeds are the same changes, which Yjs takes once, and different seeds share no clock. */
 export function seedUpdate(fill: (doc: Doc) => void): Uint8Array {
   const madeBy = (clientID: number): Uint8Array => {
     const doc = Object.assign(new Doc(), { clientID });
     const result: unknown = doc.transact(() => fill(doc));
     if (result instanceof Promise) throw new TypeError('seed must fill the document at once: load its content first');
+    refuseNestedTypes(doc);
     return encodeStateAsUpdateV2(doc);
   };
-  return madeBy(
-    sha256(madeBy(0))
-      .subarray(0, 3)
-      .reduce((hash, byte) => 256 * hash + byte),
+  return madeBy(clientOf(madeBy(0)));
+}
+
+/** Of two types under one key, Yjs keeps one and deletes all content of the other. No merge can join them. */
+function refuseNestedTypes(seed: Doc): void {
+  for (const { _map } of seed.share.values())
+    for (const [key, { content, deleted }] of _map)
+      if (content instanceof ContentType && !deleted)
+        throw new TypeError(
+          `the seed is not used, since it puts a shared type under the key ${JSON.stringify(key)} of a map. A changed seed would hide all that ` +
+            `users have put there. Use a top-level type instead, such as \`doc.getArray(${JSON.stringify(key)})\`, which needs no seed`,
+        );
+}
+
+/**
+ * A user's value replaces that of one seed, and Yjs may prefer that of another seed to both. Writes each such value again after the winner,
+ * and returns the extents of the copy and the winner. All devices make the same copy, and it counts as a seed's value.
+ */
+export function copyValuesBeatenBySeeds(
+  transaction: Transaction,
+  stored: () => Extent,
+): { copy: Extent; winner: Extent }[] {
+  const { doc, changed, deleteSet } = transaction;
+  return [...doc.share.values()].flatMap((root) =>
+    [...(changed.get(root) ?? [])].flatMap((key) => {
+      const winner = key === null ? undefined : root._map.get(key);
+      if (!(winner instanceof Item) || winner.deleted || !isOfSeed(winner)) return [];
+      let beaten = winner.left;
+      while (beaten && isOfSeed(beaten)) beaten = beaten.left;
+      if (!beaten || !hasContent(beaten) || beaten.content instanceof ContentType) return [];
+      if (!deletes(deletionsIn(deleteSet), beaten.lastId) || deletes(stored(), beaten.lastId)) return [];
+      const client = clientOf(new TextEncoder().encode(JSON.stringify([beaten.lastId, winner.lastId])));
+      if (getState(doc.store, client) > 0) return [];
+      const copy = new Copier(transaction, client, client).copy(beaten, beaten.content.copy(), root, winner);
+      return { copy: extentOfItem('+', copy), winner: extentOfItem('+', winner) };
+    }),
   );
 }

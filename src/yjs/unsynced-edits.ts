@@ -19,10 +19,18 @@ export class UnsyncedEdits {
     this.#count(1);
   }
 
+  /** Whether the edits are too large for the document. The sync state then says that saving has stopped ([SYNC-18]). */
+  setRefused(isRefused: boolean): void {
+    attachmentsOf(this.#store)
+      .unsynced()
+      .saving.setRefused(this, isRefused && this.#stopFlushing !== undefined);
+  }
+
   end(): void {
     if (!this.#stopFlushing) return;
     this.#stopFlushing();
     this.#stopFlushing = undefined;
+    this.setRefused(false);
     this.#count(-1);
   }
 

@@ -26,10 +26,18 @@ export interface Entry {
   /** For each update, a name that is unique in the entry. */
   readonly ids: readonly string[];
   readonly isSlot: boolean;
+  /** Of a long update that has all its parts, and no remnant. */
+  readonly parts?: readonly Uint8Array[] | undefined;
   /** The length of all its updates and parts as they are stored. */
   readonly bytes: number;
   /** What the entry has, or would have with all its parts. Undefined if that is unknown, or a value is damaged. */
   extent(): Extent | undefined;
+}
+
+interface Part {
+  readonly key: string;
+  readonly value: Uint8Array;
+  readonly context: Context;
 }
 
 /** The changes of the log after one result of the watch. */
@@ -167,6 +175,21 @@ export class UpdateLog {
     await Promise.all(contentKeysOf(entry).map(([key, context]) => this.#store.put(key, value, { context })));
   }
 
+  /** The keys of a long update that have other values than these parts. */
+  changedParts({ name }: Entry, parts: readonly Uint8Array[]): Part[] {
+    return parts.flatMap((value, at) => {
+      const key = partKey(this.#prefix + name, at, parts.length);
+      const stored = this.#keys.get(name)?.get(key);
+      return stored?.values.some((each) => each.some((byte, index) => byte !== value[index]))
+        ? { key, value, context: stored.context }
+        : [];
+    });
+  }
+
+  async replaceParts(parts: readonly Part[]): Promise<void> {
+    await Promise.all(parts.map(({ key, value, context }) => this.#store.put(key, value, { context })));
+  }
+
   /** Deletes the keys of an entry. */
   async remove({ keys }: Pick<Entry, 'keys'>): Promise<void> {
     await Promise.all(keys.map(([key, context]) => this.#store.delete(key, { context })));
@@ -260,7 +283,8 @@ function longEntry(name: string, base: string, changes: ReadonlyMap<string, KeyC
   const parts = keys.flatMap((_, at) => changes.get(partKey(base, at, count))?.values[0] ?? []);
   const values = contentKeysOf({ keys }).flatMap(([key]) => changes.get(key)?.values ?? []);
   const remnants = remnantsIn(values);
-  const updates = remnants.length === 0 && parts.length === count ? [concatenated(parts)] : remnants;
+  const isWhole = remnants.length === 0 && parts.length === count;
+  const updates = isWhole ? [concatenated(parts)] : remnants;
   const noted = changes.get(extentKey)?.values[0];
   const extent = onDemand(() =>
     updates.length > 0
@@ -274,6 +298,7 @@ function longEntry(name: string, base: string, changes: ReadonlyMap<string, KeyC
     updates,
     ids: updates.map(({ length }) => `${length}`),
     isSlot: false,
+    parts: isWhole ? parts : undefined,
     bytes: bytesIn(values),
     extent,
   };

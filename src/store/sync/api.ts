@@ -14,7 +14,7 @@ export interface SyncState {
    * must not say "saved", not even on this device. `openSync` always sets it.
    */
   readonly saving?: boolean;
-  /** Set if this tab cannot save: its store has closed, or its disk refuses writes ([SYNC-18]). A page must then say neither "saved" nor "saving". */
+  /** Set if this tab cannot save: its store has closed, its disk refuses writes, or a document is too large ([SYNC-18]). A page must then say neither "saved" nor "saving". */
   readonly stopped?: true | undefined;
   /** Set if this tab's database was deleted or has damaged records ([SYNC-18]). `saved` does not cover the writes of a deleted database. */
   readonly lost?: true | undefined;

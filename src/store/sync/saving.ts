@@ -22,6 +22,7 @@ export class Saving {
   /** Imports, and documents with edits. The application can prolong them for ever, so nothing waits for their end. */
   #series = 0;
   readonly #imports = new Set<Import>();
+  readonly #refused = new Set<object>();
   readonly #listeners = new Set<() => void>();
 
   get hasWrites(): boolean {
@@ -31,6 +32,18 @@ export class Saving {
   /** Whether closing the page could lose something. The next visit repeats Tabring's own writes. */
   get hasWritesOfApplication(): boolean {
     return this.#calls.size - this.#upkeep.size + this.#series > 0;
+  }
+
+  /** Whether a document has edits that are too large to store ([YJS-4]). */
+  get isRefusing(): boolean {
+    return this.#refused.size > 0;
+  }
+
+  setRefused(document: object, isRefused: boolean): void {
+    if (isRefused === this.#refused.has(document)) return;
+    if (isRefused) this.#refused.add(document);
+    else this.#refused.delete(document);
+    this.#changed();
   }
 
   /** The call that `write` begins at once is Tabring's own, such as a compaction. */
@@ -106,7 +119,7 @@ export class Saving {
     return () => [...this.#imports].every(({ pause }) => pause !== undefined && pauses.includes(pause));
   }
 
-  /** Calls the listener when `hasWrites` or `hasWritesOfApplication` may have changed. */
+  /** Calls the listener when `hasWrites`, `hasWritesOfApplication` or `isRefusing` may have changed. */
   listen(listener: () => void): void {
     this.#listeners.add(listener);
   }

@@ -120,7 +120,8 @@ export class StoreSync {
       saved: this.#saved(view),
       // A put that has timed out may still wait for the disk.
       saving: this.#host.keys.saving.hasWrites || (isDiskSlow && this.#host.keys.size > 0),
-      stopped: this.#host.closed.aborted || this.#host.isDiskRefusing() || undefined,
+      stopped:
+        this.#host.closed.aborted || this.#host.isDiskRefusing() || this.#host.keys.saving.isRefusing || undefined,
       lost: this.#host.hasLostData() || undefined,
       unsynced: this.#host.keys.size,
       reach,
