@@ -56,7 +56,8 @@ export const narrow = {
   'src/store': 'src/{core,async,wire,api,room,runtime,browser}',
   // These use the page's own copy of the store, and must not bring a second one.
   'src/{files,yjs}': 'src/{index.ts,api/options.ts,async,core,wire} src/store/{internals.ts,extensions}',
-  'web/elements': 'src/{index.ts,api,room/names} src/store/{internals.ts,extensions} web/room-parts',
+  'web/elements':
+    'src/{index.ts,api,room/names,backup/restore/labels.ts} src/store/{internals.ts,extensions} web/room-parts',
   'web/offline': 'src/wire/revision.ts',
   // The demo is an application like any other.
   'web/{app.ts,main.ts,shop,shell}': 'web src/{index.ts,bindings,room/invitations}',

@@ -28,6 +28,11 @@ export interface BadgeElement extends HTMLElement, RoomProperties {
   transfers: { subscribe(listener: (transfers: readonly ShownTransfer[]) => void): () => void } | undefined;
   /** The attribute `page-errors`: the badge also shows errors that no code of the page catches, such as a store that cannot open. */
   pageErrors: boolean;
+  /**
+   * Names a field in the notice of an edit that has lost. `key`: the item's prefix and id. With undefined, the field has its own name.
+   * With false, the badge does not report it, as suits a timestamp, or a conflict that your page shows.
+   */
+  labelField?: ((field: string, key: string) => string | false | undefined) | undefined;
 }
 
 /**

@@ -1,4 +1,4 @@
-/** `<tabring-badge>` ([APP-3]). Invariant: its height is the same in all states, so a notice that needs more room floats above the page ([APP-8]). */
+/** `<tabring-badge>` ([APP-3]). Invariant: it cuts no text, and a notice that would change its height floats above the page ([APP-8]). */
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { takeFailure } from '../../src/api/failed-opening.ts';
@@ -10,6 +10,8 @@ import type { BadgeElement, ShownTransfer } from './api.ts';
 import { Drafts } from './drafts.ts';
 import type { TextName } from './english.ts';
 import { icon } from './icons.ts';
+import { lostValues } from './lost-edit-view.ts';
+import { type Choice, choose, type LostEdit, lostEditsOf } from './lost-edits.ts';
 import { failureNotice, type Notice, noticesOf, type Remedy } from './notices.ts';
 import { followMenus, menuOf } from './page-menus.ts';
 import { RoomElement } from './room-element.ts';
@@ -20,10 +22,12 @@ import { statusOf } from './sync-words.ts';
 export class Badge extends RoomElement implements BadgeElement {
   static override properties = {
     transfers: { attribute: false },
+    labelField: { attribute: false },
     pageErrors: { type: Boolean, attribute: 'page-errors' },
   };
   static override styles = badgeStyles;
   declare transfers: BadgeElement['transfers'];
+  declare labelField: BadgeElement['labelField'];
   declare pageErrors: boolean;
   readonly #newVersion = new PageUpdate(this);
   readonly #drafts = new Drafts();
@@ -145,6 +149,8 @@ export class Badge extends RoomElement implements BadgeElement {
 
   protected override render() {
     const report = this.#report;
+    const lostEdits = lostEditsOf(report?.itemConflicts ?? [], this.labelField);
+    if (lostEdits.length === 0) this.#putOff.delete('lostEdit');
     const notices = noticesOf({
       state: report?.state,
       alarms: report?.alarms ?? [],
@@ -153,6 +159,7 @@ export class Badge extends RoomElement implements BadgeElement {
       isOutdated: this.store ? outdatedOf(this.store).areOpen : false,
       hasOtherRooms: this.#hasOtherRooms,
       hasConflict: report?.hasConflict,
+      hasLostEdit: lostEdits.length > 0,
       isCopied: this.store ? forElementsOf(this.store).copied?.aborted : false,
       options: this.storeOptions,
     });
@@ -170,7 +177,7 @@ export class Badge extends RoomElement implements BadgeElement {
           <span>${hasOutput ? html`<slot></slot>` : this.#status}</span>
         </div>
         <div role="alert">${alert ?? nothing}</div>
-        <div aria-live="polite">${card ? this.#noticeCard(card) : nothing}${line ? this.#line(line) : nothing}</div>
+        <div aria-live="polite">${card?.text === 'lostEdit' ? this.#lostEditCard(lostEdits) : card && this.#noticeCard(card)}${line ? this.#line(line) : nothing}</div>
         ${this.#progress('up')}${line ? nothing : this.#progress('down')}
       </div>
       ${this.#besideLine(line, !card && !alert)}
@@ -202,8 +209,32 @@ export class Badge extends RoomElement implements BadgeElement {
     return floating([notice.text, notice.additions].join(), notice.weight === 'serious', this.#textOf(notice), buttons);
   }
 
+  /** Shows the first item. The next one follows after the user's choice. */
+  #lostEditCard(edits: readonly LostEdit[]) {
+    const [edit] = edits;
+    if (!edit) return nothing;
+    const { say, number } = this.words;
+    const choosing = (chosen: readonly LostEdit[], choice: Choice) => () =>
+      choose(chosen, choice).catch((error: unknown) => {
+        this.#error = error;
+        this.refresh();
+      });
+    const count = number(edits.length);
+    const buttons = [
+      this.#button('lostTakeBack', choosing([edit], 'own')),
+      this.#button('lostAccept', choosing([edit], 'winner')),
+      this.#button('later', () => this.#putOff.add('lostEdit')),
+      edits.length > 1 ? this.#button('lostAcceptAll', choosing(edits, 'winner'), undefined, { count }) : nothing,
+    ];
+    const text = edit.title ? say('lostEditOf', { name: edit.title }) : say('lostEdit');
+    return floating(`lostEdit ${edit.key}`, false, text, buttons, lostValues(edit, this.words));
+  }
+
+  /** The text of a card is too long for a line. */
   #line(notice: Notice) {
-    return html`<p part="notice" class="inline ${notice.weight}">${this.#textOf(notice)}</p>`;
+    const { weight } = notice;
+    const waiting = this.words.say(weight === 'serious' ? 'waitingProblem' : 'waitingNotice');
+    return html`<p part="notice" class="inline ${weight}">${weight === 'line' ? this.#textOf(notice) : waiting}</p>`;
   }
 
   #besideLine(line: Notice | undefined, mayInvite: boolean) {
@@ -247,14 +278,14 @@ export class Badge extends RoomElement implements BadgeElement {
     return lacksSecret ? formatInvitation(options, location.href) : location.href;
   }
 
-  #button(text: TextName, press: () => unknown, kind?: 'primary') {
+  #button(text: TextName, press: () => unknown, kind?: 'primary', values?: Record<string, string>) {
     const click = (): void => {
       press();
       this.refresh();
     };
     return keyed(
       text,
-      html`<button part=${kind ? `action ${kind}` : 'action'} @click=${click}>${this.words.say(text)}</button>`,
+      html`<button part=${kind ? `action ${kind}` : 'action'} @click=${click}>${this.words.say(text, values)}</button>`,
     );
   }
 
@@ -271,11 +302,12 @@ export class Badge extends RoomElement implements BadgeElement {
 }
 
 /** With another `key`, the card appears anew, and so takes no tap that was meant for the earlier one. */
-const floating = (key: string, isSerious: boolean, text: string, buttons: unknown) =>
+const floating = (key: string, isSerious: boolean, text: string, buttons: unknown, details: unknown = nothing) =>
   keyed(
     key,
     html`<div part="card" popover="manual" class=${isSerious ? 'serious' : ''}>
       <p part="notice">${isSerious ? icon('warning') : nothing}${text}</p>
+      ${details}
       <div class="buttons">${buttons}</div>
     </div>`,
   );

@@ -64,6 +64,20 @@ export const english = {
   decide: 'Decide now',
   later: 'Later',
   show: 'Show',
+  waitingNotice: 'There is a notice.',
+  waitingProblem: 'There is a problem.',
+  // An edit that has lost.
+  lostEdit: 'Your edit was overwritten by another one.',
+  lostEditOf: 'Your edit of “{name}” was overwritten by another one.',
+  lostOwn: 'Yours ({name})',
+  lostWinner: 'Now ({name})',
+  lostOther: 'Also overwritten ({name})',
+  lostTakeBack: 'Use mine',
+  lostAccept: 'Keep the other',
+  lostAcceptAll: 'Keep the other in all {count} items',
+  yes: 'Yes',
+  no: 'No',
+  empty: '(empty)',
   // A store that does not open.
   openNoSpace: 'This device has no space left. Free up some space and try again.',
   openForbidden:

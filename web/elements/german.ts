@@ -37,14 +37,14 @@ export const german: Record<TextName, string> = {
   stopped: 'Diese Seite kann keine Änderungen mehr speichern. Lade sie neu.',
   dataLost:
     'Daten auf diesem Gerät wurden gelöscht oder beschädigt. Lade die Seite neu und prüfe, ob deine letzten Änderungen da sind.',
-  newVersion: 'Eine neue Version ist bereit.',
+  newVersion: 'Neue Version bereit.',
   outdatedText:
     'Diese Seite kann Änderungen am Text nicht mehr speichern. Text, den sie ausblendet, ist sicher und erscheint nach dem Neuladen.',
   reload: 'Neu laden',
   unsavedQuestion: 'Einige Änderungen sind noch nicht gespeichert. Trotzdem verlassen und sie verlieren?',
   noSpace: 'Dieses Gerät hat keinen Platz mehr und kann keine Änderungen speichern. Gib Speicher frei.',
   notSaved: 'Diese Änderung wurde nicht gespeichert: Das Gerät hat keinen Platz mehr.',
-  slowDisk: 'Dieses Gerät speichert langsam. Lass die Seite offen.',
+  slowDisk: 'Das Speichern dauert. Lass die Seite offen.',
   otherTabFrozen:
     'Ein anderer Tab dieser App schläft, und seine Änderungen fehlen hier vielleicht. Wechsle einmal dorthin oder schließe ihn.',
   needsLogin:
@@ -59,7 +59,7 @@ export const german: Record<TextName, string> = {
   newerServer: 'Diese Seite ist veraltet. Lade sie neu.',
   olderServer: 'Der Server braucht ein Update. Wenn es so bleibt, wende dich an den Betreiber.',
   staysHere: 'Bis dahin bleiben deine Änderungen auf diesem Gerät.',
-  serverDown: 'Der Server ist gerade gestört. Du kannst weiterarbeiten.',
+  serverDown: 'Server gestört. Du kannst weiterarbeiten.',
   moved: 'Diese App ist nach {host} umgezogen.',
   movedSending: 'Deine Änderungen werden dorthin gesendet …',
   movedUnsynced: 'Einige Änderungen gibt es nur hier. Speichere eine Sicherung und öffne sie dort im Menü.',
@@ -70,6 +70,20 @@ export const german: Record<TextName, string> = {
   decide: 'Jetzt entscheiden',
   later: 'Später',
   show: 'Zeigen',
+  waitingNotice: 'Es gibt einen Hinweis.',
+  waitingProblem: 'Es gibt ein Problem.',
+  // An edit that has lost.
+  lostEdit: 'Deine Änderung wurde von einer anderen überschrieben.',
+  lostEditOf: 'Deine Änderung an „{name}“ wurde von einer anderen überschrieben.',
+  lostOwn: 'Deine Fassung ({name})',
+  lostWinner: 'Jetzt ({name})',
+  lostOther: 'Ebenfalls überschrieben ({name})',
+  lostTakeBack: 'Meine nehmen',
+  lostAccept: 'Andere behalten',
+  lostAcceptAll: 'Andere in allen {count} Einträgen behalten',
+  yes: 'Ja',
+  no: 'Nein',
+  empty: '(leer)',
   // A store that does not open.
   openNoSpace: 'Dieses Gerät hat keinen Platz mehr. Gib Speicher frei und versuche es noch einmal.',
   openForbidden:

@@ -33,7 +33,11 @@ declare module 'react' {
   // biome-ignore lint/style/noNamespace: React declares its elements in this namespace.
   namespace JSX {
     interface IntrinsicElements {
-      'tabring-badge': ReactProps<this, BadgeElement> & { transfers?: BadgeElement['transfers']; 'page-errors'?: true };
+      'tabring-badge': ReactProps<this, BadgeElement> & {
+        transfers?: BadgeElement['transfers'];
+        labelField?: BadgeElement['labelField'];
+        'page-errors'?: true;
+      };
       'tabring-room-menu': ReactProps<this, RoomMenuElement> & { name: string; 'ask-name'?: true };
     }
   }

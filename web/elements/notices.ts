@@ -52,6 +52,8 @@ export interface Situation {
   readonly isOutdated?: boolean | undefined;
   readonly hasOtherRooms?: boolean | undefined;
   readonly hasConflict?: boolean | undefined;
+  /** Whether a value of this device has lost in an item ([APP-31]). */
+  readonly hasLostEdit?: boolean | undefined;
   /** Whether the browser profile has turned out to be a copy ([ID-21]). */
   readonly isCopied?: boolean | undefined;
   readonly options: Pick<StoreOptions<unknown>, 'readOnly' | 'secret'> | undefined;
@@ -59,7 +61,7 @@ export interface Situation {
 
 /** In the order in which they get a place. */
 export function noticesOf(situation: Situation): Notice[] {
-  const { state, alarms, isClosed, hasConflict, options } = situation;
+  const { state, alarms, isClosed, hasConflict, hasLostEdit, options } = situation;
   const notices = versionNotices(situation);
   const problem = state && problemOf(state, alarms, isClosed);
   // A viewer cannot go on working.
@@ -68,6 +70,7 @@ export function noticesOf(situation: Situation): Notice[] {
   if (problem && !isMoot) notices.push(problemNotice(problem, state, situation));
   if (state?.lost && !isClosed) notices.push(notice('dataLost', 'serious', 'reload'));
   if (hasConflict) notices.push(notice('conflictNotice', 'card', 'compareTexts'));
+  if (hasLostEdit && !isClosed && !options?.readOnly) notices.push(notice('lostEdit', 'card'));
   if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));
   return notices;
 }

@@ -1,7 +1,8 @@
 /** The facts about a store that the badge shows. It follows them until the signal aborts. */
 
 import { type AlarmCode, openSync, type Store, type SyncState } from '../../src/index.ts';
-import { conflictsOf } from '../../src/store/internals.ts';
+import type { ItemConflict } from '../../src/store/extensions/open-collection.ts';
+import { conflictsOf, itemConflictsOf } from '../../src/store/internals.ts';
 import { followCalmly } from './saving.ts';
 import { isAllWell, problemOf } from './sync-words.ts';
 
@@ -14,6 +15,8 @@ export class StoreReport {
   readonly #store: Store<unknown>;
   /** Undefined while the store reads its disk. */
   #hasKeys: boolean | undefined;
+  /** Undefined after a change, until the badge asks. */
+  #itemConflicts: readonly ItemConflict[] | undefined;
 
   constructor(store: Store<unknown>, changed: () => void, signal: AbortSignal) {
     this.#store = store;
@@ -33,6 +36,11 @@ export class StoreReport {
     store.closed.addEventListener('abort', readAlarms, { signal });
     store.addEventListener('change', () => found(true), { signal, once: true });
     conflictsOf(store).addEventListener('change', changed, { signal });
+    const forgetConflicts = (): void => {
+      this.#itemConflicts = undefined;
+      changed();
+    };
+    itemConflictsOf(store).addEventListener('change', forgetConflicts, { signal });
     readAlarms();
     hasAnyKey(store).then(found, () => undefined);
     const stop = followCalmly(openSync(store), (state) => {
@@ -51,6 +59,11 @@ export class StoreReport {
 
   get hasConflict(): boolean {
     return conflictsOf(this.#store).first !== undefined;
+  }
+
+  get itemConflicts(): readonly ItemConflict[] {
+    this.#itemConflicts ??= itemConflictsOf(this.#store).all();
+    return this.#itemConflicts;
   }
 
   get hasStopped(): boolean {

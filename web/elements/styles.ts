@@ -65,8 +65,8 @@ const common = css`
 export const badgeStyles = css`
   ${common}
   :host { display: block; }
-  /* Three lines, or a button. */
-  .row { display: flex; align-items: center; gap: 8px; block-size: max(44px, 4em); font-size: 0.8125em; line-height: 1.3; white-space: normal; }
+  /* Three lines, or a button. It grows only if a text would be cut. */
+  .row { display: flex; align-items: center; gap: 8px; min-block-size: max(44px, 4em); font-size: 0.8125em; line-height: 1.3; white-space: normal; }
   .lines { flex: 1; min-inline-size: 0; }
   [part='status'], [part='transfer'] { display: flex; align-items: baseline; gap: 6px; }
   [part='status']::before {
@@ -81,12 +81,11 @@ export const badgeStyles = css`
     inline-size: fit-content; margin-inline-start: 12px; padding-inline: 4px; border-radius: 4px;
     background: var(--_surface); color: var(--_bad); font-weight: 600;
   }
-  .inline, .lines span { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
   /* No "…" gets a line of its own. */
   .lines:not(:has(.inline, progress)) span { text-wrap: balance; }
-  .lines:has(.inline, progress) span, .lines:has(progress) .inline { -webkit-line-clamp: 1; word-break: break-all; }
   [part='transfer'] { align-items: center; }
-  [part='transfer'] span { flex: 1; }
+  /* A file's name may have any length. */
+  [part='transfer'] span { flex: 1; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   progress { flex: none; inline-size: 30%; }
   /* It leaves room for a bar at the lower edge of the page. */
   [part='card'] {
@@ -97,6 +96,9 @@ export const badgeStyles = css`
   }
   [part='card'].serious { --_accent: var(--_bad); background: color-mix(in srgb, var(--_bad) 7%, var(--_surface)); }
   [part='card'] [part='notice'] { display: flex; gap: 10px; }
+  dl { max-block-size: 28dvh; margin: 4px 0 0; overflow-y: auto; }
+  dt { margin-block: 6px 2px; font-size: 0.875em; font-weight: 600; opacity: 0.75; }
+  dd { max-block-size: 4.5lh; margin: 0; padding: 4px 8px; overflow-y: auto; border: 1px solid var(--_line); border-radius: 6px; outline-offset: -2px; white-space: pre-wrap; }
   .buttons { display: flex; flex-wrap: wrap; gap: 8px; margin-block-start: 12px; }
   /* A finger that is already on its way reaches the page. */
   @keyframes appear { from { opacity: 0; } 30% { opacity: 1; } from, to { pointer-events: none; } }

@@ -1,0 +1,53 @@
+import { expect, test, vi } from 'vitest';
+import { tea, todosOf } from '../../src/collection/collection.fixture.ts';
+import { itemConflictsOf } from '../../src/store/internals.ts';
+import { heal, isolate, ring, until, within } from '../../src/store/store.fixture.ts';
+import { textOf } from './lost-edit-view.ts';
+import { choose, lostEditsOf } from './lost-edits.ts';
+import { noticesOf } from './notices.ts';
+import { Words } from './words.ts';
+
+const lostOn = (store: object) => lostEditsOf(itemConflictsOf(store).all(), undefined);
+
+test('[APP-31] each loser of three writers sees her own value, the winner and the third', async () => {
+  const { opened: all, a, b, c } = await ring(3);
+  const lists = [await todosOf(a), await todosOf(b), await todosOf(c)] as const;
+  await within(lists[0].set('one', tea));
+  await until(() => lists.every((list) => list.get('one')));
+  for (const store of [a, b]) isolate(all, store);
+  for (const [at, title] of ['gin', 'rum', 'ale'].entries()) {
+    await within(Promise.resolve(lists[at]?.patch('one', { title })));
+    await vi.advanceTimersByTimeAsync(10);
+  }
+  heal(all);
+  await until(() => [a, b].every((store) => lostOn(store)[0]?.fields[0]?.others.length === 1));
+  const lost = (own: string, other: string) => [
+    { key: 'todo/one', title: 'ale', fields: [{ label: 'title', own, winner: 'ale', others: [other] }] },
+  ];
+  expect([a, b, c].map(lostOn)).toMatchObject([lost('gin', 'rum'), lost('rum', 'gin'), []]);
+
+  await within(choose(lostOn(a), 'own'));
+  await until(() => lists.every((list) => list.get('one')?.title === 'gin'));
+  expect([a, c].map(lostOn)).toEqual([[], []]);
+});
+
+test('[APP-31] a page that cannot write offers no choice', () => {
+  const situation = { state: undefined, alarms: [], isClosed: false, hasNewVersion: false, options: undefined };
+  const tells = (change: object): boolean =>
+    noticesOf({ ...situation, hasLostEdit: true, ...change }).some(({ text }) => text === 'lostEdit');
+  expect([{}, { isClosed: true }, { options: { readOnly: true } }].map(tells)).toEqual([true, false, false]);
+});
+
+test.each<[unknown, string]>([
+  ['"tea"', '"tea"'],
+  [0, '0'],
+  [false, 'No'],
+  [' ', '(empty)'],
+  [null, '(empty)'],
+  [undefined, '(empty)'],
+  [[], '(empty)'],
+  [['tea', { from: 1, to: [2, 3] }], 'tea, (from: 1, to: (2, 3))'],
+  [{ id: 'x', name: 'bill.png', type: 'image/png', size: 2000 }, 'bill.png (2 kB)'],
+])('[APP-31] the value %j reads as %s', (value, text) => {
+  expect(textOf(value, new Words('en'))).toBe(text);
+});

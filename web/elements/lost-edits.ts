@@ -1,0 +1,44 @@
+/** The items in which a value of this device has lost against a concurrent write ([APP-31]). */
+import { titleOf } from '../../src/backup/restore/labels.ts';
+import type { ItemConflict } from '../../src/store/extensions/open-collection.ts';
+import type { BadgeElement } from './api.ts';
+
+export interface LostField {
+  readonly label: string;
+  /** This device's latest value that has lost. */
+  readonly own: unknown;
+  readonly winner: unknown;
+  /** The other values that have lost. A choice ends their conflict too, so the user must see them. */
+  readonly others: readonly unknown[];
+  keep(value: unknown): Promise<unknown>;
+}
+
+/** The fields of one item share a choice, since one edit often writes several, such as `x` and `y`. */
+export interface LostEdit {
+  readonly key: string;
+  readonly title: string | undefined;
+  readonly fields: readonly LostField[];
+}
+
+export type Choice = 'own' | 'winner';
+
+const keyOf = ({ collection, id }: ItemConflict): string => collection.prefix + id;
+
+export function lostEditsOf(conflicts: readonly ItemConflict[], labelField: BadgeElement['labelField']): LostEdit[] {
+  const edits = new Map<string, LostEdit>();
+  for (const conflict of conflicts) {
+    const { collection, id, field, winner, losers, keep } = conflict;
+    const key = keyOf(conflict);
+    const own = losers.find(({ isOwn }) => isOwn);
+    const label = own && (labelField?.(field, key) ?? field);
+    if (!own || !label) continue;
+    const others = losers.filter((loser) => loser !== own).map(({ value }) => value);
+    const edit = edits.get(key) ?? { key, title: titleOf(collection.input(id) ?? {}), fields: [] };
+    edits.set(key, { ...edit, fields: [...edit.fields, { label, own: own.value, winner, others, keep }] });
+  }
+  return [...edits.values()];
+}
+
+/** Ends the conflicts for all devices. The writes have no `await` between them, so they are one step of a collection's undo. */
+export const choose = (edits: readonly LostEdit[], choice: Choice): Promise<unknown> =>
+  Promise.all(edits.flatMap(({ fields }) => fields.map((field) => field.keep(field[choice]))));
