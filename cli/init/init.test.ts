@@ -115,6 +115,7 @@ test('[INIT-1] the package.json of "npm init" and "npm install" keeps what the u
   expect(rest).toEqual({
     ...own,
     private: true,
+    engines: { node: '>=26.0.0' },
     allowScripts: { [`file:${join(folder, 'tabring.tgz')}`]: false },
     type: 'module',
     scripts: expect.objectContaining({ lint: 'biome', dev: 'vite', test: 'playwright test' }),
@@ -263,7 +264,13 @@ test('the package ships each template, and the files that they share are equal',
   for (const name of Object.keys(templates)) {
     expect(shipped).toContain(`examples/${name}`);
     const files = await filesOfTemplate(repository, name);
-    for (const path of ['playwright.config.js', 'tests/server.js', 'src/base.css', 'src/double-click.js'])
+    for (const path of [
+      'playwright.config.js',
+      'tests/server.js',
+      'src/base.css',
+      'src/double-click.js',
+      'src/drafts.js',
+    ])
       expect(String(files.get(path)), `${name}/${path}`).toBe(String(list.get(path)));
   }
 });

@@ -67,7 +67,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'sides', 'split'),
     ...specs('e2e/page', 'double-clicks', 'merge', 'twelve-tabs'),
     // The packed package.
-    ...specs('tests/package', 'accounts'),
+    ...specs('tests/package', 'accounts', 'badge', 'typed-text'),
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),
     ...specs('tests/package', 'other-pages', 'outdated-text', 'restore-conflict', 'search'),
     ...specs('tests/package', 'inspector-edits', 'inspector-history', 'logout'),

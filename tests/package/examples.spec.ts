@@ -1,54 +1,17 @@
 /** Each template as `tabring init` of the packed package makes it: its own test, its development server, and its build. */
-import { existsSync } from 'node:fs';
 import { appendFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { applyUpdateV2, Doc, encodeStateAsUpdate } from 'yjs';
 import { templates } from '../../cli/init/templates.ts';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
-import { test as base } from '../../src/testing/playwright.ts';
 import { unpackRelease } from './builds.ts';
-import { emptyFolder, run, runWith } from './empty.ts';
-import { root, tarball } from './pack.ts';
+import { run, runWith } from './empty.ts';
+import { root } from './pack.ts';
 import { asPhone, badgeOf, choose, misfitsOf, press, whenCached } from './phone.ts';
 import { serving } from './serving.ts';
 import { behindStrictHost } from './strict-host.ts';
-
-/** The packages that the templates name, each in the oldest version that they allow, so that no release changes a run. */
-async function packagesOfTemplates(): Promise<Set<string>> {
-  const packages = new Set<string>();
-  for (const template of Object.keys(templates)) {
-    const manifest = JSON.parse(await readFile(join(root, 'examples', template, 'package.json'), 'utf8'));
-    for (const [name, range] of Object.entries<string>({ ...manifest.dependencies, ...manifest.devDependencies }))
-      packages.add(name === 'tabring' ? tarball() : `${name}@${range.replace('^', '')}`);
-  }
-  return packages;
-}
-
-const test = base.extend<{ init: (template: string) => Promise<string> }, { installed: string }>({
-  /** One installation for all templates. Each finds its packages in the folder above it. */
-  installed: [
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
-    async ({}, use) =>
-      emptyFolder(async (folder) => {
-        // With workspaces, Vite may serve the files of this folder, as it would those of a project's own node_modules.
-        await writeFile(join(folder, 'package.json'), '{ "private": true, "workspaces": [] }');
-        await run(folder, 'npm', 'install', '--prefer-offline', ...(await packagesOfTemplates()));
-        await use(folder);
-      }),
-    { scope: 'worker', timeout: 300_000 },
-  ],
-  /** The tests of one template share its project. */
-  init: ({ installed }, use) =>
-    use(async (template) => {
-      const name = `Übung ${template}`;
-      if (existsSync(join(installed, name))) return join(installed, name);
-      await run(installed, 'node_modules/.bin/tabring', 'init', name, '--template', template);
-      // For Vite's cache.
-      await mkdir(join(installed, name, 'node_modules'));
-      return join(installed, name);
-    }),
-});
+import { start, test } from './templates.ts';
 
 /** `prepare` gives a page the size of a phone, and makes it add its warnings and errors to `complaints`. */
 function listen() {
@@ -70,11 +33,6 @@ const withoutTimings = (warnings: string): string => warnings.replace(/^.*\[\w+_
 const passedIn = (template: string): string => (template === 'list' ? '2 passed' : '1 passed');
 
 const invitation = /#\/r\/~\w+-\w+\?check=\w+&s=sealed\.[\w-]+$/;
-
-async function start(folder: string) {
-  if (!existsSync(join(folder, 'dist'))) await run(folder, 'npm', 'run', 'build');
-  return serving(folder, 'npm', 'start', '--', '--port', '0');
-}
 
 /** Runs in the page. */
 async function iconWidths({ href }: HTMLLinkElement): Promise<number[]> {
@@ -504,8 +462,9 @@ test('[INIT-6] the list edits the text of an item, while another device checks i
   }
 
   await press(ada.page, 'Edit');
-  await field.fill('too late');
   await press(ben.page, 'Delete');
+  await expect(ada.page.getByText('deleted elsewhere')).toBeVisible();
+  await field.press('Enter');
   await expect(ada.page.getByRole('listitem')).toHaveCount(0);
   expect(complaints).toEqual([]);
 });
@@ -524,6 +483,8 @@ test('[INIT-6] the poll refuses a blank question, and counts one vote for all ta
   await one.page.getByRole('radio', { name: 'Too fast' }).check();
   await expect(two.page.getByRole('radio', { name: 'Too fast' })).toBeChecked();
   await expect(counts).toHaveText(['0', '0', '1']);
+  const [guest] = await ring.open(1, { url: one.page.url() });
+  for (const { page } of [guest, one, two]) await expect(page.getByText('1 voted, 2 here')).toBeVisible();
 
   await test.step('a vote under the id of a tab counts, until that tab votes again', async () => {
     const script = `tabring.get('vote/' + tabring.view().self.zone)

@@ -7,7 +7,7 @@ import { patienceMs } from '../../e2e/support/cluster.ts';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
 import { browserTestsOf, retried, type Tier } from '../../scripts/test/tiers.ts';
 
-const ofTemplates = '**/tests/package/examples.spec.ts';
+const ofTemplates = '**/tests/package/{examples,typed-text}.spec.ts';
 
 function projectsOf(tier: Tier) {
   const grep = browserTestsOf(tier, 'tests/package');

@@ -44,7 +44,7 @@ export class List {
 
   async add(title) {
     await this.opened;
-    void this.collection.set(this.collection.newId(), { title });
+    await this.collection.set(this.collection.newId(), { title });
   }
 
   async close() {

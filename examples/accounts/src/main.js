@@ -1,9 +1,11 @@
 import 'tabring/elements';
 import { eraseRoom, resolveSetAside } from 'tabring';
+import { openDrafts } from './drafts.js';
 import { List } from './list.js';
 import {
   currentAccount,
   forgetAccount,
+  hasLoggedOut,
   logIn,
   logOut,
   onAccount,
@@ -20,6 +22,8 @@ const user = (await currentAccount())?.user;
 const shown = new URLSearchParams(location.search).get('list') ?? user;
 /** By owner. All lists of the account are open, since a closed one would not upload its edits. */
 const lists = new Map();
+/** Typed text survives a reload, and a write that fails. */
+const drafts = user && openDrafts(user);
 let isLeaving = false;
 /** A list that loses the server checks the session at once. If that has ended, every open list would keep calling the hook. */
 let askNow;
@@ -28,6 +32,7 @@ let askNow;
 async function leave(navigate = () => location.replace('/')) {
   isLeaving = true;
   find('main').hidden = true;
+  if (hasLoggedOut()) drafts?.forget();
   await Promise.allSettled([...lists.values()].map(({ store }) => store?.close()));
   navigate();
 }
@@ -103,7 +108,11 @@ async function change(path, fields, message) {
 onAccount(followAccount);
 
 if (user) {
-  onSubmit('#add', ({ title }) => lists.get(shown).add(title.trim()));
+  for (const field of [find('#add input'), find('#share input')]) drafts.keep(field);
+  find('#add').onsubmit = (event) => {
+    event.preventDefault();
+    void drafts.submit(find('#add input'), (title) => lists.get(shown).add(title));
+  };
   onSubmit('#share', ({ guest }) => change('share', { guest }, `${guest} can now open your list.`));
   onSubmit('#unshare', ({ guest }) => change('unshare', { guest }, `${guest} can no longer open your list.`));
   onSubmit('#renew', () => change('renew', { secret: lists.get(user).options.secret }).then(() => leave()));

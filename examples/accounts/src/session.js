@@ -50,6 +50,8 @@ export async function logIn(fields) {
 /** Forgets the invitations. The rooms stay on this device, since they may have unsynced edits. */
 export const logOut = () => localStorage.setItem('account', loggedOut);
 
+export const hasLoggedOut = () => localStorage.getItem('account') === loggedOut;
+
 /** Calls the listener when any tab may have changed the account, also if this page was in the back/forward cache. */
 export function onAccount(listener) {
   changed.addEventListener('change', listener);

@@ -19,6 +19,6 @@ export async function shrink(file: Blob): Promise<Blob> {
     const name = file instanceof File ? file.name.replace(/\.hei[cf]$/i, '.jpg') : '';
     return small.size < file.size ? new File([small], name, { type: small.type }) : file;
   } catch {
-    return file; // this browser cannot read it, but another one may
+    return file; // it is too large for this device's memory
   }
 }

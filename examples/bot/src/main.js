@@ -1,5 +1,6 @@
 import 'tabring/elements';
 import { openCollection, openPresence, openStore, pageInvitation } from 'tabring';
+import { openDrafts } from './drafts.js';
 
 if (import.meta.env.PROD) navigator.serviceWorker?.register('offline.js').catch(console.warn);
 
@@ -11,10 +12,13 @@ Object.assign(document.querySelector('tabring-room-menu'), { store, options });
 const rolls = await openCollection(store, 'roll/');
 
 const form = document.querySelector('form');
+const drafts = openDrafts(location.pathname); // typed text survives a reload, and a write that fails
+drafts.keep(form.elements.dice);
 form.inert = false;
 form.addEventListener('submit', (event) => {
   event.preventDefault();
-  rolls.set(rolls.newId(), { dice: new FormData(form).get('dice') });
+  const dice = form.elements.dice.value;
+  void drafts.save(`roll/${dice}`, dice, () => rolls.set(rolls.newId(), { dice }));
 });
 
 function lineOf({ dice, answer = '' }, isUnsynced) {

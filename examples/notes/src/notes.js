@@ -37,7 +37,7 @@ export async function openNotes(store) {
     const closing = new AbortController();
     signal.addEventListener('abort', () => closing.abort());
     provider.on('deleted', () => {
-      closing.abort();
+      closing.abort('deleted');
       follow(id, signal, show, true);
     });
     show(provider, closing.signal, wasDeleted);
@@ -57,6 +57,13 @@ export async function openNotes(store) {
     follow,
     isStray,
     isUpToDate,
+    nodeId: () => store.view().self.id,
+
+    /** Whether the other devices have this one's edits, and this one has theirs. */
+    isSynced() {
+      const { freshness, saving, unsynced } = sync.snapshot();
+      return freshness === 'current' && !saving && unsynced === 0;
+    },
 
     /** By id, also those in the trash. */
     all: () => new Map([...[...strays.keys()].map((id) => [id, strayNote(id)]), ...list.snapshot().items]),

@@ -1,16 +1,23 @@
+import { showText } from './caret.js';
+import { openDrafts } from './drafts.js';
 import { showEditor } from './editor.js';
 import { buttonOf, showRows, titleOf } from './rows.js';
+import { guardTypedTexts } from './typed-texts.js';
 
 const $ = (selector) => document.querySelector(selector);
 
 export function showNotes(notes) {
-  /** The note in the editor: `{ id, closing, provider, wasDeleted }`. */
+  const drafts = openDrafts(location.pathname);
+  const guardTyping = guardTypedTexts(notes, drafts);
+  /** The note in the editor: `{ id, closing, provider, typing, wasDeleted }`. */
   let open;
   /** Once the user has picked or touched that note, it stays open even if another device moves it to the trash. */
   let isPicked = false;
   /** A phone shows either the list or the note. It begins with the note only if that is the only one. */
   let wantsList = false;
   let isAsking = false;
+  /** The last title that the user has typed: `{ hasFailed }`. If its write fails, it stays until the user leaves the field. */
+  let typedTitle;
   /** The id that "Undo" would take out of the trash. */
   let deleted;
 
@@ -19,10 +26,11 @@ export function showNotes(notes) {
     const before = open;
     open = id && { id, closing: new AbortController() };
     isAsking = false;
+    typedTitle = undefined;
     before?.closing.abort();
     if (!open) return;
     notes.follow(id, open.closing.signal, (provider, closed, wasDeleted) => {
-      Object.assign(open, { provider, wasDeleted });
+      Object.assign(open, { provider, wasDeleted, typing: guardTyping(id, provider, closed) });
       showEditor($('#editor'), provider.doc.getText(), provider.awareness, closed);
       provider.on('synced', ({ synced }) => synced && render());
       provider.doc.on('update', showTextDeleted);
@@ -50,6 +58,7 @@ export function showNotes(notes) {
 
   function render() {
     const items = notes.all();
+    if (open && !items.has(open.id)) open.typing.lose();
     isPicked &&= items.has(open?.id);
     if (!isPicked) openNote([...items.keys()].find((id) => !items.get(id).trashed));
     showRows(notes, items, open?.id, pick);
@@ -59,7 +68,8 @@ export function showNotes(notes) {
     isAsking &&= Boolean(note?.trashed && mayDestroy);
     document.body.dataset.shows = note && !wantsList && (isPicked || items.size === 1) ? 'note' : 'list';
     $('article').hidden = !note;
-    $('#title').value = note?.title ?? '';
+    if (!typedTitle?.hasFailed) showText($('#title'), note?.title ?? '');
+    if (open) open.typing.title = $('#title').value;
     $('#delete').hidden = Boolean(note?.trashed);
     $('#trashed').hidden = !note?.trashed || isAsking;
     $('#ask').disabled = !mayDestroy;
@@ -68,6 +78,20 @@ export function showNotes(notes) {
     $('#undo p').hidden = !items.get(deleted)?.trashed;
     $('#undo span').textContent = `Moved “${titleOf(items.get(deleted))}” to the trash`;
     showTextDeleted();
+  }
+
+  async function rename({ target: field }) {
+    const [{ id }, { value: text, selectionEnd: caret }] = [open, field];
+    const typed = { hasFailed: false };
+    typedTitle = typed;
+    open.typing.hasTyped = true;
+    try {
+      await drafts.save(`title/${id}`, text, () => notes.rename(id, text));
+    } catch (error) {
+      typed.hasFailed = true;
+      if (typed === typedTitle) Object.assign(field, { value: text }).setSelectionRange(caret, caret);
+      throw error; // the badge says why
+    }
   }
 
   function ask(yes) {
@@ -86,7 +110,11 @@ export function showNotes(notes) {
     buttonOf(open.id).focus();
   };
   $('article').addEventListener('focusin', () => pick(open.id));
-  $('#title').oninput = ({ target }) => notes.rename(open.id, target.value);
+  $('#title').oninput = rename;
+  $('#title').onblur = () => {
+    typedTitle = undefined;
+    showText($('#title'), notes.all().get(open?.id)?.title ?? '');
+  };
   $('#delete').onclick = () => {
     [deleted, isPicked] = [open.id, false];
     notes.trash(open.id, open.provider);

@@ -5,6 +5,9 @@ import Ask from './Ask.svelte';
 const { questions, votes, people, device } = $props();
 const first = { text: 'How is the pace today?', choices: ['Too slow', 'Just right', 'Too fast'] };
 
+// Each tab has a presence, and a device may have several tabs.
+const present = $derived(new Set([...$people].map(([tab, state]) => state.device ?? tab)).size);
+
 // Ids sort by time, so the last question is the present one.
 const [questionId, question] = $derived([...$questions.items].at(-1) ?? ['first', first]);
 const cast = $derived([...$votes.items.values()].filter((vote) => vote.questionId === questionId));
@@ -33,6 +36,6 @@ const dropVoteOfTab = () => people.self !== device && $votes.items.has(people.se
     </label>
   {/each}
 </fieldset>
-<p>{cast.length} voted, {$people.size} here</p>
+<p>{cast.length} voted, {present} here</p>
 
 <Ask {ask} />

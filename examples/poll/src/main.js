@@ -17,8 +17,8 @@ Object.assign(document.querySelector('tabring-room-menu'), { store, options });
 const questions = await openCollection(store, 'question/', { schema: question });
 const votes = await openCollection(store, 'vote/', { schema: vote });
 const people = openPresence(store);
-people.set({});
 const device = store.view().self.zone; // the same in all tabs of a browser profile
+people.set({ device });
 
 mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people, device } });
 
