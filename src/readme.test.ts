@@ -13,7 +13,8 @@ import * as tabring from './index.ts';
 import { MemoryDisk, MemoryHub, MemoryStorage } from './testing/index.ts';
 import { TabringProvider } from './yjs/index.ts';
 
-const { addWinsMap, createEditor, exportRoom, importRoom, json, openCollection, openPresence, union } = tabring;
+const { addWinsMap, createEditor, exportRoom, importRoom, json, lastWriteWins, openCollection, openPresence, union } =
+  tabring;
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -213,10 +214,8 @@ test('the example of reads and writes in the guide runs, and prints what it says
   const week = new Map([
     ['monday', ['rice']],
     ['tuesday', ['salt']],
-  ]); // or a generator of a million entries
-  for await (const { key, status } of store.putMany(week)) {
-    console.log(key, status); // each entry has its own outcome; a refused entry does not stop the others
-  }
+  ]);
+  await store.putMany(week); // rejects if an entry fails
 
   for await (const { values: lists } of store.watch('list')) {
     console.log(lists);
@@ -225,7 +224,7 @@ test('the example of reads and writes in the guide runs, and prints what it says
   await store.close(); // the node stays in the ring; leave() removes it for good
   // example ends
 
-  expect(log.mock.calls).toEqual([['monday', 'fulfilled'], ['tuesday', 'fulfilled'], [[['milk', 'rum', 'tea']]]]);
+  expect(log.mock.calls).toEqual([[[['milk', 'rum', 'tea']]]]);
 });
 
 test('[PUT-4] the example of receipts in the guide runs, and prints what it says', async () => {
@@ -261,6 +260,38 @@ test('[MAP-1] the example of the add-wins map in the guide runs', async () => {
   const { values } = await carts.get('cart');
   expect(values.map(addWinsMap.entries)).toEqual([[{ item: 'tea', quantity: 2 }]]);
   await carts.close();
+});
+
+test('[REPEAT-1] the example of a merge that is written back runs', async () => {
+  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420', codec: json<string[]>() });
+  for (const item of ['tea', 'milk']) await store.put('list', [item]);
+
+  // example begins
+  for await (const { values, context } of store.watch('list')) {
+    if (values.length < 2) break; // without the break, the loop also merges each later conflict
+    await store.put('list', union.union(values), { context });
+  }
+  // example ends
+
+  expect((await store.get('list')).values).toEqual([['milk', 'tea']]);
+  await store.close();
+});
+
+test('[LWW-1] the example of last write wins runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const openStore = openAlone;
+
+  // example begins
+  const codec = json<{ at: number; value: string }>();
+  const settings = await openStore({ room: 'settings', signaling: 'ws://127.0.0.1:7420', codec });
+
+  await settings.update('theme', (versions) => lastWriteWins.written(versions, 'dark', Date.now()));
+  const { values } = await settings.get('theme');
+  console.log(lastWriteWins.lastWriteWins(values)?.value); // 'dark'; undefined if the key has no value
+  await settings.close();
+  // example ends
+
+  expect(log.mock.calls).toEqual([['dark']]);
 });
 
 test('[FILE-1] the example of an export in the guide runs, and prints what it says', async () => {

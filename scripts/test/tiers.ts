@@ -58,6 +58,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...tests('src/store', 'aborted-opening', 'reopening.property'),
     ...tests('src/store', 'store-load', 'store-outages', 'store-visits'),
     ...tests('src/wire', 'codec.property'),
+    ...tests('tests/robustness', 'unknown-options'),
     ...tests('web/shop', 'cart-session', 'helper-shopping'),
     ...tests('web/history', 'histories'),
     // Real tabs.

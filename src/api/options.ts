@@ -37,7 +37,7 @@ function isTypoOf(name: string, known: string): boolean {
   const shorter = Math.min(name.length, known.length);
   let [start, end] = [0, 0];
   while (start < shorter && name[start] === known[start]) start++;
-  while (start + end < shorter && name.at(-1 - end) === known.at(-1 - end)) end++;
+  while (start + end < shorter && name[name.length - 1 - end] === known[known.length - 1 - end]) end++;
   const [typed = '', right = ''] = [name, known].map((each) => each.slice(start, each.length - end));
   const isSwap = typed.length === 2 && `${typed[1]}${typed[0]}` === right;
   return isSwap || Math.max(typed.length, right.length) <= Math.min(2, Math.floor(known.length / 4));

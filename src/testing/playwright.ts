@@ -71,7 +71,8 @@ type SoMany<T, N extends number, Found extends T[] = []> = number extends N
     ? Found
     : SoMany<T, N, [...Found, T]>;
 
-const ofOpening = ['url', 'together', 'contextOptions', 'scripts', 'prepare'];
+const ofTab = ['url', 'prepare'] as const;
+const ofDevice = ['contextOptions', 'scripts'] as const;
 
 /** In ms. How long the ring waits for its tabs, unless a test says otherwise. */
 const patienceMs = 20_000;
@@ -114,10 +115,12 @@ export class TabRing<T extends RingTab = RingTab> {
   /** Opens `count` tabs. When it resolves, each has joined a ring, but maybe not the same one: wait for `agreed`. */
   open<N extends number>(count: N, options?: OpenOptions): Promise<SoMany<T, N>>;
   async open(count: number, options: OpenOptions = {}): Promise<T[]> {
-    checkNames('ring.open: options', options, ofOpening);
+    checkNames('ring.open: options', options, [...ofTab, ...ofDevice, 'together']);
+    const { together, url, prepare, ...device } = options;
+    const tab = { ...(url !== undefined && { url }), ...(prepare && { prepare }) };
     return step('ring.open', async () => {
-      const shared = options.together ? await this.newContext(options) : undefined;
-      const openOne = async (): Promise<T> => this.openIn(shared ?? (await this.newContext(options)), options);
+      const shared = together ? await this.newContext(device) : undefined;
+      const openOne = async (): Promise<T> => this.openIn(shared ?? (await this.newContext(device)), tab);
       const opened: T[] = await Promise.all(Array.from({ length: count }, openOne));
       this.tabs = [...this.tabs.filter((tab) => !opened.includes(tab)), ...opened];
       this.#log.tabs = [...this.#log.tabs.filter((tab) => !opened.includes(tab)), ...opened];
@@ -125,9 +128,9 @@ export class TabRing<T extends RingTab = RingTab> {
     });
   }
 
-  /** Opens one more tab in an existing browser profile. */
+  /** Opens one more tab in an existing browser profile. It takes only the options `url` and `prepare`. */
   async openIn(context: BrowserContext, options: OpenOptions = {}): Promise<T> {
-    checkNames('ring.openIn: options', options, ofOpening);
+    checkNames('ring.openIn: options', options, ofTab);
     const { url = '/', prepare } = options;
     return step('ring.openIn', async () => {
       const page = await context.newPage();
@@ -155,7 +158,7 @@ export class TabRing<T extends RingTab = RingTab> {
 
   /** Makes a new browser profile, which is a device of its own even with a saved login. `close` ends it. */
   async newContext(options: OpenOptions = {}): Promise<BrowserContext> {
-    checkNames('ring.newContext: options', options, ofOpening);
+    checkNames('ring.newContext: options', options, ofDevice);
     const { scripts = [], contextOptions } = options;
     return this.#step('newContext', [], async () => {
       const context = await newProfile(this.#browser, contextOptions);
