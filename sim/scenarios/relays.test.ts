@@ -326,6 +326,22 @@ test('[CROWD-15] a visitor that finds no second gateway dials rarely, and at onc
   star.until(() => star.view(visitor).crowd?.gateways.length === 2, 'a second gateway', 10_000);
 });
 
+test('[CROWD-5] [CROWD-15] visitors behind NATs try no member again when another joins, and the redirects end', () => {
+  const star = new Star(3, { join: 'auto', limits: { crowdAbove: 4 } });
+  const { world } = star;
+  const second = world.addKeptNode();
+  const visitors = Array.from({ length: 4 }, () => star.open(world.addHost(undefined, { onlyVisits: true })));
+  star.wait(150_000);
+  star.open(second);
+  const dialled = new Set<string>();
+  for (let seconds = 0; seconds < 40; seconds++) {
+    star.wait(1000);
+    for (const { dial } of visitors) for (const node of dial) dialled.add(node);
+  }
+  expect(dialled).toEqual(new Set([star.kept.id, second.id]));
+  expect(star.sends('status', world.now - 10_000).filter(({ message }) => message.census?.moveTo)).toEqual([]);
+});
+
 test('[MEM-27] a new tab says when relays reach the last member that is present', () => {
   const star = new Star(2);
   const members = star.tabs;

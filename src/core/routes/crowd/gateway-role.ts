@@ -12,7 +12,7 @@ import type { OutVoting } from '../../devices/absence/out-voting.ts';
 import type { Detector } from '../../dynamo/membership/detector.ts';
 import type { Membership } from '../../dynamo/membership/membership.ts';
 import type { NodeId } from '../../ids.ts';
-import type { GatewayLoad, GatewayStatus } from '../../message.ts';
+import type { GatewayLoad, GatewayStatus, VisitorStatus } from '../../message.ts';
 import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
 
 type Env = Needs<'out' | 'random' | 'reach' | 'group'>;
@@ -52,6 +52,8 @@ export class GatewayRole {
   #request: Pick<GatewayStatus, 'moveTo' | 'join'> = {};
   #remindedAt = 0;
   #movedAt = 0;
+  /** By visitor, the members to which it was redirected since `#news` has changed. A visitor behind a NAT follows no redirect, so none is repeated. */
+  readonly #redirected = new Map<NodeId, readonly NodeId[]>();
   /** Since when each member has had no link. */
   #unlinkedAt = new Map<NodeId, number>();
   /** Since when each member that the signaling server lists has had no direct link. */
@@ -164,6 +166,8 @@ export class GatewayRole {
     this.#loads = loads;
     this.#news = news;
     if (isNews) this.#version += 1;
+    for (const visitor of this.#redirected.keys())
+      if (isNews || !this.#crowd.visitorReports.has(visitor)) this.#redirected.delete(visitor);
     if (isNews || `${loads}` !== `${before}`) this.#told.clear();
     if (!isNews && !this.#isGateway) return;
 
@@ -203,9 +207,11 @@ export class GatewayRole {
     this.#movedAt = now;
     const unmoved = new Map(random.pick([...this.#crowd.visitorReports], this.#crowd.visitorReports.size));
     for (const moveTo of targets) {
-      const [visitor] =
-        [...unmoved].find(([, { gateways }]) => gateways.includes(self) && !gateways.includes(moveTo)) ?? [];
+      const mayMove = ([visitor, { gateways }]: [NodeId, VisitorStatus]): boolean =>
+        gateways.includes(self) && !gateways.includes(moveTo) && !this.#redirected.get(visitor)?.includes(moveTo);
+      const [visitor] = [...unmoved].find(mayMove) ?? [];
       if (visitor === undefined) continue;
+      this.#redirected.set(visitor, [...(this.#redirected.get(visitor) ?? []), moveTo]);
       unmoved.delete(visitor);
       out.mark('visitor-moved');
       this.#greet([visitor], { moveTo });

@@ -1,39 +1,69 @@
 /**
- * Backoff for a visitor in a large room that looks for a second or a better *gateway*, a member that carries its messages ([CROWD-15]). Behind a
- * NAT it may never find one, and each failed attempt costs hundreds of packets.
- * The invariant: while nothing changes, the pauses grow, whether or not the links open.
+ * Ends the search of a visitor in a large room for a second or a better *gateway*, a member that carries its messages ([CROWD-15]). Behind a
+ * NAT it may never find one, and each failed attempt costs hundreds of packets. So a visitor that has a gateway tries each member once.
+ * The invariant: while the same members are present, the pauses between all further tries grow, whether or not the links open.
  * Scenarios: sim/scenarios/relays.test.ts.
  */
 
 import { linkRetryDelay } from '../../basics/retry-policy.ts';
-import type { Facts } from '../../dynamo/capabilities/facts.ts';
+import type { Needs } from '../../capabilities/needs.ts';
+import type { NodeId } from '../../ids.ts';
 
 export class GatewayTries {
-  readonly #env: Facts;
-  #situation = '';
-  #count = 0;
-  #lastAt = 0;
+  readonly #env: Needs<'random'>;
+  /** In the order of the tries. */
+  readonly #tried = new Map<NodeId, 'dialled' | 'failed'>();
+  #gateways: readonly NodeId[] = [];
+  /** The members that the gateways reach. */
+  #present: ReadonlySet<NodeId> = new Set();
+  #repeats = 0;
+  #repeatsAt = 0;
 
-  constructor(env: Facts) {
+  constructor(env: Needs<'random'>) {
     this.#env = env;
   }
 
-  /** `situation`: the facts whose change is a reason to try again, as a text to compare. */
-  update(situation: string): void {
-    if (situation !== this.#situation) this.#count = 0;
-    this.#situation = situation;
+  update(gateways: readonly NodeId[], present: ReadonlySet<NodeId>): void {
+    const hasLost = gateways.length < this.#gateways.length;
+    // Other gateways may report other members, although none has come.
+    const areSame = gateways.every((node) => this.#gateways.includes(node));
+    for (const [node, outcome] of this.#tried) {
+      const isBack = areSame && present.has(node) && !this.#present.has(node);
+      const isWorthTrying = isBack || gateways.length === 0 || (hasLost && outcome === 'dialled');
+      if (isWorthTrying || !this.#env.ring.members.has(node)) this.#tried.delete(node);
+      else if (gateways.includes(node)) this.#tried.set(node, 'dialled');
+    }
+    if (hasLost) [this.#repeats, this.#repeatsAt] = [0, 0];
+    this.#gateways = gateways;
+    this.#present = present;
   }
 
-  /**
-   * Returns whether a try is due, and counts it. A `need` (a second gateway, or a route to a member) gets one try for each member before the
-   * pauses begin.
-   */
-  take(reason: 'need' | 'balance'): boolean {
-    const { now, ring } = this.#env;
-    const retries = this.#count - (reason === 'need' ? ring.members.size : 1);
-    if (retries >= 0 && now < this.#lastAt + linkRetryDelay(retries)) return false;
-    this.#count++;
-    this.#lastAt = now;
-    return true;
+  /** Whether the visitor may try the member now, if it needs a second gateway or a route. */
+  allows(member: NodeId): boolean {
+    return !this.#tried.has(member) || this.#env.now >= this.#repeatsAt;
+  }
+
+  /** The first of these members that is untried. Otherwise the one that was tried longest ago, if the pause is over. */
+  next(members: readonly NodeId[]): NodeId | undefined {
+    const untried = members.find((node) => !this.#tried.has(node));
+    return untried ?? [...this.#tried.keys()].find((node) => members.includes(node) && this.allows(node));
+  }
+
+  /** A visitor that has failed to link with a present member is probably behind a NAT. It leaves the balancing of gateways to other visitors. */
+  allowsRedirect(member: NodeId): boolean {
+    const hasFailed = [...this.#present].some((node) => this.#tried.get(node) === 'failed');
+    return !hasFailed && this.allows(member);
+  }
+
+  dialled(member: NodeId): void {
+    const { now, random } = this.#env;
+    const isRepeat = this.#tried.delete(member);
+    this.#tried.set(member, 'dialled');
+    // The jitter spreads the tries of visitors that came together.
+    if (isRepeat) this.#repeatsAt = now + linkRetryDelay(this.#repeats++) * (1 + random.below(100) / 100);
+  }
+
+  failed(member: NodeId): void {
+    this.#tried.set(member, 'failed');
   }
 }

@@ -94,9 +94,13 @@ export class Gateways {
     if (join) this.#joinsBy ??= now + PATIENCE.least * times.gossip;
     if (this.#isRelay(from) || this.#keepers.includes(from)) return;
     if (moveTo === undefined || this.#move || this.#chosen.has(moveTo) || this.usable.length < limits.gateways) return;
-    if (!this.#tries.take('balance')) return;
-    this.#move = { from, to: moveTo };
-    this.#chosen.set(moveTo, this.#deadline);
+    if (this.#tries.allowsRedirect(moveTo)) this.#beginMove(from, moveTo);
+  }
+
+  #beginMove(from: NodeId, to: NodeId): void {
+    this.#tries.dialled(to);
+    this.#move = { from, to };
+    this.#chosen.set(to, this.#deadline);
   }
 
   /** Whether this visitor joins now. It links to all members first, so that its requests go on without a pause. */
@@ -141,7 +145,7 @@ export class Gateways {
     if (!this.#crowd.isOn) this.#smallAt = this.#env.now;
     if (this.#crowd.isVisitor) {
       this.usable = this.#usable();
-      this.#tries.update(this.#situation());
+      this.#tries.update(this.usable, this.#reported());
       this.#moveToRelay();
       this.#choose();
     } else if (this.#chosen.size > 0) {
@@ -157,11 +161,9 @@ export class Gateways {
     this.routes = new Map(ways.filter(([node]) => ring.members.has(node)).reverse());
   }
 
-  /** How many gateways this visitor has, which members they report, and whether it has a way to all of those. */
-  #situation(): string {
-    const reported = new Set(this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => node)));
-    const members = [...this.#env.ring.members.keys()].filter((node) => reported.has(node));
-    return `${this.usable.length} ${members} ${this.routes.size >= members.length}`;
+  /** The members that the gateways reach, directly or not. */
+  #reported(): Set<NodeId> {
+    return new Set(this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => node)));
   }
 
   /** The gateway, and the members to which it has a direct link. A message is relayed only once. */
@@ -188,24 +190,21 @@ export class Gateways {
     const linked = new Set(this.usable.flatMap((gateway) => this.#linkedWith(gateway)));
     const relays = relayed.flatMap(([node, via]) => (linked.has(node) || this.#chosen.has(via) ? [] : [via]));
     if (relays.length === 0 || now < this.#movesToRelayAt) return;
-    // A relay may never link with this visitor. So after a failure, the other relays get a turn, and as many other members.
-    const pauseMs = (2 * new Set(relays).size - 1) * PATIENCE.most * times.gossip;
-    const isWorthTrying = (node: NodeId): boolean => now - this.#lastFailure(node) > pauseMs;
-    const to = relays.find(isWorthTrying) ?? this.#otherMembers().find(isWorthTrying);
+    // A relay may never link with this visitor, so the other members get a turn too.
+    const to = this.#tries.next([...relays, ...this.#otherMembers()]);
     // The gateway that needs most relays is given up.
     const [from] = [...this.usable].sort((a, b) => this.#relayedBy(b).length - this.#relayedBy(a).length);
-    if (to === undefined || from === undefined || !this.#tries.take('need')) return;
+    if (to === undefined || from === undefined) return;
     this.#movesToRelayAt = now + PATIENCE.least * times.gossip;
-    this.#move = { from, to };
-    this.#chosen.set(to, this.#deadline);
+    this.#beginMove(from, to);
   }
 
-  /** The members that the home reaches and that are not chosen: in random order, but those that failed last at the end. */
+  /** The members that the home reaches and that are not chosen, in random order. */
   #otherMembers(): NodeId[] {
     const others = this.loads().flatMap(([node]) =>
       this.#chosen.has(node) || this.usable.includes(node) ? [] : [node],
     );
-    return this.#env.random.pick(others, others.length).sort((a, b) => this.#lastFailure(a) - this.#lastFailure(b));
+    return this.#env.random.pick(others, others.length);
   }
 
   #lastFailure(node: NodeId): number {
@@ -260,7 +259,10 @@ export class Gateways {
     const leeway = usable.length > 0 ? (PATIENCE.most - this.#patience) * times.gossip : 0;
     const isDue = ([node, until]: [NodeId, number]): boolean => until + leeway < now && !usable.includes(node);
     const failed = [...this.#chosen].filter(isDue).map(([node]) => node);
-    for (const node of failed) this.#failedAt.set(node, now);
+    for (const node of failed) {
+      this.#failedAt.set(node, now);
+      this.#tries.failed(node);
+    }
     for (const node of this.#failedAt.keys()) {
       if (!ring.members.has(node)) this.#failedAt.delete(node);
     }
@@ -273,7 +275,7 @@ export class Gateways {
   #fill(chosen: NodeId[], wanted: number): void {
     const { now, ring, random, times } = this.#env;
     const { unlinked } = this.#env.reach;
-    const there = new Set(this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => node)));
+    const there = this.#reported();
     const zoneOf = (node: NodeId) => ring.members.get(node)?.zone;
     const cost = (node: NodeId): number => {
       const failedAgo = now - this.#lastFailure(node);
@@ -285,13 +287,17 @@ export class Gateways {
       if (chosen.some((other) => zoneOf(other) === zoneOf(node))) sum += COST.sameZone;
       return sum;
     };
-    while (chosen.length < wanted && (this.usable.length === 0 || this.#tries.take('need'))) {
-      const others = [...ring.members.keys()].filter((node) => !chosen.includes(node));
+    const mayTry = (node: NodeId): boolean => this.usable.length === 0 || this.#tries.allows(node);
+    while (chosen.length < wanted) {
+      const others = [...ring.members.keys()].filter((node) => !chosen.includes(node) && mayTry(node));
       const least = Math.min(...others.map(cost));
       const cheapest = others.filter((node) => cost(node) === least);
       const longestAgo = Math.min(...cheapest.map((node) => this.#lastFailure(node)));
       const inTurn = cheapest.filter((node) => this.#lastFailure(node) === longestAgo);
-      chosen.push(...random.pick(inTurn, 1));
+      const [next] = random.pick(inTurn, 1);
+      if (next === undefined) return;
+      if (this.usable.length > 0) this.#tries.dialled(next);
+      chosen.push(next);
     }
   }
 
