@@ -131,6 +131,8 @@ const visitorTypes = [
   'listed',
   'want',
   'synced',
+  'unsynced',
+  'confirmed',
 ] as const;
 const ofVisitors: ReadonlySet<string> = new Set(visitorTypes);
 

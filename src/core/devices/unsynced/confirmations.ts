@@ -29,8 +29,6 @@ const GRACE_MS = 100;
 const LONGEST_GRACE_MS = 1000;
 /** In ms, between two rounds over all keys while a witness lacks some. Each key adds `perKey`. */
 const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
-/** In ms, between two rounds for a witness that answers no questions, such as the keeper behind a gateway. Each round sends it the values. */
-const REFILL_PAUSE_MS = 10_000;
 /** With more unsynced keys than this, a new witness is asked before any is sent, since it may have them already. */
 const FEW_KEYS = 256;
 /** If a question names at most this many keys, the witness requests them even while a bulk transfer would bring them. */
@@ -194,25 +192,18 @@ export class Confirmations {
     confirmed.length = 0;
   }
 
-  /**
-   * The key has a new unsynced write: queues a question to the peer. A witness that answers no questions gets the key at once, since its rounds are
-   * rare.
-   */
+  /** The key has a new unsynced write: queues a question to the peer. */
   #tellOf(key: string, peer: NodeId, asking: Asking): void {
     const { devices, unsynced, refusing, isWritingHeld } = this.#parts;
     // If the peer's disk has refused earlier keys, try again at once: a small new edit may fit where a file did not.
     if (!devices.isHere(peer) && !isWritingHeld(key)) refusing.restart(peer);
-    if (!devices.answers(peer)) this.#send(peer, key);
-    else if (!devices.isHere(peer) || !unsynced.keys.get(key)?.isHeard) asking.queue.add(key);
+    if (!devices.isHere(peer) || !unsynced.keys.get(key)?.isHeard) asking.queue.add(key);
   }
 
   #isAsked(peer: NodeId): boolean {
     const { env, devices } = this.#parts;
-    if (!env.reach.isUsable(peer)) return false;
-    if (devices.isHere(peer)) return devices.answers(peer);
-    return (
-      devices.isWitness(peer) && !env.crowd.isOwnVisitor(peer) && (devices.answers(peer) || devices.neverAnswers(peer))
-    );
+    if (!env.reach.isUsable(peer) || !devices.answers(peer)) return false;
+    return devices.isHere(peer) || (devices.isWitness(peer) && !env.crowd.isOwnVisitor(peer));
   }
 
   #ask(peer: NodeId, asking: Asking): void {
@@ -220,7 +211,7 @@ export class Confirmations {
     if (!devices.isHere(peer) && refusing.isPaused(peer)) return;
     if (asking.until > 0 && env.now >= asking.until) this.#giveUpPage(asking);
     if (asking.until === 0 && env.now >= asking.roundAt) this.#beginRound(peer, asking);
-    if (asking.until === 0 && devices.answers(peer)) this.#sendPage(peer, asking);
+    if (asking.until === 0) this.#sendPage(peer, asking);
     if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, asking.until || asking.roundAt);
   }
 
@@ -234,11 +225,6 @@ export class Confirmations {
   #beginRound(peer: NodeId, asking: Asking): void {
     const { env, devices, replica, unsynced, isRefilling } = this.#parts;
     const { keys } = unsynced;
-    if (!devices.answers(peer)) {
-      asking.roundAt = env.now + (asking.rounds++ === 0 ? PAUSE.most : REFILL_PAUSE_MS);
-      for (const key of keys.keys()) this.#send(peer, key);
-      return;
-    }
     const pauseMs = backoff(PAUSE, asking.rounds++) + keys.size * PAUSE.perKey;
     asking.roundAt = devices.isHere(peer) ? Number.POSITIVE_INFINITY : env.now + pauseMs;
     let underWay = 0;
@@ -292,8 +278,8 @@ export class Confirmations {
 
   #asked(from: NodeId, { states, copies }: MessageOf<'unsynced'>): void {
     const { devices, unsynced } = this.#parts;
-    // Without an answer, the peer asks again.
-    if (!devices.answers(from)) return;
+    // The answer depends on the peer's zone, except at the keeper. Without an answer, the peer asks again.
+    if (unsynced.isOn && !devices.answers(from)) return;
     if (!unsynced.isOn || !devices.isHere(from))
       return this.#answer(from, [...states, ...copies].filter(this.#isStored), this.#wanted(states));
     this.#answer(from, [...this.#adopt(states), ...this.#adopt(copies, true)]);

@@ -64,15 +64,9 @@ export class Devices {
     return node === self ? zone : (this.#said.get(node) ?? ring.members.get(node)?.zone);
   }
 
-  /** Whether the peer answers the message `unsynced`. */
+  /** Whether the peer can be asked about unsynced keys: it has named its zone, or it is the keeper behind a gateway, which sends no `status`. */
   answers(peer: NodeId): boolean {
-    return this.#said.get(peer) !== undefined;
-  }
-
-  /** Whether the witness will never answer `unsynced`: it has no sync state, or it is the keeper behind a gateway. */
-  neverAnswers(witness: NodeId): boolean {
-    if (this.#said.has(witness)) return !this.answers(witness);
-    return witness === this.by && !this.#env.reach.linked().includes(witness);
+    return this.#said.get(peer) !== undefined || (peer === this.by && !this.#env.reach.linked().includes(peer));
   }
 
   /**

@@ -350,8 +350,8 @@ export class Unsynced implements Serials {
    * Whether every unsynced key waits for a confirmation from `node`. That is true only of the keeper: of several other devices, any one is enough.
    */
   isConfirmedBy(node: NodeId): boolean {
-    const { devices } = this.#parts;
-    return this.isOn && node === devices.keeper && !devices.neverAnswers(node);
+    const { env, devices } = this.#parts;
+    return this.isOn && node === devices.keeper && env.reach.linked().includes(node);
   }
 
   /** A node has committed these writes of the key. */
